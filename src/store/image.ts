@@ -1,8 +1,6 @@
 // What a ledger loads when the node opens, read from a file at rest. Claims stream a page at a time.
 import {
   addressBits,
-  allocationKinds,
-  allocationStatuses,
   bytesToAddress,
   type CatalogueImage,
   type EndedClaim,
@@ -11,6 +9,7 @@ import {
   type LedgerImage,
   type Reservation,
 } from '../ledger/index.js'
+import { readClaims } from './image-claims.js'
 import type { Database } from './open.js'
 import { RecordReader } from './records/record-table.js'
 import { type StoredTable, stored } from './records/stored.js'
@@ -22,18 +21,13 @@ import { readState } from './tables/state-row.js'
 import { textToTags } from './tables/tags-text.js'
 
 const PAGE_ROWS = 1000
-const NO_TAGS: readonly string[] = []
-/** Below the first address of any network. */
-const BEFORE_ALL = new Uint8Array(0)
 
-type Items<Name extends 'claims' | 'numberClaims'> =
-  ReturnType<LedgerImage[Name]> extends Iterable<infer Item> ? Item : never
+type NumberKey = ReturnType<LedgerImage['numberClaims']> extends Iterable<infer Item> ? Item : never
 type NumberKeyRaw = [id: number, poolId: number, value: number, tags: string | null]
 type ReservationKey = Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLength'> & {
   readonly networkId: number
 }
 type ReservationKeyRaw = [number, number, number, Uint8Array, number | null]
-type ClaimRaw = [number, number, Uint8Array, Uint8Array, number, number, string | null]
 
 export function readImage(db: Database): LedgerImage {
   const { cluster, sequences } = readState(db)
@@ -77,38 +71,8 @@ function readCatalogue(db: Database): CatalogueImage {
   }
 }
 
-/** In (network, address) order; claims of one network never overlap, so that pair names a row. */
-function* readClaims(db: Database): Generator<Items<'claims'>> {
-  const select = db
-    .prepare<[number, Uint8Array, number], ClaimRaw>(
-      `SELECT id, network_id, first, last, kind, status, nullif(tags, '[]')
-       FROM claims INDEXED BY claims_by_address
-       WHERE (network_id, first) > (?, ?) ORDER BY network_id, first LIMIT ?`,
-    )
-    .raw()
-  let [networkId, first] = [0, BEFORE_ALL]
-  for (;;) {
-    const page = select.all(networkId, first, PAGE_ROWS) as unknown as ClaimRaw[]
-    for (const [id, network, from, to, kind, status, tags] of page) {
-      yield {
-        id,
-        networkId: network,
-        first: bytesToAddress(from),
-        last: bytesToAddress(to),
-        kind: allocationKinds.nameOf(kind),
-        status: allocationStatuses.nameOf(status),
-        tags: tags === null ? NO_TAGS : textToTags(tags),
-      }
-    }
-    const end = page.at(-1)
-    if (end === undefined) return
-    networkId = end[1]
-    first = end[2] as Uint8Array<ArrayBuffer>
-  }
-}
-
 /** In (pool, value) order; a number is taken once in a pool, so that pair names a row. */
-function* readNumberClaims(db: Database): Generator<Items<'numberClaims'>> {
+function* readNumberClaims(db: Database): Generator<NumberKey> {
   const select = db
     .prepare<[number, number, number], NumberKeyRaw>(
       `SELECT id, pool_id, value, details_tags FROM number_claims INDEXED BY number_claims_by_value

@@ -34,8 +34,8 @@ export function* loadAddressSpace(
       if (node !== null) empty.delete(node)
     }
     const live = claim.status === 'allocated'
-    const waits = !live || deleted.has(networkId)
-    assert(filler !== null || waits, `live claim ${claim.id} lies in no network`)
+    if (filler === null && live)
+      assert(deleted.has(networkId), `live claim ${claim.id} lies in no network`)
     const state = live ? 'live' : 'held'
     filler?.addClaim({ first: claim.first, last: claim.last, state, block: claim.kind === 'block' })
     if (slice.isFull()) yield

@@ -7,9 +7,11 @@ export const ADDRESS_BYTES = 16
 const words = new Uint32Array(4)
 
 /** Big-endian, both families in 16 bytes: IPv4 10.0.0.1 is twelve zeros, then 0a 00 00 01. @param value 0 to 2^128-1. */
-export function addressToBytes(value: bigint): Uint8Array {
+export function addressToBytes(
+  value: bigint,
+  bytes: Uint8Array = new Uint8Array(ADDRESS_BYTES),
+): Uint8Array {
   assert(value >= 0n && value >> 128n === 0n, 'an address is an integer from 0 to 2^128-1')
-  const bytes = new Uint8Array(ADDRESS_BYTES)
   splitWords(value, words, 0, 4)
   for (let i = 0; i < 4; i++) {
     const word = words[i] ?? 0
@@ -24,7 +26,17 @@ export function addressToBytes(value: bigint): Uint8Array {
 /** The inverse of `addressToBytes`. @param bytes exactly 16 of them (a Buffer will do). */
 export function bytesToAddress(bytes: Uint8Array): bigint {
   assert(bytes.length === ADDRESS_BYTES, 'an address blob has 16 bytes')
-  return joinWords(wordAt(bytes, 0), wordAt(bytes, 4), wordAt(bytes, 8), wordAt(bytes, 12))
+  return addressAt(bytes, 0)
+}
+
+/** One of several addresses that stand behind each other. @param at its first byte */
+export function addressAt(bytes: Uint8Array, at: number): bigint {
+  return joinWords(
+    wordAt(bytes, at),
+    wordAt(bytes, at + 4),
+    wordAt(bytes, at + 8),
+    wordAt(bytes, at + 12),
+  )
 }
 
 function wordAt(bytes: Uint8Array, at: number): number {

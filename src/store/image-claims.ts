@@ -1,0 +1,73 @@
+// All claims, for the ledger of a node that starts. SQLite packs each page into one row, column by column: handing
+// over a million rows with two blobs each takes several times as long.
+import {
+  ADDRESS_BYTES,
+  addressAt,
+  allocationKinds,
+  allocationStatuses,
+  type LedgerImage,
+} from '../ledger/index.js'
+import { assert } from '../lib/index.js'
+import type { Database } from './open.js'
+
+const PAGE_ROWS = 2000
+
+type Claim = ReturnType<LedgerImage['claims']> extends Iterable<infer Item> ? Item : never
+/** `ids` and `others` are JSON; `firsts` are the addresses, one behind the other. */
+type Page = { readonly ids: string; readonly firsts: Buffer | null; readonly others: string }
+/** What is to say of a claim that is not one live address without tags. `last`: hexadecimal; null = as the first. */
+type Other = readonly [
+  id: number,
+  last: string | null,
+  kind: number,
+  status: number,
+  tags: readonly string[],
+]
+
+const PLAIN: Other = [0, null, 0, 0, []]
+
+/** In (network, address) order; claims of one network never overlap, so that pair names a row. */
+export function* readClaims(db: Database): Generator<Claim> {
+  const nextNetwork = db
+    .prepare<[number], number | null>('SELECT min(network_id) FROM claims WHERE network_id > ?')
+    .pluck()
+  const nextPage = db.prepare<[number, Uint8Array], Page>(
+    `SELECT json_group_array(id) AS ids, CAST(group_concat(first, '') AS BLOB) AS firsts,
+       json_group_array(json_array(id, iif(last = first, NULL, hex(last)), kind, status, json(tags)))
+         FILTER (WHERE last <> first OR kind <> 0 OR status <> 0 OR tags <> '[]') AS others
+     FROM (SELECT id, first, last, kind, status, tags FROM claims INDEXED BY claims_by_address
+           WHERE network_id = ? AND first > ? ORDER BY first LIMIT ${PAGE_ROWS})`,
+  )
+  let networkId = nextNetwork.get(-1)
+  let after: Uint8Array = Buffer.alloc(0)
+  while (typeof networkId === 'number') {
+    const page = nextPage.get(networkId, after) as Page
+    const claims = unpack(networkId, page)
+    yield* claims
+    if (page.firsts !== null && claims.length === PAGE_ROWS)
+      after = page.firsts.subarray(-ADDRESS_BYTES)
+    else [networkId, after] = [nextNetwork.get(networkId), Buffer.alloc(0)]
+  }
+}
+
+function unpack(networkId: number, page: Page): Claim[] {
+  const { firsts } = page
+  if (firsts === null) return []
+  const ids: number[] = JSON.parse(page.ids)
+  const others: Other[] = JSON.parse(page.others)
+  assert(firsts.length === ids.length * ADDRESS_BYTES, 'an address blob has 16 bytes')
+  let nextOther = 0
+  return ids.map((id, at) => {
+    const other = others[nextOther]?.[0] === id ? (others[nextOther++] as Other) : PLAIN
+    const first = addressAt(firsts, at * ADDRESS_BYTES)
+    return {
+      id,
+      networkId,
+      first,
+      last: other[1] === null ? first : BigInt(`0x${other[1]}`),
+      kind: allocationKinds.nameOf(other[2]),
+      status: allocationStatuses.nameOf(other[3]),
+      tags: other[4],
+    }
+  })
+}
