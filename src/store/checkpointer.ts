@@ -1,5 +1,7 @@
 // Writes applied entries durably and keeps the write-ahead log short, by regular checkpoints in the worker.
+import { stat } from 'node:fs/promises'
 import type { Clock, Index, Log } from '../raft/index.js'
+import { syncLater } from './layout.js'
 import type { CheckpointReport } from './scan/messages.js'
 import type { ScanSlots } from './scan/scan-slots.js'
 import type { StateWorker } from './scan/state-worker-client.js'
@@ -10,6 +12,9 @@ const WARN_TIMES = 4
 
 export type CheckpointerOptions = {
   readonly intervalMs: number
+  readonly walPath: string
+  /** Up to this size the write-ahead log is only synced, which needs no worker. */
+  readonly smallWalBytes: number
   /** Above this size, in pages, the write-ahead log is reset. */
   readonly walPagesMax: number
 }
@@ -17,7 +22,7 @@ export type CheckpointerOptions = {
 export type CheckpointerDependencies = {
   readonly worker: StateWorker
   readonly slots: ScanSlots
-  readonly transaction: Pick<Transaction, 'isEager'>
+  readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
   readonly clock: Clock
   readonly log: Log
   readonly appliedIndex: () => Index
@@ -50,7 +55,11 @@ export class Checkpointer {
 
   /** A checkpoint now, or the one under way. Never rejects: failures go to `onFailure`. */
   run(): Promise<void> {
-    this.#running ??= this.#checkpoint()
+    return this.#runAlone(() => this.#checkpoint())
+  }
+
+  #runAlone(work: () => Promise<void>): Promise<void> {
+    this.#running ??= work()
       .catch(error => this.#dependencies.onFailure(error))
       .finally(() => {
         this.#running = null
@@ -68,9 +77,15 @@ export class Checkpointer {
   #schedule(): void {
     this.#cancel = this.#dependencies.clock.after(this.#options.intervalMs, async () => {
       const { appliedIndex, slots } = this.#dependencies
-      if (appliedIndex() > this.#durableIndex || slots.isHeld) await this.run()
+      if (appliedIndex() > this.#durableIndex || slots.isHeld)
+        await this.#runAlone(() => this.#regular())
       if (!this.#isStopped) this.#schedule()
     })
+  }
+
+  async #regular(): Promise<void> {
+    const { isStarted } = this.#dependencies.worker
+    if (isStarted || (await this.#syncWal()) > this.#options.smallWalBytes) await this.#checkpoint()
   }
 
   async #checkpoint(): Promise<void> {
@@ -96,6 +111,17 @@ export class Checkpointer {
     else if (walPages > this.#options.walPagesMax * WARN_TIMES) {
       log.warn({ walPages }, 'write-ahead log grows: another program keeps the state file open')
     }
+  }
+
+  /** Until the worker has moved pages, all that was applied since the start is in this one file. @returns its size */
+  async #syncWal(): Promise<number> {
+    const { transaction, appliedIndex } = this.#dependencies
+    const { walPath } = this.#options
+    transaction.commit()
+    const index = appliedIndex()
+    await syncLater(walPath)
+    this.#durableIndex = index
+    return (await stat(walPath)).size
   }
 
   async #ask(reset: boolean): Promise<CheckpointReport> {

@@ -10,6 +10,8 @@ import type { OpenStoreOptions } from './types.js'
 const CHECKPOINT_MS = 1000
 /** Large, because commits wait for two fsyncs at each reset: once in several seconds at full load. */
 const WAL_BYTES_MAX = 128 << 20
+/** A node that writes little does without the worker for long, and saves its 20 MB. */
+const SMALL_WAL_BYTES = 8 << 20
 const PAGE_BYTES = 4096
 /** Far above what a scan of the largest state takes. */
 const SCAN_MS_MAX = 600_000
@@ -52,10 +54,13 @@ export class FileBackground {
     const { clock } = dependencies
     this.#scans = new FileScans({ scanMsMax, hashMsMax: HASH_MS_MAX }, { worker, slots, clock })
     this.#worker = worker
+    const { walBytesMax = WAL_BYTES_MAX } = options
     this.#checkpointer = new Checkpointer(
       {
         intervalMs: options.checkpointMs ?? CHECKPOINT_MS,
-        walPagesMax: Math.ceil((options.walBytesMax ?? WAL_BYTES_MAX) / PAGE_BYTES),
+        walPath: `${databasePath}-wal`,
+        smallWalBytes: Math.min(SMALL_WAL_BYTES, walBytesMax),
+        walPagesMax: Math.ceil(walBytesMax / PAGE_BYTES),
       },
       { ...dependencies, worker, slots },
       dependencies.appliedIndex(),

@@ -100,7 +100,8 @@ export function syncPath(path: string): void {
   }
 }
 
-async function syncLater(path: string): Promise<void> {
+/** The same, off the main thread. */
+export async function syncLater(path: string): Promise<void> {
   const handle = await open(path, 'r')
   try {
     await handle.sync()

@@ -1,6 +1,7 @@
 // The durable index follows what is applied, says nothing that a power cut could take back, and the log stays bounded.
 import { copyFileSync, cpSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import {
@@ -54,6 +55,21 @@ t.test('without the write-ahead log the database file alone has what was durable
   fallen.apply(entries)
   t.strictSame(await fallen.scans.stateHash(never), await store.scans.stateHash(never))
 })
+
+t.test(
+  'a few entries become durable in the write-ahead log, and no page is moved for them',
+  async t => {
+    const [directory, copy] = [temporaryDirectory(t), temporaryDirectory(t)]
+    const store = await openStore(t, directory, { checkpointMs: 5 })
+    const writtenAt = () => statSync(join(directory, FOLDER, 'state.db')).mtimeMs
+    const before = writtenAt()
+    store.apply(entriesOf(30))
+    while (store.durableIndex() < 30) await sleep(5)
+    t.equal(writtenAt(), before)
+    cpSync(directory, copy, { recursive: true })
+    t.equal((await openStore(t, copy)).appliedIndex(), 30)
+  },
+)
 
 t.test('a scan that holds up the move does not hold up the durable index', async t => {
   const [directory, copy] = [temporaryDirectory(t), temporaryDirectory(t)]

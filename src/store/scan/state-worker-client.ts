@@ -36,6 +36,10 @@ export class StateWorker {
     this.#dependencies = dependencies
   }
 
+  get isStarted(): boolean {
+    return this.#worker !== null
+  }
+
   /** @throws what the request threw in the worker, or why there is no worker any more. */
   call<R extends WorkerRequest>(request: R): Promise<WorkerAnswers[R['type']]> {
     if (LOOKING.has(request.type)) this.#publish()
