@@ -118,7 +118,7 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
     },
     {
       gateway,
-      isLeader: () => driver.status().role === 'leader',
+      isLeader: () => driver.roleStatus().role === 'leader',
       effectsOff: () => store.reads.cluster()?.effects === 'off',
       nextDueMs: () => (clockJob.holdsEnds ? null : store.reads.nextDueMs()),
       deletionsWait: () => store.reads.deletionsWait(),
@@ -142,7 +142,7 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
 function startImportJob({ state, log }: Opened, { gateway, driver }: RunningMember): ImportJob {
   return new ImportJob(importJobDefaults, {
     gateway,
-    isLeader: () => driver.status().role === 'leader',
+    isLeader: () => driver.roleStatus().role === 'leader',
     underWay: limit => state.store.reads.imports.underWay(limit),
     clock: systemClock,
     log,

@@ -27,7 +27,8 @@ export class AppliedWaiters {
     if (index <= this.#applied) return Promise.resolve()
     if (this.#waiters.length >= this.#waitersMax)
       return Promise.reject(new RaftError('overloaded', 'too many reads wait to be applied'))
-    const waiter = { ...deferred<void>(), index, deadlineMs }
+    const { promise, resolve, reject } = deferred<void>()
+    const waiter = { promise, resolve, reject, index, deadlineMs }
     this.#waiters.splice(this.#placeBehind(index), 0, waiter)
     this.#deadlines.note(deadlineMs)
     return waiter.promise

@@ -1,6 +1,6 @@
 // Applies committed entries to the state machine, a slice per turn, so that the event loop is never held for long.
 import { assert } from '../lib/index.js'
-import type { Entry, Index, Membership, RaftNode } from './core/index.js'
+import type { Entry, Index, RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { ApplyEntry, Clock, StateMachine } from './ports.js'
 
@@ -48,7 +48,7 @@ export class ApplyLoop {
     const { core, stateMachine, clock, metrics, guard, onEntry, onApplied } = this.#dependencies
     const startedMs = clock.monotonicMs()
     const entries = this.#entries.slice(this.#next, this.#next + this.#sliceEntries)
-    const slice = entries.map(entry => ({ ...entry, membership: this.#membershipAfter(entry) }))
+    const slice = entries.map(entry => this.#withMembership(entry))
     stateMachine.apply(slice)
     this.#next += slice.length
     const index = slice.at(-1)?.index ?? 0
@@ -71,7 +71,11 @@ export class ApplyLoop {
   }
 
   /** The core takes over a new membership before the state machine stores it and before later entries are applied. */
-  #membershipAfter(entry: Entry): Membership | null {
-    return entry.kind === 'membership' ? this.#dependencies.core.applyMembershipChange(entry) : null
+  #withMembership(entry: Entry): ApplyEntry {
+    const { index, term, kind, timeMs, data } = entry
+    const { core } = this.#dependencies
+    const membership = kind === 'membership' ? core.applyMembershipChange(entry) : null
+    // No spread: in Node 20, `{ ...entry, more }` gives every object a shape of its own, which slows all who read it.
+    return { index, term, kind, timeMs, data, membership }
   }
 }

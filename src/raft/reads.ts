@@ -59,11 +59,11 @@ export class Reads {
   wait(quorum: boolean, deadlineMs: number): Promise<Index> {
     if (this.#callerCount >= this.#options.callersMax)
       return Promise.reject(new RaftError('overloaded', 'too many reads wait for the leader'))
-    const caller = { ...deferred<Index>(), deadlineMs }
-    this.#lanes[quorum ? 1 : 0].gathered.push(caller)
+    const { promise, resolve, reject } = deferred<Index>()
+    this.#lanes[quorum ? 1 : 0].gathered.push({ promise, resolve, reject, deadlineMs })
     this.#callerCount += 1
     this.#deadlines.note(deadlineMs)
-    return caller.promise
+    return promise
   }
 
   /** Asks for everyone who came since the last question. Called once a turn. */

@@ -1,7 +1,7 @@
 // Applies a batch of committed entries to the rows, through the ledger, inside the caller's transaction.
 
 import type { Ledger } from '../ledger/index.js'
-import { assert, unreachable } from '../lib/index.js'
+import { AssertionError, assert, unreachable } from '../lib/index.js'
 import type { ApplyEntry } from '../raft/index.js'
 import { decodeRequest } from './codec/request-codec.js'
 import type { SqliteRows } from './rows.js'
@@ -15,10 +15,11 @@ export function applyEntries(
   const decided: AppliedRequest[] = []
   const { state } = rows
   for (const entry of entries) {
-    assert(
-      entry.index === state.appliedIndex + 1,
-      `entry ${entry.index} does not follow the applied entry ${state.appliedIndex}`,
-    )
+    if (entry.index !== state.appliedIndex + 1) {
+      throw new AssertionError(
+        `entry ${entry.index} does not follow the applied entry ${state.appliedIndex}`,
+      )
+    }
     switch (entry.kind) {
       case 'command': {
         const request = decodeRequest(entry.data)

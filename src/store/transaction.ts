@@ -4,7 +4,7 @@ import type { Clock } from '../raft/index.js'
 import type { Database, Statement } from './open.js'
 
 /** A transaction is committed after this long, ms, or with so many entries in it, whichever comes first. */
-const OPEN_MS_MAX = 25
+const OPEN_MS_MAX = 250
 const OPEN_ENTRIES_MAX = 1024
 
 export type TransactionDependencies = {

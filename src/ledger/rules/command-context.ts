@@ -98,9 +98,8 @@ export class CommandContext {
   ): void {
     const { revision, timeMs, origin } = this
     const n = this.changeCount
-    const place = regionId === null ? {} : { regionId }
-    const what = { action, entity, entityId, ...place, before, after }
-    this.rows.addChange({ revision, n, timeMs, origin, ...what })
+    const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
+    this.rows.addChange(regionId === null ? change : { regionId, ...change })
     this.changeCount += 1
     this.state.tagUses.changed(entity, before, after)
   }

@@ -1,5 +1,5 @@
 // Which rule decides which command. An unknown command throws: this node must not skip what others apply.
-import { assert } from '../../lib/index.js'
+import { AssertionError } from '../../lib/index.js'
 import { COMMAND_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { markMailed, reviewAlerts } from './alerts.js'
@@ -186,11 +186,14 @@ const rules: Rules = {
 
 /** @throws when this program does not know the version or the type of the command. */
 export function decide(context: CommandContext, version: number, command: Command): Decision {
-  assert(
-    version >= 1 && version <= COMMAND_VERSION,
-    `command version ${version} is not known to this program, which knows versions up to ${COMMAND_VERSION}`,
-  )
-  assert(Object.hasOwn(rules, command.type), `unknown command: ${JSON.stringify(command)}`)
+  // Not `assert`: its message would be put together for every command.
+  if (!(version >= 1 && version <= COMMAND_VERSION)) {
+    throw new AssertionError(
+      `command version ${version} is not known to this program, which knows versions up to ${COMMAND_VERSION}`,
+    )
+  }
+  if (!Object.hasOwn(rules, command.type))
+    throw new AssertionError(`unknown command: ${JSON.stringify(command)}`)
   // The table's type says that the rule is one for this very command.
   const rule = rules[command.type] as (context: CommandContext, command: Command) => Decision
   return rule(context, command)

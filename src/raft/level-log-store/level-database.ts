@@ -2,6 +2,7 @@
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { Level } from 'level'
+import { assert } from '../../lib/index.js'
 import type { Index } from '../core/index.js'
 import { DirectoryInUseError } from '../data-directory/directory-lock.js'
 import { syncDirectory } from '../data-directory/durable-file.js'
@@ -54,6 +55,25 @@ export async function openLogDatabase(
     throw openError(directory, error)
   }
   return { database, droppedBytes: await readDroppedBytes(directory) }
+}
+
+export type Operation =
+  | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
+  | { readonly type: 'del'; readonly key: Uint8Array }
+
+/** What abstract-level asks of each of its implementations. */
+type Implementation = {
+  _batch(operations: readonly Operation[], options: { readonly sync: boolean }): Promise<void>
+}
+
+/** All or nothing. Skips the encodings and hooks of `batch`, which bytes do not need and which cost more than the rest of the call. */
+export function writeBatch(
+  database: LogDatabase,
+  operations: readonly Operation[],
+  sync: boolean,
+): Promise<void> {
+  assert(database.status === 'open', 'The log is open.')
+  return (database as unknown as Implementation)._batch(operations, { sync })
 }
 
 /** @returns true when there is no database yet. LevelDB would also make an empty one where only CURRENT was lost. */

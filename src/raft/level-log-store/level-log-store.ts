@@ -7,7 +7,14 @@ import { LogDamagedError, LogStoreFailedError } from './errors.js'
 import { encodeGroup, type GroupBounds, type LogPoint, splitGroups } from './group-codec.js'
 import { GroupIndex } from './group-index.js'
 import { type CompactionMark, chainStart, emptyHead, encodeHead, type Head } from './head-codec.js'
-import { groupKey, headKey, type LogDatabase, openLogDatabase } from './level-database.js'
+import {
+  groupKey,
+  headKey,
+  type LogDatabase,
+  type Operation,
+  openLogDatabase,
+  writeBatch,
+} from './level-database.js'
 import { type GroupRef, groupsBetween, LogWalk, readHead, walkLog } from './log-walk.js'
 
 export type LevelLogStoreOptions = {
@@ -26,9 +33,6 @@ const groupBytesMaxDefault = 1024 * 1024
 const deletesPerBatch = 512
 
 type Mark = { readonly index: Index; readonly term: number; readonly timeMs: number }
-type Operation =
-  | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
-  | { readonly type: 'del'; readonly key: Uint8Array }
 /** What stays of the log below an index, and what LevelDB must do so that only this stays. */
 type Cut = {
   readonly tail: LogPoint
@@ -55,6 +59,7 @@ export class LevelLogStore implements LogStore {
   #head: Head
   /** The call before; each waits for it, so that calls that overlap are simply done in order. */
   #turn: Promise<void> = Promise.resolve()
+  #callsOpen = 0
   /** Set once and for good. */
   #failure: LogDamagedError | LogStoreFailedError | null = null
 
@@ -119,8 +124,8 @@ export class LevelLogStore implements LogStore {
     return head
   }
 
-  async append(batch: LogBatch): Promise<void> {
-    await this.#inTurn('written', () => this.#append(batch))
+  append(batch: LogBatch): Promise<void> {
+    return this.#inTurn('written', () => this.#append(batch))
   }
 
   async #append({ hardState, entries, sync }: LogBatch): Promise<void> {
@@ -137,7 +142,7 @@ export class LevelLogStore implements LogStore {
     const { last, compacted } = this.#head
     assert(first.index > compacted.index, 'Nothing is written below the compaction mark.')
     assert(first.index <= last.index + 1, 'Entries are appended without a gap.')
-    const cut = await this.#cutAt(first.index)
+    const cut = first.index > last.index ? this.#uncut() : await this.#cutAt(first.index)
     assert(first.term >= cut.tail.term, 'Terms never fall along the log.')
     const added = cut.rewritten === null ? [] : [cut.rewritten]
     let tail = cut.tail
@@ -154,16 +159,17 @@ export class LevelLogStore implements LogStore {
 
   async #commit(operations: readonly Operation[], head: Head, sync: boolean): Promise<void> {
     const put: Operation = { type: 'put', key: headKey, value: encodeHead(head) }
-    await this.#database.batch([...operations, put], { sync })
+    await writeBatch(this.#database, [...operations, put], sync)
     this.#head = head
+  }
+
+  #uncut(): Cut {
+    return { tail: this.#head.last, operations: [], kept: this.#groups.count, rewritten: null }
   }
 
   /** Everything at `index` and beyond goes. Reads only when `index` lies inside a group, which is then rewritten. */
   async #cutAt(index: Index): Promise<Cut> {
-    const { last, compacted } = this.#head
-    if (index === last.index + 1) {
-      return { tail: last, operations: [], kept: this.#groups.count, rewritten: null }
-    }
+    const { compacted } = this.#head
     if (index === compacted.index + 1) {
       return { tail: compacted, operations: this.#deletions(0), kept: 0, rewritten: null }
     }
@@ -222,7 +228,7 @@ export class LevelLogStore implements LogStore {
     while (count > 0) {
       const firsts = this.#groups.dropLowest(Math.min(count, deletesPerBatch))
       const operations = firsts.map(first => ({ type: 'del' as const, key: groupKey(first) }))
-      await this.#database.batch(operations, { sync: false })
+      await writeBatch(this.#database, operations, false)
       count -= firsts.length
     }
   }
@@ -278,8 +284,9 @@ export class LevelLogStore implements LogStore {
     return entries
   }
 
+  /** With no call before it, the step begins at once: the disk works while the caller applies entries. */
   #inTurn<T>(done: string, step: () => Promise<T>): Promise<T> {
-    const result = this.#turn.then(async () => {
+    const run = async (): Promise<T> => {
       if (this.#failure !== null) throw this.#failure
       try {
         return await step()
@@ -287,8 +294,11 @@ export class LevelLogStore implements LogStore {
         this.#failure = this.#asFailure(done, error)
         throw this.#failure
       }
-    })
-    const next = (): void => {}
+    }
+    const result = this.#callsOpen++ === 0 ? run() : this.#turn.then(run)
+    const next = (): void => {
+      this.#callsOpen--
+    }
     this.#turn = result.then(next, next)
     return result
   }

@@ -16,7 +16,7 @@ export function unpack(bytes: Uint8Array): unknown {
 /** A format's number in front of its packed value. */
 export function packAs(format: number, value: unknown): Uint8Array {
   const packed = pack(value)
-  const bytes = new Uint8Array(packed.length + 1)
+  const bytes = Buffer.allocUnsafe(packed.length + 1)
   bytes[0] = format
   bytes.set(packed, 1)
   return bytes

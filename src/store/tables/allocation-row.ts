@@ -1,5 +1,6 @@
 // One allocation as a row, in the order of ALLOCATION_COLUMNS.
 import {
+  ADDRESS_BYTES,
   type Allocation,
   addressToBytes,
   allocationKinds,
@@ -38,7 +39,7 @@ export type AllocationRaw = [
 ]
 
 export function allocationToRaw(row: Allocation): AllocationRaw {
-  const first = addressToBytes(row.first)
+  const first = blobOf(row.first)
   const [mac, formerMacs, details] = detailsToRaw(row.details)
   return [
     row.id,
@@ -46,7 +47,7 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
     row.vrfId,
     row.family,
     first,
-    row.last === row.first ? first : addressToBytes(row.last),
+    row.last === row.first ? first : blobOf(row.last),
     allocationKinds.codeOf(row.kind),
     row.prefixLength,
     row.hostname,
@@ -64,6 +65,11 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
     formerMacs,
     details,
   ]
+}
+
+/** From Node's pool: a new array would have to be moved out of the heap before SQLite can read it. */
+function blobOf(address: bigint): Uint8Array {
+  return addressToBytes(address, Buffer.allocUnsafe(ADDRESS_BYTES))
 }
 
 export function allocationOf(raw: AllocationRaw): Allocation {

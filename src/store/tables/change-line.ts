@@ -104,5 +104,6 @@ export function nextHash(previous: Uint8Array, line: string): Uint8Array {
   if (scratch.length < bytesMax) scratch = Buffer.allocUnsafe(bytesMax)
   scratch.set(previous)
   const bytes = HASH_BYTES + scratch.write(line, HASH_BYTES)
-  return hashOnce('sha256', scratch.subarray(0, bytes), 'buffer')
+  // By way of text, the hash lands in Node's pool of small buffers: memory of its own costs more than hashing.
+  return Buffer.from(hashOnce('sha256', scratch.subarray(0, bytes), 'binary'), 'binary')
 }
