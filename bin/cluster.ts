@@ -23,7 +23,7 @@ await refuseTakenPorts()
 /** By chance, to tell this cluster from another that answers on the same port. */
 const clusterId = randomInt(1, CLUSTER_ID_MAX)
 const directory = mkdtempSync(join(tmpdir(), 'ipam-cluster-'))
-writeFileSync(join(directory, 'secret'), randomBytes(32).toString('hex'))
+writeFileSync(join(directory, 'secret'), randomBytes(32).toString('hex'), { mode: 0o600 })
 writeFileSync(
   join(directory, 'cluster.yaml'),
   [
@@ -37,7 +37,7 @@ writeFileSync(
   ].join('\n'),
 )
 
-const program = fileURLToPath(new URL('./ipam.js', import.meta.url))
+const program = fileURLToPath(new URL('../bin/ipam.js', import.meta.url))
 // The nodes' standard output goes nowhere, so the first admin's password is made up here.
 const password = process.env.IPAM_ADMIN_PASSWORD || randomBytes(12).toString('base64url')
 const environment = { ...process.env, IPAM_ADMIN_PASSWORD: password }

@@ -1,32 +1,5 @@
-#!/usr/bin/env -S node --max-semi-space-size=8
-// The program `ipam`. Node's flag keeps the memory of a node under load down by a third; `npm start` gives it, too.
-import { once } from 'node:events'
-import { createProgram, exitCodes, runProgram } from '../src/cli/index.js'
-import { localClusterCommands, localCommands } from '../src/cli/local/index.js'
+#!/usr/bin/env node
+// The program `ipam`. It gives Node no flags for V8: with any of them, Node compiles its own modules anew at each start.
+import { loadPart } from './load-part.js'
 
-const { stdout, stderr } = process
-const surroundings = {
-  environment: process.env,
-  stdout: (text: string) => void stdout.write(text),
-  stderr: (text: string) => void stderr.write(text),
-  writeBytes: async (bytes: Uint8Array) => {
-    if (!stdout.write(bytes)) await once(stdout, 'drain')
-  },
-  isTerminal: stderr.isTTY === true,
-  columns: stdout.isTTY ? stdout.columns : null,
-}
-const isDaemon = process.argv[2] === 'serve'
-// Whoever read our output has heard enough (`ipam list | head`): a command is done then, but for a backup, of which
-// every byte counts. A daemon goes on.
-stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (isDaemon && error.code === 'EPIPE') return
-  const isEnough = error.code === 'EPIPE' && !process.argv.includes('backup')
-  if (!isEnough) stderr.write(`error: the output cannot be written: ${error.message}\n`)
-  process.exit(isEnough ? exitCodes.done : exitCodes.refused)
-})
-stderr.on('error', () => {
-  if (!isDaemon) process.exit(exitCodes.refused)
-})
-
-const program = createProgram(surroundings, localCommands, localClusterCommands)
-process.exitCode = await runProgram(program, process.argv.slice(2), surroundings)
+loadPart(new URL('../program/commands.cjs', import.meta.url))

@@ -1,4 +1,4 @@
-// From TypeScript to dist/: the program in dist/bin, and for the tests each file by itself, with its types checked.
+// From TypeScript to dist/: the program in dist/program and dist/bin, and for the tests each file by itself, with its types checked.
 import { execFileSync } from 'node:child_process'
 import {
   existsSync,

@@ -1,13 +1,14 @@
-// From TypeScript to dist/bin: the program and the packages it uses as a few files. A node made of a thousand files starts
-// in twice the time and takes 15 MB more memory.
+// From TypeScript to dist/program: the program and the packages it uses as a few files, with dist/bin to start it. A node
+// made of a thousand files starts in twice the time and takes 15 MB more memory.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { translator } from './packages.mjs'
 import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
-const target = join(root, 'dist', 'bin')
+const target = join(root, 'dist', 'program')
+const bin = join(root, 'dist', 'bin')
 /** They stay packages of their own: compiled for each machine, or in need of files beside them. */
 const apart = [
   ...['better-sqlite3', 'classic-level', 'msgpackr-extract', '@node-rs/*'],
@@ -18,34 +19,90 @@ const banner = {
   js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
 }
 
+/**
+ * Of Express the program uses the Router alone. The rest (body parsers, tables of character sets and file types) cannot
+ * be shaken out, and was a quarter of all that a node reads at its start.
+ */
+const routerOfExpress = {
+  name: 'router-of-express',
+  setup(build) {
+    build.onLoad({ filter: /node_modules[\\/]express[\\/]index\.js$/ }, () => ({
+      contents: "export { default as Router } from 'router'",
+    }))
+  },
+}
+
+/** Most commands need no node: it is a part of its own, loaded by those that do. */
+const nodeApart = {
+  name: 'node-apart',
+  setup(build) {
+    build.onResolve({ filter: /\.\.\/node\/index\.js$/ }, () => ({
+      path: 'node',
+      namespace: 'part',
+    }))
+    build.onLoad({ filter: /^node$/, namespace: 'part' }, () => ({
+      contents: "module.exports = loadPart(new URL('./node.cjs', importMetaUrl))",
+    }))
+  },
+}
+
+const common = {
+  absWorkingDir: root,
+  outdir: target,
+  // All in one folder: a thread is started by the name of its file, beside whoever starts it.
+  entryNames: '[name]',
+  bundle: true,
+  platform: 'node',
+  target: 'node20',
+  external: apart,
+  sourcemap: true,
+  sourcesContent: false,
+  legalComments: 'none',
+  // Blanks and comments take memory, too; names stay, for whoever reads a stack.
+  minifySyntax: true,
+  minifyWhitespace: true,
+  lineLimit: 160,
+  logLevel: 'silent',
+  metafile: true,
+}
+const modules = { ...common, format: 'esm', banner }
+/** One function each, as bin/load-part.ts expects. */
+const parts = {
+  ...common,
+  format: 'cjs',
+  outExtension: { '.js': '.cjs' },
+  banner: { js: '(function (module, require, loadPart, importMetaUrl) {' },
+  footer: { js: '})' },
+  define: { 'import.meta.url': 'importMetaUrl' },
+  supported: { 'dynamic-import': false },
+}
+
+/** CommonJS, as Node's loader of modules would take a tenth of a short command's time. */
+const starter = {
+  ...common,
+  entryPoints: ['bin/ipam.ts'],
+  outdir: bin,
+  format: 'cjs',
+  banner: { js: "const importMetaUrl = require('node:url').pathToFileURL(__filename);" },
+  define: parts.define,
+}
+
 export async function bundle() {
-  const { metafile } = await require(translator()).build({
-    absWorkingDir: root,
-    entryPoints: [join('bin', 'ipam.ts'), join('bin', 'cluster.ts'), ...threads('src')],
-    outdir: target,
-    // All in one folder: a thread is started by the name of its file, beside whoever starts it.
-    entryNames: '[name]',
-    bundle: true,
-    splitting: true,
-    format: 'esm',
-    platform: 'node',
-    target: 'node20',
-    external: apart,
-    banner,
-    sourcemap: true,
-    sourcesContent: false,
-    legalComments: 'none',
-    // Blanks and comments take memory, too; names stay, for whoever reads a stack.
-    minifySyntax: true,
-    minifyWhitespace: true,
-    lineLimit: 160,
-    logLevel: 'silent',
-    metafile: true,
-  })
-  const written = new Set(Object.keys(metafile.outputs).map(path => basename(path)))
-  for (const name of readdirSync(target))
-    if (!written.has(name)) rmSync(join(target, name), { recursive: true })
-  writeFileSync(join(target, 'LICENSES.txt'), licences(Object.keys(metafile.inputs)))
+  const builds = [
+    starter,
+    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [nodeApart] },
+    { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [routerOfExpress] },
+    { ...modules, entryPoints: ['bin/cluster.ts', ...threads('src')], splitting: true },
+  ]
+  const results = await Promise.all(builds.map(options => require(translator()).build(options)))
+  const files = which => results.flatMap(({ metafile }) => Object.keys(metafile[which]))
+  const written = new Set(files('outputs').map(path => join(root, path)))
+  for (const folder of [bin, target])
+    for (const path of readdirSync(folder).map(name => join(folder, name)))
+      if (!written.has(path)) rmSync(path, { recursive: true, force: true })
+  writeFileSync(join(bin, 'package.json'), '{ "type": "commonjs" }\n')
+  writeFileSync(join(bin, 'cluster.js'), "import('../program/cluster.js')\n")
+  writeFileSync(join(target, 'LICENSES.txt'), licences(files('inputs')))
 }
 
 /** `…-worker.ts`, the files that run in threads of their own. */

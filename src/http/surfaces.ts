@@ -70,32 +70,44 @@ export function allowedMethods(mounted: Mounted, path: string): string[] {
 type Handle = (request: unknown, response: unknown, done: (error?: unknown) => void) => void
 
 function mount(surface: Surface, limits: Limits): Mounted {
-  const router = Router({ caseSensitive: true })
+  const endpoints = surface.routes.map(
+    route => new Endpoint(route, limits.gateOf(surface, route), shownOf(surface, route)),
+  )
   const shortcuts = new Shortcuts()
-  const patterns: { pattern: RegExp; method: string }[] = []
-  for (const route of surface.routes) {
-    const endpoint = new Endpoint(route, limits.gateOf(surface, route), shownOf(surface, route))
+  for (const endpoint of endpoints)
+    for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
+  // Most nodes never need these two, so a start does not wait for them.
+  let router: Handle | null = null
+  let patterns: Mounted['patterns'] | null = null
+  return {
+    surface,
+    get patterns() {
+      patterns ??= surface.routes.flatMap(({ method, paths }) =>
+        paths.map(path => ({ pattern: patternOf(path), method })),
+      )
+      return patterns
+    },
+    unroutedGate: limits.unroutedGateOf(surface),
+    run: (call, done) => {
+      const endpoint = shortcuts.find(call.request)
+      if (endpoint !== null) return void endpoint.run(call)
+      router ??= routerOf(endpoints)
+      router(call.request, call.response, done)
+    },
+  }
+}
+
+function routerOf(endpoints: readonly Endpoint[]): Handle {
+  const router = Router({ caseSensitive: true })
+  for (const endpoint of endpoints) {
+    const { method, paths } = endpoint.route
     const handler = (request: unknown) => {
       const { call } = request as RoutedRequest
       if (call !== null) void endpoint.run(call)
     }
-    for (const path of route.paths) {
-      patterns.push({ pattern: patternOf(path), method: route.method })
-      router[route.method.toLowerCase() as 'get'](path, handler)
-      shortcuts.add(route.method, path, endpoint)
-    }
+    for (const path of paths) router[method.toLowerCase() as 'get'](path, handler)
   }
-  const handle = router as unknown as Handle
-  return {
-    surface,
-    patterns,
-    unroutedGate: limits.unroutedGateOf(surface),
-    run: (call, done) => {
-      const endpoint = shortcuts.find(call.request)
-      if (endpoint === null) handle(call.request, call.response, done)
-      else void endpoint.run(call)
-    },
-  }
+  return router as unknown as Handle
 }
 
 /** Of a route that changes something. */

@@ -17,7 +17,7 @@ export function startWorker(
   resourceLimits: ResourceLimits = {},
 ): Worker {
   const settings = { ...NOTHING_INHERITED, workerData, resourceLimits }
-  if (import.meta.url.endsWith('.js')) return new Worker(entry, settings)
+  if (!import.meta.url.endsWith('.ts')) return new Worker(entry, settings)
   const code = `import('tsx/esm/api').then(loader => { loader.register(); return import(${JSON.stringify(entry.href)}) })`
   return new Worker(code, { ...settings, eval: true })
 }

@@ -1,7 +1,7 @@
 // Real daemons on loopback: started, killed and restarted by id, each with its own data directory.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
-import { createWriteStream, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createWriteStream, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:net'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -16,14 +16,6 @@ export function projectRoot(): string {
 
 export function ipamProgram(): string {
   return join(projectRoot(), 'dist', 'bin', 'ipam.js')
-}
-
-/** What `npm start` gives node itself. */
-function shippedFlags(): string[] {
-  const { scripts } = JSON.parse(readFileSync(join(projectRoot(), 'package.json'), 'utf8'))
-  const flags = / node ((?:--\S+ )*)dist\/bin\/ipam\.js/.exec(scripts.start)?.[1]
-  if (flags === undefined) throw new Error('npm start does not start dist/bin/ipam.js')
-  return flags.split(' ').filter(flag => flag !== '')
 }
 
 /**
@@ -100,7 +92,6 @@ export class Daemon {
       '-u',
       'NODE_OPTIONS',
       process.execPath,
-      ...shippedFlags(),
       ...nodeArgs,
       ...extra,
       program,
@@ -108,7 +99,8 @@ export class Daemon {
     ]
     const child = spawn('env', [...command, ...args], {
       stdio: ['ignore', outputFile === undefined ? 'ignore' : 'pipe', 'pipe'],
-      env: { ...process.env, ...environment },
+      // Node reads extra certificates before anything else, which can take as long as the rest of a start.
+      env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...environment },
     })
     if (outputFile !== undefined) child.stdout?.pipe(createWriteStream(outputFile, { flags: 'a' }))
     child.stderr?.pipe(createWriteStream(logFile, { flags: 'a' }))
@@ -160,6 +152,8 @@ export type ClusterOptions = {
   readonly nodes: number
   readonly nodeArgs?: readonly string[]
   readonly environment?: { readonly [name: string]: string }
+  /** Another one than this checkout's. */
+  readonly program?: string
   /** Where they listen, of all that is free. */
   readonly ports?: typeof PORTS
 }
@@ -191,6 +185,7 @@ export async function makeCluster(options: ClusterOptions): Promise<Daemon[]> {
       url: `http://${api}`,
       logFile: join(directory, `node-${nodeId}.log`),
       args: ['--config', configFile, '--node', String(nodeId), '--data-dir', dataDirectory],
+      ...(options.program === undefined ? {} : { program: options.program }),
       ...(options.nodeArgs === undefined ? {} : { nodeArgs: options.nodeArgs }),
       ...(options.environment === undefined ? {} : { environment: options.environment }),
     })

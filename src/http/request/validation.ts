@@ -11,7 +11,14 @@ export const FILTERS = 'filters'
 const MISSING = 'it is missing'
 const UNKNOWN = 'it is not known here'
 
-const ajv = new Ajv({ verbose: true, strict: true, allowUnionTypes: false })
+// TypeBox makes valid schemas; to check them against the meta-schema would hold up a node's first request.
+const ajv = new Ajv({
+  verbose: true,
+  strict: true,
+  allowUnionTypes: false,
+  meta: false,
+  validateSchema: false,
+})
 ajv.addVocabulary([SAYS, FILTERS])
 
 /** @throws ApiError 400 */

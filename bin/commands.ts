@@ -1,0 +1,35 @@
+// Runs the command line of this process.
+import { once } from 'node:events'
+import { createProgram, exitCodes, runProgram } from '../src/cli/index.js'
+import { localClusterCommands, localCommands } from '../src/cli/local/index.js'
+
+const { stdout, stderr } = process
+const surroundings = {
+  environment: process.env,
+  stdout: (text: string) => void stdout.write(text),
+  stderr: (text: string) => void stderr.write(text),
+  writeBytes: async (bytes: Uint8Array) => {
+    if (!stdout.write(bytes)) await once(stdout, 'drain')
+  },
+  isTerminal: stderr.isTTY === true,
+  columns: stdout.isTTY ? stdout.columns : null,
+}
+const isDaemon = process.argv[2] === 'serve'
+// Whoever read our output has heard enough (`ipam list | head`): a command is done then, but for a backup, of which
+// every byte counts. A daemon goes on.
+stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (isDaemon && error.code === 'EPIPE') return
+  const isEnough = error.code === 'EPIPE' && !process.argv.includes('backup')
+  if (!isEnough) stderr.write(`error: the output cannot be written: ${error.message}\n`)
+  process.exit(isEnough ? exitCodes.done : exitCodes.refused)
+})
+stderr.on('error', () => {
+  if (!isDaemon) process.exit(exitCodes.refused)
+})
+
+const program = createProgram(surroundings, localCommands, localClusterCommands)
+// A command that is left waiting for something that never comes has not succeeded.
+process.exitCode = exitCodes.refused
+void runProgram(program, process.argv.slice(2), surroundings).then(exitCode => {
+  process.exitCode = exitCode
+})
