@@ -1,19 +1,22 @@
 // npm run bench: three nodes with real fsync, beside three etcd nodes on the same machine. The two take turns of a second,
-// so that what else the machine does falls on both; the ratio is the median of the turns' ratios.
-// BENCH_TURNS (8), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15).
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+// so that what else the machine does falls on both; figures are medians of the turns.
+// BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15).
+// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js: that one takes turns as well, for before and after.
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { makeCluster } from '../support/processes.js'
+import { type Daemon, makeCluster } from '../support/processes.js'
 import { type Figures, measure } from './closed-loop.js'
 import { type EtcdCluster, startEtcd } from './etcd-cluster.js'
+import { median, print } from './figures.js'
+import { memoryOf } from './memory.js'
 import { requestBytes } from './raw-client.js'
 
-const TURNS = Number(process.env.BENCH_TURNS ?? 8)
+const TURNS = Number(process.env.BENCH_TURNS ?? 9)
 const TURN_SECONDS = 1
 /** So many keys, written over and over. */
 const ETCD_KEYS_PER_CLIENT = 200
-const WARM_UP_CLIENTS = 64
+const WARM_UP_CLIENTS = 16
 const WARM_UP_SECONDS = Number(process.env.BENCH_WARM_UP_SECONDS ?? 15)
 const READ_CLIENTS = 64
 const BLOCK_CLIENTS = [1, 64]
@@ -23,14 +26,19 @@ const CLIENTS = (process.env.BENCH_CLIENTS ?? '1,16,64,256').split(',').map(Numb
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
 const daemons = await makeCluster({ directory: join(directory, 'ipam'), nodes: 3 })
+const program = process.env.IPAM_OLDER_PROGRAM
+const older = program
+  ? await makeCluster({ directory: join(directory, 'older'), nodes: 3, program })
+  : []
+const nodes = [...daemons, ...older]
 let etcd: EtcdCluster | null = null
 try {
-  for (const daemon of daemons) daemon.start()
-  await Promise.all(daemons.map(daemon => daemon.ready()))
+  for (const daemon of nodes) daemon.start()
+  await Promise.all(nodes.map(daemon => daemon.ready()))
   etcd = await startEtcd(join(directory, 'etcd'))
-  await run(daemons.map(daemon => new URL(daemon.url)))
+  await run()
 } finally {
-  await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
+  await Promise.all(nodes.map(daemon => daemon.end('SIGTERM')))
   await etcd?.stop()
   rmSync(directory, { recursive: true })
 }
@@ -44,16 +52,16 @@ type Contest = {
   readonly theirs: Requests
 }
 
-async function run(urls: readonly URL[]): Promise<void> {
+async function run(): Promise<void> {
   print(
     `three nodes each, ${TURNS} turns of ${TURN_SECONDS} s a figure, clients spread over the nodes`,
   )
   if (etcd === null) print('etcd is not installed: there is nothing to compare with')
   else print(`beside etcd ${etcd.version}`)
   printMemory('memory fresh')
-  const network = await post(urls[0] as URL, '/api/v1/networks', { cidr: '10.0.0.0/8' })
+  const network = await create('/api/v1/networks', { cidr: '10.0.0.0/8' })
   const allocate = { network_id: network.id, hostname: 'bench' }
-  const allocation = await post(urls[0] as URL, '/api/v1/allocations', allocate)
+  const allocation = await create('/api/v1/allocations', allocate)
   const key = Buffer.from('bench').toString('base64')
   const value = Buffer.from('x'.repeat(256)).toString('base64')
   if (etcd !== null) await post(etcd.urls[0] as URL, '/v3/kv/put', { key, value })
@@ -71,7 +79,7 @@ async function run(urls: readonly URL[]): Promise<void> {
       ),
   })
   const pool = { name: 'bench', pool_type: 'ipv4', cidr: '11.0.0.0/8' }
-  await post(urls[0] as URL, '/api/v1/ip-pools', pool)
+  await create('/api/v1/ip-pools', pool)
   const blocks = (clients: number): Contest => ({
     ...writes(clients),
     name: `allocate a /30, ${clients} clients | etcd put`,
@@ -90,7 +98,7 @@ async function run(urls: readonly URL[]): Promise<void> {
     theirs: url => [requestBytes('POST', new URL('/v3/kv/range', url), { key, serializable })],
   })
   // Servers run for months: what is measured is code that was compiled, on both sides.
-  await measureBoth(urls, writes(WARM_UP_CLIENTS), WARM_UP_SECONDS)
+  await measureAll(writes(WARM_UP_CLIENTS), WARM_UP_SECONDS)
   const contests = [
     ...CLIENTS.map(writes),
     ...BLOCK_CLIENTS.map(blocks),
@@ -100,7 +108,7 @@ async function run(urls: readonly URL[]): Promise<void> {
   for (const contest of contests) {
     const turns: Turn[] = []
     for (let turn = 0; turn < TURNS; turn++) {
-      turns.push(await measureBoth(urls, contest, TURN_SECONDS))
+      turns.push(await measureAll(contest, TURN_SECONDS, turn))
     }
     report(contest.name, turns)
     if (contest.name.startsWith('allocate a /30')) reportBesideGoIpam(turns)
@@ -108,20 +116,35 @@ async function run(urls: readonly URL[]): Promise<void> {
   printMemory('memory after')
 }
 
-type Turn = { readonly ours: Figures; readonly theirs: Figures | null }
+type Turn = {
+  readonly ours: Figures
+  readonly theirs: Figures | null
+  readonly older: Figures | null
+}
 
-async function measureBoth(urls: readonly URL[], contest: Contest, seconds: number): Promise<Turn> {
-  const { clients, status: expectedStatus } = contest
-  const ours = await measure({ urls, clients, seconds, expectedStatus, requests: contest.ours })
-  if (etcd === null) return { ours, theirs: null }
-  const theirs = await measure({
-    urls: etcd.urls,
-    clients,
-    seconds,
-    expectedStatus: 200,
-    requests: contest.theirs,
-  })
-  return { ours, theirs }
+/** @param turn moves the clients on by one node: a single client meets leader and followers alike, on every side */
+async function measureAll(contest: Contest, seconds: number, turn = 0): Promise<Turn> {
+  const on = (all: readonly URL[], expectedStatus: number, requests: Requests) => {
+    const urls = all.map((_, n) => all[(n + turn) % all.length] as URL)
+    return measure({ urls, clients: contest.clients, seconds, expectedStatus, requests })
+  }
+  const onIpam = (cluster: readonly Daemon[]) =>
+    on(
+      cluster.map(({ url }) => new URL(url)),
+      contest.status,
+      contest.ours,
+    )
+  return {
+    ours: await onIpam(daemons),
+    theirs: etcd === null ? null : await on(etcd.urls, 200, contest.theirs),
+    older: older.length === 0 ? null : await onIpam(older),
+  }
+}
+
+/** To this program's cluster and to the older one's, which give the same ids. */
+async function create(path: string, body: object): Promise<{ id: string }> {
+  if (older[0] !== undefined) await post(new URL(older[0].url), path, body)
+  return post(new URL((daemons[0] as Daemon).url), path, body)
 }
 
 async function post(url: URL, path: string, body: object): Promise<{ id: string }> {
@@ -135,16 +158,20 @@ async function post(url: URL, path: string, body: object): Promise<{ id: string 
 }
 
 function report(work: string, turns: readonly Turn[]): void {
-  const figures = (of: readonly Figures[]): string => {
-    const of50 = (pick: (one: Figures) => number) => median(of.map(pick))
-    const [p50, p99] = [of50(one => one.p50Ms), of50(one => one.p99Ms)]
-    return `${Math.round(of50(one => one.perSecond))}/s p50 ${p50.toFixed(2)} p99 ${p99.toFixed(2)} ms`
+  const ours = medians(turns.map(turn => turn.ours))
+  const text = ({ perSecond, p50Ms, p99Ms }: Figures) =>
+    `${Math.round(perSecond)}/s p50 ${p50Ms.toFixed(2)} p99 ${p99Ms.toFixed(2)} ms`
+  const beside = (side: 'theirs' | 'older') => {
+    const other = medians(turns.flatMap(turn => turn[side] ?? []))
+    return `${text(other)} | ${(ours.perSecond / other.perSecond).toFixed(2)} x`
   }
-  const both = turns.filter((turn): turn is Turn & { theirs: Figures } => turn.theirs !== null)
-  const ratio = median(both.map(({ ours, theirs }) => ours.perSecond / theirs.perSecond))
-  const theirs =
-    both.length === 0 ? '-' : `${figures(both.map(turn => turn.theirs))} | ${ratio.toFixed(2)} x`
-  print(`${work}: ${figures(turns.map(turn => turn.ours))} | ${theirs}`)
+  print(`${work}: ${text(ours)} | ${etcd === null ? '-' : beside('theirs')}`)
+  if (older.length > 0) print(`  older program: ${beside('older')}`)
+}
+
+function medians(all: readonly Figures[]): Figures {
+  const of = (name: keyof Figures) => median(all.map(one => one[name]))
+  return { perSecond: of('perSecond'), p50Ms: of('p50Ms'), p99Ms: of('p99Ms'), count: of('count') }
 }
 
 function reportBesideGoIpam(turns: readonly Turn[]): void {
@@ -155,20 +182,8 @@ function reportBesideGoIpam(turns: readonly Turn[]): void {
   print(`  beside go-ipam's published child prefixes: ${published.join(', ')}`)
 }
 
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
-}
-
 function printMemory(label: string): void {
-  const megabytes = (pid: number): number => {
-    const kilobytes = /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]
-    return Math.round(Number(kilobytes) / 1024)
-  }
-  const ours = daemons.map(daemon => megabytes(daemon.pid)).join(', ')
-  const theirs = etcd === null ? '-' : etcd.pids.map(megabytes).join(', ')
-  print(`${label}: ipam ${ours} MB | etcd ${theirs} MB`)
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`)
+  const theirs = etcd === null ? '-' : memoryOf(etcd.pids.map(pid => ({ pid })))
+  print(`${label}: ipam ${memoryOf(daemons)} | etcd ${theirs}`)
+  if (older.length > 0) print(`  older program: ${memoryOf(older)}`)
 }

@@ -4,6 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
+import { median } from './figures.js'
+
+// Reading them would add the same time to every call, and flatter the ratios.
+delete process.env.NODE_EXTRA_CA_CERTS
 
 const runs = Number(process.argv[2] ?? 10)
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
@@ -36,7 +40,6 @@ for (let run = 0; run < runs; run++) {
     times.get(name)?.push(performance.now() - start)
   }
 }
-const median = (values: number[]) => values.sort((a, b) => a - b)[values.length >> 1] ?? 0
 const [least = 1] = [...times.values()].map(median)
 for (const [name, values] of times) {
   const ms = median(values)

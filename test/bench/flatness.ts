@@ -1,6 +1,7 @@
 // npm run bench:flatness: what one allocation costs in apply at 10^4 to 10^6 live claims, contiguous and fully fragmented,
 // beside the same in an empty network; then the same for the blocks of a pool. The two take turns of a batch, so that what else the machine does falls on both.
 // BENCH_CLAIMS lists the fills. Real SQLite in a temporary directory, batches of 256 entries as under load.
+
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,6 +12,7 @@ import {
 } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { encodeRequest, Store } from '../../src/store/index.js'
+import { median } from './figures.js'
 
 const FILLS = (process.env.BENCH_CLAIMS ?? '10000,100000,1000000').split(',').map(Number)
 const BATCH = 256
@@ -166,10 +168,6 @@ function compare(full: Feeder, empty: Feeder, command: Command): string {
   const [ours, theirs] = [median(turns.map(turn => turn[0])), median(turns.map(turn => turn[1]))]
   const ratio = median(turns.map(([one, other]) => one / other))
   return `${ours.toFixed(1)} / ${theirs.toFixed(1)} = ${ratio.toFixed(2)}`
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 }
 
 async function measure(kind: Kind, one: Case): Promise<void> {

@@ -1,4 +1,4 @@
-// The most memory that processes have had.
+// The memory of processes: now, and the most they have had.
 import { readFileSync, writeFileSync } from 'node:fs'
 
 type Process = { readonly pid: number }
@@ -10,10 +10,16 @@ export function forgetPeaks(processes: readonly Process[]): void {
 }
 
 /** `210 MB, 214 MB` */
-export function peaksOf(processes: readonly Process[]): string {
-  const peaks = processes.map(({ pid }) => {
-    const [, kilobytes] = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []
+export const peaksOf = (processes: readonly Process[]): string => megabytes(processes, 'VmHWM')
+
+/** The same for what they have now. */
+export const memoryOf = (processes: readonly Process[]): string => megabytes(processes, 'VmRSS')
+
+function megabytes(processes: readonly Process[], field: string): string {
+  const sizes = processes.map(({ pid }) => {
+    const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+    const [, kilobytes] = new RegExp(`${field}:\\s+(\\d+)`).exec(status) ?? []
     return `${Math.round(Number(kilobytes) / 1024)} MB`
   })
-  return peaks.join(', ')
+  return sizes.join(', ')
 }

@@ -1,4 +1,4 @@
-// Where a function of the bundled program stands in the sources: a profile knows its place in dist/bin only.
+// Where a function of the bundled program stands in the sources: a profile knows its place in dist/program only.
 import { existsSync, readFileSync } from 'node:fs'
 import { SourceMap } from 'node:module'
 import { fileURLToPath } from 'node:url'

@@ -1,0 +1,39 @@
+// One PostgreSQL server with its defaults, on a socket in a folder of its own, as a peer to measure against.
+import { execFileSync } from 'node:child_process'
+import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+
+export type Postgres = {
+  /** Runs one of its programs, such as psql. @returns what that printed */
+  run(program: string, args: readonly string[], input?: string): string
+  stop(): void
+}
+
+/** Debian keeps the server's programs out of PATH. */
+const DEBIAN = '/usr/lib/postgresql'
+const NOBODY = 65_534
+
+/** @throws when PostgreSQL is not installed */
+export function startPostgres(): Postgres {
+  const directory = mkdtempSync(join(tmpdir(), 'ipam-postgres-'))
+  // It refuses to run as root.
+  const user = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : null
+  if (user !== null) chownSync(directory, user.uid, user.gid)
+  const versions = existsSync(DEBIAN) ? readdirSync(DEBIAN) : []
+  const PATH = [...versions.map(version => join(DEBIAN, version, 'bin')), process.env.PATH].join(
+    ':',
+  )
+  const env = { PATH, PGHOST: directory, PGDATA: join(directory, 'data'), PGDATABASE: 'postgres' }
+  const run: Postgres['run'] = (program, args, input = '') =>
+    execFileSync(program, args, { ...user, env, input, cwd: directory, encoding: 'utf8' })
+  run('initdb', ['--auth=trust'])
+  run('pg_ctl', ['start', '--log=log', `--options=-h '' -k ${directory}`])
+  return {
+    run,
+    stop() {
+      run('pg_ctl', ['stop', '--mode=immediate'])
+      rmSync(directory, { recursive: true })
+    },
+  }
+}

@@ -1,0 +1,42 @@
+// npm run bench:start: how long one node takes until /readyz says yes, and its memory then: empty, and with many addresses.
+// START_ADDRESSES (1000000).
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Daemon, freePorts } from '../support/processes.js'
+import { call } from '../system/http.js'
+import { median, milliseconds, print } from './figures.js'
+import { fill } from './fill.js'
+import { memoryOf } from './memory.js'
+
+const ADDRESSES = Number(process.env.START_ADDRESSES ?? 1_000_000)
+const STARTS = 5
+
+const directory = mkdtempSync(join(tmpdir(), 'ipam-start-'))
+const [port] = await freePorts(1)
+const daemon = new Daemon({
+  url: `http://127.0.0.1:${port}`,
+  logFile: join(directory, 'log'),
+  args: ['--port', String(port), '--data-dir', join(directory, 'data')],
+})
+try {
+  await restart('empty')
+  await call(daemon.url, '/api/v1/networks', { method: 'POST', body: { cidr: '10.0.0.0/8' } })
+  await fill(daemon.url, ADDRESSES, n => ({ network_id: 'net-1', hostname: `host-${n}` }))
+  await restart(`${ADDRESSES} addresses`)
+} finally {
+  await daemon.end('SIGKILL')
+  rmSync(directory, { recursive: true })
+}
+
+async function restart(what: string): Promise<void> {
+  const times: number[] = []
+  for (let start = 0; start < STARTS; start++) {
+    await daemon.end('SIGTERM')
+    const begunMs = performance.now()
+    daemon.start()
+    await daemon.ready()
+    times.push(performance.now() - begunMs)
+  }
+  print(`${what}: ready in ${milliseconds(median(times))}, ${memoryOf([daemon])}`)
+}
