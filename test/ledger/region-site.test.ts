@@ -1,4 +1,5 @@
 // Where the next region of a country goes, against a look at every site; and what it costs where much is in the way.
+
 import fc from 'fast-check'
 import t from 'tap'
 import { AddressSpace } from '../../src/ledger/address-space/address-space.js'
@@ -13,6 +14,7 @@ import type { Country } from '../../src/ledger/regions/nouns.js'
 import { nextRegion } from '../../src/ledger/regions/region-queries.js'
 import { UndoList } from '../../src/ledger/undo-list.js'
 import { placed } from './office.js'
+import { stepsToNextRegion } from './region-steps.js'
 import { allocate, network, World } from './world.js'
 
 /** 10.X.0.0 of the countries below. */
@@ -98,15 +100,6 @@ t.test('reservations that wait all over a country are read in pages', async t =>
   t.equal(nextRegion({ space, rows }, { ...COUNTRY, xFirst, xLast })?.first, BASE + 512n * 256n)
 })
 
-/** CPU time of one call, ms, of this process alone. */
-function costOf(space: AddressSpace, { rows }: World): number {
-  const country = { ...COUNTRY, xFirst: 1, xLast: 31 }
-  nextRegion({ space, rows }, country)
-  const began = process.cpuUsage()
-  for (let n = 0; n < 20; n += 1) nextRegion({ space, rows }, country)
-  return process.cpuUsage(began).user / 1000 / 20
-}
-
 t.test('a country full of small things is not searched through', async t => {
   const world = new World()
   const around: Network = world.network('10.0.0.0/8')
@@ -118,14 +111,14 @@ t.test('a country full of small things is not searched through', async t => {
     const first = 0x0a010000n + at
     crowded.claim(node, { first, last: first, kind: 'address' })
   }
-  const claims = costOf(crowded, world)
-  t.ok(claims < 2, `${claims} ms with every other address taken`)
+  const claims = stepsToNextRegion(crowded, world.rows)
+  t.ok(claims < 100, `${claims} steps with every other address taken`)
 
   const divided = new AddressSpace(new UndoList())
   for (let at = 0; at < 60_000; at += 1) {
     const first = 0x0a010000n + BigInt(at)
     divided.addNetwork({ ...around, id: 1000 + at, first, prefixLength: 32 }, [], 'none')
   }
-  const networks = costOf(divided, world)
-  t.ok(networks < 4, `${networks} ms with networks of one address`)
+  const networks = stepsToNextRegion(divided, world.rows)
+  t.ok(networks < 10_000, `${networks} steps with networks of one address`)
 })

@@ -1,5 +1,6 @@
 import t from 'tap'
 import { type Command, formatCidr, type Network } from '../../src/ledger/index.js'
+import { stepsToNextRegion } from './region-steps.js'
 import { hosts, hostsOf, placeOf, region, regionBy, retire, updateRegion } from './regions-world.js'
 import {
   allocate,
@@ -229,11 +230,8 @@ t.test(
         formatCidr(view.nextRegion('US') ?? { family: 4, first: 0n, prefixLength: 0 }),
         '10.31.255.0/24',
       )
-      // Of this process alone: whoever else is busy does not count.
-      const began = process.cpuUsage()
-      for (let n = 0; n < 100; n += 1) view.nextRegion('US')
-      const perCallMs = process.cpuUsage(began).user / 1000 / 100
-      t.ok(perCallMs < 2, `${perCallMs} ms, in a network: ${around}`)
+      const steps = stepsToNextRegion(space, world.rows) / (31 * 256)
+      t.ok(steps > 0.9 && steps < 4, `${steps} steps for each place, in a network: ${around}`)
     }
   },
 )
