@@ -6,6 +6,8 @@ export type CompactionFacts = {
   readonly applied: Index
   /** Highest applied index that survives a power cut here. */
   readonly durable: Index
+  /** What the log costs in memory. */
+  readonly bytes: number
   /** A follower on its way back needs the log from here on; null when there is none. */
   readonly held: Index | null
 }
@@ -17,9 +19,16 @@ export type CompactionOptions = {
   readonly tailEntries: number
 }
 
+/** Entries of imports and bulks are large: a log of them is cut long before it has the usual number. */
+const HEAVY_BYTES = 32 << 20
+
 /** Where to cut; null when it is not worth it yet. */
 export function compactionCut(facts: CompactionFacts, options: CompactionOptions): Index | null {
-  const { firstIndex, applied, durable, held } = facts
-  const cut = Math.min(applied, durable, held ?? applied) - options.tailEntries
-  return cut - firstIndex + 1 >= Math.max(1, options.compactEntries) ? cut : null
+  const { firstIndex, applied, durable, held, bytes } = facts
+  const entriesMax = bytes > HEAVY_BYTES ? Math.ceil((applied - firstIndex + 1) / 3) : Infinity
+  const cut =
+    Math.min(applied, durable, held ?? applied) - Math.min(options.tailEntries, entriesMax)
+  return cut - firstIndex + 1 >= Math.max(1, Math.min(options.compactEntries, entriesMax))
+    ? cut
+    : null
 }

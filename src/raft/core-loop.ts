@@ -354,7 +354,8 @@ export class CoreLoop {
     const { firstIndex, applied } = this.#core.status()
     const durable = this.#dependencies.stateMachine.durableIndex()
     const held = this.#snapshots === null ? this.#heldByAll() : this.#snapshots.held()
-    const cut = compactionCut({ firstIndex, applied, durable, held }, this.#options)
+    const bytes = this.#core.logBytes
+    const cut = compactionCut({ firstIndex, applied, durable, held, bytes }, this.#options)
     if (cut === null) return
     this.#logWriter.compact(this.#core.compact(cut), () => this.schedule())
     this.#dependencies.log.debug({ cut }, 'the log is cut')

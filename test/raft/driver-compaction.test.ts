@@ -66,7 +66,7 @@ t.test('nothing is cut that a power cut could take from the state', async t => {
 
 t.test('the cut keeps a tail below the least of applied, durable and held', async t => {
   const options = { compactEntries: 10, tailEntries: 5 }
-  const facts = { firstIndex: 1, applied: 100, durable: 100, held: 100 }
+  const facts = { bytes: 0, firstIndex: 1, applied: 100, durable: 100, held: 100 }
   t.equal(compactionCut(facts, options), 95)
   t.equal(compactionCut({ ...facts, held: null }, options), 95, 'nobody is waited for')
   t.equal(compactionCut({ ...facts, applied: 50 }, options), 45)
@@ -74,6 +74,11 @@ t.test('the cut keeps a tail below the least of applied, durable and held', asyn
   t.equal(compactionCut({ ...facts, held: 30 }, options), 25)
   t.equal(compactionCut({ ...facts, held: 15 }, options), 10, 'just worth it')
   t.equal(compactionCut({ ...facts, held: 14 }, options), null, 'not worth it')
+  const usual = { compactEntries: 50_000, tailEntries: 10_000 }
+  const heavy = { ...facts, bytes: 100 << 20 }
+  t.equal(compactionCut(facts, usual), null)
+  t.equal(compactionCut(heavy, usual), 66, 'of large entries a third stays')
+  t.equal(compactionCut({ ...heavy, durable: 40 }, usual), null, 'never what is not durable')
   t.equal(compactionCut({ ...facts, held: 0 }, options), null)
   t.equal(compactionCut({ ...facts, firstIndex: 96 }, { ...options, compactEntries: 0 }), null)
 })
