@@ -56,6 +56,8 @@ export type Stream = {
   readonly body: AsyncIterable<Uint8Array>
 }
 
+const PAGE_ROWS = 1000
+
 export class Client {
   readonly #options: ClientOptions
   readonly #servers: string[]
@@ -81,14 +83,32 @@ export class Client {
     return (await this.callAt<Answer>(request)).answer
   }
 
-  /** As `call`, with the answer's IPAM-Revision. */
-  async callAt<Answer>(request: ApiRequest): Promise<{ answer: Answer; revision: number }> {
+  /** As `call`, with the answer's IPAM-Revision and Link. */
+  async callAt<Answer>(
+    request: ApiRequest,
+  ): Promise<{ answer: Answer; revision: number; link: string }> {
     const signal = AbortSignal.timeout(request.timeoutMs ?? this.#options.timeoutMs)
     const response = await this.#send(request, signal)
     const text = await textOf(response)
     if (response.status >= 300) throw refusal(request, response.status, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
-    return { answer: (text === '' ? undefined : await parseExactly(text)) as Answer, revision }
+    return {
+      answer: (text === '' ? undefined : await parseExactly(text)) as Answer,
+      revision,
+      link: String(response.headers.link ?? ''),
+    }
+  }
+
+  /** All rows of a list that comes in pages. */
+  async pages<Row>(path: string): Promise<Row[]> {
+    const rows: Row[] = []
+    for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
+      const query: Record<string, string> = Object.fromEntries(new URLSearchParams(next))
+      const { answer, link } = await this.callAt<Row[]>({ method: 'GET', path, query })
+      rows.push(...answer)
+      next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
+    }
+    return rows
   }
 
   /** The answer as it streams in. @throws RefusedError, UnreachableError */
@@ -104,8 +124,9 @@ export class Client {
     const { ca } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
     const failures: string[] = []
+    // One Idempotency-Key for all of them: a server that gave no answer may have done it.
+    const headers = this.#headers(request)
     for (const server of this.#servers) {
-      const headers = this.#headers(request)
       try {
         return await send(urlOf(server, request), { method, headers, body, signal, ca })
       } catch (error) {

@@ -1,4 +1,6 @@
 // Networks by CIDR, addresses in any notation, and nothing taken by guess.
+import { once } from 'node:events'
+import { type AddressInfo, connect, createServer } from 'node:net'
 import t, { type Test } from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
@@ -84,4 +86,19 @@ t.test('addresses, runs and blocks are found in any notation', async t => {
     t.match(await on('release', name), { code: 1, err: /is a part of alloc-6/ }, name)
   t.match(await on('list', '--ip', '10.0.0.3'), { out: /10\.0\.0\.1-10\.0\.0\.4/ })
   t.match(await on('release', '10.0.0.01'), { code: 1, err: /10\.0\.0\.01.*\(400\)/ })
+})
+
+t.test('a write whose answer is lost is not done again at the next server', async t => {
+  const { url } = await startHarness(t)
+  // Passes the request on, and breaks off when the answer comes.
+  const dying = createServer(client => {
+    const node = connect(Number(new URL(url).port), '127.0.0.1')
+    client.pipe(node).once('data', () => [client, node].map(socket => socket.destroy()))
+  })
+  await once(dying.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => dying.close())
+  await ipam(['network', 'add', '10.1.0.0/24'], { IPAM_SERVER: url })
+  const both = `http://127.0.0.1:${(dying.address() as AddressInfo).port},${url}`
+  const { out } = await ipam(['allocate', '-n', 'net-1'], { IPAM_SERVER: both })
+  t.equal(out, '10.1.0.1 allocated as alloc-1.\n')
 })
