@@ -42,6 +42,11 @@ const networks: readonly CommandEntry[] = [
     load: async on => (await import('./commands/allocation.js')).listCommand(on),
   },
   {
+    name: 'reservation',
+    description: 'addresses and CIDRs that are kept for later',
+    load: async on => (await import('./commands/reservation.js')).reservationCommand(on),
+  },
+  {
     name: 'import',
     description: 'import a spreadsheet, or a file of another IPAM, a DHCP or a DNS server',
     load: async on => (await import('./commands/import.js')).importCommand(on),

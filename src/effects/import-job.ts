@@ -21,12 +21,16 @@ export type ImportJobDependencies = Omit<LeaderWorkDependencies, 'effectsOff'> &
 const warning = 'an import was interrupted and goes on at the next check'
 /** Imports that take turns. */
 const IN_TURN = 8
-/** Parts asked for before the first is done: the log has one on its way to disk while the next is decided. */
+/** Parts asked for before the first is done: the log has one on its way to disk while the next is decided. Only while nobody else writes, who would wait for them all. */
 const AHEAD = 4
+/** With each round in which nobody else wrote; one such round says little. */
+const AHEAD_GROWTH = 0.25
 
 export class ImportJob {
   readonly #dependencies: ImportJobDependencies
   readonly #work: LeaderWork
+  #ahead = 1
+  #lastRevision = 0
 
   constructor({ lookMs: everyMs }: ImportJobOptions, dependencies: ImportJobDependencies) {
     this.#dependencies = dependencies
@@ -49,16 +53,20 @@ export class ImportJob {
   /** Commands are decided in this order; one that comes too early, as a part took two, changes nothing. */
   async #advance({ uid, state, part, step }: Import): Promise<void> {
     const direction = state === 'applying' ? 1 : -1
-    const places = Array.from({ length: AHEAD }, (_, ahead) => ({
+    const places = Array.from({ length: Math.floor(this.#ahead) }, (_, ahead) => ({
       part: part + ahead * direction,
       step: ahead === 0 ? step : 0,
     }))
-    await Promise.all(
+    const outcomes = await Promise.all(
       places
         .filter(place => place.part >= 0)
         .map(place =>
           submitStep(this.#dependencies.gateway, { type: 'import.advance', uid, ...place }),
         ),
     )
+    const revision = outcomes.at(-1)?.revision ?? 0
+    const wasAlone = revision - this.#lastRevision === outcomes.length
+    this.#ahead = wasAlone ? Math.min(AHEAD, this.#ahead + AHEAD_GROWTH) : 1
+    this.#lastRevision = revision
   }
 }

@@ -1,6 +1,7 @@
 // Answers what node:http could not parse. Without a path, the core surface's error format is used.
 import type { Socket } from 'node:net'
 import { ApiError } from './answer/api-error.js'
+import { isSendingFile } from './request/slow-body.js'
 import { coreSurface } from './surfaces/core/surface.js'
 
 type Refusal = readonly [status: number, phrase: string, reason: string, message: string]
@@ -27,6 +28,7 @@ export function refuseUnparsed(
   socket: Socket,
   standing: readonly string[],
 ): void {
+  if (error.code === 'ERR_HTTP_REQUEST_TIMEOUT' && isSendingFile(socket)) return
   if (error.code === 'ECONNRESET' || !socket.writable) {
     socket.destroy()
     return

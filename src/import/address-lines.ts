@@ -192,6 +192,7 @@ export class AddressLines {
       vrf: line.vrf,
       ip,
       prefixLength,
+      hasOwnMask: line.text('address').includes('/'),
       knownOnly: false,
       vlanId: line.vlan.id,
       expiresMs: null,

@@ -35,6 +35,7 @@ export function readMoment(cell: Cell | undefined, order: DayOrder | null): Mome
   }
   const match = NUMBERS.exec(text)
   if (match === null) return fault
+  if (!hasRealTime(match)) return { fault: `'${text.slice(0, 60)}' has no real time of day` }
   const day = dayOf(match, order)
   if (day === null)
     return {
@@ -67,6 +68,11 @@ function dayOf([, one = '', sign, two = '', three = '']: RegExpExecArray, order:
   if (sign === '.' || first > 12 || first === second) return dayFirst
   if (second > 12) return monthFirst
   return order === null ? null : order === 'day-first' ? dayFirst : monthFirst
+}
+
+/** 24:00 is the end of a day, and :60 a leap second. */
+function hasRealTime([, , , , , hour = '0', minute = '0', second = '0']: RegExpExecArray): boolean {
+  return Number(hour) * 60 + Number(minute) <= 24 * 60 && Number(minute) < 60 && Number(second) < 61
 }
 
 /** Of the day, ms; without one, its end. */

@@ -24,6 +24,7 @@ type Said = {
   readonly title?: string | null
   readonly hostname?: string | null
   readonly description?: string | null
+  readonly holder?: string | null
   readonly owner?: string | null
   readonly location?: string | null
   readonly deviceType?: string | null
@@ -59,6 +60,8 @@ export function fitted<One extends Item>(
   if (said.tags !== undefined) fit.tags = fitTags(said.tags)
   if (said.customFields !== undefined) fit.customFields = fitFields(said.customFields, notes)
   if (typeof said.vrf === 'string') fit.vrf = cut('VRF', line(said.vrf), NAME_MAX, notes)
+  if (typeof said.holder === 'string')
+    fit.holder = cut('owner', line(said.holder), OWNER_MAX, notes)
   if (typeof said.title === 'string') fit.title = cut('title', line(said.title), NAME_MAX, notes)
   if (typeof said.name === 'string') fit.name = cut('name', line(said.name), NAME_MAX, notes) ?? ''
   return { item: { ...item, ...fit }, notes }

@@ -4,21 +4,19 @@ export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
 export { makePlan } from './plan/plan.js'
+export { type Counts, PART_ROWS, PlanParts, type ShownRow, unpackRows } from './plan/plan-parts.js'
 export {
   type FieldChange,
   type Holder,
   type Numbers,
   type PlannedRow,
   type PlanOptions,
-  phases,
   type RowResult,
   results,
   type State,
-  type Step,
   type Taking,
   takings,
 } from './plan/types.js'
-export type { Reading } from './read-file.js'
 export { readInThread } from './read-in-thread.js'
 export { FileRefused } from './refusal.js'
 export { encodings } from './text.js'

@@ -1,5 +1,5 @@
 // From the bytes of a file to rows, whatever program or person made it.
-import { type Choices, noChoices } from './choices.js'
+import type { Choices } from './choices.js'
 import type { FileColumn } from './file-columns.js'
 import { tableFormats, textFormats } from './formats/formats.js'
 import { isOwnTable, ownTable, readOwnTables } from './formats/own.js'
@@ -20,16 +20,15 @@ export type Reading = {
   readonly notes: readonly string[]
   /** Of the tables in it; empty: there are none. */
   readonly columns: readonly FileColumn[]
-  readonly rows: readonly ReadRow[]
 }
 
-/** @throws FileRefused */
-export function readFile(bytes: Buffer, choices: Choices = noChoices): Reading {
+/** @param take gets each row as it is read @throws FileRefused */
+export function readFile(bytes: Buffer, choices: Choices, take: (row: ReadRow) => void): Reading {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
   const foreign = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
   if (foreign !== undefined)
     throw new FileRefused('file-unknown', `This is ${foreign.name}, whatever its name says.`)
-  const rows = new Rows(choices)
+  const rows = new Rows(choices, take)
   const workbook = workbookKindOf(bytes)
   if (workbook !== null) {
     const sheets = readWorkbook(bytes)
@@ -47,15 +46,15 @@ export function readFile(bytes: Buffer, choices: Choices = noChoices): Reading {
 /** @throws FileRefused when nothing was found */
 function readingOf(kind: string, encoding: Encoding | null, rows: Rows): Reading {
   const { columns, notes } = rows
-  if (columns.leftOut.length > 0 && rows.all.length > 0)
+  if (columns.leftOut.length > 0 && rows.count > 0)
     notes.push(`Columns that are left out: ${columns.leftOut.join(', ')}.`)
   checkFound(rows)
-  return { kind, encoding, notes, columns: columns.shown, rows: rows.all }
+  return { kind, encoding, notes, columns: columns.shown }
 }
 
 /** @throws FileRefused when the file says nothing of addresses */
-function checkFound({ all, notes }: Rows): void {
-  if (all.length > 0) return
+function checkFound({ count, notes }: Rows): void {
+  if (count > 0) return
   const why = notes.at(-1) ?? 'There are only headers in it.'
   throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
 }

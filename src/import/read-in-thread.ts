@@ -4,10 +4,10 @@ import type { Worker } from 'node:worker_threads'
 import { startWorker } from '../lib/index.js'
 import { type Choices, noChoices } from './choices.js'
 import { HEAP_MB_MAX, READING_MS_MAX } from './limits.js'
+import { PackedRows } from './packed-rows.js'
 import type { Reading } from './read-file.js'
-import type { ReadAnswer, ReadOrder, RowsAnswer } from './read-worker.js'
-import { FileRefused } from './refusal.js'
-import type { ReadRow } from './rows.js'
+import type { ReadAnswer, ReadOrder } from './read-worker.js'
+import { FileRefused, tooLarge } from './refusal.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 const START_MS_MAX = 60_000
@@ -17,7 +17,7 @@ export async function readInThread(
   bytes: Uint8Array,
   choices: Choices = noChoices,
   msMax = READING_MS_MAX,
-): Promise<Reading> {
+): Promise<Reading & { readonly rows: PackedRows }> {
   const order: ReadOrder = { bytes, choices }
   const worker = startWorker(ENTRY, order, { maxOldGenerationSizeMb: HEAP_MB_MAX })
   const failed = new AbortController()
@@ -33,18 +33,9 @@ export async function readInThread(
     await within(START_MS_MAX)
     const answer = await within<ReadAnswer>(msMax)
     if ('reason' in answer) throw new FileRefused(answer.reason, answer.message)
-    return { ...answer, rows: await rowsFrom(worker, failed.signal) }
+    return { ...answer.reading, rows: new PackedRows(answer.batches) }
   } finally {
     await worker.terminate()
-  }
-}
-
-async function rowsFrom(worker: Worker, signal: AbortSignal): Promise<readonly ReadRow[]> {
-  const rows: ReadRow[] = []
-  for (;;) {
-    const next = await answerOf<RowsAnswer>(worker, signal)
-    if (next.length === 0) return rows
-    rows.push(...next)
   }
 }
 
@@ -61,7 +52,7 @@ async function answerOf<Answer>(worker: Worker, signal: AbortSignal): Promise<An
 
 function asRefusal(error: Error): Error {
   if ((error as NodeJS.ErrnoException).code !== 'ERR_WORKER_OUT_OF_MEMORY') return error
-  return new FileRefused('file-too-large', 'The file takes too much memory; send it in parts.')
+  return tooLarge('takes too much memory')
 }
 
 function tooSlow(): FileRefused {

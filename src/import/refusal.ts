@@ -17,3 +17,8 @@ export class FileRefused extends Error {
     super(message)
   }
 }
+
+/** @param what such as: has more than 10 rows */
+export function tooLarge(what: string): FileRefused {
+  return new FileRefused('file-too-large', `The file ${what}; send it in parts.`)
+}

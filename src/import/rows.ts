@@ -1,10 +1,10 @@
 // What every format is read into: rows that say what they want to be, in words of our own.
-import type { NumberKind } from '../ledger/index.js'
-import { type Choices, noChoices } from './choices.js'
+import type { NumberKind, PlacementStrategy } from '../ledger/index.js'
+import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
 import { fitted } from './fitting.js'
-import { ROWS_MAX } from './limits.js'
-import { FileRefused } from './refusal.js'
+import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
+import { tooLarge } from './refusal.js'
 
 export const rowTypes = ['vrf', 'network', 'address', 'range', 'reservation', 'number'] as const
 export type RowType = (typeof rowTypes)[number]
@@ -41,6 +41,8 @@ export type AddressItem = {
   readonly ip: string
   /** As the file has it beside the address: of the network that it wants. */
   readonly prefixLength: number | null
+  /** The length stands behind the address itself, and is kept where its network has another. */
+  readonly hasOwnMask?: boolean
   /** The file calls it the gateway of its network. */
   readonly isGateway: boolean
   /** Left out where it lies in no network that is there already: zone files name other people's machines. */
@@ -63,9 +65,21 @@ export type RangeItem = {
   readonly vrf: string | null
   readonly first: string
   readonly last: string
-  /** It was given out as a CIDR, and may hold networks: then there can be no range. Absent: no. */
-  readonly isBlock?: boolean
 } & Omit<AddressItem, 'type' | 'vrf' | 'ip' | 'isGateway' | 'knownOnly' | 'vlanId'>
+/** A CIDR that `network` gave out as a whole; other networks may lie in it. */
+export type BlockItem = {
+  readonly type: 'block'
+  readonly network: string
+  readonly cidr: string
+} & Omit<RangeItem, 'type' | 'first' | 'last'>
+export type IpPoolItem = {
+  readonly type: 'ip-pool'
+  readonly vrf: string | null
+  readonly network: string
+  readonly name: string
+  readonly strategy: PlacementStrategy
+  readonly description: string | null
+}
 export type ReservationItem = {
   readonly type: 'reservation'
   readonly vrf: string | null
@@ -74,7 +88,14 @@ export type ReservationItem = {
   readonly description: string | null
   /** Absent or null: never. */
   readonly expiresMs?: number | null
+  /** Absent or null: whoever imports. */
+  readonly holder?: string | null
 }
+/** Unlike a reserved address, it needs no network. */
+export type ReservedCidrItem = {
+  readonly type: 'reserved-cidr'
+  readonly cidr: string
+} & Omit<ReservationItem, 'type' | 'ip' | 'prefixLength'>
 export type PoolItem = {
   readonly type: 'pool'
   readonly name: string
@@ -100,7 +121,10 @@ export type Item =
   | NetworkItem
   | AddressItem
   | RangeItem
+  | BlockItem
+  | IpPoolItem
   | ReservationItem
+  | ReservedCidrItem
   | PoolItem
   | NumberItem
 
@@ -118,7 +142,7 @@ type Shown = { cells: readonly string[] | null }
 export type WantedRow = Wanted & Shown
 export type ReadRow = WantedRow | (Unwanted & Shown)
 
-const emptyNetwork = {
+export const emptyNetwork = {
   type: 'network',
   vrf: null,
   description: null,
@@ -163,15 +187,21 @@ const emptyRange = {
 /** What becomes of a lease that nobody has asked for. */
 const LEASE = 'a lease of a DHCP server, which ends by itself; only its reservations are taken'
 
-/** Collects the rows of one file; what the product could not keep as it is is fitted here, for all formats alike. */
+/** Passes on the rows of one file; what the product could not keep as it is is fitted here, for all formats alike. */
 export class Rows {
-  readonly all: ReadRow[] = []
+  count = 0
+  #otherCount = 0
   /** About the file as a whole. */
   readonly notes: string[] = []
   readonly columns = new FileColumns()
   sheet: string | null = null
+  /** The cells of the file that are shown beside a row. */
+  cellsOf: (row: number) => readonly string[] | null = () => null
 
-  constructor(readonly choices: Choices = noChoices) {}
+  constructor(
+    readonly choices: Choices,
+    readonly take: (row: ReadRow) => void,
+  ) {}
 
   network(
     row: number,
@@ -225,20 +255,11 @@ export class Rows {
     this.#push({ row, sheet: this.sheet, result: 'refused', type, value, reason, cells: null })
   }
 
-  /** Puts the cells of the file beside the rows from one on. */
-  show(from: number, cellsOf: (row: number) => readonly string[] | null): void {
-    for (let at = from; at < this.all.length; at++) {
-      const row = this.all[at] as ReadRow
-      row.cells = cellsOf(row.row)
-    }
-  }
-
   #push(row: ReadRow): void {
-    if (this.all.length >= ROWS_MAX)
-      throw new FileRefused(
-        'file-too-large',
-        `The file has more than ${ROWS_MAX} entries; send it in parts.`,
-      )
-    this.all.push(row)
+    if (++this.count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
+    if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
+      throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
+    row.cells = this.cellsOf(row.row)
+    this.take(row)
   }
 }

@@ -1,8 +1,8 @@
 // A text with separators as a sheet. Which separator it is, is what most rows agree on.
 import { parse } from 'csv-parse/sync'
 import { readAligned, readSpaced } from './aligned.js'
-import { CELL_CHARACTERS_MAX, COLUMNS_MAX, SHEET_ROWS_MAX } from './limits.js'
-import { FileRefused } from './refusal.js'
+import { CELL_CHARACTERS_MAX, COLUMNS_MAX, ROWS_MAX } from './limits.js'
+import { FileRefused, tooLarge } from './refusal.js'
 import type { Sheet, SheetRow } from './sheet.js'
 
 const separators = [',', ';', '\t', '|'] as const
@@ -61,6 +61,8 @@ function splitSample(sample: string, separator: string): SheetRow[] {
 }
 
 function split(text: string, separator: string): SheetRow[] {
+  // Without quotes each line is a row, and counting them is much quicker than parsing.
+  if (!text.includes('"') && lineCount(text) > ROWS_MAX) throw tooManyRows()
   let records: string[][]
   try {
     records = parse(text, {
@@ -71,13 +73,12 @@ function split(text: string, separator: string): SheetRow[] {
       bom: true,
       max_record_size: COLUMNS_MAX * CELL_CHARACTERS_MAX,
       record_delimiter: '\n',
-      to: SHEET_ROWS_MAX + 1,
+      to: ROWS_MAX + 1,
     })
   } catch (error) {
     throw new FileRefused('file-not-readable', `The table cannot be read: ${why(error)}.`)
   }
-  if (records.length > SHEET_ROWS_MAX)
-    throw new FileRefused('file-too-large', `The table has more than ${SHEET_ROWS_MAX} rows.`)
+  if (records.length > ROWS_MAX) throw tooManyRows()
   return records.map((cells, at) => {
     // A cell may have several lines; spreadsheets count rows, not lines.
     const row = at + 1
@@ -85,6 +86,14 @@ function split(text: string, separator: string): SheetRow[] {
     throw new FileRefused('file-too-large', `Row ${row} has more than ${COLUMNS_MAX} columns.`)
   })
 }
+
+function lineCount(text: string): number {
+  let count = 0
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++
+  return count
+}
+
+const tooManyRows = () => tooLarge(`has more than ${ROWS_MAX} rows`)
 
 function why(error: unknown): string {
   const { code, lines } = error as { code?: string; lines?: number }

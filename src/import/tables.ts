@@ -15,6 +15,7 @@ import {
 } from './other-lines.js'
 import type { Rows } from './rows.js'
 import type { Sheet, SheetRow } from './sheet.js'
+import { firstAtOrAfter } from './sorted.js'
 import { readTitles } from './titles.js'
 
 type Subject = {
@@ -70,14 +71,11 @@ function readBlock(block: Block, mended: readonly MendedCell[], rows: Rows): boo
     rows.notes.push('There is no row of headers; columns are taken for what their cells look like.')
   const columns = new Columns(block.columns)
   const lines = mended.length === 0 ? block.rows : mend(block, mended)
-  const from = rows.all.length
-  const prefixLength = readTitles(titles, rows)
-  readLines(about.is, columns, lines, prefixLength, rows)
-  const sources = new Map(lines.map(line => [line.row, line]))
-  rows.show(from, row => {
-    const source = sources.get(row)
-    return source === undefined ? null : shownCells(source, places)
-  })
+  rows.cellsOf = row => {
+    const source = lines[firstAtOrAfter(lines, row, line => line.row)]
+    return source?.row === row ? shownCells(source, places) : null
+  }
+  readLines(about.is, columns, lines, readTitles(titles, rows), rows)
   return true
 }
 

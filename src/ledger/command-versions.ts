@@ -1,4 +1,6 @@
 // Which version of the log's language a command belongs to: no older program can apply it, and every newer one does.
+import { parseAddress } from './address/address-text.js'
+import { isLinkLocal } from './address/link-local.js'
 import { type AllocationFacts, factsSince } from './allocation-facts.js'
 import {
   type Command,
@@ -44,6 +46,9 @@ const edits: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
 const DETAILS_VERSION = 8
 const detailNames = Object.keys(detailChanges)
 
+/** A gateway may be a link-local address outside its network. */
+export const LINK_LOCAL_VERSION = 8
+
 /** The first version that knows this command: no older program can apply it, and every newer one does. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(sinceOf(command.type), contentVersionOf(command))
@@ -70,7 +75,10 @@ function contentVersionOf(command: Command | TransactionStep): number {
     case 'allocation.release':
       if (command.hold !== undefined) return 7
       return command.reason === undefined ? 1 : 5
+    case 'subnet.create':
+      return namesLinkLocal(command.subnet) ? LINK_LOCAL_VERSION : 1
     case 'subnet.update':
+      if (namesLinkLocal(command.set)) return LINK_LOCAL_VERSION
       return command.set.holdHours !== undefined || takesFieldAway(command.set) ? 7 : 1
     case 'bulk':
     case 'transaction':
@@ -109,6 +117,11 @@ function stepVersionOf(step: TransactionStep): number {
   if (step.type === 'subnet.update' && typeof step.id === 'object') return 8
   const version = edits.has(step.type) ? EDITS_VERSION : sinceOf(step.type)
   return Math.max(version, contentVersionOf(step))
+}
+
+function namesLinkLocal({ gateway }: { readonly gateway?: string | null }): boolean {
+  const address = gateway ? parseAddress(gateway) : null
+  return address !== null && isLinkLocal(address)
 }
 
 const factNames = Object.keys(factsSince) as (keyof AllocationFacts)[]

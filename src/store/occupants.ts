@@ -2,6 +2,7 @@
 // reserved CIDR it gives the parts between the addresses in it that are reserved themselves.
 import {
   type AddressRange,
+  gatewayOf,
   isSingleAddress,
   type LedgerRows,
   lastAddress,
@@ -32,7 +33,7 @@ export function occupantsOf(
   const isCut = reservations.length === 2 * limit + 2
   const end = isCut ? (reservations.at(-1) as Reservation).first : last
   occupants.push(...reservedParts(reservations, { first, last: end }))
-  const address = network.subnet?.gateway ?? null
+  const address = gatewayOf(network)
   if (address !== null && rangeContains({ first, last }, { first: address, last: address })) {
     const isTaken = claims.some(claim => claim.first <= address && address <= claim.last)
     if (!isTaken) occupants.push({ kind: 'gateway', network, address })

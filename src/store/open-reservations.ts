@@ -1,5 +1,5 @@
 // Active reservations of all networks, in pages: by their ids, and the next to end first.
-import type { Reservation } from '../ledger/index.js'
+import type { Cidr, LedgerRows, Network, Reservation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'
 import { type ActiveRaw, activeOf, RESERVATION_COLUMNS } from './tables/reservation-rows.js'
@@ -28,4 +28,17 @@ export class OpenReservations {
     const { expiresMs, id } = after ?? { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
     return this.#ending.all(expiresMs, id, untilMs, limit).map(activeOf)
   }
+}
+
+/** `network`: the most specific one at the first address; null: there is none. */
+type Site = { readonly vrfId: number; readonly cidr: Cidr; readonly network: Network | null }
+
+export function isReserved(rows: LedgerRows, { vrfId, cidr, network }: Site): boolean {
+  const { family, first, prefixLength } = cidr
+  // At most two have an address: a CIDR around it, and the address itself.
+  const found =
+    network === null
+      ? rows.reservationsOutside({ vrfId, family, first, last: first }, 2)
+      : rows.reservationsIn(network.id, first, first, 2)
+  return found.some(one => one.first === first && one.prefixLength === prefixLength)
 }

@@ -166,6 +166,8 @@ export interface Reads {
   /** Who has addresses of first..last directly in the network, in address order, at most `limit`. */
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
   reservation(id: number): Reservation | null
+  /** Whether exactly that CIDR is reserved, in a network or in none. */
+  isReserved(vrfId: number, cidr: Cidr): boolean
   /** Entry time of that revision; null when its Changes are not kept any more. */
   revisionTimeMs(revision: number): number | null
   alert(id: number): Alert | null

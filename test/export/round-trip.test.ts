@@ -3,13 +3,7 @@ import fc from 'fast-check'
 import t, { type Test } from 'tap'
 import { stepContext } from '../../src/effects/step.js'
 import { entryKinds } from '../../src/export/index.js'
-import {
-  type Cidr,
-  type Command,
-  formatAddress,
-  networkRange,
-  parseCidr,
-} from '../../src/ledger/index.js'
+import type { Command } from '../../src/ledger/index.js'
 import { startImports } from '../support/import-server.js'
 import { netboxFaults, netboxForms } from './netbox-form.js'
 
@@ -205,16 +199,6 @@ const deed: fc.Arbitrary<Command> = fc.oneof(
 
 type Row = { readonly row: number; readonly value: string }
 
-/** As which a block comes back. */
-function asRange({ block, ...rest }: Entry): Entry {
-  const cidr = parseCidr(String(block)) as Cidr
-  const { first, last } = networkRange(cidr)
-  const [address, last_address] = [first, last].map(value => formatAddress(cidr.family, value))
-  return first === last
-    ? { ...rest, entry: 'address', address }
-    : { ...rest, entry: 'range', address, last_address }
-}
-
 t.test(
   'whatever was done: what an import cannot make is named, and all else comes back',
   async t => {
@@ -235,19 +219,19 @@ t.test(
       const second = await startImports(t)
       const { id } = await imported(t, second, await exported(first, 'json'))
       const left: Row[] = (await second.ask('GET', `/${id}/rows?result=left-out`)).json
-      const isLeft = new Set(left.map(({ row }) => row - 1))
-      const isMadeByHand = ({ entry, kind, last_address: last }: Entry) =>
-        ['region', 'block'].includes(entry) || kind === 'ip' || (entry === 'reservation' && !!last)
-      t.ok(
-        [...isLeft].every(row => isMadeByHand(entries[row] as Entry)),
+      const regions = entries.flatMap(({ entry }, row) => (entry === 'region' ? [row + 1] : []))
+      t.same(
+        left.map(({ row }) => row),
+        regions,
         `life ${at}`,
       )
-      const expected = entries
-        .filter((_, row) => !isLeft.has(row))
-        .map(one => (one.entry === 'block' ? asRange(one) : one))
+      const expected = entries.filter(({ entry }) => entry !== 'region')
       t.same(await entriesIn(second), expected, `life ${at}: ${entries.length} entries`)
       const again = await imported(t, second, await exported(first, 'json'))
       t.match(again.summary, { add: 0, change: 0, refused: 0, same: expected.length })
+      await second.ask('POST', `/${id}/undo`)
+      t.match(await second.finished(id), { state: 'undone', kept: 0 })
+      t.same(await entriesIn(second), [{ entry: 'vrf', vrf: 'default' }], 'and can be taken back')
     }
     const missing = [...entryKinds, 'ip-pool'].filter(kind => !seen.has(kind))
     t.same(missing, [], 'there was one of each kind')

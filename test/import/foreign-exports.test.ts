@@ -1,6 +1,6 @@
 // Files as the export pages of NetBox 4.6 and phpIPAM 1.8 write them: what arrives, and what the preview says of the rest.
 import t from 'tap'
-import { readFile } from '../../src/import/read-file.js'
+import { readFile } from './read.js'
 
 const NETBOX_END = 'Created,Last updated'
 const TIMES = '2026-01-02T03:04:05.678901+00:00,2026-01-02T03:04:05.678901+00:00'

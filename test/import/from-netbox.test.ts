@@ -1,9 +1,9 @@
 // A running NetBox is read through its API. Ours stands in for it here; what only NetBox has is in recorded answers.
 import t from 'tap'
-import { readFile } from '../../src/import/read-file.js'
 import { startNetBox } from '../http/netbox.js'
 import { ipam } from '../support/command-line.js'
 import { startImports } from '../support/import-server.js'
+import { readFile } from './read.js'
 
 t.test('what NetBox has arrives, and is the same the next time', async t => {
   const netbox = await startNetBox(t)

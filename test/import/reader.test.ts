@@ -1,10 +1,10 @@
 import { deflateRawSync } from 'node:zlib'
 import workbooks from 'node-xlsx'
 import t from 'tap'
-import { readFile } from '../../src/import/read-file.js'
 import { readInThread } from '../../src/import/read-in-thread.js'
 import type { ReadRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
+import { readFile } from './read.js'
 
 /** One word or text for each row. */
 function told(row: ReadRow): string {
@@ -130,7 +130,7 @@ t.test('a file that is none of ours is refused at once, in words', async t => {
   refused(Buffer.from([1, 0, 2, 0, 0, 0, 3]), 'file-unknown', /neither text nor a workbook/)
   refused('IP,Name\n"10.0.0.1,open\n', 'file-not-readable', /quote .* never closed/)
   refused(`IP,Name\n${'x,'.repeat(100_000)}`, 'file-too-large', /columns/)
-  refused(`IP,Name\n${'10.0.0.1,a\n'.repeat(100_001)}`, 'file-too-large', /100000 entries/)
+  refused(`IP,Name\n${'1,a\n'.repeat(1_100_001)}`, 'file-too-large', /1100000 rows/)
   refused(Buffer.from('PK\x03\x04 cut off', 'latin1'), 'file-not-readable', /damaged/)
   refused(encrypted(), 'file-encrypted', /has a password/)
   const megabyte = 1024 * 1024

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { readFile } from '../../src/import/read-file.js'
+import { readFile } from './read.js'
 import { countsOf, type Expected, reasonsOf, samples, samplesFolder } from './samples.js'
 
 t.test('files of other programs are read as their makers mean them', async t => {

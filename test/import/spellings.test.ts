@@ -2,8 +2,8 @@
 import workbooks from 'node-xlsx'
 import t from 'tap'
 import { type Choices, noChoices } from '../../src/import/choices.js'
-import { type Reading, readFile } from '../../src/import/read-file.js'
 import type { Item } from '../../src/import/rows.js'
+import { type Reading, readFile } from './read.js'
 
 const read = (file: string | Uint8Array, choices: Partial<Choices> = {}): Reading =>
   readFile(Buffer.from(file as string), { ...noChoices, ...choices })

@@ -3,13 +3,16 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { makePlan, type PlannedRow, type State } from '../../src/import/index.js'
-import { readFile } from '../../src/import/read-file.js'
+import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { FileRefused } from '../../src/import/refusal.js'
+import { type Reading, readFile } from './read.js'
 import { isAsExpected, samples, samplesFolder } from './samples.js'
 
 /** Of a cluster that nobody has used yet. */
 const emptyState: State = {
   hasVrf: name => name === 'default',
+  hasIpPool: () => false,
+  isReserved: () => false,
   network: () => null,
   networkAt: () => null,
   holders: () => [],
@@ -46,12 +49,10 @@ function lineOf(name: string, bytes: Buffer): Line {
   }
 }
 
-function planOf(reading: Parameters<typeof makePlan>[0]): readonly PlannedRow[] {
-  const planning = makePlan(reading, emptyState)
-  for (;;) {
-    const turn = planning.next()
-    if (turn.done) return turn.value
-  }
+function planOf({ rows }: Reading): readonly PlannedRow[] {
+  const packer = new RowPacker()
+  for (const row of rows) packer.add(row)
+  return [...makePlan(new PackedRows(packer.finish()), emptyState)].filter(row => row !== null)
 }
 
 /** Each cause once, with the first row that has it. */

@@ -196,6 +196,12 @@ export class FakeGateway implements GatewayView {
       freeAddresses: (id, skip, limit) => addressReads.freeAddresses(id, skip, limit),
       freeRanges: (id, from, limit) => ledger.freeRanges(id, from, limit),
       occupants: (id, first, last, limit) => addressReads.occupants(id, first, last, limit),
+      isReserved: (vrfId, { first, prefixLength }) =>
+        addressReads
+          .activeReservations()
+          .some(
+            one => one.vrfId === vrfId && one.first === first && one.prefixLength === prefixLength,
+          ),
       reservation: id => addressReads.reservation(id),
       revisionTimeMs: revision => addressReads.revisionTimeMs(revision),
       alert: id => addressReads.alert(id),

@@ -4,7 +4,7 @@
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'
-import { imports, namedNumbers, networkForms } from './golden-chapters/imports.js'
+import { importedPrefixes, imports, namedNumbers, networkForms } from './golden-chapters/imports.js'
 import { regions } from './golden-chapters/regions.js'
 import { saidAnew } from './golden-chapters/said-anew.js'
 import { tagging, webhooks } from './golden-chapters/webhooks.js'
@@ -26,6 +26,7 @@ function record(): readonly ApplyEntry[] {
   imports(script, cast)
   networkForms(script)
   namedNumbers(script)
+  importedPrefixes(script)
   return script.entries
 }
 

@@ -38,19 +38,19 @@ export function allocateCommand(surroundings: Surroundings): Command {
     .requiredOption('-n, --network <id>', 'network to take from: its id or its CIDR')
     .option('--vrf <name>', 'in which the CIDR is looked up')
     .option('-k, --count <n>', 'so many addresses in a row', wholeNumber)
-    .option('--ip <address>', 'this address')
+    .option('--ip <address>', 'this address, or a range such as 10.0.0.10-20')
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
     .option('-H, --hostname <name>')
     .option('-d, --description <text>')
     .option('-t, --tags <a,b>', 'comma-separated', words)
     .option('-T, --ttl-hours <n>', 'release it by itself after so many hours', positiveNumber)
-  type Options = { network: string; vrf?: string } & Record<string, unknown>
+  type Options = { network: string; vrf?: string; ip?: string } & Record<string, unknown>
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, surroundings)
     const body = {
       network_id: await networkId(client, options.network, options.vrf),
       count: options.count,
-      ip: options.ip,
+      ...endsOf(options.ip),
       prefix_length: options.prefixLength,
       hostname: options.hostname,
       description: options.description,
@@ -64,6 +64,14 @@ export function allocateCommand(surroundings: Surroundings): Command {
       allocation => `${rangeOf(allocation)} allocated as ${allocation.id}.`,
     )
   })
+}
+
+/** The end of a range may be its last part alone. */
+function endsOf(text: string | undefined): { readonly ip?: string; readonly end_ip?: string } {
+  if (text === undefined) return {}
+  const [, ip, end] = /^\s*(\S+?)\s*-\s*(\S+)\s*$/.exec(text) ?? []
+  if (ip === undefined || end === undefined) return { ip: text }
+  return { ip, end_ip: /[.:]/.test(end) ? end : ip.replace(/[^.:]*$/, end) }
 }
 
 export function releaseCommand(surroundings: Surroundings): Command {

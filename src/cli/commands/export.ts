@@ -7,7 +7,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import { deferred, exportFormats } from '../../lib/index.js'
 import { ChangeStream } from '../change-stream.js'
-import { type ApiRequest, type Client, RefusedError, UnreachableError } from '../client.js'
+import {
+  type ApiRequest,
+  type Client,
+  RefusedError,
+  type Stream,
+  UnreachableError,
+} from '../client.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
 import { UsageError } from '../errors.js'
 import { byCidr } from '../names.js'
@@ -15,8 +21,8 @@ import { byCidr } from '../names.js'
 /** Between two exports while much happens. */
 const REST_MS = 200
 const RETRY_MS = 1000
-/** A million addresses take a while. */
-const EXPORT_MS = 600_000
+/** An export takes as long as it needs, unless it stands still for this long. */
+const STANDSTILL_MS = 600_000
 
 type Options = {
   readonly format?: string
@@ -67,7 +73,7 @@ export function exportCommand(surroundings: Surroundings): Command {
     const format = options.format ?? formatOf(file)
     const request = requestOf(format, options)
     if (file === undefined || file === '-') {
-      const { body } = await client.open(request, AbortSignal.timeout(EXPORT_MS))
+      const { body } = await download(client, request)
       for await (const piece of body) await surroundings.writeBytes(piece)
       return
     }
@@ -75,6 +81,20 @@ export function exportCommand(surroundings: Surroundings): Command {
       throw new UsageError(`${file} is there already; --force replaces it`)
     await writeWhole(client, request, file)
   })
+}
+
+async function download(client: Client, request: ApiRequest): Promise<Stream> {
+  const stalled = new AbortController()
+  const timer = setTimeout(() => stalled.abort(), STANDSTILL_MS).unref()
+  const { header, body } = await client.open(request, stalled.signal)
+  async function* pieces(): Stream['body'] {
+    for await (const piece of body) {
+      timer.refresh()
+      yield piece
+    }
+    clearTimeout(timer)
+  }
+  return { header, body: pieces() }
 }
 
 function formatOf(file: string | undefined): string {
@@ -101,7 +121,7 @@ async function writeWhole(client: Client, request: ApiRequest, path: string): Pr
   const part = join(dirname(path), `.${basename(path)}.part`)
   const file = await open(part, 'w')
   try {
-    const { header, body } = await client.open(request, AbortSignal.timeout(EXPORT_MS))
+    const { header, body } = await download(client, request)
     const hash = createHash('sha256')
     let isFirst = true
     for await (const piece of body) {

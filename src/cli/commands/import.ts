@@ -12,8 +12,8 @@ import { type Column, isForPeople, type Output, showList } from '../output.js'
 import { readAnswer } from '../password.js'
 
 const PATH = '/api/v1/imports'
-/** Reading a large workbook takes a while. */
-const READ_MS = 120_000
+/** A large file takes a while to send and to read. */
+const READ_MS = 20 * 60_000
 const LOOK_MS = 200
 /** A person reads no more; other formats have all rows. */
 const SHOWN_MAX = 200
@@ -191,23 +191,45 @@ async function contentOf(path: string): Promise<Uint8Array> {
 }
 
 async function showRows(client: Client, output: Output, { id, kind, summary, notes }: Import) {
-  const rows = await client.call<Row[]>({ method: 'GET', path: `${PATH}/${id}/rows` })
+  const path = `${PATH}/${id}/rows`
   const forPeople = isForPeople(output)
-  const told = forPeople ? rows.filter(({ result }) => result !== 'same') : rows
-  const shown = forPeople ? told.slice(0, SHOWN_MAX) : told
+  const rows = forPeople
+    ? await rowsWorthALook(client, path, summary)
+    : await client.call<Row[]>({ method: 'GET', path, timeoutMs: READ_MS })
   await showList(output, {
     answer: { kind, summary, notes, rows },
-    rows: shown,
+    rows,
     within: 'rows',
     columns,
     none: 'Nothing in the file is new.',
   })
   if (!forPeople) return
-  if (told.length > shown.length)
-    output.write(`… and ${told.length - shown.length} more rows; -o csv shows all.\n`)
+  const more = byUrgency.reduce((sum, result) => sum + summary[result], -rows.length)
+  if (more > 0) output.write(`… and ${more} more rows; -o csv shows all.\n`)
   for (const note of notes) output.write(`${note}\n`)
   const counts = Object.entries(summary).filter(([, count]) => count > 0)
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
+}
+
+const byUrgency: readonly Result[] = ['refused', 'change', 'add', 'left-out']
+
+/** A short file in its order. Of a long one the faults come first, wherever they stand. */
+async function rowsWorthALook(
+  client: Client,
+  path: string,
+  summary: Import['summary'],
+): Promise<Row[]> {
+  if (Object.values(summary).reduce((sum, count) => sum + count) <= SHOWN_MAX) {
+    const all = await client.call<Row[]>({ method: 'GET', path })
+    return all.filter(({ result }) => result !== 'same')
+  }
+  const rows: Row[] = []
+  for (const result of byUrgency) {
+    const limit = Math.min(summary[result], SHOWN_MAX - rows.length)
+    if (limit > 0)
+      rows.push(...(await client.call<Row[]>({ method: 'GET', path, query: { result, limit } })))
+  }
+  return rows
 }
 
 async function confirm(surroundings: Surroundings, steps: number): Promise<boolean> {

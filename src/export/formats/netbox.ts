@@ -71,6 +71,9 @@ export const netboxPrefixes = netbox(
   },
 )
 
+/** Many networks have the same one, which NetBox would refuse. */
+const LINK_LOCAL = /^fe[89ab].:/
+
 /** With the gateways, which are addresses of their own there. */
 export const netboxAddresses = netbox(
   ['network', 'address'],
@@ -87,7 +90,7 @@ export const netboxAddresses = netbox(
       of(entry) {
         if (entry.entry === 'network') {
           const before = rest()
-          if (entry.gateway !== undefined)
+          if (entry.gateway !== undefined && !LINK_LOCAL.test(String(entry.gateway)))
             gateway = [masked(entry, 'gateway'), 'active', vrfOf(entry), null, 'Gateway', null]
           return before
         }
@@ -112,9 +115,10 @@ export const netboxRanges = netbox(
   }),
 )
 
-/** With the mask of its network, which may not be /0. */
+/** With the mask that it was written with, else that of its network; NetBox takes no /0. */
 function masked(entry: Entry, field: 'gateway' | 'address' | 'last_address'): string {
-  const [, length] = String(entry.network).split('/')
+  const own = (entry.custom_fields as { readonly mask_length?: unknown } | undefined)?.mask_length
+  const length = typeof own === 'number' ? String(own) : String(entry.network).split('/')[1]
   return `${entry[field]}/${length === '0' ? 1 : length}`
 }
 

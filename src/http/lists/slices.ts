@@ -1,5 +1,7 @@
 // Goes over many things in memory in slices, so that other requests are answered in between.
 
+import type { Network, Vrf } from '../../ledger/index.js'
+import type { Reads } from '../../store/index.js'
 import type { Call } from '../call.js'
 import { ClientGone } from '../request/body.js'
 
@@ -25,4 +27,13 @@ export async function visitInSlices<T>(
     if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
     begunMs = clock.monotonicMs()
   }
+}
+
+/** As one walk, so that a slice ends after many small VRFs, too. */
+export function* networksOf(
+  reads: Reads,
+  vrfs: readonly Vrf[],
+): Generator<readonly [Vrf, Network]> {
+  for (const vrf of vrfs)
+    for (const network of reads.networksInTreeOrder(vrf.id)) yield [vrf, network]
 }

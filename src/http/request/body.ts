@@ -19,8 +19,6 @@ export function readJson(request: IncomingMessage, bytesMax: number): Promise<un
     if (request.headers['transfer-encoding'] === undefined) return undefined
   } else if (length === '0') return undefined
   checkType(request)
-  // It may have disconnected during sign-in; no event will tell then.
-  if (request.destroyed) throw new ClientGone('The client closed the connection.')
   return readBytes(request, bytesMax).then(parse)
 }
 
@@ -56,19 +54,12 @@ function isJsonType(type: string): boolean {
 
 /** @throws ApiError 413, ClientGone */
 export function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
+  // It may have disconnected during sign-in; no event will tell then.
+  if (request.destroyed) throw new ClientGone('The client closed the connection.')
   return new Promise((resolve, reject) => {
     let chunks: Buffer[] = []
     let size = 0
-    const tooLarge = (headers: string[]) =>
-      reject(
-        new ApiError(
-          413,
-          'body-too-large',
-          `The body is larger than ${bytesMax} bytes; send it in smaller pieces.`,
-          { limit_bytes: bytesMax },
-          headers,
-        ),
-      )
+    const tooLarge = (headers: string[]) => reject(bodyTooLarge(bytesMax, headers))
     request.on('data', (chunk: Buffer) => {
       size += chunk.length
       if (size <= bytesMax) chunks.push(chunk)
@@ -80,7 +71,7 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
     })
     request.on('end', () => {
       if (size > bytesMax) tooLarge([])
-      else resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks))
+      else resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks.splice(0)))
     })
     // Without a listener for it no 'error' is emitted, and 'close' comes after it anyway.
     request.on('close', () => {
@@ -88,6 +79,11 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
       if (!request.complete) reject(new ClientGone('The client closed the connection.'))
     })
   })
+}
+
+export function bodyTooLarge(bytesMax: number, headers: string[]): ApiError {
+  const message = `The body is larger than ${bytesMax} bytes; send it in smaller pieces.`
+  return new ApiError(413, 'body-too-large', message, { limit_bytes: bytesMax }, headers)
 }
 
 const BYTE_ORDER_MARK = '\uFEFF'

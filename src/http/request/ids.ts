@@ -22,10 +22,11 @@ export const plainIds: IdSpelling = {
 
 export const spellNumber = (id: number) => `num-${id}`
 
-type Noun = 'Network' | 'Allocation' | 'VRF'
+type Noun = 'Network' | 'Allocation' | 'Reservation' | 'VRF'
 const prefixes: { readonly [noun in Noun]: string } = {
   Network: 'net-',
   Allocation: 'alloc-',
+  Reservation: 'reservation-',
   VRF: 'vrf-',
 }
 

@@ -100,7 +100,7 @@ function readIpAddress(thing: Thing, row: number, rows: Rows): void {
     ...(at?.name === undefined ? {} : { interface: at.name }),
   }
   rows.address(row, {
-    ...{ ...facts, ip, prefixLength, hostname },
+    ...{ ...facts, ip, prefixLength, hasOwnMask: true, hostname },
     customFields: { ...holder, ...customFields },
   })
 }

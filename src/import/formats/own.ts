@@ -1,15 +1,10 @@
 // What `ipam export` writes, as CSV, as a workbook or as JSON: every field comes back as it was.
-import {
-  formatAddress,
-  type NumberKind,
-  networkRange,
-  numberKinds,
-  parseCidr,
-} from '../../ledger/index.js'
+import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { readMoment } from '../date-cell.js'
 import { short } from '../fitting.js'
 import { cidrOf } from '../other-lines.js'
+import { addressFrom } from '../plan/filling.js'
 import { type Fields, type Item, type Rows, type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet, SheetRow } from '../sheet.js'
 import type { TableFormat, TextFormat } from './format.js'
@@ -106,8 +101,10 @@ type NotTaken = { readonly type: RowType; readonly value: string; readonly reaso
 function itemOf(entry: string, get: Get): Item | NotTaken {
   const [vrf, description] = [get('vrf'), get('description')]
   const facts = () => ({
-    ...{ vrf, description },
-    ...{ tags: tagsIn(get('tags')), customFields: fieldsIn(get('custom_fields')) },
+    vrf,
+    description,
+    tags: tagsIn(get('tags')),
+    customFields: fieldsIn(get('custom_fields')),
   })
   switch (entry) {
     case 'vrf':
@@ -123,30 +120,32 @@ function itemOf(entry: string, get: Get): Item | NotTaken {
     }
     case 'address':
       return {
-        ...{ type: 'address', ...facts(), ...claimIn(get), ip: addressIn(get('address')) },
-        ...{ isGateway: false, knownOnly: false, vlanId: null },
+        type: 'address',
+        ip: addressIn(get('address')),
+        isGateway: false,
+        knownOnly: false,
+        vlanId: null,
+        ...facts(),
+        ...claimIn(get),
       }
     case 'range': {
       const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
       return { type: 'range', ...facts(), ...claimIn(get), first, last }
     }
-    case 'block': {
-      const [first, last] = endsOf(cidrIn(get, 'block'))
-      return { type: 'range', ...facts(), ...claimIn(get), first, last, isBlock: true }
-    }
+    case 'block':
+      return {
+        type: 'block',
+        ...facts(),
+        ...claimIn(get),
+        network: cidrIn(get),
+        cidr: cidrIn(get, 'block'),
+      }
     case 'region':
       return { type: 'network', value: cidrIn(get), reason: 'an import makes no regions' }
-    case 'reservation': {
-      const ip = addressIn(get('address'))
-      const last = get('last_address')
-      const reason = 'an import reserves single addresses only'
-      if (last !== null) return { type: 'reservation', value: `${ip}-${last}`, reason }
-      const { prefixLength, expiresMs } = claimIn(get)
-      return { type: 'reservation', vrf, ip, prefixLength, description, expiresMs }
-    }
+    case 'reservation':
+      return reservationIn(get)
     case 'pool':
-      if (get('kind') === 'ip')
-        return { type: 'network', value: cidrIn(get), reason: 'an import makes no pools of blocks' }
+      if (get('kind') === 'ip') return ipPoolIn(get)
       return {
         ...{ type: 'pool', kind: kindIn(get), name: get('pool') ?? '', description },
         ...{ administrator: get('administrator'), format: numberIn(get, 'format') },
@@ -172,18 +171,41 @@ function detailsIn(get: Get) {
 function claimIn(get: Get) {
   const network = get('network')
   return {
-    ...{ hostname: get('hostname'), mac: get('mac'), owner: get('owner') },
-    ...{ deviceType: get('device_type'), location: get('location'), expiresMs: endIn(get) },
+    hostname: get('hostname'),
+    mac: get('mac'),
+    owner: get('owner'),
+    deviceType: get('device_type'),
+    location: get('location'),
+    expiresMs: endIn(get),
     prefixLength: network === null ? null : Number(cidrIn(get).split('/')[1]),
   }
 }
 
-/** @param cidr canonical */
-function endsOf(cidr: string): readonly [first: string, last: string] {
-  const parsed = parseCidr(cidr)
-  if ('reason' in parsed) return damaged(cidr, parsed.reason)
-  const { first, last } = networkRange(parsed)
-  return [formatAddress(parsed.family, first), formatAddress(parsed.family, last)]
+function reservationIn(get: Get): Item {
+  const { prefixLength, expiresMs, owner: holder } = claimIn(get)
+  const facts = { vrf: get('vrf'), description: get('description'), expiresMs, holder }
+  const ip = addressIn(get('address'))
+  const last = addressIn(get('last_address') ?? ip)
+  if (last === ip && prefixLength !== null)
+    return { type: 'reservation', ...facts, ip, prefixLength }
+  return { type: 'reserved-cidr', ...facts, cidr: cidrBetween(ip, last) }
+}
+
+function cidrBetween(first: string, last: string): string {
+  const [from, to] = [addressFrom(first), addressFrom(last)]
+  const size = to.value - from.value + 1n
+  const bits = size.toString(2).length - 1
+  const isCidr =
+    from.family === to.family && size === 1n << BigInt(bits) && from.value % size === 0n
+  if (!isCidr) return damaged(`${first}-${last}`, 'no CIDR; write range instead of reservation')
+  return `${first}/${addressBits(from.family) - bits}`
+}
+
+function ipPoolIn(get: Get): Item {
+  const text = get('strategy') ?? 'first'
+  const strategy = strategies.names.find(name => name === text) ?? damaged(text, 'no strategy')
+  const [vrf, name, description] = [get('vrf'), get('pool') ?? '', get('description')]
+  return { type: 'ip-pool', vrf, network: cidrIn(get), name, strategy, description }
 }
 
 function cidrIn(get: Get, field = 'network'): string {
@@ -214,11 +236,16 @@ function kindIn(get: Get): NumberKind {
 
 function tagsIn(text: string | null): readonly string[] {
   if (text === null) return []
-  return text.startsWith('[') ? (jsonIn(text) as string[]) : text.split(/,\s*/)
+  if (!text.startsWith('[')) return text.split(/,\s*/)
+  const tags = jsonIn(text) as unknown[]
+  return tags.every(tag => typeof tag === 'string') ? tags : damaged(text, 'no list of tags')
 }
 
 function fieldsIn(text: string | null): Fields {
-  return text === null ? {} : (jsonIn(text) as Fields)
+  if (text === null) return {}
+  const fields = text.trimStart().startsWith('{') ? (jsonIn(text) as Fields) : null
+  const isFlat = fields !== null && Object.values(fields).every(value => typeof value !== 'object')
+  return isFlat ? fields : damaged(text, 'no JSON object of texts, numbers and yes or no')
 }
 
 function jsonIn(text: string): unknown {

@@ -5,7 +5,6 @@ import {
   type AddressRange,
   type Allocation,
   type Cidr,
-  type Family,
   formatAddress,
   formatCidr,
   isSingleAddress,
@@ -13,44 +12,68 @@ import {
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
+import type { PackedRows } from '../packed-rows.js'
 import type { AddressItem, RangeItem, ReservationItem, WantedRow } from '../rows.js'
+import { AddressIndex, ascending } from './address-index.js'
 import { addressFrom, compareAddress } from './filling.js'
 import { type Home, type Networks, usualNetwork } from './networks.js'
+import type { Prefixes } from './prefixes.js'
 import { Ranges, without } from './ranges.js'
-import { claimStep, reserveStep } from './steps.js'
-import { nameOf, rangeText } from './taken.js'
-import type { Holder, PlannedRow, State, Step, Taking } from './types.js'
+import { claimStep, networkStep, reserveStep } from './steps.js'
+import { holderWords, inTheWay, nameOf, rangeText } from './taken.js'
+import type { Holder, PlannedRow, State, Taking } from './types.js'
 import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
 
 type Item = AddressItem | RangeItem | ReservationItem
 
 export class Addresses {
-  /** Of the file, by VRF and address. */
-  readonly #seen = new Map<string, { readonly row: number; readonly item: Item }>()
-  /** The same in order, by VRF and family; made for the first range, as these come last. */
-  readonly #sorted = new Map<string, bigint[]>()
+  readonly #index = new AddressIndex()
   readonly #ranges = new Map<string, Ranges>()
+  readonly state: State
+  readonly networks: Networks
 
   constructor(
-    readonly state: State,
-    readonly networks: Networks,
+    readonly rows: PackedRows,
+    readonly prefixes: Prefixes,
     readonly taking: Taking,
-  ) {}
+  ) {
+    this.state = prefixes.state
+    this.networks = prefixes.networks
+  }
 
-  plan(wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
-    const first = addressFrom(item.type === 'range' ? item.first : item.ip)
-    let home = this.networks.at(vrf, first)
-    if (home === null && item.type === 'address' && item.knownOnly)
-      return [plannedRow(wanted, leftOut('it lies in no network that is known'))]
-    const planned: PlannedRow[] = []
-    if (home === null) {
-      const last = item.type === 'range' ? addressFrom(item.last).value : first.value
-      planned.push(this.#propose(wanted, vrf, first, last, item))
-      home = this.networks.at(vrf, first)
-    }
-    if (home === null) throw new Error(`${vrf} has no network for row ${wanted.row}`)
+  /** Makes an address known before its turn, so that ranges above it in the file leave it out. @returns a network that it needs */
+  foresee(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
+    const { first, home, planned } = this.#place(wanted, vrf, item)
+    if (home !== null) this.#index.add(vrf, first, at)
+    return planned
+  }
+
+  /** @param at its place among the rows */
+  plan(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
+    const { first, home, planned } = this.#place(wanted, vrf, item)
+    if (home === null) return [plannedRow(wanted, leftOut('it lies in no network that is known'))]
     if (item.type === 'range') return [...planned, ...this.#range(wanted, vrf, item, home)]
-    return [...planned, plannedRow(wanted, this.#address(wanted.row, vrf, item, first, home))]
+    const unfit = notUsable(first, home.cidr)
+    if (unfit !== null) return [...planned, plannedRow(wanted, refused(unfit))]
+    const seenAt = this.#index.add(vrf, first, at)
+    const verdict =
+      seenAt === at
+        ? this.#address(vrf, item, first, home)
+        : twice(this.rows.at(seenAt) as WantedRow, wanted)
+    planned.push(plannedRow(wanted, verdict))
+    return planned
+  }
+
+  /** Finds its network, or plans one. */
+  #place(wanted: WantedRow, vrf: string, item: Item) {
+    const first = addressFrom(item.type === 'range' ? item.first : item.ip)
+    const home = this.networks.at(vrf, first)
+    const planned: PlannedRow[] = []
+    if (home !== null || (item.type === 'address' && item.knownOnly))
+      return { first, home, planned }
+    const last = item.type === 'range' ? addressFrom(item.last).value : first.value
+    planned.push(this.#propose(wanted, vrf, first, last, item))
+    return { first, home: this.networks.at(vrf, first), planned }
   }
 
   /** As large as a range needs it. */
@@ -70,38 +93,32 @@ export class Addresses {
     const said = { vrf, cidr: text, description: null, tags: [], subnet }
     const made = { cidr, command: { type: 'subnet.create', ...said } as const }
     this.networks.add(vrf, made)
-    const step: Step = {
-      phase: 'network',
-      get command() {
-        return made.command
-      },
-    }
+    const step = networkStep(made)
     const reason = 'for addresses that lie in no network yet'
     const what = { row, sheet, type: 'network', value: text } as const
     return { ...what, result: 'add', reason, step, changes: [], cells: null }
   }
 
   #address(
-    row: number,
     vrf: string,
     item: AddressItem | ReservationItem,
     address: Address,
     home: Home,
   ): Verdict {
-    const key = `${vrf} ${item.ip}`
-    const seen = this.#seen.get(key)
-    if (seen !== undefined) return twice(seen, row, item)
-    const unfit = notUsable(address, home.cidr)
-    if (unfit !== null) return refused(unfit)
-    this.#seen.set(key, { row, item })
     if (item.type === 'address') {
       const asGateway = this.#gateway(item, address, home)
       if (asGateway !== null) return asGateway
     }
     const at = { first: address.value, last: address.value }
+    const block = this.prefixes.blockAt(vrf, home.cidr, at)
+    if (block !== null) return refused(`it lies in the block of row ${block}`)
     const [holder] = 'known' in home ? this.state.holders(home.known, at, 1) : []
     if (holder === undefined) {
-      return add(item.type === 'address' ? claimStep(vrf, item) : reserveStep(vrf, item))
+      return add(
+        item.type === 'address'
+          ? claimStep(vrf, withMask(item, home.cidr))
+          : reserveStep(vrf, item),
+      )
     }
     if (holder.kind !== 'allocation') return held(holder.kind, item)
     const { allocation } = holder
@@ -113,15 +130,15 @@ export class Addresses {
 
   /** What is a network's gateway has no allocation; the file may say so, or the network. */
   #gateway(item: AddressItem, address: Address, home: Home): Verdict | null {
-    const cidr = formatCidr(home.cidr)
+    const cidr = () => formatCidr(home.cidr)
     if ('known' in home) {
       const { id, subnet } = home.known
-      if (subnet?.gateway === address.value) return same(`it is the gateway of ${cidr}`)
+      if (subnet?.gateway === address.value) return same(`it is the gateway of ${cidr()}`)
       if (!item.isGateway || (subnet?.gateway ?? null) !== null) return null
       const set = { gateway: item.ip }
       const command = { type: 'subnet.update', id, ifRevision: null, set } as const
       return change({ phase: 'address', command }, [
-        { field: `gateway of ${cidr}`, from: null, to: item.ip },
+        { field: `gateway of ${cidr()}`, from: null, to: item.ip },
       ])
     }
     const { made } = home
@@ -133,7 +150,7 @@ export class Addresses {
       description: [description, named].filter(Boolean).join('\n') || null,
       subnet: { ...subnet, gateway: item.ip },
     }
-    return same(`it becomes the gateway of ${cidr}, and no host`)
+    return same(`it becomes the gateway of ${cidr()}, and no host`)
   }
 
   /** @returns a row for each piece that is left between addresses with rows of their own */
@@ -141,11 +158,8 @@ export class Addresses {
     const { family, value } = addressFrom(item.first)
     const range = { first: value, last: addressFrom(item.last).value }
     const fault = this.#faultOf(vrf, range, home)
-    if (fault !== null) {
-      const why = `an import gives out no blocks, and as a range it cannot stay: ${fault}`
-      return [plannedRow(wanted, item.isBlock ? leftOut(why) : refused(fault))]
-    }
-    const pieces = without(range, this.#holes(vrf, family, home))
+    if (fault !== null) return [plannedRow(wanted, refused(fault))]
+    const pieces = without(range, this.#holes(vrf, range, home))
     if (pieces.length === 0)
       return [plannedRow(wanted, same('all of its addresses have rows of their own'))]
     const isWhole =
@@ -166,22 +180,14 @@ export class Addresses {
       return `it leaves ${cidr}, in which it begins`
     if (!rangeContains(usableRange(home.cidr), range))
       return `it has the first or last address of ${cidr}, which no host can use`
+    const block = this.prefixes.blockAt(vrf, home.cidr, range)
+    if (block !== null) return `some of it is in the block of row ${block}`
     const inside = this.networks.inside(vrf, home.cidr, range)
     return inside === null ? null : `the network ${formatCidr(inside.cidr)} is in it`
   }
 
-  #holes(vrf: string, family: Family, home: Home): readonly bigint[] {
-    const key = `${vrf} ${family}`
-    let sorted = this.#sorted.get(key)
-    if (sorted === undefined) {
-      sorted = [...this.#seen.keys()]
-        .filter(seen => seen.startsWith(`${vrf} `))
-        .map(seen => addressFrom(seen.slice(vrf.length + 1)))
-        .filter(address => address.family === family)
-        .map(({ value }) => value)
-        .sort(ascending)
-      this.#sorted.set(key, sorted)
-    }
+  #holes(vrf: string, range: AddressRange, home: Home): readonly bigint[] {
+    const sorted = this.#index.within(vrf, home.cidr.family, range)
     const gateway = 'known' in home ? home.known.subnet?.gateway : home.made.command.subnet.gateway
     if (gateway === null || gateway === undefined) return sorted
     const value = typeof gateway === 'string' ? addressFrom(gateway).value : gateway
@@ -196,19 +202,16 @@ export class Addresses {
     const other = ranges.take({ ...range, row })
     if (other !== null) return refused(`some of it is in the range of row ${other}`)
     const [holder] = 'known' in home ? this.state.holders(home.known, range, 1) : []
-    if (holder === undefined) return add(claimStep(vrf, item))
-    if (holder.kind !== 'allocation') {
-      const ip = formatAddress(first.family, holder.range.first)
-      return refused(`${ip} in it is ${holderWords[holder.kind]}`)
-    }
-    const { allocation } = holder
-    return allocation.first === range.first && allocation.last === range.last
-      ? same()
-      : refused(`${rangeText(allocation)} is in it already`)
+    return holder === undefined ? add(claimStep(vrf, item)) : inTheWay(holder, first.family, range)
   }
 }
 
-const ascending = (one: bigint, other: bigint) => (one < other ? -1 : one > other ? 1 : 0)
+/** In the field from which NetBox's clients and files get it back. */
+function withMask(item: AddressItem, network: Cidr): AddressItem {
+  const { hasOwnMask, prefixLength, customFields } = item
+  if (!hasOwnMask || prefixLength === null || prefixLength === network.prefixLength) return item
+  return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
+}
 
 function filling(allocation: Allocation, item: AddressItem, taking: Taking): Verdict {
   const { set, changes, kept } = compareAddress(allocation, item, taking)
@@ -220,11 +223,7 @@ function filling(allocation: Allocation, item: AddressItem, taking: Taking): Ver
 }
 
 /** The same said twice is said once. */
-function twice(
-  seen: { readonly row: number; readonly item: Item },
-  row: number,
-  item: Item,
-): Verdict {
+function twice(seen: WantedRow, { row, item }: WantedRow): Verdict {
   if (isDeepStrictEqual(seen.item, item)) return same(`row ${seen.row} says the same`)
   const names = [nameIn(seen.item), nameIn(item)]
   return refused(
@@ -232,16 +231,10 @@ function twice(
   )
 }
 
-function nameIn(item: Item): string {
+function nameIn(item: WantedRow['item']): string {
   const hostname = 'hostname' in item ? item.hostname : null
   return hostname ?? item.description?.split('\n')[0] ?? 'nameless'
 }
-
-const holderWords = {
-  gateway: 'the gateway of its network',
-  reservation: 'reserved already',
-  hold: 'kept back for a while after its release',
-} as const
 
 function held(kind: Exclude<Holder['kind'], 'allocation'>, { type }: Item): Verdict {
   return kind === 'reservation' && type === 'reservation'

@@ -4,13 +4,16 @@ import {
   type AddressRange,
   addressBits,
   type Cidr,
-  type Command,
   formatCidr,
+  isLinkLocalGateway,
   type Network,
+  type NetworkStep,
   networkRange,
   parseCidr,
 } from '../../ledger/index.js'
-import { firstAtOrAfter } from './ranges.js'
+import { OTHER_ROWS_MAX } from '../limits.js'
+import { tooLarge } from '../refusal.js'
+import { firstAtOrAfter } from '../sorted.js'
 import type { State } from './types.js'
 
 /** Of a file that says nothing of the network of its addresses. */
@@ -19,7 +22,7 @@ const USUAL_LENGTH = { 4: 24, 6: 64 } as const
 /** A network that the import will make; its command may still learn the gateway. */
 export type NewNetwork = {
   readonly cidr: Cidr
-  command: Command<'subnet.create'>
+  command: NetworkStep
 }
 export type Home =
   | { readonly cidr: Cidr; readonly known: Network }
@@ -33,10 +36,13 @@ export class Networks {
 
   /** First addresses of new networks in order, by VRF and family; made when a range asks. */
   readonly #sorted = new Map<string, NewNetwork[]>()
+  #count = 0
 
   constructor(readonly state: State) {}
 
+  /** @throws FileRefused */
   add(vrf: string, made: NewNetwork): void {
+    if (++this.#count > OTHER_ROWS_MAX) throw tooLarge(`needs more than ${OTHER_ROWS_MAX} networks`)
     const sorted = this.#sorted.get(`${vrf} ${made.cidr.family}`)
     sorted?.splice(firstAtOrAfter(sorted, made.cidr.first, firstOf), 0, made)
     const own = this.#new.get(vrf) ?? new Map<string, NewNetwork>()
@@ -98,9 +104,11 @@ function around({ family, value }: Address, prefixLength: number): Cidr {
   return { family, first: (value >> bits) << bits, prefixLength }
 }
 
-export function isWithin({ family, value }: Address, cidr: Cidr): boolean {
+export function mayBeGateway({ family, value }: Address, cidr: Cidr): boolean {
   const { first, last } = networkRange(cidr)
-  return family === cidr.family && first <= value && value <= last
+  return (
+    (family === cidr.family && first <= value && value <= last) || isLinkLocalGateway(cidr, value)
+  )
 }
 
 /** @param text canonical */

@@ -1,82 +1,110 @@
 // Compares the rows of a file with the state, and says of each what an import would do. Writes nothing.
 
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
-import type { Reading } from '../read-file.js'
-import type { Item, NetworkItem, VrfItem, WantedRow } from '../rows.js'
+import type { PackedRows } from '../packed-rows.js'
+import { emptyNetwork, type Item, type NetworkItem, type VrfItem, type WantedRow } from '../rows.js'
 import { Addresses } from './addresses.js'
 import { detailsOf } from './details.js'
 import { addressFrom, compareNetwork } from './filling.js'
-import { cidrFrom, isWithin, Networks } from './networks.js'
+import { cidrFrom, mayBeGateway, Networks } from './networks.js'
 import { NumberPlan } from './numbers.js'
+import { Prefixes } from './prefixes.js'
+import { networkStep } from './steps.js'
 import { amongTaken } from './taken.js'
 import type { PlannedRow, PlanOptions, State } from './types.js'
 import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
 
 const usualOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
-/** Rows between two looks at the clock by whoever makes the plan. */
-const SLICE = 16
+/** Planned ahead, in this order, as other rows lie in them wherever they stand in the file. */
+const early: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'pool']
 
 /**
- * Yields now and then, so that whoever makes the plan can let others have their turn.
- * @returns rows in the order of the file; those that it makes necessary stand where they are first needed
+ * Rows in the order of the file; those that it makes necessary stand where they are first needed. Nothing is kept of an
+ * address but its row's number. Yields null while it works ahead, so that others can have their turn.
  */
 export function* makePlan(
-  { rows }: Pick<Reading, 'rows'>,
+  rows: PackedRows,
   state: State,
   options: PlanOptions = usualOptions,
-): Generator<void, PlannedRow[], void> {
-  const planner = new Planner(state, options)
-  const planned: PlannedRow[][] = rows.map(() => [])
-  // VRFs before networks, networks before what lies in them, single addresses before ranges around them.
-  for (const types of order) {
-    for (const [at, row] of rows.entries()) {
-      if (at % SLICE === 0) yield
-      if (!('item' in row)) {
-        if (types === order[0]) planned[at]?.push({ ...row, changes: [], step: null })
-      } else if (types.includes(row.item.type)) planned[at]?.push(...planner.plan(row))
+): Generator<PlannedRow | null> {
+  const planner = new Planner(rows, state, options)
+  const ahead = new Map<number, readonly PlannedRow[]>()
+  for (const type of early)
+    for (const [at, row] of rows.ofType(type)) {
+      ahead.set(at, planner.plan(at, row))
+      yield null
     }
+  const [range] = rows.ofType('range')
+  for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
+    const needed = planner.foresee(at, row)
+    if (needed.length > 0) ahead.set(at, needed)
+    yield null
   }
-  return planned.flat()
+  for (const [at, row] of rows.all()) {
+    yield* ahead.get(at) ?? []
+    if (!('item' in row)) yield { changes: [], step: null, ...row }
+    else if (!early.includes(row.item.type)) yield* planner.plan(at, row)
+  }
 }
-
-const order: readonly (readonly Item['type'][])[] = [
-  ['vrf'],
-  ['network'],
-  ['address', 'reservation'],
-  ['range'],
-  ['pool'],
-  ['number'],
-]
 
 class Planner {
   readonly #vrfs = new Set<string>()
   readonly #networks: Networks
+  readonly #prefixes: Prefixes
   readonly #addresses: Addresses
   /** Rows of networks by what they are about. */
   readonly #seen = new Map<string, number>()
   readonly #numbers: NumberPlan
 
   constructor(
+    rows: PackedRows,
     readonly state: State,
     readonly options: PlanOptions,
   ) {
     this.#numbers = new NumberPlan(state)
     this.#networks = new Networks(state)
-    this.#addresses = new Addresses(state, this.#networks, options.existing)
+    this.#prefixes = new Prefixes(state, this.#networks)
+    this.#addresses = new Addresses(rows, this.#prefixes, options.existing)
   }
 
   /** @returns the row, behind those that it makes necessary */
-  plan(wanted: WantedRow): PlannedRow[] {
+  plan(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
     if (item.type === 'vrf') return [plannedRow(wanted, this.#vrf(item))]
     if (item.type === 'pool') return [plannedRow(wanted, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(wanted, item)
     const vrf = item.vrf ?? this.options.vrf
     const before = this.#missingVrf(wanted, vrf)
-    if (item.type === 'network')
-      return [...before, plannedRow(wanted, this.#network(vrf, item, wanted.row))]
-    return [...before, ...this.#addresses.plan(wanted, vrf, item)]
+    if ('network' in item) before.push(...this.#missingNetwork(wanted, vrf, item.network))
+    const behind = (verdict: Verdict) => [...before, plannedRow(wanted, verdict)]
+    switch (item.type) {
+      case 'network':
+        return behind(this.#network(vrf, item, wanted.row))
+      case 'ip-pool':
+        return behind(this.#prefixes.pool(wanted.row, vrf, item))
+      case 'block':
+        return behind(this.#prefixes.block(wanted.row, vrf, item))
+      case 'reserved-cidr':
+        return behind(this.#prefixes.reservation(vrf, item))
+      default:
+        return before.concat(this.#addresses.plan(at, wanted, vrf, item))
+    }
+  }
+
+  /** @returns what a single address makes necessary */
+  foresee(at: number, wanted: WantedRow): PlannedRow[] {
+    const { item } = wanted
+    if (!('ip' in item)) return []
+    const vrf = item.vrf ?? this.options.vrf
+    return this.#missingVrf(wanted, vrf).concat(this.#addresses.foresee(at, wanted, vrf, item))
+  }
+
+  #missingNetwork({ row, sheet }: WantedRow, vrf: string, cidr: string): PlannedRow[] {
+    if (this.#seen.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null) return []
+    const item = { ...emptyNetwork, vrf, cidr }
+    const wanted = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
+    return [plannedRow(wanted, this.#network(vrf, item, row))]
   }
 
   #vrf(item: VrfItem): Verdict {
@@ -103,7 +131,7 @@ class Planner {
     if (seen !== undefined) return same(`row ${seen} has it already`)
     this.#seen.set(key, row)
     const cidr = cidrFrom(text)
-    const isFit = item.gateway === null || isWithin(addressFrom(item.gateway), cidr)
+    const isFit = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
     const note = isFit ? null : `the gateway ${item.gateway} lies outside and is left out`
     const gateway = isFit ? item.gateway : null
     const known = this.state.network(vrf, text)
@@ -119,16 +147,7 @@ class Planner {
         },
       }
       this.#networks.add(vrf, made)
-      return add(
-        {
-          phase: 'network',
-          // An address may turn out to be the gateway.
-          get command() {
-            return made.command
-          },
-        },
-        note,
-      )
+      return add(networkStep(made), note)
     }
     const { existing } = this.options
     const { set, changes, kept } = compareNetwork(known, { ...item, gateway }, existing)

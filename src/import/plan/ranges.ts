@@ -1,5 +1,6 @@
 // Ranges of a file: around single addresses that have rows of their own, and never two over one another.
 import type { AddressRange } from '../../ledger/index.js'
+import { firstAtOrAfter } from '../sorted.js'
 
 type Taken = AddressRange & { readonly row: number }
 
@@ -9,11 +10,19 @@ export class Ranges {
 
   /** @returns the row of a range that has some of these addresses; null when none has, and they are taken now */
   take(range: Taken): number | null {
-    const at = firstAtOrAfter(this.#taken, range.first, ({ last }) => last)
-    const next = this.#taken[at]
-    if (next !== undefined && next.first <= range.last) return next.row
-    this.#taken.splice(at, 0, range)
-    return null
+    const other = this.rowAt(range)
+    if (other === null) this.#taken.splice(this.#placeOf(range), 0, range)
+    return other
+  }
+
+  /** The same without taking them. */
+  rowAt(range: AddressRange): number | null {
+    const next = this.#taken[this.#placeOf(range)]
+    return next !== undefined && next.first <= range.last ? next.row : null
+  }
+
+  #placeOf({ first }: AddressRange): number {
+    return firstAtOrAfter(this.#taken, first, ({ last }) => last)
   }
 }
 
@@ -29,19 +38,4 @@ export function without({ first, last }: AddressRange, holes: readonly bigint[])
   }
   if (from <= last) pieces.push({ first: from, last })
   return pieces
-}
-
-/** Where it stands in a sorted list. */
-export function firstAtOrAfter<One>(
-  sorted: readonly One[],
-  value: bigint,
-  keyOf: (one: One) => bigint,
-): number {
-  let [from, to] = [0, sorted.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if (keyOf(sorted[middle] as One) < value) from = middle + 1
-    else to = middle
-  }
-  return from
 }

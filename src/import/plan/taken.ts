@@ -1,12 +1,14 @@
 // What is given out already, in words, and a new network among it.
 import {
+  type AddressRange,
   type Allocation,
   type Cidr,
+  type Family,
   formatAddress,
   networkRange,
   rangeContains,
 } from '../../ledger/index.js'
-import type { State } from './types.js'
+import type { Holder, State } from './types.js'
 import { refused, same, type Verdict } from './verdict.js'
 
 /** @returns null: nothing speaks against it */
@@ -28,6 +30,24 @@ export function amongTaken(state: State, vrf: string, cidr: Cidr): Verdict | nul
 
 const isSame = (allocation: Allocation, { first, prefixLength }: Cidr): boolean =>
   allocation.first === first && allocation.prefixLength === prefixLength
+
+export const holderWords = {
+  gateway: 'the gateway of its network',
+  reservation: 'reserved already',
+  hold: 'kept back for a while after its release',
+} as const
+
+/** Of a range or block of which somebody has some addresses, or just these. */
+export function inTheWay(holder: Holder, family: Family, range: AddressRange): Verdict {
+  if (holder.kind !== 'allocation')
+    return refused(
+      `${formatAddress(family, holder.range.first)} in it is ${holderWords[holder.kind]}`,
+    )
+  const { allocation } = holder
+  return allocation.first === range.first && allocation.last === range.last
+    ? same()
+    : refused(`${rangeText(allocation)} is in it already`)
+}
 
 export function nameOf({ hostname }: Allocation): string {
   return hostname === null ? '' : `as ${hostname}`

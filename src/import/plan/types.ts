@@ -3,6 +3,7 @@ import type {
   Address,
   AddressRange,
   Allocation,
+  Cidr,
   ImportCommand,
   Network,
   NumberKind,
@@ -12,11 +13,13 @@ import type { Place, RowType } from '../rows.js'
 export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
 export type RowResult = (typeof results)[number]
 
-/** In this order the steps of a plan are taken: what comes later lies in what came before. */
-export const phases = ['vrf', 'network', 'address', 'number'] as const
-export type Phase = (typeof phases)[number]
-
-export type Step = { readonly phase: Phase; readonly command: ImportCommand }
+export type Step = {
+  /** Steps are taken in this order: what comes later lies in what came before. */
+  readonly phase: 'vrf' | 'network' | 'address' | 'number'
+  /** Among networks the lowest comes first; absent: 0. */
+  readonly rank?: number
+  readonly command: ImportCommand
+}
 
 /** A fact that is to be another one. */
 export type FieldChange = {
@@ -56,6 +59,9 @@ export type Numbers = {
 /** The state as it is; asked again and again while a plan is made. */
 export interface State {
   hasVrf(name: string): boolean
+  hasIpPool(name: string): boolean
+  /** Whether exactly that CIDR is. */
+  isReserved(vrf: string, cidr: Cidr): boolean
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
   /** The most specific one. */

@@ -42,13 +42,22 @@ export function plannedRow(
   verdict: Verdict,
 ): PlannedRow {
   const reason = [verdict.reason, ...notes].filter(Boolean).join('; ') || null
-  const what = { row, sheet, type: typeOf(item), value: textOfItem(item) }
-  return { ...what, changes: [], cells, ...verdict, reason }
+  const { result, step, changes = [] } = verdict
+  const [type, value] = [rowTypeOf[item.type], textOfItem(item)]
+  return { row, sheet, type, value, result, reason, changes, cells, step }
 }
 
-/** To people a pool is about its numbers. */
-function typeOf({ type }: Wanted['item']): RowType {
-  return type === 'pool' ? 'number' : type
+const rowTypeOf: { readonly [Type in Wanted['item']['type']]: RowType } = {
+  vrf: 'vrf',
+  network: 'network',
+  'ip-pool': 'network',
+  address: 'address',
+  range: 'range',
+  block: 'range',
+  reservation: 'reservation',
+  'reserved-cidr': 'reservation',
+  pool: 'number',
+  number: 'number',
 }
 
 export function textOfItem(item: Wanted['item']): string {
@@ -56,7 +65,11 @@ export function textOfItem(item: Wanted['item']): string {
     case 'vrf':
     case 'pool':
       return item.name
+    case 'ip-pool':
+      return item.network
     case 'network':
+    case 'block':
+    case 'reserved-cidr':
       return item.cidr
     case 'range':
       return `${item.first}-${item.last}`

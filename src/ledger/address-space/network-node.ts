@@ -1,4 +1,5 @@
 // One network as the address space keeps it in memory: its place among the others, its free space and its counters.
+import { isLinkLocalGateway } from '../address/link-local.js'
 import type { AddressRange } from '../address/range.js'
 import { networkRange, rangeSize, usableRange } from '../address/range.js'
 import type { Network } from '../entities.js'
@@ -69,8 +70,10 @@ export function makeNode(network: Network): NetworkNode {
   }
 }
 
-export function gatewayOf({ subnet }: Network): bigint | null {
-  return subnet?.gateway ?? null
+/** The address of the network that its gateway takes; null: none, as with a link-local gateway. */
+export function gatewayOf(network: Network): bigint | null {
+  const gateway = network.subnet?.gateway ?? null
+  return gateway === null || isLinkLocalGateway(network, gateway) ? null : gateway
 }
 
 /** The addresses of `range` that lie in `within` too; null when there are none. */

@@ -3,7 +3,7 @@ import { type AnyCommandOf, command } from '../records/command.js'
 import { count, maybe, text } from '../records/field.js'
 
 /** Of one import; each has so many steps at most. */
-export const IMPORT_PARTS_MAX = 1000
+export const IMPORT_PARTS_MAX = 10_000
 export const PART_STEPS_MAX = 250
 /** Of one text of a part. */
 export const PART_CHARACTERS_MAX = 512 * 1024

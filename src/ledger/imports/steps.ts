@@ -12,12 +12,24 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   /** When it ends by itself, ms since 1970. */
   readonly expiresMs?: number
 }
-export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid' | 'ip'> & {
+/** A block at the very place where another cluster gave it out. */
+export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
+  readonly type: 'block.place'
+  readonly network: string
+  readonly cidr: string
+}
+/** Of an address in a network, or of a CIDR anywhere. */
+export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
   readonly vrf: string
   readonly reason?: string
   readonly expiresMs?: number
+  /** A user's name; absent: whoever imports. */
+  readonly holder?: string
+} & ({ readonly ip: string } | { readonly cidr: string })
+export type NetworkStep = Command<'subnet.create'> & {
+  readonly holdHours?: number
+  readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
 }
-export type NetworkStep = Command<'subnet.create'> & { readonly holdHours?: number }
 export type ImportCommand =
   | Command<'vrf.create'>
   | NetworkStep
@@ -26,6 +38,7 @@ export type ImportCommand =
   | Command<'number-pool.create'>
   | Command<'number.allocate'>
   | ClaimStep
+  | BlockStep
   | ReserveStep
 
 /** `row`: its place among the rows of the import, from 0 on. */

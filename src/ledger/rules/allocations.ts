@@ -43,6 +43,15 @@ export function createAllocation(
   context: CommandContext,
   command: CreateAllocationCommand,
 ): Decision {
+  return allocateAt(context, command, choosePlace)
+}
+
+/** @param choose finds the addresses, once all else is in order */
+export function allocateAt(
+  context: CommandContext,
+  command: CreateAllocationCommand,
+  choose: typeof choosePlace,
+): Decision {
   const { networkId, ttlMs } = command
   const node = context.space.node(networkId)
   if (node === null) return refuse({ code: 'network-not-found', id: networkId })
@@ -52,7 +61,7 @@ export function createAllocation(
   if ('refused' in tagList) return tagList.refused
   const said = command.facts === undefined ? null : readFacts(context, command.facts)
   if (said !== null && 'refused' in said) return said.refused
-  const chosen = choosePlace(context, node, command.place)
+  const chosen = choose(context, node, command.place)
   if ('ok' in chosen) return chosen
 
   const { hostname, description } = command

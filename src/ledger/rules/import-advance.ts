@@ -73,8 +73,9 @@ function apply(context: CommandContext, found: Import, part: ImportPart): Import
     const { row, command } = steps[next] as ImportStep
     const { decision, deed } = takeStep(context, command)
     if (deed !== null) done.push({ row, ...deed })
-    else if (decision.ok || thereAlready.has(decision.refusal.code)) same.push([row, command.type])
-    else refused.push([row, command.type, decision.refusal])
+    const isThere = decision.ok || thereAlready.has(decision.refusal.code)
+    if (deed === null && isThere) same.push([row, command.type])
+    else if (!decision.ok) refused.push([row, command.type, decision.refusal])
   }
   const isOver = next >= steps.length
   context.rows.imports.parts.save({

@@ -1,18 +1,18 @@
 // One step of an import: what it does, and how that is taken back.
 
-import { formatAddress, parseAddress } from '../address/address-text.js'
+import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
-import { nodeAtAddress } from '../address-space/tree-queries.js'
 import type { Command, UpdateAllocationCommand } from '../commands.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
-import type { ClaimStep, Doing, ImportCommand, ReserveStep } from '../imports/steps.js'
+import type { Doing, ImportCommand } from '../imports/steps.js'
 import type { Result } from '../outcomes.js'
-import { createAllocation, updateAllocation } from './allocations.js'
+import { updateAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { type Decision, invalid } from './decision.js'
+import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { createNumberPool } from './number-pools.js'
 import { allocateNumber } from './numbers.js'
-import { addReservation } from './reservations.js'
+import { createPool } from './pools.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { createVrf } from './vrfs.js'
 
@@ -31,7 +31,11 @@ export function takeStep(
     const isChanged = revisionOf(decision.result) === revision
     return { decision, deed: isChanged ? { revision, back } : null }
   }
-  return { decision, deed: madeBy(decision.result, revision) }
+  const deed = madeBy(decision.result, revision)
+  if (command.type !== 'subnet.create' || command.pool === undefined) return { decision, deed }
+  // If somebody has taken the pool's name meanwhile, the network stays without it, and the row says why.
+  const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
+  return { decision: createPool(context, pool), deed }
 }
 
 function decideImported(context: CommandContext, command: ImportCommand): Decision {
@@ -49,9 +53,11 @@ function decideImported(context: CommandContext, command: ImportCommand): Decisi
     case 'number.allocate':
       return allocateNumber(context, command)
     case 'allocation.create':
-      return claim(context, command)
+      return importClaim(context, command)
+    case 'block.place':
+      return importBlock(context, command)
     case 'reservation.add':
-      return reserve(context, command)
+      return importReservation(context, command)
     default:
       return invalid(
         'steps',
@@ -59,34 +65,6 @@ function decideImported(context: CommandContext, command: ImportCommand): Decisi
         'is no step of an import',
       )
   }
-}
-
-function claim(context: CommandContext, step: ClaimStep): Decision {
-  const { type, place, facts, hostname = null, description = null, tags = [], expiresMs } = step
-  const ip = 'ip' in place ? place.ip : 'first' in place ? place.first : ''
-  const networkId = networkFor(context, step.vrf, ip)
-  if (typeof networkId !== 'number') return networkId
-  const ttlMs = expiresMs === undefined ? null : expiresMs - context.timeMs
-  if (ttlMs !== null && ttlMs <= 0) return invalid('expires_at', ip, 'is over by now')
-  const said = { hostname, description, tags, ttlMs, ...(facts === undefined ? {} : { facts }) }
-  return createAllocation(context, { type, networkId, place, ...said })
-}
-
-function reserve(context: CommandContext, step: ReserveStep): Decision {
-  const { type, uid, ip, reason = null, expiresMs = null } = step
-  const networkId = networkFor(context, step.vrf, ip)
-  if (typeof networkId !== 'number') return networkId
-  return addReservation(context, { type, networkId, uid, ip, reason, expiresMs })
-}
-
-/** The most specific one at the address, by now. */
-function networkFor(context: CommandContext, vrfName: string, ip: string): number | Decision {
-  const vrf = context.vrfs.named(vrfName)
-  if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
-  const address = parseAddress(ip)
-  if (address === null) return invalid('ip', ip, 'not an address')
-  const node = nodeAtAddress(context.space, vrf.id, address)
-  return node?.network.id ?? refuse({ code: 'address-in-no-network', ip })
 }
 
 function revisionOf(result: Result): number | null {

@@ -43,9 +43,11 @@ export function splitNetwork(context: CommandContext, command: Command<'network.
       `must make 2 to ${SPLIT_PARTS_MAX} parts of a /${prefixLength}`,
     )
   const size = 1n << BigInt(addressBits(family) - command.prefixLength)
+  // A link-local gateway stays that of all parts.
+  const gateway = gatewayOf(network)
   const targets = Array.from({ length: 2 ** bits }, (_, at) => {
     const cidr = { family, first: first + BigInt(at) * size, prefixLength: command.prefixLength }
-    const hasGateway = subnet?.gateway != null && isIn(cidr, subnet.gateway)
+    const hasGateway = gateway === null || isIn(cidr, gateway)
     const facet = subnet && { ...subnet, gateway: hasGateway ? subnet.gateway : null }
     return { ...network, ...cidr, subnet: facet, id: at === 0 ? network.id : 0 }
   })
@@ -78,10 +80,13 @@ export function mergeNetworks(
   const { network } = node
   const cidr = nodes.reduce<Cidr>((around, { network }) => common(around, network), network)
   const gateways = nodes.flatMap(one => gatewayOf(one.network) ?? [])
-  const gateway = gatewayOf(network) ?? gateways[0] ?? null
   const { subnet } = network
+  const noted = nodes.flatMap(one => one.network.subnet?.gateway ?? [])
+  const gateway = subnet?.gateway ?? gateways[0] ?? noted[0] ?? null
   const facet =
-    subnet ?? nodes.find(one => gatewayOf(one.network) === gateway)?.network.subnet ?? null
+    subnet ??
+    nodes.find(one => (one.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
+    null
   const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
   return one(refit(context, inTreeOrder(nodes), [merged]))
 }

@@ -1,9 +1,16 @@
 // Which addresses an allocation gets: the lowest that fit, or the one that was named.
 
 import { parseAddress } from '../address/address-text.js'
+import { formatCidr } from '../address/cidr-text.js'
 import { explainAddress } from '../address/explain-address.js'
 import { addressBits } from '../address/family.js'
-import { hostBits, isSingleAddress } from '../address/range.js'
+import {
+  type Cidr,
+  hostBits,
+  isSingleAddress,
+  networkRange,
+  rangeContains,
+} from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { firstUsable, firstUsableRun, freeUsable } from '../address-space/usable-space.js'
 import type { CreateAllocationCommand } from '../commands.js'
@@ -74,6 +81,15 @@ export function freeBlock(node: NetworkNode, prefixLength: number): Chosen | nul
   const first = choice === null ? space.firstBlock(sizeLog2) : choice.choose(sizeLog2)
   if (first === null) return null
   return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
+}
+
+export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): Chosen | Decision {
+  const range = networkRange(cidr)
+  const { first, last } = range
+  const isInside = cidr.family === node.network.family && rangeContains(node.range, range)
+  if (isInside && node.space.isFree(first, last))
+    return { first, last, kind: 'block', prefixLength: cidr.prefixLength }
+  return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
 }
 
 function chooseNamed(context: CommandContext, node: NetworkNode, text: string): Chosen | Decision {

@@ -13,7 +13,7 @@ import { reservationText } from '../reservations/reservation-text.js'
 import { gatewayHolder, holderOf, reserverOf } from './address-holders.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Decision, invalid, refuse } from './decision.js'
 import { enclosureOf } from './networks.js'
 import { recordAllocation } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
@@ -47,8 +47,8 @@ export function refit(
 ): readonly Network[] | Decision {
   const fixed = olds.find(({ network }) => network.pool !== null || network.region !== null)
   if (fixed !== undefined) return networkFixed(fixed.network)
-  const between = checkBetween(olds, targets)
-  if (between !== null) return between
+  const unfit = checkBetween(olds, targets) ?? checkLinkLocal(olds, targets)
+  if (unfit !== null) return unfit
   const content = contentOf(context, olds)
   if ('ok' in content) return content
   const parts: Part[] = []
@@ -62,6 +62,18 @@ export function refit(
   }
   const refused = distribute(olds, content, parts)
   return refused ?? write(context, olds, parts)
+}
+
+/** A link-local gateway that came to lie inside its network would take an address that nobody has checked. */
+function checkLinkLocal(olds: readonly NetworkNode[], targets: readonly Target[]): Decision | null {
+  const taken = new Set(olds.map(({ network }) => gatewayOf(network)))
+  for (const target of targets) {
+    const gateway = gatewayOf(target)
+    if (gateway === null || taken.has(gateway)) continue
+    const text = formatAddress(target.family, gateway)
+    return invalid('gateway', text, 'would lie inside the network; take it away first')
+  }
+  return null
 }
 
 /** A network that stays between an old one and the new one around it would keep its addresses. */

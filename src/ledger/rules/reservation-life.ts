@@ -3,6 +3,7 @@
 import { assert } from '../../lib/index.js'
 import { type Cidr, isSingleAddress, networkRange } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
+import type { Origin } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { Reservation } from '../reservations/nouns.js'
@@ -25,8 +26,9 @@ export function reserve(
   context: CommandContext,
   place: { readonly node: NetworkNode | null; readonly vrfId: number; readonly cidr: Cidr },
   { uid, reason, expiresMs }: ReservationFacts,
+  holder: Origin = context.origin,
 ): Reservation {
-  const { rows, origin, timeMs, revision } = context
+  const { rows, timeMs, revision } = context
   const { node, vrfId, cidr } = place
   const reservation: Reservation = {
     id: rows.nextId('reservation'),
@@ -37,8 +39,8 @@ export function reserve(
     first: cidr.first,
     prefixLength: cidr.prefixLength,
     reason,
-    holder: origin.actor,
-    holderId: origin.userId ?? null,
+    holder: holder.actor,
+    holderId: holder.userId ?? null,
     status: 'active',
     createdMs: timeMs,
     expiresMs,

@@ -92,7 +92,7 @@ function siteOf(vrfId: number, { family, value: first }: Address): ReservationSi
   return { vrfId, cidr: { family, first, prefixLength: addressBits(family) }, mayWait: false }
 }
 
-function checkFacts({ uid, reason, expiresMs }: ReservationFacts): Decision | null {
+export function checkFacts({ uid, reason, expiresMs }: ReservationFacts): Decision | null {
   return (
     checkLine('uid', uid, UID_CHARACTERS_MAX) ??
     checkReason(reason, REASON_CHARACTERS_MAX) ??

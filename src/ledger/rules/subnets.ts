@@ -3,8 +3,10 @@
 import { type Address, parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { explainAddress } from '../address/explain-address.js'
+import { isLinkLocalGateway } from '../address/link-local.js'
 import { networkRange, rangeContains } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
+import { LINK_LOCAL_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { Network, type SubnetFacet } from '../entities.js'
 import type { SubnetFacts } from '../network-commands.js'
@@ -143,12 +145,12 @@ function replace(
 /** Whether there may be such a network with that gateway; writes nothing. */
 function planSubnet(context: CommandContext, site: Site, gateway: Gateway): NetworkPlan | Decision {
   const { vrfId, cidr } = site
-  const unfit =
-    gateway === null ? null : checkOwnAddress(context, { id: 0, vrfId, ...cidr }, gateway)
+  if (gateway === null || takesNoAddress(context, cidr, gateway))
+    return planNetwork(context, site, null)
+  const unfit = checkOwnAddress(context, { id: 0, vrfId, ...cidr }, gateway)
   if (unfit !== null) return unfit
-  const plan = planNetwork(context, site, gateway?.value ?? null)
+  const plan = planNetwork(context, site, gateway.value)
   if ('ok' in plan) return plan
-  if (gateway === null) return plan
   const { value } = gateway
   const reservation = plan.adoption.reservations.findLast(one =>
     rangeContains(networkRange(one), { first: value, last: value }),
@@ -162,11 +164,19 @@ function checkGateway(
   node: NetworkNode,
   gateway: Gateway,
 ): Decision | null {
-  if (gateway === null) return null
+  if (gateway === null || takesNoAddress(context, node.network, gateway)) return null
   const unfit = checkOwnAddress(context, node.network, gateway)
   if (unfit !== null) return unfit
   const reservation = reservationAt(context, node, gateway.value)
   return reservation === null ? null : reservationTaken(reservation, gateway.value)
+}
+
+function takesNoAddress(
+  { version }: CommandContext,
+  cidr: Site['cidr'],
+  gateway: Address,
+): boolean {
+  return version >= LINK_LOCAL_VERSION && isLinkLocalGateway(cidr, gateway.value)
 }
 
 function readGateway(

@@ -5,6 +5,7 @@ import {
   type Family,
   formatAddress,
   formatCidr,
+  gatewayOf,
   isSingleAddress,
   lastAddress,
   type Network,
@@ -101,7 +102,7 @@ function checkGateways(
   findings: Findings,
 ): void {
   for (const network of networks.byId.values()) {
-    const first = network.subnet?.gateway ?? null
+    const first = gatewayOf(network)
     if (first === null) continue
     const { id, vrfId, family } = network
     const named = `The gateway ${formatAddress(family, first)} of network ${id}`

@@ -4,6 +4,7 @@ import {
   type Allocation,
   addressToBytes,
   bytesToAddress,
+  gatewayOf,
   type Network,
   networkRange,
 } from '../../ledger/index.js'
@@ -114,7 +115,7 @@ export class OccupantRows {
 
   /** null when it has none, or while a claim has the address. */
   gateway(network: Network): IndexedOccupant | null {
-    const address = network.subnet?.gateway ?? null
+    const address = gatewayOf(network)
     if (address === null) return null
     const key = addressToBytes(address)
     return this.#covering.get(network.id, key, key) === 0 ? gatewayOccupant(network, address) : null
@@ -143,7 +144,7 @@ export class OccupantRows {
       return reservation === null ? null : { kind: 'reservation', reservation }
     }
     const network = this.network(ref)
-    const address = network?.subnet?.gateway ?? null
+    const address = network === null ? null : gatewayOf(network)
     return network === null || address === null ? null : { kind: 'gateway', network, address }
   }
 }

@@ -43,6 +43,24 @@ export function imports(script: GoldenScript, { admin }: Cast): void {
   script.does({ type: 'import.delete', uid }, script.signedIn(admin, 'update'))
 }
 
+/** Command version 8: a pool with a block, somebody's reserved CIDR, and a link-local gateway. */
+export function importedPrefixes(script: GoldenScript): void {
+  const [uid, vrf, around] = ['6a1d2b3c4d5e', 'default', '2001:db8:59::/48']
+  const commands: readonly ImportCommand[] = [
+    { ...subnet(around), pool: { name: 'imported', strategy: 'sparse', description: null } },
+    { type: 'block.place', vrf, network: around, cidr: '2001:db8:59::/56' },
+    { type: 'block.place', vrf, network: around, cidr: '2001:db8:59::/60' },
+    subnet('2001:db8:59:1::/64', { gateway: 'fe80::1' }),
+    { type: 'reservation.add', vrf, uid, cidr: '2001:db8:59:100::/56', holder: 'left' },
+  ]
+  const steps = JSON.stringify(commands.map((command, row) => ({ row, command })))
+  const about = { uid, name: null, about: '{}', partCount: 1, stepCount: commands.length }
+  script.does({ type: 'import.create', ...about, rows: '', steps })
+  script.does({ type: 'import.apply', uid })
+  script.does({ type: 'import.advance', uid, part: 0, step: 0 })
+  script.restart()
+}
+
 export function networkForms(script: GoldenScript): void {
   const one = { ifRevision: null }
   const id = script.made(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))

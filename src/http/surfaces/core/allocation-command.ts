@@ -1,5 +1,6 @@
 // What a client asks to be allocated, as the ledger's command.
 import {
+  type Address,
   type Command,
   type CreateAllocationCommand,
   explainAddress,
@@ -91,7 +92,8 @@ function place(
   body: Omit<NewAllocation, 'network_id'>,
   prefix: string,
 ): CreateAllocationCommand['place'] {
-  const { count, ip, prefix_length: prefixLength } = body
+  const { count, ip, end_ip: end, prefix_length: prefixLength } = body
+  if (ip === undefined && end !== undefined) throw invalid(`${prefix}end_ip`, end, 'it needs ip')
   if (ip === undefined && prefixLength === undefined) return { count: count ?? 1 }
   if (count !== undefined && count !== 1)
     throw invalid(
@@ -102,7 +104,17 @@ function place(
   if (ip === undefined) return { prefixLength: prefixLength as number }
   if (prefixLength !== undefined)
     throw invalid(`${prefix}prefix_length`, prefixLength, 'it does not go with ip')
-  const address = parseAddress(ip)
-  if (address === null) throw invalid(`${prefix}ip`, ip, explainAddress(ip) ?? 'it is no address')
-  return { ip: formatAddress(address.family, address.value) }
+  const from = addressIn(`${prefix}ip`, ip)
+  const first = formatAddress(from.family, from.value)
+  if (end === undefined) return { ip: first }
+  const to = addressIn(`${prefix}end_ip`, end)
+  if (to.family !== from.family || to.value < from.value)
+    throw invalid(`${prefix}end_ip`, end, `it must be ${first} or an address behind it`)
+  return { first, last: formatAddress(to.family, to.value) }
+}
+
+function addressIn(field: string, text: string): Address {
+  const address = parseAddress(text)
+  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is no address')
+  return address
 }

@@ -35,7 +35,7 @@ const createAllocation = defineRoute({
   tag,
   summary: 'Allocate',
   description:
-    'The lowest free address; or a run of `count`; or the address `ip`; or the lowest free block of `prefix_length`.',
+    'The lowest free address; or a run of `count`; or the address `ip`, or all from there to `end_ip`; or the lowest free block of `prefix_length`.',
   permission: 'allocate',
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },

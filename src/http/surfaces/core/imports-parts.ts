@@ -1,39 +1,16 @@
-// The plan of an import on its way into the state: rows packed for whoever looks at them, steps in the order in which they are taken.
+// Sends the plan of an import into the state, part by part.
 import { setTimeout as wait } from 'node:timers/promises'
-import { promisify } from 'node:util'
-import { deflateRaw } from 'node:zlib'
 import { GatewayError } from '../../../gateway/index.js'
-import { type PlannedRow, phases, results, type Step } from '../../../import/index.js'
-import { IMPORT_PARTS_MAX, type ImportStep, type ImportsCommand } from '../../../ledger/index.js'
+import type { PlanParts } from '../../../import/index.js'
+import { COMMAND_VERSION, type ImportsCommand } from '../../../ledger/index.js'
 import { originOf, principalOf } from '../../access/caller.js'
 import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 
-export const PART_ROWS = 500
-/** Few, as others wait while they are taken; more where there would be too many parts. */
-const PART_STEPS = 100
 /** Parts on their way at once. */
 const AT_ONCE = 4
 const TRIES = 5
 const PAUSE_MS = 500
-
-const pack = promisify(deflateRaw)
-
-export type ShownRow = Omit<PlannedRow, 'step'>
-/** In the order of `results`, of each part. */
-export type Counts = readonly (readonly number[])[]
-
-export function countsOf(rows: readonly PlannedRow[]): Counts {
-  return slices(rows, PART_ROWS).map(slice =>
-    results.map(result => slice.filter(row => row.result === result).length),
-  )
-}
-
-export function stepsOf(rows: readonly PlannedRow[]): ImportStep[] {
-  const due = rows.flatMap(({ step }, row) => (step === null ? [] : [{ row, step }]))
-  const inPhase = (phase: Step['phase']) => due.filter(({ step }) => step.phase === phase)
-  return phases.flatMap(inPhase).map(({ row, step }) => ({ row, command: step.command }))
-}
 
 type Kept = { readonly uid: string; readonly name: string | null; readonly about: string }
 
@@ -41,23 +18,16 @@ type Kept = { readonly uid: string; readonly name: string | null; readonly about
 export async function keepPlan(
   call: Call,
   { uid, name, about }: Kept,
-  rows: readonly PlannedRow[],
+  parts: PlanParts,
 ): Promise<void> {
-  const steps = stepsOf(rows)
-  const partSteps = Math.max(PART_STEPS, Math.ceil(steps.length / IMPORT_PARTS_MAX))
-  const [rowSlices, stepSlices] = [slices(rows, PART_ROWS), slices(steps, partSteps)]
-  const partCount = Math.max(1, rowSlices.length, stepSlices.length)
-  const partOf = async (part: number) => ({
-    rows: await packed(rowSlices[part] ?? []),
-    steps: JSON.stringify(stepSlices[part] ?? []),
-  })
-  const counts = { partCount, stepCount: steps.length }
-  await ask(call, { type: 'import.create', uid, name, about, ...counts, ...(await partOf(0)) })
+  const partCount = parts.count
+  const counts = { partCount, stepCount: parts.stepCount }
+  await ask(call, { type: 'import.create', uid, name, about, ...counts, ...parts.part(0) })
   let next = 1
   const fill = async () => {
     while (next < partCount) {
       const part = next++
-      await ask(call, { type: 'import.fill', uid, part, ...(await partOf(part)) })
+      await ask(call, { type: 'import.fill', uid, part, ...parts.part(part) })
     }
   }
   await Promise.all(Array.from({ length: AT_ONCE }, fill))
@@ -70,6 +40,8 @@ async function ask(call: Call, command: ImportsCommand): Promise<void> {
       const outcome = await call.app.gateway.submit(command, {
         ...{ origin: originOf(call), principal: principalOf(call), idempotency: null },
         timeoutMs: call.timeoutMs,
+        // Its steps may be of any kind that this program knows, and every node must take them alike.
+        version: COMMAND_VERSION,
       })
       if (!outcome.ok) throw new Refused(outcome.refusal, [])
       call.revision = outcome.revision
@@ -83,13 +55,3 @@ async function ask(call: Call, command: ImportsCommand): Promise<void> {
 }
 
 const passing: ReadonlySet<GatewayError['code']> = new Set(['no-leader', 'timeout', 'overloaded'])
-
-async function packed(rows: readonly PlannedRow[]): Promise<string> {
-  const shown: ShownRow[] = rows.map(({ step: _, ...row }) => row)
-  return (await pack(JSON.stringify(shown))).toString('base64')
-}
-
-function slices<One>(all: readonly One[], size: number): (readonly One[])[] {
-  const count = Math.ceil(all.length / size)
-  return Array.from({ length: count }, (_, at) => all.slice(at * size, (at + 1) * size))
-}

@@ -3,6 +3,7 @@ import type { Holder, Numbers, State } from '../../../import/index.js'
 import {
   type Address,
   type AddressRange,
+  type Cidr,
   formatNumber,
   type Network,
   type NumberKind,
@@ -23,6 +24,16 @@ export class ImportState implements State {
 
   hasVrf(name: string): boolean {
     return this.store.reads.vrfNamed(name) !== null
+  }
+
+  hasIpPool(name: string): boolean {
+    return this.store.reads.pool(name) !== null
+  }
+
+  isReserved(vrf: string, cidr: Cidr): boolean {
+    const { reads } = this.store
+    const found = reads.vrfNamed(vrf)
+    return found !== null && reads.isReserved(found.id, cidr)
   }
 
   network(vrf: string, text: string): Network | null {

@@ -5,8 +5,9 @@ import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { readBytes } from '../../request/body.js'
+import { bodyTooLarge, readBytes } from '../../request/body.js'
 import { withoutNulls } from '../../request/body-check.js'
+import { withTimeForFile } from '../../request/slow-body.js'
 import { compileCheck } from '../../request/validation.js'
 import { ImportChoices, type ImportQuery } from './imports-schemas.js'
 
@@ -32,7 +33,10 @@ export async function readUpload(
 ): Promise<Upload> {
   const type = call.request.headers['content-type'] ?? ''
   const isForm = /^multipart\/form-data/i.test(type)
-  const body = await readBytes(call.request, IMPORT_BYTES_MAX + (isForm ? FORM_BYTES_MAX : 0))
+  const bytesMax = IMPORT_BYTES_MAX + (isForm ? FORM_BYTES_MAX : 0)
+  // At once: gigabytes would take longer to arrive than a request may.
+  if (Number(call.header('content-length')) > bytesMax) throw bodyTooLarge(bytesMax, [])
+  const body = await withTimeForFile(call, () => readBytes(call.request, bytesMax))
   if (!isForm) return uploadOf(call, body, name ?? null, said)
   const form = await readForm(body, type)
   for (const part of form.keys())

@@ -1,12 +1,18 @@
 // An import as the state has it: its rows as they were planned, and what became of them.
-import { inflateRawSync } from 'node:zlib'
-import { type FileColumn, type RowResult, results } from '../../../import/index.js'
+import {
+  type Counts,
+  type FileColumn,
+  PART_ROWS,
+  type RowResult,
+  results,
+  type ShownRow,
+  unpackRows,
+} from '../../../import/index.js'
 import type { Import, ImportNews, Refusal } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { messageOf } from '../../refusals/refusals.js'
 import { spell } from '../../request/ids.js'
-import { type Counts, PART_ROWS, type ShownRow } from './imports-parts.js'
 
 /** What an import keeps about its file. */
 export type About = {
@@ -34,8 +40,9 @@ export class ImportView {
     readonly kept: Import,
   ) {
     this.about = JSON.parse(kept.about) as About
-    // As planned so far: there is no news, and looking for it would read all parts.
-    if (kept.taken === kept.made) return
+    // To look for news means to read all parts: not for each look at the progress, nor when all went as planned.
+    const isUnderWay = kept.state === 'applying' || kept.state === 'undoing'
+    if (isUnderWay || (kept.taken === kept.made && kept.refused + kept.kept === 0)) return
     for (const text of reads.imports.news(kept.uid)) this.#learn(JSON.parse(text) as ImportNews)
   }
 
@@ -56,9 +63,10 @@ export class ImportView {
     const { counts } = this.about
     for (let part = Math.floor(afterId / PART_ROWS); part < counts.length; part++) {
       if (result !== null && !this.#mayHave(part, result)) continue
-      const text = this.reads.imports.part(this.kept.uid, part)?.rows ?? ''
-      const rows = JSON.parse(inflateRawSync(Buffer.from(text, 'base64')).toString()) as ShownRow[]
-      for (const [at, planned] of rows.entries()) {
+      const found = this.reads.imports.part(this.kept.uid, part)
+      // It is still being sent, or was deleted meanwhile.
+      if (found === null) return
+      for (const [at, planned] of unpackRows(found.rows).entries()) {
         const id = part * PART_ROWS + at + 1
         const row = { ...planned, ...this.#told(id - 1) }
         if (id > afterId && (result === null || row.result === result)) yield { id, row }
@@ -74,8 +82,9 @@ export class ImportView {
   /** Most parts have no refused row, and need not be unpacked for one. */
   #mayHave(part: number, result: RowResult): boolean {
     if ((this.about.counts[part]?.[results.indexOf(result)] ?? 0) > 0) return true
-    for (const [row, news] of this.#news)
-      if (Math.floor(row / PART_ROWS) === part && news.result === result) return true
+    if (this.#news.size === 0) return false
+    for (let row = part * PART_ROWS; row < (part + 1) * PART_ROWS; row++)
+      if (this.#news.get(row)?.result === result) return true
     return false
   }
 

@@ -2,14 +2,11 @@
 // has seen the plan.
 import { randomBytes } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { Type } from '@sinclair/typebox'
+import { type Static, Type } from '@sinclair/typebox'
 import {
-  type Choices,
   FileRefused,
   makePlan,
-  type PlannedRow,
-  type PlanOptions,
-  type Reading,
+  PlanParts,
   type RowResult,
   readInThread,
   results,
@@ -24,9 +21,10 @@ import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
+import { visitInSlices } from '../../lists/slices.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { countsOf, keepPlan } from './imports-parts.js'
+import { keepPlan } from './imports-parts.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
 import { ImportState } from './imports-state.js'
 import { readUpload } from './imports-upload.js'
@@ -36,8 +34,6 @@ import { ErrorBody } from './schemas.js'
 const tag = 'Imports'
 /** Each takes a thread, and memory of its own. */
 const READING_MAX = 2
-/** Longest time without serving other requests. */
-const TURN_MS = 4
 const SLICE_ROWS = 500
 
 const writeImport = jsonWriter(Import)
@@ -60,13 +56,7 @@ const createImport = defineRoute({
     422: { description: 'The file cannot be imported.', schema: ErrorBody },
   },
   handle: async (call, { query }) => {
-    const { name, bytes, choices, options } = await readUpload(call, query)
-    const { rows: read, ...reading } = await readFile(call.app, bytes, choices)
-    await call.awaitRead()
-    const rows = await plan(call.app, read, options)
-    const uid = randomBytes(6).toString('hex')
-    const about: About = { ...reading, counts: countsOf(rows) }
-    await keepPlan(call, { uid, name, about: JSON.stringify(about) }, rows)
+    const uid = await whileReading(call.app, () => planUpload(call, query))
     return importAnswer(find(call, uid), 201, ['Location', `/api/v1/imports/${uid}`])
   },
 })
@@ -181,7 +171,7 @@ async function change(call: Call, type: 'import.apply' | 'import.undo'): Promise
 }
 
 /** @throws ApiError 422, 429 */
-async function readFile(app: App, bytes: Buffer, choices: Choices): Promise<Reading> {
+async function whileReading(app: App, work: () => Promise<string>): Promise<string> {
   if (app.importsRead >= READING_MAX)
     throw new ApiError(
       429,
@@ -192,7 +182,7 @@ async function readFile(app: App, bytes: Buffer, choices: Choices): Promise<Read
     )
   app.importsRead++
   try {
-    return await readInThread(bytes, choices)
+    return await work()
   } catch (error) {
     if (error instanceof FileRefused) throw new ApiError(422, error.reason, error.message)
     throw error
@@ -201,20 +191,18 @@ async function readFile(app: App, bytes: Buffer, choices: Choices): Promise<Read
   }
 }
 
-/** Other requests are served in between. */
-async function plan(
-  app: App,
-  rows: Reading['rows'],
-  options: PlanOptions,
-): Promise<readonly PlannedRow[]> {
-  const planning = makePlan({ rows }, new ImportState(app.store), options)
-  let begunMs = app.clock.monotonicMs()
-  for (let turn = planning.next(); ; turn = planning.next()) {
-    if (turn.done) return turn.value
-    if (app.clock.monotonicMs() - begunMs < TURN_MS) continue
-    await nextTurn()
-    begunMs = app.clock.monotonicMs()
-  }
+/** Other requests are served in between. @returns the id of the import */
+async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<string> {
+  const { name, bytes, choices, options } = await readUpload(call, query)
+  const { rows, ...reading } = await readInThread(bytes, choices)
+  await call.awaitRead()
+  const parts = new PlanParts(rows.roughCount)
+  const plan = makePlan(rows, new ImportState(call.app.store), options)
+  await visitInSlices(call, parts.fill(plan), () => {})
+  const uid = randomBytes(6).toString('hex')
+  const about: About = { ...reading, counts: parts.counts }
+  await keepPlan(call, { uid, name, about: JSON.stringify(about) }, parts)
+  return uid
 }
 
 /** Without a sign-in only imports made without one are seen. */

@@ -5,7 +5,7 @@ import type { Figures, Reads } from '../../../store/index.js'
 import { listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { compressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
-import { visitInSlices } from '../../lists/slices.js'
+import { networksOf, visitInSlices } from '../../lists/slices.js'
 import { notFound, spell } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { stripOf } from './network-strip.js'
@@ -66,11 +66,10 @@ export const networkTree = defineRoute({
     const { vrf: name } = query
     const vrfs = name === undefined ? reads.vrfs() : [reads.vrfNamed(name) ?? notFound('VRF', name)]
     const shown: string[] = []
-    for (const vrf of vrfs)
-      await visitInSlices(call, reads.networksInTreeOrder(vrf.id), network => {
-        const figures = reads.figures(network.id) ?? nothing
-        shown.push(NetworkInTree.text(network, { reads, vrf: vrf.name, figures }))
-      })
+    await visitInSlices(call, networksOf(reads, vrfs), ([vrf, network]) => {
+      const figures = reads.figures(network.id) ?? nothing
+      shown.push(NetworkInTree.text(network, { reads, vrf: vrf.name, figures }))
+    })
     return compressed(call, `[${shown.join(',')}]`)
   },
 })

@@ -1,11 +1,18 @@
-// GET /api/v1/reservations: what is kept for somebody now. Made and ended by steps of a bulk or transaction.
+// /api/v1/reservations: what is kept for somebody now. Steps of a bulk or transaction make and end them, too.
+import { randomUUID } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
-import { listOf } from '../../answer/schema-parts.js'
+import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
+import { description, listOf, strict, ttlHours } from '../../answer/schema-parts.js'
+import { ttlMs } from '../../answer/timestamps.js'
+import { resultOf, submit } from '../../commands/submit.js'
 import { answerEnding, endingParameters } from '../../lists/ending-lists.js'
 import { answerPage, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
+import { requireId } from '../../request/ids.js'
+import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Reservation } from './reservation-view.js'
+import { vrfName } from './schemas.js'
 
 const listReservations = defineRoute({
   method: 'GET',
@@ -35,4 +42,69 @@ const listReservations = defineRoute({
   },
 })
 
-export const reservationRoutes: readonly Route[] = [listReservations]
+const createReservation = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/reservations'],
+  id: 'reserve',
+  tag: 'Allocations',
+  summary: 'Reserve an address or a CIDR',
+  description: 'Nobody else gets any of it. Where no network contains it, it waits for one.',
+  permission: 'allocate',
+  body: Type.Object(
+    {
+      cidr: Type.String({ minLength: 1, maxLength: 64, description: 'Or a single address.' }),
+      vrf: Type.Optional(vrfName),
+      reason: Type.Optional(description),
+      ttl_hours: Type.Optional(ttlHours),
+    },
+    { title: 'ReservationRequest', ...strict },
+  ),
+  example: { cidr: '172.20.0.0/22', reason: 'For the new building' },
+  answers: { 201: { description: 'The reservation.', schema: Reservation.schema } },
+  handle: async (call, { body }) => {
+    const { cidr, vrf = DEFAULT_VRF_NAME, reason, ttl_hours: hours = null } = body
+    const command = {
+      type: 'reservation.place',
+      uid: randomUUID(),
+      vrf,
+      cidr: cidr.includes('/') ? cidr : `${cidr}/${cidr.includes(':') ? 128 : 32}`,
+      reason: reason || null,
+      ttlMs: ttlMs(hours),
+    } as const
+    const { result, headers } = await submit(call, command, body)
+    return {
+      status: 201,
+      body: Reservation.text(resultOf(result, 'reservation').reservation),
+      headers,
+    }
+  },
+})
+
+const cancelReservation = defineRoute({
+  method: 'DELETE',
+  paths: ['/api/v1/reservations/:id'],
+  id: 'unreserve',
+  tag: 'Allocations',
+  summary: 'Cancel a reservation',
+  description: "One's own; an admin may cancel anybody's.",
+  permission: 'release',
+  exampleId: 'reservation-1',
+  answers: { 204: { description: 'Its addresses are free again.' } },
+  handle: async call => {
+    const id = requireId('Reservation', call.param('id'))
+    const command = {
+      type: 'reservation.cancel',
+      id,
+      ifRevision: ifMatchRevision(call),
+      reason: null,
+    } as const
+    const { headers } = await submit(call, command, {})
+    return { status: 204, body: null, headers }
+  },
+})
+
+export const reservationRoutes: readonly Route[] = [
+  createReservation,
+  listReservations,
+  cancelReservation,
+]

@@ -90,6 +90,13 @@ export const NewAllocation = Type.Object(
       }),
     ),
     ip: Type.Optional(Type.String({ minLength: 1, maxLength: 64, description: 'This address.' })),
+    end_ip: Type.Optional(
+      Type.String({
+        minLength: 1,
+        maxLength: 64,
+        description: 'With ip: all addresses up to this one.',
+      }),
+    ),
     prefix_length: Type.Optional(prefixLength),
     hostname: Type.Optional(hostname),
     description: Type.Optional(description),

@@ -14,7 +14,7 @@ import { listOf, strict, stringOrNull } from '../../answer/schema-parts.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { visitInSlices } from '../../lists/slices.js'
+import { networksOf, visitInSlices } from '../../lists/slices.js'
 import { tagsAsked } from '../../lists/tag-filter.js'
 import { requireId, spell } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -151,12 +151,11 @@ async function networksWith(call: Call, text: string): Promise<string[]> {
   const { reads } = call.app.store
   const isMeant = networkMatcher(text)
   const found: string[] = []
-  for (const vrf of reads.vrfs())
-    await visitInSlices(call, reads.networksInTreeOrder(vrf.id), network => {
-      if (found.length >= LIMIT_MAX || !isMeant(network, vrf)) return
-      const free = reads.figures(network.id)?.available ?? 0n
-      found.push(write({ kind: 'network', ...placeOf(network, vrf), free }))
-    })
+  await visitInSlices(call, networksOf(reads, reads.vrfs()), ([vrf, network]) => {
+    if (found.length >= LIMIT_MAX || !isMeant(network, vrf)) return
+    const free = reads.figures(network.id)?.available ?? 0n
+    found.push(write({ kind: 'network', ...placeOf(network, vrf), free }))
+  })
   return found
 }
 

@@ -1,0 +1,70 @@
+// ipam reservation: addresses and CIDRs that are kept for later.
+import { Command } from 'commander'
+import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { type Column, show, showList } from '../output.js'
+import { positiveNumber } from '../parse.js'
+
+const PATH = '/api/v1/reservations'
+
+type Reservation = {
+  readonly id: string
+  readonly network_id: string | null
+  readonly ip: string
+  readonly cidr: string | null
+  readonly reserved_by: string
+  readonly reason: string | null
+  readonly expires_at: string | null
+}
+
+const columns: readonly Column<Reservation>[] = [
+  { title: 'ID', value: row => row.id },
+  { title: 'IP', value: row => row.cidr ?? row.ip },
+  { title: 'NETWORK', value: row => row.network_id, spare: true },
+  { title: 'BY', value: row => row.reserved_by, text: true },
+  { title: 'EXPIRES', value: row => row.expires_at, spare: true },
+  { title: 'REASON', value: row => row.reason, text: true },
+]
+
+export function reservationCommand(surroundings: Surroundings): Command {
+  return new Command('reservation')
+    .addCommand(addCommand(surroundings))
+    .addCommand(listCommand(surroundings))
+    .addCommand(cancelCommand(surroundings))
+}
+
+function addCommand(surroundings: Surroundings): Command {
+  const command = clientOptions(new Command('add'))
+    .description('keep an address or a CIDR from being handed out')
+    .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
+    .option('--vrf <name>')
+    .option('--reason <text>')
+    .option('-T, --ttl-hours <n>', 'it ends by itself after so many hours', positiveNumber)
+  type Options = { vrf?: string; reason?: string; ttlHours?: number }
+  return command.action(async (cidr: string, { vrf, reason, ttlHours }: Options) => {
+    const { client, output } = contextOf(command, surroundings)
+    const body = { cidr, vrf, reason, ttl_hours: ttlHours }
+    const answer = await client.call<Reservation>({ method: 'POST', path: PATH, body })
+    const waits = answer.network_id === null ? '; no network contains it yet' : ''
+    await show(output, answer, made => `${made.cidr ?? made.ip} reserved as ${made.id}${waits}.`)
+  })
+}
+
+function listCommand(surroundings: Surroundings): Command {
+  const command = listOptions(new Command('list')).description('list what is reserved now')
+  return command.action(async () => {
+    const { client, output } = contextOf(command, surroundings)
+    const rows = await client.pages<Reservation>(PATH)
+    await showList(output, { answer: rows, rows, columns, none: 'No reservations found.' })
+  })
+}
+
+function cancelCommand(surroundings: Surroundings): Command {
+  const command = clientOptions(new Command('cancel'))
+    .description('end a reservation')
+    .argument('<id>', 'such as reservation-7')
+  return command.action(async (id: string) => {
+    const { client, output } = contextOf(command, surroundings)
+    await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
+    await show(output, { cancelled: id }, () => `${id} cancelled.`)
+  })
+}

@@ -1,0 +1,79 @@
+// The rows of a file, compressed a few at a time. As objects, a million of them would take a gigabyte, and their garbage
+// collection would hold up the node's heartbeats.
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import type { Item, ReadRow, WantedRow } from './rows.js'
+
+const BATCH_ROWS = 128
+
+/** Can be sent to another thread. `bytes`: a line of JSON for each row. */
+export type RowBatch = { readonly types: readonly Item['type'][]; readonly bytes: Uint8Array }
+
+export class RowPacker {
+  readonly #batches: RowBatch[] = []
+  #rows: ReadRow[] = []
+
+  readonly add = (row: ReadRow): void => {
+    if (this.#rows.push(row) === BATCH_ROWS) this.#pack()
+  }
+
+  finish(): readonly RowBatch[] {
+    if (this.#rows.length > 0) this.#pack()
+    return this.#batches
+  }
+
+  #pack(): void {
+    const types = new Set<Item['type']>()
+    for (const row of this.#rows) if ('item' in row) types.add(row.item.type)
+    const packed = deflateRawSync(this.#rows.map(row => JSON.stringify(row)).join('\n'), {
+      level: 1,
+    })
+    // A copy, as zlib's result keeps a much larger buffer alive.
+    this.#batches.push({ types: [...types], bytes: new Uint8Array(packed) })
+    this.#rows = []
+  }
+}
+
+/** Rows are numbered from 0 on, in the order in which they were read. */
+export class PackedRows {
+  readonly #batches: readonly RowBatch[]
+  #unpacked: { readonly batch: number; readonly lines: readonly string[] } | null = null
+
+  constructor(batches: readonly RowBatch[]) {
+    this.#batches = batches
+  }
+
+  /** Rounded up to whole batches. */
+  get roughCount(): number {
+    return this.#batches.length * BATCH_ROWS
+  }
+
+  *all(): Generator<readonly [at: number, row: ReadRow]> {
+    for (const batch of this.#batches.keys()) yield* this.#rowsOf(batch)
+  }
+
+  /** Batches without such a row are not unpacked. */
+  *ofType(...types: Item['type'][]): Generator<readonly [at: number, row: WantedRow]> {
+    for (const [batch, { types: inside }] of this.#batches.entries()) {
+      if (!inside.some(type => types.includes(type))) continue
+      for (const [at, row] of this.#rowsOf(batch))
+        if ('item' in row && types.includes(row.item.type)) yield [at, row]
+    }
+  }
+
+  at(at: number): ReadRow {
+    return JSON.parse(this.#linesOf(Math.floor(at / BATCH_ROWS))[at % BATCH_ROWS] as string)
+  }
+
+  *#rowsOf(batch: number): Generator<readonly [at: number, row: ReadRow]> {
+    let at = batch * BATCH_ROWS
+    for (const line of this.#linesOf(batch)) yield [at++, JSON.parse(line)]
+  }
+
+  #linesOf(batch: number): readonly string[] {
+    if (this.#unpacked?.batch !== batch) {
+      const { bytes } = this.#batches[batch] as RowBatch
+      this.#unpacked = { batch, lines: inflateRawSync(bytes).toString().split('\n') }
+    }
+    return this.#unpacked.lines
+  }
+}

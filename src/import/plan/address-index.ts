@@ -1,0 +1,53 @@
+// Which row of a file has which address.
+import type { Address, AddressRange, Family } from '../../ledger/index.js'
+import { firstAtOrAfter } from '../sorted.js'
+
+const PAGE_BITS = 12n
+const IN_PAGE = (1n << PAGE_BITS) - 1n
+
+/** By the high bits of an address, then by the low ones: small maps of small integers, none of which takes long to grow. */
+type Pages = Map<bigint, Map<number, number>>
+
+export class AddressIndex {
+  readonly #spaces = new Map<string, { readonly pages: Pages; sorted: bigint[] | null }>()
+
+  /** @returns the first row that has the address: `at` itself, unless one came before it */
+  add(vrf: string, { family, value }: Address, at: number): number {
+    const space = this.#spaceOf(vrf, family)
+    let page = space.pages.get(value >> PAGE_BITS)
+    if (page === undefined) {
+      page = new Map()
+      space.pages.set(value >> PAGE_BITS, page)
+      space.sorted = null
+    }
+    const low = Number(value & IN_PAGE)
+    const first = page.get(low)
+    if (first === undefined) page.set(low, at)
+    return first ?? at
+  }
+
+  /** In order. */
+  within(vrf: string, family: Family, { first, last }: AddressRange): bigint[] {
+    const space = this.#spaceOf(vrf, family)
+    space.sorted ??= [...space.pages.keys()].sort(ascending)
+    const found: bigint[] = []
+    for (let at = firstAtOrAfter(space.sorted, first >> PAGE_BITS, high => high); ; at++) {
+      const high = space.sorted[at]
+      if (high === undefined || high > last >> PAGE_BITS) return found.sort(ascending)
+      const base = high << PAGE_BITS
+      const [from, to] = [Number(first - base), Number(last - base)]
+      for (const low of space.pages.get(high)?.keys() ?? [])
+        if (from <= low && low <= to) found.push(base + BigInt(low))
+    }
+  }
+
+  #spaceOf(vrf: string, family: Family) {
+    const key = `${family} ${vrf}`
+    const space = this.#spaces.get(key) ?? { pages: new Map() as Pages, sorted: null }
+    this.#spaces.set(key, space)
+    return space
+  }
+}
+
+export const ascending = (one: bigint, other: bigint): number =>
+  one < other ? -1 : one > other ? 1 : 0

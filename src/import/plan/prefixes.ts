@@ -1,0 +1,87 @@
+// What only our own exports say of whole CIDRs: pools of addresses, blocks that were given out, reserved CIDRs.
+import {
+  type AddressRange,
+  type Cidr,
+  DEFAULT_VRF_NAME,
+  formatCidr,
+  networkRange,
+  rangeContains,
+  usableRange,
+} from '../../ledger/index.js'
+import type { BlockItem, IpPoolItem, ReservedCidrItem } from '../rows.js'
+import { cidrFrom, type Networks } from './networks.js'
+import { Ranges } from './ranges.js'
+import { blockStep, reserveStep } from './steps.js'
+import { inTheWay } from './taken.js'
+import type { State } from './types.js'
+import { add, leftOut, refused, same, type Verdict } from './verdict.js'
+
+export class Prefixes {
+  /** By VRF and network. */
+  readonly #blocks = new Map<string, Ranges>()
+  /** Rows by the name of their pool. */
+  readonly #pools = new Map<string, number>()
+
+  constructor(
+    readonly state: State,
+    readonly networks: Networks,
+  ) {}
+
+  /** A pool is made in one step with its network, and taken back with it. */
+  pool(row: number, vrf: string, { name, network, strategy, description }: IpPoolItem): Verdict {
+    if (this.state.network(vrf, network)?.pool?.name === name) return same()
+    if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
+    if (this.state.hasIpPool(name)) return refused(`another network has a pool named ${name}`)
+    const seen = this.#pools.get(name)
+    if (seen !== undefined) return refused(`row ${seen} has a pool of the same name`)
+    const made = this.networks.made(vrf, network)
+    if (made === null)
+      return leftOut(`the network is there already; ipam pool create gives it the pool ${name}`)
+    if (made.command.pool !== undefined) return refused(`it has the pool ${made.command.pool.name}`)
+    this.#pools.set(name, row)
+    made.command = { ...made.command, pool: { name, strategy, description } }
+    return { result: 'add', reason: `its pool ${name}`, step: null }
+  }
+
+  /** New networks inside it are no obstacle: they are made after it. */
+  block(row: number, vrf: string, item: BlockItem): Verdict {
+    const [cidr, around] = [cidrFrom(item.cidr), cidrFrom(item.network)]
+    const range = networkRange(cidr)
+    if (cidr.family !== around.family || !rangeContains(networkRange(around), range))
+      return refused(`it does not lie in ${item.network}`)
+    const known = this.state.network(vrf, item.network)
+    const [holder] = known === null ? [] : this.state.holders(known, range, 1)
+    if (holder !== undefined) return inTheWay(holder, cidr.family, range)
+    const pool = known?.pool ?? this.networks.made(vrf, item.network)?.command.pool
+    if (pool === undefined && !rangeContains(usableRange(around), range))
+      return refused(
+        `it has the first or last address of ${item.network}, which only a pool gives out`,
+      )
+    const key = `${vrf} ${item.network}`
+    const blocks = this.#blocks.get(key) ?? new Ranges()
+    this.#blocks.set(key, blocks)
+    const other = blocks.take({ row, ...range })
+    if (other !== null) return refused(`some of it is in the block of row ${other}`)
+    return add(blockStep(vrf, item, around))
+  }
+
+  /** @returns the row of a new block that has some of these addresses of the network; null: none has */
+  blockAt(vrf: string, network: Cidr, range: AddressRange): number | null {
+    if (this.#blocks.size === 0) return null
+    return this.#blocks.get(`${vrf} ${formatCidr(network)}`)?.rowAt(range) ?? null
+  }
+
+  /** It may lie in no network, and around addresses that are reserved themselves. */
+  reservation(vrf: string, item: ReservedCidrItem): Verdict {
+    const cidr = cidrFrom(item.cidr)
+    if (this.state.isReserved(vrf, cidr)) return same()
+    const range = networkRange(cidr)
+    const home = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
+    if (home !== null && home.cidr.prefixLength >= cidr.prefixLength)
+      return refused(`the network ${formatCidr(home.cidr)} is in it`)
+    const [holder] =
+      home !== null && 'known' in home ? this.state.holders(home.known, range, 1) : []
+    if (holder === undefined || holder.kind === 'reservation') return add(reserveStep(vrf, item))
+    return refused('some of it is in use here')
+  }
+}

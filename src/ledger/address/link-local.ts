@@ -1,0 +1,14 @@
+// An IPv6 router is usually named by its link-local address, such as fe80::1: the same on every link, and outside the network.
+import type { Address } from './address-text.js'
+import { type Cidr, networkRange, rangeContains } from './range.js'
+
+/** fe80::/10 (RFC 4291, 2.4). */
+export function isLinkLocal({ family, value }: Address): boolean {
+  return family === 6 && value >> 118n === 0x3fan
+}
+
+/** Such a gateway is only noted: it takes none of the network's addresses. */
+export function isLinkLocalGateway(network: Cidr, value: bigint): boolean {
+  if (!isLinkLocal({ family: network.family, value })) return false
+  return !rangeContains(networkRange(network), { first: value, last: value })
+}

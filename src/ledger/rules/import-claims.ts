@@ -1,0 +1,106 @@
+// Steps of an import that take addresses: for hosts and ranges, as a block, or as a reservation.
+import { parseAddress } from '../address/address-text.js'
+import { parseCidr } from '../address/cidr-text.js'
+import { addressBits } from '../address/family.js'
+import { nodeAtAddress } from '../address-space/tree-queries.js'
+import type { CreateAllocationCommand } from '../commands.js'
+import type { Origin } from '../entities.js'
+import type { BlockStep, ClaimStep, ReserveStep } from '../imports/steps.js'
+import { allocateAt, createAllocation } from './allocations.js'
+import type { CommandContext } from './command-context.js'
+import { answer, type Decision, invalid, refuse } from './decision.js'
+import { namedSite } from './networks.js'
+import { chooseNamedBlock } from './placement.js'
+import { reserve } from './reservation-life.js'
+import { findPlace, type ReservationSite } from './reservation-placement.js'
+import { checkFacts } from './reservations.js'
+
+export function importClaim(context: CommandContext, step: ClaimStep): Decision {
+  const { place } = step
+  const ip = 'ip' in place ? place.ip : 'first' in place ? place.first : ''
+  const site = siteOfAddress(context, step.vrf, ip)
+  if ('ok' in site) return site
+  // The most specific network, which an earlier step may have made.
+  const { family, first: value } = site.cidr
+  const node = nodeAtAddress(context.space, site.vrfId, { family, value })
+  if (node === null) return refuse({ code: 'address-in-no-network', ip })
+  const command = commandOf(context, step, node.network.id, place)
+  return checkNotOver(command, ip) ?? createAllocation(context, command)
+}
+
+export function importBlock(context: CommandContext, step: BlockStep): Decision {
+  const site = namedSite(context, step.vrf, step.network)
+  if ('ok' in site) return site
+  const { exact } = context.space.locate(site.vrfId, site.cidr)
+  if (exact === null) return invalid('network', step.network, 'is not there')
+  const cidr = parseCidr(step.cidr)
+  if ('reason' in cidr) return invalid('block', step.cidr, cidr.reason)
+  const command = commandOf(context, step, exact.network.id, cidr)
+  return (
+    checkNotOver(command, step.cidr) ??
+    allocateAt(context, command, () => chooseNamedBlock(exact, cidr))
+  )
+}
+
+export function importReservation(context: CommandContext, step: ReserveStep): Decision {
+  const { uid, reason = null, expiresMs = null } = step
+  const site =
+    'ip' in step
+      ? siteOfAddress(context, step.vrf, step.ip)
+      : namedSite(context, step.vrf, step.cidr)
+  if ('ok' in site) return site
+  const facts = { uid, reason, expiresMs }
+  const refused = checkFacts(facts)
+  if (refused !== null) return refused
+  const importer = context.origin
+  const holder = step.holder === undefined ? importer : originNamed(context, step.holder)
+  // Only one holder's reservations may lie inside each other; history names the importer all the same.
+  context.actFor(holder)
+  const found = findPlace(context, { mayWait: 'cidr' in step, ...site })
+  context.actFor(importer)
+  if ('ok' in found) return found
+  const reservation = reserve(context, { node: found.node, ...site }, facts, holder)
+  return answer({ type: 'reservation', reservation })
+}
+
+/** Where there is no such user, the name alone is kept, and an admin can end the reservation. */
+function originNamed({ identities }: CommandContext, actor: string): Origin {
+  const user = identities.userNamed(actor)
+  const origin = { actor, clientAddress: null, userAgent: null }
+  return user === null ? origin : { userId: user.id, ...origin }
+}
+
+function siteOfAddress(
+  context: CommandContext,
+  vrfName: string,
+  ip: string,
+): Omit<ReservationSite, 'mayWait'> | Decision {
+  const vrf = context.vrfs.named(vrfName)
+  if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
+  const address = parseAddress(ip)
+  if (address === null) return invalid('ip', ip, 'not an address')
+  const { family, value: first } = address
+  return { vrfId: vrf.id, cidr: { family, first, prefixLength: addressBits(family) } }
+}
+
+function commandOf(
+  { timeMs }: CommandContext,
+  { facts, hostname, description, tags = [], expiresMs }: ClaimStep | BlockStep,
+  networkId: number,
+  place: CreateAllocationCommand['place'],
+): CreateAllocationCommand {
+  const command = {
+    type: 'allocation.create' as const,
+    networkId,
+    place,
+    hostname: hostname ?? null,
+    description: description ?? null,
+    tags,
+    ttlMs: expiresMs === undefined ? null : expiresMs - timeMs,
+  }
+  return facts === undefined ? command : { facts, ...command }
+}
+
+function checkNotOver({ ttlMs }: CreateAllocationCommand, what: string): Decision | null {
+  return ttlMs !== null && ttlMs <= 0 ? invalid('expires_at', what, 'is over by now') : null
+}

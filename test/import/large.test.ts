@@ -1,0 +1,108 @@
+// Files that are long, wide, slow or too large, and facts that only some files have.
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { request } from 'node:http'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import t, { type Test } from 'tap'
+import { startHarness } from '../http/harness.js'
+import { ipam } from '../support/command-line.js'
+import { startImports } from '../support/import-server.js'
+
+const hosts = (count: number, more = '') =>
+  Array.from({ length: count }, (_, n) => `10.0.${n >> 7}.${(n % 128) + 1},host-${n},${more}`)
+
+async function imported(t: Test, lines: readonly string[]) {
+  const server = await startImports(t)
+  const { json } = await server.ask('POST', '', lines.join('\n'))
+  await server.ask('POST', `/${json.id}/apply`)
+  const { summary } = await server.finished(json.id)
+  const get = async (path: string) => (await server.harness.call('GET', `/api/v1/${path}`)).json
+  return { summary, get, rows: await get(`imports/${json.id}/rows`) }
+}
+
+t.test('rows far apart know of each other', async t => {
+  const { rows, summary } = await imported(t, [
+    'IP,Hostname,Description',
+    '10.0.9.1-10.0.9.9,,dhcp',
+    ...hosts(700),
+    '10.0.0.1,other,',
+    '10.0.9.5,printer,',
+  ])
+  t.match(rows, [{ value: '10.0.9.1-10.0.9.4' }, { value: '10.0.9.6-10.0.9.9' }])
+  t.match(rows.at(-3), { result: 'refused', reason: /rows 3 and 703 .* host-0 and as other/ })
+  t.match(summary, { add: 2 + 701 + 7, refused: 1 })
+})
+
+t.test('long texts make more parts', async t => {
+  const { summary } = await imported(t, [
+    'IP,Hostname,Description',
+    ...hosts(120, '网'.repeat(4000)),
+  ])
+  t.match(summary, { add: 121, refused: 0 })
+})
+
+t.test('VRFs whose names begin alike are kept apart', async t => {
+  const { summary } = await imported(t, ['IP,Hostname,VRF', '10.0.0.5,x,a b', '10.0.0.1-9,y,a'])
+  t.match(summary, { add: 6, refused: 0 })
+})
+
+t.test('the mask of an address and a link-local gateway are kept', async t => {
+  const { get } = await imported(t, [
+    ...['Subnet,Gateway', '2001:db8::/64,fe80::1', '10.0.0.0/24,10.0.0.254', ''],
+    ...['IP,Hostname', '10.0.0.1/32,loopback', '10.0.0.2/24,plain'],
+  ])
+  t.match(await get('networks'), [{ gateway: '10.0.0.254' }, { gateway: 'fe80::1' }])
+  const [loopback, plain] = await get('allocations')
+  t.same([loopback.custom_fields, plain.custom_fields ?? {}], [{ mask_length: 32 }, {}])
+})
+
+t.test('blocks find their network in any order, and keep others out', async t => {
+  const { rows } = await imported(t, [
+    'entry,vrf,network,block,address,last_address,tags,kind,pool',
+    'network,default,10.0.1.0/24,,,,',
+    'block,default,10.0.0.0/16,10.0.0.0/20,,,',
+    'block,default,10.0.0.0/16,10.0.8.0/24,,,',
+    'address,default,10.0.0.0/16,,10.0.0.7,,',
+    'reservation,default,10.0.0.0/16,,10.0.99.1,10.0.99.5,',
+    'address,default,10.0.1.0/24,,10.0.1.7,,[1]',
+    'block,default,10.0.1.0/24,10.0.1.0/28,,,',
+    'pool,default,10.0.0.0/16,,,,,ip,sites',
+  ])
+  t.match(rows, [
+    { result: 'add', value: '10.0.1.0/24' },
+    { result: 'add', value: '10.0.0.0/20' },
+    { result: 'refused', reason: /in the block of row 3/ },
+    { result: 'refused', reason: /in the block of row 3/ },
+    { result: 'refused', reason: /no CIDR/ },
+    { result: 'refused', reason: /no list of tags/ },
+    { result: 'refused', reason: /only a pool gives out/ },
+    { result: 'add', value: '10.0.0.0/16', reason: 'the file has no row for it' },
+    { result: 'add', reason: 'its pool sites' },
+  ])
+})
+
+t.test('the preview in a terminal shows a fault at the end of a long file', async t => {
+  const { harness } = await startImports(t)
+  const file = join(t.testdir(), 'long.csv')
+  writeFileSync(file, ['IP,Hostname,Description', ...hosts(300), '10.0.0.300,typo,'].join('\n'))
+  const { out } = await ipam(['import', file, '--dry-run'], { IPAM_SERVER: harness.url })
+  t.match(out, /^ROW.*\n302 +refused/)
+  t.match(out, /and 104 more rows/)
+})
+
+t.test('a file may arrive slowly; one of 2 GB is refused before it is sent', async t => {
+  const { url } = await startHarness(t, { headersTimeoutMs: 200, requestTimeoutMs: 200 })
+  const send = (bytes: number) => {
+    const headers = { 'content-length': bytes }
+    const sending = request(`${url}/api/v1/imports`, { method: 'POST', headers, agent: false })
+    t.teardown(() => void sending.destroy())
+    sending.write('%PDF')
+    return { sending, status: once(sending, 'response').then(([answer]) => answer.statusCode) }
+  }
+  t.equal(await send(2 ** 31).status, 413)
+  const slow = send(8)
+  await wait(1500)
+  slow.sending.end('-1.7')
+  t.equal(await slow.status, 422, 'it was read to its end')
+})

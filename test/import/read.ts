@@ -1,0 +1,11 @@
+// A file with all of its rows at hand.
+import { type Choices, noChoices } from '../../src/import/choices.js'
+import { type Reading as About, readFile as readRows } from '../../src/import/read-file.js'
+import type { ReadRow } from '../../src/import/rows.js'
+
+export type Reading = About & { readonly rows: readonly ReadRow[] }
+
+export function readFile(bytes: Buffer, choices: Choices = noChoices): Reading {
+  const rows: ReadRow[] = []
+  return { ...readRows(bytes, choices, row => rows.push(row)), rows }
+}
