@@ -11,8 +11,8 @@ export type MailRoute = {
 }
 
 /**
- * @param openPassword null = it was encrypted with another secret @returns null while the settings name no server or
- * recipient
+ * @param openPassword decrypts the password; returns null if it was encrypted with another secret
+ * @returns null if no server or recipient is configured
  */
 export function routeOf(
   settings: Settings,

@@ -65,7 +65,7 @@ export type ReportOptions = {
   readonly pdfRowsMax: number
 }
 
-/** PEM texts, read anew for each connection. `ca`: only clients with a certificate that it has signed are served. */
+/** PEM texts, read again for each connection. `ca`: only clients with a certificate that it has signed are served. */
 export type HttpTls = { readonly cert: string; readonly key: string; readonly ca: string | null }
 
 export type HttpOptions = {

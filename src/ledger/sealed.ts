@@ -5,10 +5,10 @@ import { command } from './records/command.js'
 import { oneOf, text } from './records/field.js'
 import { sealedThings } from './records/names.js'
 
-/** Raised with the form of what follows it. */
+/** The number is the format version. */
 export const SEALED_PREFIX = 'sealed.1.'
 
-/** Of as many bytes of clear text: nonce (12 bytes), dot, cipher text, tag (16 bytes), in base64url. */
+/** Length after encryption: the prefix, then nonce (12 bytes), dot, ciphertext and tag (16 bytes) in base64url. */
 export function sealedLength(clearBytes: number): number {
   return SEALED_PREFIX.length + base64Length(12) + 1 + base64Length(clearBytes + 16)
 }
@@ -19,12 +19,12 @@ export function isSealed(text: string): boolean {
 
 export const sealingCommands = {
   /**
-   * Proposed by the leader: a value that stands in clear, or sealed with a secret that only one node has, is replaced by the
-   * same one sealed for all. Nothing that can be seen changes, so history says nothing of it.
+   * The leader encrypts a value with the cluster's secret if it was plaintext or used one node's own secret. Users see
+   * no change, so it is not recorded in history.
    */
   'secret.seal': command(170, 7, {
     what: oneOf(sealedThings),
-    /** Of the key or webhook; of the mail password the revision at which it was set. */
+    /** The key's or webhook's id. For the mail password, the revision at which it was set. */
     id: text,
     sealed: text,
   }),

@@ -1,5 +1,5 @@
-// A Prometheus histogram whose observations cost a few additions: prom-client's own looks up its labels anew each time,
-// which on every request is dearer than routing it. It is registered there all the same, and read when somebody scrapes.
+// A cheap Prometheus histogram that registers with prom-client. prom-client's own looks up labels on every observation,
+// which costs more than routing the request.
 
 type Labels = Readonly<Record<string, string>>
 
@@ -75,7 +75,7 @@ export class TallyHistogram {
     return this.#tallies
   }
 
-  /** To be kept by the caller: it is made anew at each call. */
+  /** Each call creates a new tally, so the caller must keep it. */
   add(labels: Labels): Tally {
     const tally = new Tally(labels, this.#bounds)
     this.#tallies.push(tally)

@@ -123,7 +123,7 @@ async function applyWholeLog(
   }
 }
 
-/** @param membership stands for whatever the entries make of it: the members are set anew afterwards */
+/** @param membership stands for whatever the entries make of it: the members are set again afterwards */
 async function apply(
   store: Store,
   entries: readonly Entry[],

@@ -365,7 +365,7 @@ export type RegionDay = {
 
 /**
  * What is found by an index of the node's own: beside the state, made from it, and never replicated. It is brought up to the
- * applied state before it answers. @throws FinderBusyError while it is being made anew
+ * applied state before it answers. @throws FinderBusyError while it is being rebuilt
  */
 export interface Finder {
   addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>>

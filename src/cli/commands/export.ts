@@ -1,4 +1,4 @@
-// ipam export: writes what is here into a file, once or after every change.
+// ipam export: writes the server's data to a file, once or after every change.
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { access, mkdir, open, rename, rm } from 'node:fs/promises'
@@ -12,8 +12,8 @@ import { clientOptions, contextOf, type Surroundings } from '../context.js'
 import { UsageError } from '../errors.js'
 import { byCidr } from '../names.js'
 
-/** Between two exports while much happens. */
-const REST_MS = 200
+/** Minimum pause between exports with --watch. */
+const PAUSE_MS = 200
 const RETRY_MS = 1000
 /** A million addresses take a while. */
 const EXPORT_MS = 600_000
@@ -54,13 +54,13 @@ export function exportCommand(surroundings: Surroundings): Command {
     .option('--force', 'replace a file that is there')
     .option('--watch <directory>', 'keep a file there true while the cluster works')
     .option('--run <command>', 'with --watch: after each new version of the file')
-  return command.action(async (file: string | undefined, said: Options) => {
+  return command.action(async (file: string | undefined, flags: Options) => {
     const { client } = contextOf(command, surroundings)
-    const options = await byCidr(client, said)
+    const options = await byCidr(client, flags)
     const { watch } = options
     if (watch !== undefined) {
       if (file !== undefined) throw new UsageError('with --watch, the file gets a name by itself')
-      await keepTrue(client, surroundings, { ...options, watch })
+      await keepUpdated(client, surroundings, { ...options, watch })
       return
     }
     if (options.run !== undefined) throw new UsageError('--run is for --watch')
@@ -89,15 +89,15 @@ function requestOf(format: string, options: Options): ApiRequest {
   return { method: 'GET', path: '/api/v1/export', query }
 }
 
-/** Which revision a file is of, and what tells its content from another. */
+/** A written file's revision and content hash. */
 type Written = { readonly revision: number; readonly hash: string }
 
-/** The revision that a file names, which says nothing of its content. */
+/** Left out of the hash: the revision can change while the content stays the same. */
 const REVISION = /^\{"revision":\d+|^@\tIN SOA.*$/m
 
-/** The file gets its name once it is complete. */
+/** Writes a temporary file and renames it, so readers never see a partial export. */
 async function writeWhole(client: Client, request: ApiRequest, path: string): Promise<Written> {
-  // Servers that read a whole directory leave out what begins with a dot.
+  // Servers that load a whole directory skip dotfiles.
   const part = join(dirname(path), `.${basename(path)}.part`)
   const file = await open(part, 'w')
   try {
@@ -127,7 +127,7 @@ async function isThere(path: string): Promise<boolean> {
 }
 
 /** Writes the file, and again after each change. */
-async function keepTrue(
+async function keepUpdated(
   client: Client,
   surroundings: Surroundings,
   { watch, run, ...options }: Options & { readonly watch: string },
@@ -138,8 +138,8 @@ async function keepTrue(
   const request = requestOf(format, options)
   let written = await writeWhole(client, request, path)
   surroundings.stderr(`${path} is true as of revision ${written.revision}\n`)
-  const tell = () => (run === undefined ? undefined : runShell(run, surroundings))
-  await tell()
+  const runHook = () => (run === undefined ? undefined : runShell(run, surroundings))
+  await runHook()
 
   let newest = written.revision
   let wake = deferred<void>()
@@ -151,8 +151,8 @@ async function keepTrue(
   for (;;) {
     if (newest <= written.revision) await Promise.race([wake.promise, following])
     wake = deferred()
-    // Some of what belongs together comes together.
-    await sleep(REST_MS)
+    // Wait briefly, so a burst of changes causes only one export.
+    await sleep(PAUSE_MS)
     const next = await writeAgain(
       client,
       { ...request, query: { ...request.query, min_revision: newest } },
@@ -162,11 +162,11 @@ async function keepTrue(
     if (next === null) continue
     const isNew = next.hash !== written.hash
     written = next
-    if (isNew) await tell()
+    if (isNew) await runHook()
   }
 }
 
-/** @returns null: no server could give it now, and the old one stays */
+/** @returns null if no server is available; the old file is kept */
 async function writeAgain(
   client: Client,
   request: ApiRequest,
@@ -176,16 +176,16 @@ async function writeAgain(
   try {
     return await writeWhole(client, request, path)
   } catch (error) {
-    const mayPass =
+    const isTransient =
       error instanceof UnreachableError || (error instanceof RefusedError && error.status >= 500)
-    if (!mayPass) throw error
+    if (!isTransient) throw error
     surroundings.stderr(`${error.message}; trying again\n`)
     await sleep(RETRY_MS)
     return null
   }
 }
 
-/** Its output is shown; a failure is told, and does not end the watch. */
+/** Shows the command's output. A failure is reported but does not end the watch. */
 function runShell(command: string, surroundings: Surroundings): Promise<void> {
   return new Promise(resolve => {
     const child = spawn(command, { shell: true, stdio: ['ignore', 'inherit', 'inherit'] })

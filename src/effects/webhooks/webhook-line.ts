@@ -1,5 +1,5 @@
-// The events that wait for one webhook, in order, and its running attempts. Made from the state; only unrecorded
-// attempts are known here alone.
+// One webhook's event queue and running attempts. Everything except unrecorded attempts can be rebuilt from the
+// replicated state.
 import {
   comparePositions,
   endOfEntry,
@@ -21,7 +21,7 @@ export type LineTimes = {
   readonly monotonicMs: number
 }
 
-/** Events read ahead, two numbers each. Above half of it no more are read. */
+/** Maximum event positions to read ahead. Reading resumes when the queue is half empty. */
 const KNOWN_MAX = 200
 
 export class WebhookLine {
@@ -32,7 +32,7 @@ export class WebhookLine {
   waitsUntilMs = Number.NEGATIVE_INFINITY
   /** When `seen` was last recorded, by the monotonic clock; null: not yet. */
   reportedAtMs: number | null = null
-  /** Its last attempt failed or was slow. */
+  /** Its last attempt failed or was slow, so it must leave half of the delivery slots to others. */
   leavesRoom = false
   /** Applied index at which all history had been read. */
   readAllAtIndex = -1
@@ -45,7 +45,7 @@ export class WebhookLine {
   #pending: readonly PendingDelivery[] = []
   /** When this process first saw each waiting event, by the monotonic clock. */
   #learntMs = new Map<string, number>()
-  /** Its user may not sign in, so events are skipped up to this revision, at which that was so; null: none are. */
+  /** Skip events up to this revision, at which the owner was not allowed to sign in; null = skip none. */
   #skipsTo: number | null = null
   /** At most one running attempt of each kind, until it is recorded. */
   #first: HistoryPosition | null = null
@@ -93,18 +93,18 @@ export class WebhookLine {
     return this.seen.revision - this.#webhook.seen.revision
   }
 
-  /** Takes over the webhook from the state, after a record or a change. */
+  /** Reloads the webhook after an attempt was recorded or the webhook was changed. */
   refresh(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
-    const tellsOfOthers = webhook.events.join() !== this.#webhook.events.join()
+    const eventsChanged = webhook.events.join() !== this.#webhook.events.join()
     this.#webhook = webhook
     this.#learn(pending, nowMs)
     this.#triedTo = later(this.#triedTo, webhook.seen)
-    this.#readTo = tellsOfOthers
+    this.#readTo = eventsChanged
       ? later(this.#triedTo, this.#first ?? this.#triedTo)
       : later(this.#readTo, webhook.seen)
     const { seen } = webhook
-    this.#known = tellsOfOthers ? [] : this.#known.filter(at => comparePositions(at, seen) > 0)
-    if (tellsOfOthers) this.readAllAtIndex = -1
+    this.#known = eventsChanged ? [] : this.#known.filter(at => comparePositions(at, seen) > 0)
+    if (eventsChanged) this.readAllAtIndex = -1
   }
 
   /** Starts again from the state, except for running attempts. */
@@ -123,14 +123,15 @@ export class WebhookLine {
     this.#learntMs = new Map(pending.map(each => [keyOf(each), known.get(keyOf(each)) ?? nowMs]))
   }
 
-  /** Events are skipped for good, but none behind that revision: the user may sign in again by then. */
+  /** Drops events up to `revision` only: after it, the owner may be allowed to sign in again. */
   skipTo(revision: number | null): void {
     this.#skipsTo = revision
     if (revision !== null) this.#known = []
   }
 
   /**
-   * Takes the next change of history. @param events the events that it is @returns false when there is no room for it
+   * Queues the next change if the webhook subscribes to one of its `events`.
+   * @returns false if the change cannot be accepted yet
    */
   look(position: HistoryPosition, events: readonly ToldEvent[]): boolean {
     if (comparePositions(position, this.#readTo) <= 0) return true
@@ -147,8 +148,9 @@ export class WebhookLine {
   }
 
   /**
-   * The attempt to start now; repeats go first. A repeat is due by the state's time, or when this process has waited
-   * as long: the cluster's clock may have been set back. @param retryMs wait before the second attempt
+   * The next attempt to start, retries first. A retry is due by cluster time or by local elapsed time, because the
+   * cluster's clock may have been set back.
+   * @param retryMs wait before the second attempt
    */
   next(times: LineTimes, retryMs: number): Delivery | null {
     return this.#skipsTo !== null ? null : (this.#nextRepeat(times, retryMs) ?? this.#nextFirst())
@@ -156,12 +158,12 @@ export class WebhookLine {
 
   #nextRepeat({ entryMs, monotonicMs }: LineTimes, retryMs: number): Delivery | null {
     if (this.#repeat !== null) return null
-    const isWaitedFor = (pending: PendingDelivery) => {
+    const hasWaitedEnough = (pending: PendingDelivery) => {
       const learntMs = this.#learntMs.get(keyOf(pending)) ?? monotonicMs
       return learntMs + waitMs(retryMs, pending.attempts) <= monotonicMs
     }
     const [due] = this.#pending
-      .filter(pending => pending.dueMs <= entryMs || isWaitedFor(pending))
+      .filter(pending => pending.dueMs <= entryMs || hasWaitedEnough(pending))
       .sort((one, other) => one.dueMs - other.dueMs)
     return due === undefined ? null : { position: due.position, attempt: due.attempts + 1 }
   }
@@ -190,7 +192,7 @@ export class WebhookLine {
     return this.seen
   }
 
-  /** The attempt was recorded, or broken off: another may start. */
+  /** The attempt was recorded or aborted, so another may start. */
   free({ attempt }: Pick<Delivery, 'attempt'>): void {
     if (attempt > 1) this.#repeat = null
     else this.#first = null

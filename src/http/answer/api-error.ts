@@ -13,7 +13,7 @@ export class ApiError extends Error {
   /**
    * @param reason the machine-readable kind, in kebab case: 'network-not-found'
    * @param message a full sentence for people, naming the value that was wrong
-   * @param fields more for programs, in the surface's spelling; never named as the envelope's own (error, code, reason)
+   * @param fields extra data in the surface's naming style; must not be called error, code or reason
    * @param headers name, value, name, value …
    * @param clause what was wrong with the field that `fields` names: 'it must be a whole number'
    */
@@ -59,7 +59,7 @@ function shown(value: unknown): string {
   return typeof value === 'string' && value.length <= QUOTED_CHARS_MAX ? value : quoted(value)
 }
 
-/** A client's value as it may be shown back: as JSON, cut at a bounded length. */
+/** A client's value as truncated JSON, for error messages. */
 export function quoted(value: unknown): string {
   const text = beginning(value, QUOTED_CHARS_MAX)
   return text.length <= QUOTED_CHARS_MAX ? text : `${text.slice(0, QUOTED_CHARS_MAX)}…`

@@ -26,7 +26,7 @@ export async function submit(
   const outcome = await submitOnce(call, command, body, key)
   const revision = otherRevision(call, command, outcome)
   if (revision === null) return decided(call, outcome)
-  // With another key, as the client's now holds the first refusal.
+  // Use a different idempotency key: the first one would replay the refusal.
   const other = { ...command, ifRevision: revision } as Command
   return decided(call, await submitOnce(call, other, body, `${key}\nif-match ${revision}`))
 }

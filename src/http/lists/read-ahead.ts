@@ -20,14 +20,14 @@ const CHUNK_BYTES = 64 << 10
 /** Free disk space is checked after this much. */
 const ROOM_BYTES = 64 << 20
 
-/** The same text, perhaps in other pieces. @throws NoRoomError, and what `pieces` throws */
+/** Yields the same content, possibly chunked differently. @throws NoRoomError, and whatever `pieces` throws */
 export async function* readAhead(
   pieces: Pieces,
   options: ReadAheadOptions,
   clock: HttpClock,
 ): AsyncGenerator<Piece, void, void> {
   const ahead = new ReadAhead(options)
-  const cancel = clock.after(options.aheadAfterMs, () => ahead.hurry())
+  const cancel = clock.after(options.aheadAfterMs, () => ahead.spillToFile())
   try {
     ahead.fill(pieces)
     yield* ahead.taken()
@@ -43,7 +43,7 @@ class ReadAhead {
   #file: FileHandle | null = null
   #written = 0
   #taken = 0
-  #isHurried = false
+  #usesFile = false
   /** The reader has stopped. */
   #isOver = false
   #filling: 'under way' | 'done' | { readonly error: unknown } = 'under way'
@@ -53,14 +53,14 @@ class ReadAhead {
     this.#options = options
   }
 
-  hurry(): void {
-    this.#isHurried = true
-    this.#tell()
+  spillToFile(): void {
+    this.#usesFile = true
+    this.#notify()
   }
 
   end(): void {
     this.#isOver = true
-    this.#tell()
+    this.#notify()
     if (this.#filling !== 'under way') void this.#file?.close()
   }
 
@@ -76,7 +76,7 @@ class ReadAhead {
       )
       .then(() => {
         if (this.#isOver) void this.#file?.close()
-        this.#tell()
+        this.#notify()
       })
   }
 
@@ -85,7 +85,7 @@ class ReadAhead {
       const piece = this.#next
       if (piece !== null) {
         this.#next = null
-        this.#tell()
+        this.#notify()
         yield piece
       } else if (this.#taken < this.#written) yield await this.#readFile()
       else if (this.#filling === 'done') return
@@ -96,11 +96,11 @@ class ReadAhead {
 
   async #fill(pieces: Pieces): Promise<void> {
     for await (const piece of pieces) {
-      while (this.#next !== null && !this.#isHurried && !this.#isOver) await this.#changed.promise
+      while (this.#next !== null && !this.#usesFile && !this.#isOver) await this.#changed.promise
       if (this.#isOver) return
-      if (this.#isHurried) await this.#writeFile(piece)
+      if (this.#usesFile) await this.#writeFile(piece)
       else this.#next = piece
-      this.#tell()
+      this.#notify()
     }
   }
 
@@ -122,7 +122,7 @@ class ReadAhead {
     return bytes.subarray(0, read?.bytesRead)
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#changed.resolve()
     this.#changed = deferred<void>()
   }

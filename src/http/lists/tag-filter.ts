@@ -1,4 +1,4 @@
-// The parameter `tags` of a list: whatever has one of them.
+// The `tags` list parameter: matches items that have any of the given tags.
 import { Type } from '@sinclair/typebox'
 
 const CHARACTERS_MAX = 1000
@@ -8,7 +8,7 @@ export const tagsParameter = Type.String({
   description: 'With commas between them: any of them. `key` also finds `key=value`.',
 })
 
-/** Split at commas, and the whole text, as tags may contain commas. */
+/** Each comma-separated part, plus the whole text, because a tag may contain commas. */
 export function tagsAsked(text: string | undefined): string[] {
   const tags = listed(text)
   const asked = tags.length > 1 && text !== undefined ? [...tags, text.trim()] : tags
@@ -27,7 +27,7 @@ function withoutEmptyValue(tag: string): string {
   return tag.indexOf('=') === tag.length - 1 ? tag.slice(0, -1) : tag
 }
 
-/** @returns whether tags have one of those asked for; without any, all do */
+/** @returns a test for having any requested tag; if none was requested, everything matches */
 export function tagMatcher(text: string | undefined): (tags: readonly string[]) => boolean {
   const asked = tagsAsked(text).map(tag => tag.normalize('NFC'))
   const isAsked = (tag: string) => asked.some(one => tag === one || tag.startsWith(`${one}=`))

@@ -1,4 +1,4 @@
-// How many things bear each tag, in memory: kept by what history says of each effect, and counted anew when a node starts.
+// In-memory count of each tag's uses. Updated from history's changes, and recounted when a node starts.
 import type { Image } from '../entities.js'
 import type { EntityKind } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'

@@ -67,7 +67,7 @@ export class IndexNode {
     for (let i = 0, at = slot * stride; i < stride; i++, at++) this.words[at] = entry[i] as number
   }
 
-  /** Writes the entry of child `slot` anew after `entry` came to the child: O(1). */
+  /** Writes the entry of child `slot` again after `entry` came to the child: O(1). */
   summarizeGrown(slot: number, entry: Uint32Array): void {
     const { keyWords } = this.layout
     const at = slot * strideOf(this.layout)

@@ -139,7 +139,7 @@ export class IntervalNode {
     if (right.children !== null) this.children?.push(...right.children)
   }
 
-  /** Writes the entry of child `slot` anew from the child's entries. */
+  /** Writes the entry of child `slot` again from the child's entries. */
   summarize(slot: number): void {
     this.#summarize(slot, false)
   }

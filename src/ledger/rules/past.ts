@@ -41,7 +41,7 @@ export function searchPast({ rows, space }: Places, range: PastRange, limit: num
 }
 
 /**
- * A pool that goes by age needs the last release of each address. What lies in a live block is released anew with it; a block that
+ * A pool that goes by age needs the last release of each address. What lies in a live block is released again with it; a block that
  * was restored has lost its last release, so nothing may depend on what is known there.
  */
 function isRemembered({ rows, space }: Places, claim: PastAllocation): boolean {

@@ -3,7 +3,7 @@ import type { Command } from '../commands.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done } from './decision.js'
 
-/** Nothing happens if it is gone or was set anew meanwhile. */
+/** Does nothing if the value was deleted or replaced in the meantime. */
 export function sealSecret(context: CommandContext, command: Command<'secret.seal'>): Decision {
   const { catalogue, identities, rows } = context
   const { id, sealed: secret } = command

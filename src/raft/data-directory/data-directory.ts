@@ -40,9 +40,7 @@ export class DataDirectoryError extends Error {
   }
 }
 
-/**
- * The secret of a node without `secret_file`. For a backup made with it, it may be put there before the first start.
- */
+/** Holds the secret if `secret_file` is not set. To use a backup, put its secret here before the first start. */
 export const OWN_SECRET_FILE = 'secret'
 
 /**
@@ -107,7 +105,7 @@ export class DataDirectory {
     return this.#identity
   }
 
-  /** Copies term and vote before an answer that depends on them leaves; free when they are unchanged. */
+  /** Saves term and vote before a reply that depends on them is sent. Writes nothing if they are unchanged. */
   async recordVote({ term, vote }: { readonly term: Term; readonly vote: NodeId }): Promise<void> {
     await this.#update(identity => {
       assert(term >= identity.term, 'The term of a node never falls.')
@@ -148,7 +146,7 @@ export class DataDirectory {
     await this.#update(identity => ({ ...identity, installing }))
   }
 
-  /** Permanent. @param why shown at each start; without it the state itself is wrong */
+  /** Permanent. @param why shown at each start; the default says that the state differs from the majority's */
   async recordDiverged(index: Index, why?: string): Promise<void> {
     const diverged = why === undefined ? { index } : { index, why }
     await this.#update(identity => ({ ...identity, diverged }))

@@ -58,7 +58,7 @@ export class IncomingLink {
     if (this.#beatsSilent > this.#context.limits.pingsMissedMax) this.#socket.terminate()
   }
 
-  /** Asks the policy anew, and closes when it refuses. @returns whether the peer may stay */
+  /** Asks the policy again, and closes when it refuses. @returns whether the peer may stay */
   judge(): boolean {
     const { policy, refusals } = this.#context
     const peer = this.#peer

@@ -20,7 +20,7 @@ export type LinkLimits = {
   readonly unauthenticatedMax: number
   readonly backoffMinMs: number
   readonly backoffMaxMs: number
-  /** A link that lived this long starts its backoff anew. */
+  /** A link that lived this long resets its backoff. */
   readonly backoffResetMs: number
   /** A peer that could not be reached for so long is named in the log. */
   readonly unreachableMs: number

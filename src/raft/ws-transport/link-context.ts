@@ -6,7 +6,7 @@ import type { HandshakeContext } from './handshake.js'
 import type { LinkLimits } from './limits.js'
 import type { RefusalLog } from './refusal-log.js'
 
-/** PEM texts, read anew for each connection. Both sides show a certificate that `ca` has signed. */
+/** PEM texts, read again for each connection. Both sides show a certificate that `ca` has signed. */
 export type PeerTls = { readonly cert: string; readonly key: string; readonly ca: string }
 
 export type LinkContext = HandshakeContext & {

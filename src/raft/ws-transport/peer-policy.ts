@@ -20,7 +20,7 @@ export type RefusalCode =
 export type Refusal = { readonly code: RefusalCode; readonly message: string }
 
 export type PeerPolicy = {
-  /** Asked anew for each handshake. */
+  /** Asked again for each handshake. */
   readonly self: () => NodeIdentity
   /** Called with a peer that has proved the secret and is of our cluster as far as either side knows. */
   readonly judge: (peer: NodeIdentity) => Refusal | null

@@ -174,7 +174,7 @@ export class WsTransport implements Transport {
     else peer.link.sendApplication(frame)
   }
 
-  /** Tells connected peers that what `policy.self()` answers has changed, and judges them anew. */
+  /** Tells connected peers that what `policy.self()` answers has changed, and judges them again. */
   announce(): void {
     const identity = this.#context.policy.self()
     for (const link of [...this.#incoming.values()]) link.judge()

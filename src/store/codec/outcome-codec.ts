@@ -157,7 +157,7 @@ function readResult(fields: Fields): Result {
   return result
 }
 
-/** A step is never a transaction itself, so that damage cannot nest without end. */
+/** Transactions cannot nest, so corrupt data cannot cause endless recursion. */
 function readStepResult(fields: Fields): Result {
   const result = readResultOf(fields.count(), fields)
   fields.end()
@@ -231,7 +231,7 @@ function readTagOutcome(item: Fields): TagOutcome {
   return outcome
 }
 
-/** The next field is an entity. */
+/** Reads a nested record and checks that none of its fields is left over. */
 function readWhole<T>(fields: Fields, read: (fields: Fields) => T): T {
   const inner = fields.fields()
   const entity = read(inner)
@@ -247,7 +247,7 @@ function readCounts(fields: Fields): NumberFigures {
   return { total: fields.count(), allocated: fields.count(), available: fields.count() }
 }
 
-/** Refusals are kept as the objects that they are: they are rare, and each has fields of its own. */
+/** Refusals are stored as plain objects: they are rare, and each has different fields. */
 function readRefusal(value: unknown): Refusal {
   if (typeof value !== 'object' || value === null || !('code' in value)) {
     throw new Error('A stored outcome is damaged: its refusal has no code.')

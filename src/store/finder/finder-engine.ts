@@ -49,7 +49,7 @@ export class FinderEngine {
     this.#chain = new Chain(state)
   }
 
-  /** @throws what the disk says: the tables are thrown away then, and made anew by the next call. */
+  /** @throws what the disk says: the tables are thrown away then, and rebuilt by the next call. */
   call({ question, givenUp }: FinderRequest): Reply {
     const until = performance.now() + QUESTION_MS_MAX
     const tick = () => {

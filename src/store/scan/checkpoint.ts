@@ -10,11 +10,11 @@ type Checkpointed = { readonly busy: number; readonly log: number; readonly chec
  * Why `durableIndex` is right. The applied index is read first: everything up to it was committed before, so it is in
  * the write-ahead log, or was moved from there into the database file. The log is fsynced next, here and explicitly,
  * so that its part survives. What was moved is safe already: SQLite syncs the log before it moves pages and the file
- * before a log that was moved whole is begun anew, on every checkpoint at synchronous=NORMAL
+ * before a log that was moved whole is restarted, on every checkpoint at synchronous=NORMAL
  * (sqlite.org/wal.html, Performance Considerations). Whatever is committed meanwhile is not counted. The report thus
  * does not depend on the move being complete: a long scan may hold it up, and the durable index goes on.
  *
- * `reset` waits for a moment without writers and has the next commit begin the log anew; without it a log that is
+ * `reset` waits for a moment without writers and has the next commit restart the log; without it a log that is
  * written all the time is never whole in the file, and grows.
  */
 export function checkpoint(db: Database, reset: boolean): CheckpointReport {

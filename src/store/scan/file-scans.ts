@@ -8,7 +8,7 @@ import type { StateHash } from './state-hash.js'
 import type { StateWorker } from './state-worker-client.js'
 
 export type FileScansOptions = {
-  /** A scan is given up after this long, ms: it keeps the write-ahead log from being begun anew. */
+  /** A scan is given up after this long, ms: it keeps the write-ahead log from being restarted. */
   readonly scanMsMax: number
   readonly hashMsMax: number
 }

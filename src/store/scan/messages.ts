@@ -19,7 +19,7 @@ export type CheckpointReport = {
   /** Pages in the write-ahead log since it was last reset, and how many of them are in the database file. */
   readonly walPages: number
   readonly movedPages: number
-  /** Whether the next commit begins the write-ahead log anew; only ever with `reset`. */
+  /** Whether the next commit restarts the write-ahead log; only ever with `reset`. */
   readonly didReset: boolean
 }
 

@@ -63,15 +63,15 @@ class PartTable extends RecordTable<ImportPart, string> {
   }
 
   news(uid: string): string[] {
-    return this.#news.all(...partsOf(uid))
+    return this.#news.all(...partIdRange(uid))
   }
 
   deleteOf(uid: string): void {
-    this.#deleteOf.run(...partsOf(uid))
+    this.#deleteOf.run(...partIdRange(uid))
   }
 }
 
-/** The first and the last id that they may have. */
-function partsOf(uid: string): [first: string, last: string] {
+/** The range of ids that an import's parts can have. */
+function partIdRange(uid: string): [first: string, last: string] {
   return [`${uid}/`, `${uid}/9999`]
 }

@@ -22,7 +22,7 @@ type Props = {
   readonly style: CSSProperties
 }
 
-/** Drawn anew only when something in it has changed. */
+/** Re-rendered only when something in it has changed. */
 export const GridRow = memo(function GridRow(props: Props): ReactNode {
   const { network, at, count, taken, isLoading, shown, picked, focus, style } = props
   const cells = Array.from({ length: count }, (_, column) => at + BigInt(column))

@@ -23,7 +23,7 @@ export function NetworkPage({ rest: id }: PageProps): ReactNode {
       </p>
     )
   const { cidr, name } = branch.network
-  // Addresses between the networks inside are looked at on their own.
+  // Addresses outside the child networks have a separate view.
   const showsNetworks = branch.children.length > 0 && !query.has('a') && !query.has('addresses')
   return (
     <>

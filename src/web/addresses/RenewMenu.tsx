@@ -6,13 +6,13 @@ import { durations } from './durations'
 
 type Props = {
   readonly name: string
-  /** The first thing one would do here. */
+  /** Whether to style it as the primary button. */
   readonly isMain: boolean
-  /** @param hours null = without an end */
+  /** @param hours null = never expires */
   readonly onChoose: (hours: number | null) => Promise<void>
 }
 
-/** How long it is to be kept, from now on. */
+/** A menu to choose a new lifetime, counted from now. */
 export function RenewMenu({ name, isMain, onChoose }: Props): ReactNode {
   const choose = (hours: number | null): void => {
     onChoose(hours).catch(error => complain((error as Error).message))
@@ -24,9 +24,9 @@ export function RenewMenu({ name, isMain, onChoose }: Props): ReactNode {
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Label>{t('fromNow')}</Menu.Label>
-        {durations.map(({ hours, name: said }) => (
-          <Menu.Item key={said} onClick={() => choose(hours)}>
-            {t(said)}
+        {durations.map(({ hours, name: label }) => (
+          <Menu.Item key={label} onClick={() => choose(hours)}>
+            {t(label)}
           </Menu.Item>
         ))}
       </Menu.Dropdown>

@@ -119,7 +119,7 @@ export async function releaseSeveral(networkId: string, ids: readonly string[]):
 /** What there is to renew, and when it ended before. */
 export type Lease = { readonly id: string; readonly ends: string | null }
 
-/** Several of them are renewed with one step, or none. @param hours from now on; null = without an end */
+/** Several of them are renewed with one step, or none. @param hours from now on; null = never expires */
 export async function renewSeveral(
   networkId: string,
   leases: readonly Lease[],
@@ -141,7 +141,7 @@ export async function renewSeveral(
   )
 }
 
-/** @param hours from now on; null = without an end */
+/** @param hours from now on; null = never expires */
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
   const { id, network_id, expires_at: before } = allocation
   const set = async (ttl_hours: number | null): Promise<Allocation> => {

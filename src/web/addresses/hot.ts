@@ -1,4 +1,4 @@
-// The address under the pointer or the focus: outside React's state, so that moving over the grid draws one line anew.
+// The address under the pointer or the focus: outside React's state, so that moving over the grid re-renders one line.
 import { useSyncExternalStore } from 'react'
 import { makeStore } from '../api/store'
 

@@ -1,6 +1,6 @@
 // Which state the first answers tell of: the feed of changes begins right behind it, so that nothing between the two is missed.
 
-/** Later everything in view is asked for anew instead. */
+/** Later everything in view is asked for again instead. */
 const FRESH_MS = 60_000
 
 let first: { readonly revision: number; readonly atMs: number } | null = null

@@ -8,7 +8,7 @@ const KEPT_AS = 'ipam.reloaded'
 const AGAIN_MS = 10_000
 
 type Props = {
-  /** Where one is: the next page is tried anew. */
+  /** The current location. Navigating away clears the error. */
   readonly at: string
   readonly children: ReactNode
 }

@@ -1,4 +1,4 @@
-// Questions that a file leaves open: each answer plans it anew.
+// Questions that a file leaves open. Each answer recomputes the import plan.
 import type { ReactNode } from 'react'
 import { Choice } from '../parts/Form'
 import { say } from '../texts/import'

@@ -1,11 +1,11 @@
-// What the page says, in the language of whoever reads it. texts/en.ts and texts/zh.ts have what the first pages say;
-// pages that are fetched later bring their own texts.
+// Translation and locale formatting. texts/en.ts and texts/zh.ts cover the initial pages; lazily loaded pages bring
+// their own texts.
 import { now } from '../api/clock'
 import { makeStore } from '../api/store'
 import { en } from '../texts/en'
 import { translated } from '../texts/translated'
 
-/** With several forms where a number changes the words: `one` and `other`, as the language has them. */
+/** A string, or its plural forms (`one`, `other` and so on). */
 export type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
 export type Texts = { readonly [key in keyof typeof en]: Text }
 export type TextKey = keyof Texts
@@ -19,7 +19,7 @@ export const languages = {
 } as const
 export type Language = keyof typeof languages
 
-/** They have the keys of the English. */
+/** Each translation has the same keys as the English texts. */
 type Translations<T> = {
   readonly [language in Exclude<Language, 'en' | keyof typeof translated>]: () => Promise<{
     readonly [key in keyof T]: Text
@@ -31,7 +31,7 @@ type Say<Key> = (key: Key, values?: Values) => string
 const shown = makeStore<Language>('en')
 export const useLanguage = shown.use
 
-/** Fetches what a language says, for each set of texts that is in use. */
+/** One translation loader for each set of texts in use. */
 const loaders: ((language: Language) => Promise<() => void>)[] = []
 
 export async function speak(language: Language): Promise<void> {
@@ -68,16 +68,16 @@ function dictionary<T extends Dictionary>(en: T, translations: Translations<T>) 
   return { load, say: (key: keyof T & string, values?: Values) => fill(texts[key], values) }
 }
 
-const KEPT_AS = 'ipam.language'
+const STORAGE_KEY = 'ipam.language'
 
 export function choose(language: Language): void {
-  localStorage.setItem(KEPT_AS, language)
+  localStorage.setItem(STORAGE_KEY, language)
   void speak(language)
 }
 
-/** What was chosen here, or else the first language of the browser that we have. */
+/** The saved choice, or else the browser's first supported language. */
 export function preferredLanguage(): Language {
-  const wanted = [localStorage.getItem(KEPT_AS), ...navigator.languages]
+  const wanted = [localStorage.getItem(STORAGE_KEY), ...navigator.languages]
   const known = wanted.map(name => name?.slice(0, 2)).find(name => name && name in languages)
   return (known ?? 'en') as Language
 }
@@ -102,25 +102,25 @@ function fill(text: Text, values: Values = {}): string {
   })
 }
 
-/** Nothing has the form of many, though French counts it as one: "one" is mostly written out. */
+/** Zero always takes the plural, even in French, because most singular texts spell out "one". */
 const formFor = (n: number): Intl.LDMLPluralRule =>
   n === 0 ? 'other' : new Intl.PluralRules(shown.get()).select(n)
 
-/** How numbers and dates are written: as the browser wants it, where it speaks the language that is shown. */
+/** The locale for numbers and dates: the browser's regional variant of the current language, if it has one. */
 function locale(): string {
   const language = shown.get()
   const own = navigator.languages.find(name => name.startsWith(`${language}-`))
   return own ?? (language === 'en' ? 'en-GB' : language)
 }
 
-/** "65,536", and "2⁷²" where digits say nothing any more. */
+/** "65,536", or "2⁷²" for numbers too long to read. */
 export function count(value: number | bigint): string {
   if (value < 1_000_000_000) return value.toLocaleString(locale())
   const power = String(Math.floor(Math.log2(Number(value))))
   return `2${Array.from(power, digit => SUPERSCRIPT[Number(digit)]).join('')}`
 }
 
-/** "3.0", where a part of one says something. */
+/** Formats with one decimal place: "3.0". */
 export const tenths = (value: number): string =>
   value.toLocaleString(locale(), { minimumFractionDigits: 1, maximumFractionDigits: 1 })
 
@@ -132,7 +132,7 @@ const units = [
   ['hour', 3600 * SECOND],
   ['minute', 60 * SECOND],
 ] as const
-/** From then on the date says more. */
+/** Beyond this many days, show the date instead of a relative time. */
 const DAYS_AWAY = 14
 
 /** As one would say it: "in 5 hr.", "21 Feb". */
@@ -153,14 +153,14 @@ function day(date: Date): string {
 export const isToday = (time: string): boolean =>
   new Date(time).toDateString() === new Date(now()).toDateString()
 
-/** The time of today, the date of other days. */
+/** The time of day if it is today, otherwise the date. */
 export function clock(time: string): string {
   const date = new Date(time)
   if (!isToday(time)) return day(date)
   return date.toLocaleTimeString(locale(), { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
 }
 
-/** For whoever rests the pointer on it: local time, and UTC. */
+/** For tooltips: local time and UTC. */
 export function exactly(time: string): string {
   const local = new Date(time).toLocaleString(locale(), { dateStyle: 'medium', timeStyle: 'long' })
   return `${local}\n${time.replace('T', ' ').replace(/(\.\d+)?Z$/, ' UTC')}`

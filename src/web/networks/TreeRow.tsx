@@ -56,7 +56,7 @@ export const TreeRow = memo(
     before.onToggle === after.onToggle,
 )
 
-/** Rows are made anew for each filter; what they show mostly stays. */
+/** Rows are rebuilt for each filter; what they show mostly stays. */
 function isSameRow(before: Row, after: Row): boolean {
   if (before.key !== after.key) return false
   if (before.kind === 'network' && after.kind === 'network')

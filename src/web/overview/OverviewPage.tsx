@@ -1,4 +1,4 @@
-// What needs somebody, as a sentence; below it the same as lists, what hurts first on top.
+// What needs attention: a summary sentence, then lists with the most urgent first.
 import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useSession } from '../api/session'
@@ -20,9 +20,9 @@ export function OverviewPage(): ReactNode {
   const leases = useEnding<Allocation>('allocations')
   const reservations = useEnding<Reserved>('reservations')
   const hasNetworks = useForest()?.byId.size !== 0
-  // The sentence is said once, not corrected as answers come.
+  // Wait for all responses, so the summary does not change while it is being read.
   if (!filling || !conflicts || !leases || !reservations) return <Loading />
-  const said = [
+  const counts = [
     { at: 'full', n: filling.length, text: 'nearlyFullOnes' },
     { at: 'leases', n: countOf(leases), text: 'leasesEnd' },
     { at: 'conflicts', n: countOf(conflicts), text: 'conflictsAre' },
@@ -31,10 +31,10 @@ export function OverviewPage(): ReactNode {
     <div className="overview">
       <title>{`${t('overview')} · ipam`}</title>
       <Troubles
-        troubles={said.filter(({ n }) => n !== 0)}
+        troubles={counts.filter(({ n }) => n !== 0)}
         otherwise={hasNetworks ? 'allHaveRoom' : 'noNetworks'}
       />
-      <Wished />
+      <Notifications />
       <div className="columns">
         {(conflicts.rows.length > 0 || filling.length > 0) && (
           <div>
@@ -56,8 +56,8 @@ export function OverviewPage(): ReactNode {
 
 const ForYou = lazy(async () => ({ default: (await import('../places/ForYou')).ForYou }))
 
-/** What one wanted to be told; most people never ask for anything, and fetch nothing for it. */
-function Wished(): ReactNode {
+/** The user's notifications. Loaded lazily, because most users have none. */
+function Notifications(): ReactNode {
   const isSignedIn = useSession()?.user != null
   if (useTold(isSignedIn).length === 0) return null
   return (

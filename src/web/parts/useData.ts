@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 
-/** What stands below this key is asked anew whenever anybody changes something. */
+/** Queries under this key are refetched after every change. */
 export const live = (...key: readonly unknown[]): readonly unknown[] => ['history', ...key]
 
-/** What the node answers; undefined = not known yet. @param key what it is called, for those who ask for it anew */
+/** The node's response; undefined while loading. @param key cache key, used to refetch it */
 export function useData<T>(key: readonly unknown[], path: string, isWanted = true): T | undefined {
   return useQuery({
     queryKey: key,
