@@ -83,7 +83,7 @@ export function parseOrigin(text: string): string | null {
     : null
 }
 
-/** In small letters; null: it is no name, as with a port or a scheme. */
+/** In lower case; null: it is no name, as with a port or a scheme. */
 export function parseHostName(text: string): string | null {
   const name = text.trim().toLowerCase()
   return /^[a-z0-9_-]+(?:\.[a-z0-9_-]+)*$/.test(name) ? name : null

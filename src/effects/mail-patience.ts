@@ -1,4 +1,4 @@
-// When to try again: a server that does not answer, and mails that it refuses.
+// Backoff for an unreachable mail server and for mails that it refuses.
 import type { Alert } from '../ledger/index.js'
 
 const SERVER_WAIT_MS = { first: 1_000, max: 5 * 60_000 } as const
@@ -19,7 +19,7 @@ export class MailPatience {
   readonly #random: () => number
   #server = noWait
   #refusedInARow = 0
-  /** By alert and number. */
+  /** Keyed by alert id and mail number. */
   readonly #refused = new Map<string, Wait>()
 
   /** @param random uniform in [0, 1) */
@@ -27,7 +27,7 @@ export class MailPatience {
     this.#random = random
   }
 
-  /** How many waiting mails may come before the next one to try. */
+  /** How many queued mails may have to be skipped to find one to send. */
   get refusedCount(): number {
     return this.#refused.size
   }
@@ -40,8 +40,9 @@ export class MailPatience {
   }
 
   /**
-   * The mail to try now: the first that was never refused, else the refused one that is due for longest. @param
-   * waiting in the order in which they should go out @returns null when none is due
+   * The next mail to try: the first one never refused, or else the most overdue.
+   * @param waiting in sending order
+   * @returns null when none is due
    */
   choose(waiting: readonly Alert[], nowMs: number): Alert | null {
     if (nowMs < this.#server.untilMs) return null
@@ -83,7 +84,7 @@ export class MailPatience {
   #longer({ waits }: Wait, { first, max }: WaitBounds, nowMs: number): Wait {
     const wholeMs = Math.min(max, first * 2 ** waits)
     return {
-      // The longest wait is reached.
+      // Stop counting once the maximum wait is reached.
       waits: wholeMs === max ? waits : waits + 1,
       untilMs: nowMs + wholeMs * (1 - JITTER * this.#random()),
     }

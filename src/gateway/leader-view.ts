@@ -14,10 +14,10 @@ type Question = Deferred<LeaderView> & { readonly deadlineMs: number; askAgainMs
 
 const ASK = 3
 const ANSWER = 4
-/** Open questions; they come from people. */
+/** Limit on pending requests. Only operators trigger them, so there are few. */
 const QUESTIONS_MAX = 1_000
-/** Fields of the answer. Older programs refuse more, and do not say how many they read. */
-const FIELDS_AT_FIRST = 7
+/** Older versions accept only this many fields in an answer, and send no field count in their request. */
+const LEGACY_FIELDS = 7
 const FIELDS = 8
 const STATES = ['probe', 'replicate', 'snapshot'] as const
 
@@ -56,7 +56,7 @@ export class LeaderViews {
     const [type, start, id, body] = frame
     if (type === ASK) {
       const own = this.#own()
-      const fields = isCount(body) ? body : FIELDS_AT_FIRST
+      const fields = isCount(body) ? body : LEGACY_FIELDS
       const answer = own === null ? null : [ANSWER, start, id, write(own).slice(0, fields)]
       if (answer !== null) this.#dependencies.raft.sendApplication(from, packr.pack(answer))
       return true
@@ -145,7 +145,7 @@ function write({
 
 /** null when it is not an answer. */
 function read(body: unknown): LeaderView | null {
-  if (!Array.isArray(body) || body.length < FIELDS_AT_FIRST) return null
+  if (!Array.isArray(body) || body.length < LEGACY_FIELDS) return null
   const [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, ahead] =
     body as unknown[]
   if (!isCount(leaderId) || !isCount(term) || !isCount(lastIndex)) return null

@@ -1,4 +1,4 @@
-// Every kind of thing, and what happens to it. What is numbered, stored, hashed, checked and answered goes by these lists.
+// All entity kinds and change actions. Ids, storage, hashing, checks and results are driven by these lists.
 import { Alert } from './alerts/nouns.js'
 import { CustomField, Settings, Tag } from './catalogue/nouns.js'
 import { Network, NumberPool, Vrf } from './entities.js'
@@ -18,7 +18,7 @@ import { Comment, Country } from './regions/nouns.js'
 import { Reservation } from './reservations/nouns.js'
 import { DeliveryAttempt, Webhook } from './webhooks/nouns.js'
 
-/** Each under the name of its table. Rows of these are read, saved and deleted by their first field: `rows.tags.save(tag)`. */
+/** Keyed by table name. Their rows are read, saved and deleted by the first field: `rows.tags.save(tag)`. */
 export const plainKinds = {
   vrfs: Vrf,
   networks: Network,
@@ -36,7 +36,7 @@ export const plainKinds = {
   preferences: Preferences,
 }
 
-/** The others have rows that can do more: see `rows.ts` beside each kind. */
+/** Adds the kinds that need extra queries: see `rows.ts` beside each. */
 export const kinds = {
   ...plainKinds,
   shares: Share,
@@ -50,7 +50,7 @@ export const kinds = {
   importParts: ImportPart,
 }
 
-/** The first field: a number, or what else names it. */
+/** The type of a record's primary key, which is its first field. */
 type KeyOf<Value> = Value extends { readonly id: infer Key }
   ? Key
   : Value extends { readonly userId: number }
@@ -65,7 +65,7 @@ export type PlainRows = {
   readonly [Name in keyof typeof plainKinds]: RowsOf<(typeof plainKinds)[Name]>
 }
 
-/** What the ledger answers with one thing: the code that the answer is stored under, and the thing's name in it. */
+/** Results that hold one entity: [stored code, property name, record description]. */
 export const answers = {
   vrf: [1, 'vrf', Vrf],
   network: [2, 'network', Network],
@@ -93,7 +93,7 @@ export type ThingResult = {
   }
 }[keyof Answers]
 
-/** What is numbered from 1 on, each by itself; a new one goes to the end. */
+/** Independent id sequences, each starting at 1. Add new ones at the end. */
 export const sequences = [
   'vrf',
   'network',
@@ -120,7 +120,7 @@ export const sequences = [
 ] as const
 export type Sequence = (typeof sequences)[number]
 
-/** What history tells of. */
+/** The kinds of entity that appear in history. */
 export type EntityKind =
   | 'cluster'
   | 'vrf'
@@ -147,14 +147,14 @@ export type EntityKind =
 
 export type ChangeAction =
   | 'cluster.created'
-  /** Written into the state by `ipam restore` and `ipam cluster recover`; the cluster is another one from here on. */
+  /** Recorded by `ipam restore` and `ipam cluster recover`, which give the cluster a new identity. */
   | 'cluster.restored'
   | 'cluster.recovered'
   | 'effects.switched'
-  /** The whole cluster had been off, and its time went on. */
+  /** The whole cluster was down, and its clock has caught up. */
   | 'clock.stood-still'
   | 'clock.set'
-  /** Leases that ended while the cluster was off have ended now, or got that time back. */
+  /** Leases that ran out during the downtime were either expired or extended by it. */
   | 'clock.settled'
   | 'member.added'
   | 'member.changed'

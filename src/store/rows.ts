@@ -1,5 +1,5 @@
-// LedgerRows on SQLite. What the ledger writes is in the open transaction at once, except what counts once a batch
-// (sequences, applied index, sessions): that waits in memory for `flush`.
+// LedgerRows on SQLite. Writes go straight into the open transaction, except for sequences, the applied index and
+// sessions, which `flush` writes once per batch.
 import type {
   Alert,
   Allocation,
@@ -85,7 +85,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     }
   }
 
-  /** Ends a batch: everything that waited in memory is in the transaction then. */
+  /** Ends a batch by writing the buffered state into the transaction. */
   flush(): void {
     this.#sessions.flush(this.state.appliedIndex)
     this.#stateWriter.write(this.state)

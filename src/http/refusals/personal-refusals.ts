@@ -1,4 +1,4 @@
-// Refusals about what belongs to one user. What is not found begins with the ipam surface's words.
+// Refusals about a user's own items. The "not found" messages use the ipam surface's wording.
 import type { ResourceType } from '../../ledger/index.js'
 import type { IdSpelling, OtherNoun, Refusals } from './refusal-table.js'
 

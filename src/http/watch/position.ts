@@ -14,7 +14,7 @@ export type WatchStart = {
   readonly after: string | undefined
 }
 
-/** The same in an event's id. */
+/** How WHOLE_REVISION is written in an event id. */
 const ID_WHOLE_REVISION = 999_999_999
 
 /** The id of an event. */

@@ -1,4 +1,4 @@
-// MAC addresses as text: the spellings that devices print in, the one of IEEE 802 in small letters out.
+// MAC addresses as text: the spellings that devices print in, the one of IEEE 802 in lower case out.
 
 /** Twelve hexadecimal digits: none, or one and the same of `:` `-` `.` after every second, fourth or sixth of them. */
 const SPELLINGS: readonly RegExp[] = [

@@ -1,5 +1,4 @@
-// What describes things instead of being addressed: tags with a colour, custom fields with a type, and the settings of the
-// system. Few, and kept in memory too.
+// Metadata: tag definitions, custom fields and system settings. There are few, so they are also kept in memory.
 
 import { details } from '../details.js'
 import { count, flag, maybe, number, oneOf, secret, text, texts, time } from '../records/field.js'
@@ -8,14 +7,14 @@ import { fieldEntities, fieldTypes } from '../records/names.js'
 import { type RecordOf, record, type ShownOf } from '../records/record.js'
 
 /**
- * Gives a colour to a tag. What bears the tag needs no such entry, and keeps the tag when the entry goes. With a title it stands for
- * something: a tenant (`tenant=acme`), a site, a role. Then it keeps its name, and stays, while anything bears the tag.
+ * An optional definition that gives a tag a colour; deleting it does not untag anything. With a title it represents a
+ * tenant (`tenant=acme`), site or role, and cannot be renamed or deleted while in use.
  */
 export const Tag = record({
   id: count,
-  /** As lists of tags spell it: `key` or `key=value`. Unique; the case of letters counts. */
+  /** `key` or `key=value`. Unique and case-sensitive. */
   name: text,
-  /** `#rrggbb`, small letters. */
+  /** `#rrggbb`, lower case. */
   color: maybe(text),
   description: maybe(text),
   createdMs: time,
@@ -31,15 +30,15 @@ export type FieldEntity = NameOf<typeof fieldEntities>
 /** number: a JSON number; date: YYYY-MM-DD; select: one of the options. */
 export type FieldType = NameOf<typeof fieldTypes>
 
-/** Gives a type to a name in custom_fields. It binds later writes only, and those keep what they have when it goes. */
+/** Gives a type to a name in custom_fields. Only later writes are checked, and deleting it keeps existing values. */
 export const CustomField = record({
   id: count,
   entityType: oneOf(fieldEntities),
-  /** Unique in its entity type; the case of letters counts. */
+  /** Unique in its entity type; case-sensitive. */
   fieldName: text,
   fieldType: oneOf(fieldTypes),
   isRequired: flag,
-  /** Of a select, in the order given; null otherwise. */
+  /** The options of a select field, in order; null for other types. */
   fieldOptions: maybe(texts),
   createdMs: time,
   updatedMs: time,
@@ -68,10 +67,10 @@ export const Settings = record({
 export type Settings = RecordOf<typeof Settings>
 export type ShownSettings = ShownOf<typeof Settings>
 
-/** Of the one row, and in history. */
+/** The id of the single settings row, also used in history. */
 export const SETTINGS_ID = 1
 
-/** Before anybody sets anything, and what null sets again. */
+/** The initial values. Setting a field to null restores its default. */
 export const defaultSettings: Settings = {
   smtpHost: null,
   smtpPort: 587,

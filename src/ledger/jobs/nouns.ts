@@ -36,7 +36,7 @@ export const tagWork = {
 const TagWork = record(tagWork)
 export type TagWork = RecordOf<typeof TagWork>
 
-/** Slices leave no Change: history tells of its beginning and its end, and how many resources, not which. */
+/** Slices leave no Change: history records its beginning and its end, and how many resources, not which. */
 export const TagJob = record({
   id: count,
   userId: count,

@@ -1,4 +1,4 @@
-// The number pools and their spaces in memory. Like the address space it never refuses: rules ask first.
+// The number pools and their spaces in memory. Nothing is validated here: the rules check before they call.
 import { assert } from '../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../entities.js'
 import type { UndoList } from '../undo-list.js'
@@ -14,7 +14,7 @@ export class NumberSpaces {
   private readonly byName = new Map<string, PoolNode>()
   private readonly alike = new AlikeNumbers()
 
-  /** @param undo every change here says to it how it is taken back. */
+  /** @param undo each change pushes its inverse onto this list */
   constructor(private readonly undo: UndoList) {}
 
   pool(id: number): NumberPool | null {
@@ -31,8 +31,8 @@ export class NumberSpaces {
   }
 
   /**
-   * Of a pool that is there; in a time that does not grow with claims or pools.
-   * @param version of the rules: see `isByText`
+   * Usage of an existing pool. The cost does not grow with the number of claims or pools.
+   * @param version the rules version: see `isByText`
    */
   figures(pool: NumberPool, version: number): NumberFigures {
     const node = this.byId.get(pool.id)
@@ -55,13 +55,13 @@ export class NumberSpaces {
     return number
   }
 
-  /** Id of the pool that handed the number out, one that was deleted too; null when it is free. */
+  /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
   holder(format: NumberFormat, number: number, version: number): number | null {
     const own = this.spaceOf(format).holder(number)
     return own === null && isByText(version) ? this.alike.holder(format, number) : own
   }
 
-  /** AS numbers that are nobody's; those that an older program gave are somebody's until they are released. */
+  /** The pool's reserved AS numbers, except those that an older version allocated and are still in use. */
   private reservedIn(pool: NumberPool): readonly number[] {
     return reservedIn(pool).filter(asn => this.spaceOf(pool).holder(asn) === null)
   }
@@ -72,7 +72,7 @@ export class NumberSpaces {
     this.undo.push(() => this.drop(node))
   }
 
-  /** The same pool with other facts about it: name, format and range never change. */
+  /** Updates a pool's metadata. Its name, format and range never change. */
   replacePool(pool: NumberPool): void {
     const node = this.byId.get(pool.id)
     assert(node !== undefined, `number pool ${pool.id} is replaced and does not exist`)
@@ -96,7 +96,7 @@ export class NumberSpaces {
     this.undo.push(() => this.free(pool, number))
   }
 
-  /** @param pool one that was deleted too. */
+  /** @param pool may already be deleted */
   release(pool: NumberPool, number: number): void {
     this.free(pool, number)
     this.undo.push(() => this.take(pool, number))
@@ -149,8 +149,8 @@ export class NumberSpaces {
 }
 
 /**
- * From version 7 on a number is taken when any pool has handed out what is written like it, and reserved AS numbers are
- * given to nobody. Before, each format was apart.
+ * Since version 7, numbers with the same text form conflict across formats, and reserved AS numbers are never
+ * allocated. Before that, formats were independent.
  */
 function isByText(version: number): boolean {
   return version >= 7

@@ -47,7 +47,7 @@ export type Field<Value> = {
   readonly column: string | null
   /** In rows only: no answer and no history has it. */
   readonly isSecret: boolean
-  /** What history tells of it: one thing as a rule, none of what is silent. */
+  /** What history records it: one thing as a rule, none of what is silent. */
   readonly told: readonly Told[]
   /** Carries the type; no field has it. */
   readonly value?: Value

@@ -29,7 +29,7 @@ export type RegionStatus = NameOf<typeof regionStatuses>
 
 /** Facet of a network that is 10.X.Y.0/24 of the default VRF. Its tags and description are the network's. */
 export const RegionFacet = record({
-  /** Unique in its country; the case of letters counts. */
+  /** Unique in its country; case-sensitive. */
   name: toldAs('region_name', text),
   /** Who answers for it, as the client says. */
   owner: toldAs('region_owner', maybe(text)),

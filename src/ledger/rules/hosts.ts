@@ -23,7 +23,7 @@ const HOSTNAME = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?
 
 export type HostPlace = { readonly allocation: Allocation; readonly region: NetworkNode }
 
-/** The names in small letters, at the lowest free addresses in their order. */
+/** The names in lower case, at the lowest free addresses in their order. */
 export function createHosts(context: CommandContext, command: Command<'hosts.create'>): Decision {
   const { description } = command
   const found = findRegion(context, command.regionId)
@@ -78,7 +78,7 @@ export function findHost({ rows, space }: CommandContext, id: number): HostPlace
   return { allocation, region }
 }
 
-/** The name in small letters, or why it is refused. */
+/** The name in lower case, or why it is refused. */
 export function readHostname(text: string): string | Decision {
   const name = text.toLowerCase()
   if (name.length >= 1 && name.length <= HOSTNAME_CHARACTERS_MAX && HOSTNAME.test(name)) return name
@@ -110,7 +110,7 @@ export function checkNamesFree(
   return null
 }
 
-/** Name in small letters → allocation, of all but one; O(hosts of the region). */
+/** Name in lower case → allocation, of all but one; O(hosts of the region). */
 function namesIn(
   { rows }: CommandContext,
   region: NetworkNode,

@@ -1,4 +1,4 @@
-// Tags of the catalogue: made, changed, deleted. What bears a tag counts only where that has a title.
+// Tags of the catalogue: made, changed, deleted. What has a tag counts only where that has a title.
 
 import { TAGS_MAX } from '../catalogue/commands.js'
 import { Tag } from '../catalogue/nouns.js'
@@ -82,7 +82,7 @@ function checkUnused({ tagUses }: CommandContext, { id, name, details }: Tag): D
   return uses === 0 ? null : refuse({ code: 'tag-in-use', name, id, uses })
 }
 
-/** The name as lists of tags have it (`env=` is `env`), the colour in small letters. */
+/** The name as lists of tags have it (`env=` is `env`), the colour in lower case. */
 function inOneSpelling(tag: Tag): Tag {
   const read = readTags([tag.name])
   const name = ('tags' in read ? read.tags[0] : undefined) ?? tag.name

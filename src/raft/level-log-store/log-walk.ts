@@ -1,4 +1,4 @@
-// Verifies groups one after the other, at open and at every later read: the log as a chain without a gap.
+// Verifies that groups of entries form an unbroken chain, on opening and on every later read.
 import type { Entry, Index, Term } from '../core/index.js'
 import { EntryFormatError } from '../entry-codec.js'
 import { LogDamagedError } from './errors.js'
@@ -54,8 +54,8 @@ export class LogWalk {
   }
 
   /**
-   * Verifies the group that the compaction mark lies inside: it is there whole, and its chain must pass through the mark.
-   * @returns the entries above the mark, and what stands before the group.
+   * Verifies the group that contains the compaction mark. It is stored whole, and its checksum must match at the mark.
+   * @returns the entries after the mark, and the group's reference
    */
   acceptAcross(mark: CompactionMark, first: Index, value: Uint8Array): WalkedGroup {
     const group = decode(this.directory, first, value)
@@ -128,8 +128,8 @@ export async function readHead(directory: string, database: LogDatabase): Promis
 }
 
 /**
- * Walks the whole log, group by group, and ends only if it is whole. Groups at or below the mark are what an
- * interrupted compaction left: they are given without entries, so that the next compaction deletes them.
+ * Walks the whole log, group by group. Groups left by an interrupted compaction are yielded without entries, so the
+ * next compaction deletes them.
  * @throws LogDamagedError
  */
 export async function* walkLog(

@@ -25,7 +25,7 @@ const GROUP_MAX = 0xffff
 /** `::` stands for so many groups of zeros at least (RFC 5952, 4.2.2). */
 const ZEROS_MIN = 2
 
-/** @param word in small letters */
+/** @param word in lower case */
 export function addressBeginnings(word: string): Beginnings {
   const cidr = word.includes('/') ? parseCidr(word) : null
   if (cidr !== null) {

@@ -11,7 +11,7 @@ import {
 
 const WORDS_MAX = 10
 
-/** In small letters. */
+/** In lower case. */
 export function wordsIn(text: string): readonly string[] {
   const all = fold(text).split(/[\s\0]+/u)
   return [...new Set(all.filter(word => word !== ''))].slice(0, WORDS_MAX)

@@ -11,7 +11,7 @@ const MAC_END_MARK = '$'
 const FILLER = '\u0001'
 const ASCII_MAX = 0x7f
 
-/** What is given to the index of one row; texts in small letters. */
+/** What is given to the index of one row; texts in lower case. */
 export function indexedText(
   hostname: string | null,
   description: string,

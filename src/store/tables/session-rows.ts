@@ -8,7 +8,7 @@ import type { Database, Statement } from '../open.js'
 type Session = {
   readonly start: number
   awaitedFrom: number
-  /** Whether `start` is new in this batch: all that is on disk for the node is then of older ones. */
+  /** Whether the session started in this batch, which makes the node's stored outcomes obsolete. */
   readonly isNew: boolean
   changed: boolean
   /** Decided in this batch and not on disk yet. */
@@ -103,7 +103,7 @@ export class SessionRows {
     }
   }
 
-  /** @returns what brings the gathered part back to where it is now. */
+  /** @returns a function that rolls the buffered sessions back to this point */
   mark(): () => void {
     const copies = [...this.#sessions].map(([nodeId, session]): [number, Session] => [
       nodeId,

@@ -1,4 +1,4 @@
-// Rows of webhooks, of what waits for another attempt, and of the attempts that were made.
+// Rows of webhooks, pending retries and past delivery attempts.
 import type {
   DeliveryAttempt,
   HistoryPosition,
@@ -115,8 +115,8 @@ export class SqliteWebhookRows implements WebhookRows {
   }
 
   /**
-   * Deletes what is left of users and webhooks that are gone, in that order, then attempts from before that time, the oldest first; at
-   * most `limit` rows. Returns how many.
+   * Deletes rows left by deleted users, then by deleted webhooks, then attempts before `beforeMs`, oldest first.
+   * @returns the number of rows deleted, at most `limit`
    */
   tidyDeliveries(beforeMs: number, limit: number): number {
     let left = limit
@@ -133,12 +133,12 @@ export class SqliteWebhookRows implements WebhookRows {
 
   /** Whether `tidyDeliveries` would find anything. */
   tidyWaits(beforeMs: number): boolean {
-    const isGone = (ids: Generator<number>) => ids.next().done !== true
+    const hasAny = (ids: Generator<number>) => ids.next().done !== true
     if ((this.#oldestAttemptMs.get() ?? beforeMs) < beforeMs) return true
-    return isGone(this.#goneUsers()) || isGone(this.#goneWebhooks())
+    return hasAny(this.#goneUsers()) || hasAny(this.#goneWebhooks())
   }
 
-  /** What waits for a webhook, and then the webhook itself. */
+  /** Deletes a webhook's pending deliveries, then the webhook itself if `limit` allows. */
   #deleteSome(id: number, limit: number): number {
     const ended = this.#endSomePending.run(id, id, limit).changes
     return ended === limit ? ended : ended + this.#deleteWebhook.run(id).changes

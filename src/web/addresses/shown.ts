@@ -4,7 +4,7 @@ import { type Holder, SOON_MS, type State } from './taken'
 
 const MINUTE_MS = 60_000
 
-/** Tells the addresses with this state and all these words; undefined: nothing is filtered. */
+/** A predicate for addresses that have this state and all these words; undefined if there is no filter. */
 export function shownBy(state: State | undefined, filter: string) {
   const words = fold(filter).split(/\s+/).filter(Boolean)
   if (state === undefined && words.length === 0) return undefined
@@ -34,7 +34,7 @@ export function exportOf(state: State | undefined, filter: string) {
   const words = { q: filter.trim(), entries: 'address,range,block,reservation' }
   if (state === undefined) return words.q === '' ? {} : words
   if (state !== 'soon') return { ...words, state: state === 'used' ? 'used,conflict' : state }
-  // By the minute, so that the link is the same when it is drawn again.
+  // Round to the minute, so the link does not change on every render.
   const end = new Date(Math.ceil((now() + SOON_MS) / MINUTE_MS) * MINUTE_MS)
   return { ...words, state: 'used', expires_before: end.toISOString() }
 }

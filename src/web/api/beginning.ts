@@ -1,17 +1,17 @@
-// Which state the first answers tell of: the feed of changes begins right behind it, so that nothing between the two is missed.
+// Remembers the revision of the first response. The change feed starts right after it, so no change is missed.
 
-/** Later everything in view is asked for again instead. */
+/** After this long, refetch the visible data instead of replaying changes. */
 const FRESH_MS = 60_000
 
 let first: { readonly revision: number; readonly atMs: number } | null = null
 
-/** @param revision as an answer says it; null: it tells nothing of the state */
+/** @param revision from a response; null if it had none */
 export function learnRevision(revision: string | null): void {
   if (first === null && revision !== null)
     first = { revision: Number(revision), atMs: performance.now() }
 }
 
-/** The first change that nobody has told yet; undefined: that was long ago. */
+/** The revision to start the feed at; undefined if the first response is missing or too old. */
 export function firstUntold(): number | undefined {
   const isFresh = first !== null && performance.now() - first.atMs < FRESH_MS
   return isFresh ? (first?.revision ?? 0) + 1 : undefined

@@ -1,2 +1,2 @@
-/** In which texts are compared: small letters, and `é` as one sign, though macOS writes it as two. */
+/** In which texts are compared: lower case, and `é` as one sign, though macOS writes it as two. */
 export const fold = (text: string): string => text.toLowerCase().normalize('NFC')

@@ -26,7 +26,7 @@ export type Network = Block & {
   readonly reserved: number
   readonly free: number
   readonly strip: string
-  /** What the filter looks at, in small letters. */
+  /** What the filter looks at, in lower case. */
   readonly words: string
 }
 export type Branch = {

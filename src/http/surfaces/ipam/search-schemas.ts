@@ -1,4 +1,4 @@
-// A search as it is asked and answered.
+// Request and response schemas for search.
 
 import { type Static, Type } from '@sinclair/typebox'
 import { regionStatuses } from '../../../ledger/index.js'

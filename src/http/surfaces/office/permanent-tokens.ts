@@ -1,4 +1,4 @@
-// /api/auth/permanent-tokens: tokens for programs, shown once, bound to addresses if one likes, revoked one by one.
+// /api/auth/permanent-tokens: API tokens. Each is shown once, can be limited to client addresses, and can be revoked.
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
 import { makeApiToken, permits } from '../../../auth/index.js'
@@ -22,7 +22,7 @@ import {
 } from './schemas.js'
 
 const tag = 'Permanent tokens'
-/** Command version from which a token has an exact end. */
+/** The first command version that supports an absolute expiry time. */
 const EXACT_END_VERSION = 7
 const PATH = '/api/auth/permanent-tokens'
 

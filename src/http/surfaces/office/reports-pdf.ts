@@ -5,7 +5,7 @@ import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 
 const ROWS_AT_ONCE = 200
-/** How many are being made, by server. */
+/** Number of PDFs being generated on each server. */
 const underWay = new WeakMap<App, number>()
 
 export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
@@ -52,7 +52,7 @@ export async function* pdfOf(
       rows: inSlices(rows),
       fontPath: app.options.reports.fontPath,
       signal,
-      onDone: outcome => tellOfFonts(call, outcome),
+      onDone: outcome => logFontProblems(call, outcome),
     })
   } finally {
     underWay.set(app, (underWay.get(app) ?? 1) - 1)
@@ -65,7 +65,7 @@ async function* inSlices(rows: readonly Row[]): AsyncGenerator<readonly Row[], v
 
 type FontOutcome = { readonly lost: number; readonly fontFailure: string | null }
 
-function tellOfFonts({ app, requestId }: Call, { lost, fontFailure }: FontOutcome): void {
+function logFontProblems({ app, requestId }: Call, { lost, fontFailure }: FontOutcome): void {
   if (fontFailure !== null)
     app.log.warn({ requestId, why: fontFailure }, 'the font for reports cannot be read')
   if (lost > 0)
