@@ -1,4 +1,4 @@
-// Chance as this room needs it: unguessable bytes, and what is made of them. Given from outside, so that tests repeat.
+// Chance as this module needs it: unguessable bytes, and what is made of them. Given from outside, so that tests repeat.
 import { randomBytes } from 'node:crypto'
 
 /** So many bytes that nobody can guess (RFC 4086). */

@@ -103,7 +103,7 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   updateAllocation(allocation: Allocation): void
   /** Claims (live, or held back) directly in the network that overlap first..last, in address order, at most `limit`; they never overlap one another. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
-  /** Live blocks of a network, one that was deleted too, in (blockId, id) order, those without a blockId first, at most `limit`. */
+  /** Live blocks of a network, even a deleted one, in (blockId, id) order, those without a blockId first, at most `limit`. */
   liveBlocks(networkId: number, limit: number): Allocation[]
   /** The live claim (not a hold) directly in the network with the highest addresses; null when there is none. */
   highestClaim(networkId: number): Allocation | null
@@ -117,7 +117,7 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   insertNumberClaim(claim: NumberClaim): void
   /** Replaces the row of that id; a released one becomes history. */
   updateNumberClaim(claim: NumberClaim): void
-  /** Live claims of a pool, one that was deleted too, in id order, at most `limit`. */
+  /** Live claims of a pool, even a deleted one, in id order, at most `limit`. */
   numberClaims(poolId: number, limit: number): NumberClaim[]
 
   saveDeletion(deletion: Deletion): void

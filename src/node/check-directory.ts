@@ -23,7 +23,7 @@ export type DirectoryReport = {
   readonly state: CheckReport
 }
 
-/** @throws a full sentence when a daemon runs on the directory, or it holds nothing. */
+/** @throws a readable error when a daemon runs on the directory, or it holds nothing. */
 export async function checkDirectory(directory: string): Promise<DirectoryReport> {
   const lock = await DirectoryLock.take(directory)
   try {

@@ -39,7 +39,7 @@ const SLICE_ENTRIES = 256
 
 /**
  * First marks the identity, so that no daemon starts here any more: entries applied next may never have been
- * committed. An interrupted recovery can be repeated. @throws a full sentence
+ * committed. An interrupted recovery can be repeated. @throws a readable error
  */
 export async function recoverDirectory(path: string): Promise<Recovered> {
   const directory = resolve(path)
@@ -64,7 +64,7 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
   }
 }
 
-/** Checks that a recovery makes sense here. @throws a full sentence */
+/** Checks that a recovery makes sense here. @throws a readable error */
 export async function survivorIn(
   directory: string,
 ): Promise<{ readonly identity: Identity; readonly standing: StandingState }> {

@@ -20,7 +20,7 @@ export type RecoveryPlan = {
   readonly unfinished: boolean
 }
 
-/** @throws a full sentence when there is nothing to recover, or the directory is not sound */
+/** @throws a readable error when there is nothing to recover, or the directory is not sound */
 export async function planRecovery(path: string): Promise<RecoveryPlan> {
   const directory = resolve(path)
   const { identity, standing } = await survivorIn(directory)

@@ -29,7 +29,7 @@ export type Restored = {
 const NOTHING = new Set(['lost+found', OWN_SECRET_FILE])
 
 /**
- * Writes the identity last: until then no daemon starts on the directory. @throws a full sentence; the directory is
+ * Writes the identity last: until then no daemon starts on the directory. @throws a readable error; the directory is
  * empty then
  */
 export async function restoreDirectory(options: RestoreOptions): Promise<Restored> {

@@ -123,7 +123,7 @@ export interface SnapshotSink {
   /** Bytes that are here already. */
   readonly received: number
   write(bytes: Uint8Array): Promise<void>
-  /** Verifies the whole against its header. @throws a full sentence; everything received is gone then */
+  /** Verifies the whole against its header. @throws a readable error; everything received is gone then */
   finish(): Promise<void>
   /** Its stream has ended: no write follows. */
   release(): Promise<void>

@@ -1,4 +1,4 @@
-// Raft as other rooms see it: takes proposals and reads, and answers everyone who waits.
+// Raft as other modules see it: takes proposals and reads, and answers everyone who waits.
 import { assert } from '../lib/index.js'
 import { AppliedWaiters } from './applied-waiters.js'
 import type { Index, MembershipChange, NodeId, ProposeChangeResult } from './core/index.js'

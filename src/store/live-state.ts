@@ -72,7 +72,7 @@ export class LiveState {
     this.scans = this.background?.scans ?? new MemoryScans(db)
   }
 
-  /** Loads the ledger's memory, in slices that let other work run. @throws a full sentence */
+  /** Loads the ledger's memory, in slices that let other work run. @throws a readable error */
   static async open(
     db: Database,
     options: OpenStoreOptions,

@@ -8,7 +8,7 @@ import type { OpenStoreOptions } from './types.js'
 export const IN_MEMORY = ':memory:'
 const MIGRATION_CACHE_BYTES = 16 << 20
 
-/** @throws a full sentence on a directory or file that is damaged, newer, or not ours. */
+/** @throws a readable error on a directory or file that is damaged, newer, or not ours. */
 export async function openState(options: OpenStoreOptions): Promise<Database> {
   const { directory, cachePagesBytes: cacheBytes, image } = options
   if (directory !== IN_MEMORY) return openStateFile(directory, cacheBytes)
@@ -44,7 +44,7 @@ async function openStateFile(directory: string, cacheBytes: number): Promise<Dat
   }
 }
 
-/** @throws a full sentence on a file that is damaged, newer, or not ours. */
+/** @throws a readable error on a file that is damaged, newer, or not ours. */
 export function openStateAt(path: string, cacheBytes: number): Database {
   return prepare(openDatabase(path, { mode: 'write', cacheBytes }))
 }

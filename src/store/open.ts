@@ -21,7 +21,7 @@ export type OpenOptions = {
 
 /**
  * @param path of the file, or `:memory:`.
- * @throws a full sentence when the file is no SQLite database, or no state of ours.
+ * @throws a readable error when the file is no SQLite database, or no state of ours.
  */
 export function openDatabase(path: string, options: OpenOptions): Database {
   const db = connect(path, {

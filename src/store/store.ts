@@ -60,7 +60,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
           })
   }
 
-  /** Reads what the ledger keeps in memory, in slices that let timers and sockets breathe. @throws a full sentence. */
+  /** Reads what the ledger keeps in memory, in slices that let timers and sockets breathe. @throws a readable error. */
   static async open(options: OpenStoreOptions, dependencies: StoreDependencies): Promise<Store> {
     let store: Store | null = null
     const onBroken = (error: Error, state: LiveState) =>

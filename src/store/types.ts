@@ -1,4 +1,4 @@
-// The store as other rooms see it, and its options.
+// The store as other modules see it, and its options.
 import type { Outcome } from '../ledger/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Finder, Reads } from './reads.js'

@@ -1,2 +1,2 @@
-// The threads of this room start as all do.
+// The store's workers use the shared launcher.
 export { startWorker } from '../lib/index.js'

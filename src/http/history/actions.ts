@@ -114,7 +114,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
     event: 'network_deleted',
     details: image => `Deleted network ${image.cidr}`,
   },
-  // A pool is something about a network that is there.
+  // A pool is something about an existing network.
   'pool.created': {
     office: 'UPDATE',
     event: 'pool_created',

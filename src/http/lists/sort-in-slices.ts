@@ -2,7 +2,7 @@
 import type { Call } from '../call.js'
 import { visitInSlices } from './slices.js'
 
-/** Sorted at once. */
+/** Items sorted without yielding. */
 const RUN = 64
 /** Steps of merging between two yields. */
 const STEPS = 32

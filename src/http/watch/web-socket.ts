@@ -1,4 +1,4 @@
-// A watch over WebSocket: the same JSON as the event stream, one message a Change; what the client says is not read.
+// A watch over WebSocket: the same JSON as the event stream, one message per Change. Client messages are ignored.
 import { type WebSocket, WebSocketServer } from 'ws'
 import { countAnswer } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'

@@ -1,4 +1,4 @@
-// Counts what bears tags when a node starts: what is few at once, and claims as others read them, so that no row is read twice.
+// Counts tag uses at startup. Claims are counted while other code loads them, so no row is read twice.
 import type { LedgerImage } from '../ports.js'
 import type { Bearer, TagUses } from './tag-uses.js'
 

@@ -52,7 +52,7 @@ export const personalCommands = {
   'notification.read': command(106, 6, { id: count, isRead: flag }),
   'notification.delete': command(107, 6, one),
   'rule.create': command(108, 6, ruleFacts),
-  /** What is left out stays. Switched on again it tells of everything above its threshold again. */
+  /** Omitted fields are unchanged. Re-enabling a rule notifies again about everything above its threshold. */
   'rule.update': command(109, 6, { id: count, set: changes({ ...ruleFacts, isActive: flag }) }),
   'rule.delete': command(110, 6, one),
   /**

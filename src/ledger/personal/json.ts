@@ -6,7 +6,7 @@ export type JsonObject = { readonly [name: string]: Json }
 /** Objects and lists inside one another, the outermost one too. */
 export const JSON_DEPTH_MAX = 20
 
-/** @returns the object; or, as a clause, why the text is none that is kept. Of a name that is there twice the last one counts. */
+/** @returns the object, or a clause saying why the text is refused. For duplicate keys, the last one wins. */
 export function readJsonObject(
   text: string,
 ): { readonly object: JsonObject } | { readonly reason: string } {

@@ -143,7 +143,7 @@ export function later<Value>(of: Field<Value>, absent: (whole: never) => Value):
   return { ...of, later: { absent } }
 }
 
-/** History does not tell of it. */
+/** Leaves the field out of history. */
 export function silent<Value>(of: Field<Value>): Field<Value> {
   return { ...of, told: [] }
 }

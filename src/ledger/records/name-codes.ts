@@ -33,7 +33,7 @@ export class NameCodes<Name extends string | number> {
     return code
   }
 
-  /** @throws a full sentence on a code of a newer program, or damage. */
+  /** @throws a readable error on a code of a newer program, or damage. */
   nameOf(code: number): Name {
     const name = this.#names[code] ?? null
     if (name === null) throw new Error(`A row has the unknown ${this.#what} ${code}.`)

@@ -3,7 +3,7 @@ import { numberImage } from '../changes/images.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
 import type { CommandContext } from './command-context.js'
 
-/** @param pool one that was deleted too. @returns what the claim is now. */
+/** @param pool may already be deleted @returns the updated claim */
 export function endNumber(
   context: CommandContext,
   claim: NumberClaim,

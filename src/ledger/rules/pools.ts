@@ -1,4 +1,4 @@
-// Pools of addresses: a facet of a network, given to one that is there or made with it, edited, and deleted with it.
+// Pools of addresses: a facet of a network, added to an existing one or created with it, edited, and deleted with it.
 
 import { assert } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
@@ -101,7 +101,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   return done()
 }
 
-/** The network stays. All its blocks end in the command, since none may be left of a network that is there. */
+/** The network stays. All its blocks end in the command, since none may be left of an existing network. */
 function takePool(context: CommandContext, node: NetworkNode): Decision {
   const { rows, space, timeMs, revision } = context
   const { network, range } = node

@@ -1,4 +1,4 @@
-// Regions: a facet of a network 10.X.Y.0/24, given to one that is there or made with it, and edited.
+// Regions: a facet of a network 10.X.Y.0/24, added to an existing one or created with it, and edited.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { Cidr } from '../address/range.js'
@@ -24,7 +24,7 @@ const STATUSES: readonly RegionStatus[] = ['Active', 'Reserved']
 /** In code points. */
 const OWNER_CHARACTERS_MAX = 100
 
-/** A region that may be made: at a network that is there, or with a new one. */
+/** A region that may be made: at an existing network, or with a new one. */
 export type RegionPlan = {
   readonly place: { readonly node: NetworkNode } | { readonly network: NetworkPlan }
   readonly region: RegionFacet

@@ -1,4 +1,4 @@
-// What an office network team keeps of a network: a facet, given to one that is there or made with it, and edited.
+// What an office network team keeps of a network: a facet, added to an existing one or created with it, and edited.
 
 import { type Address, parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -111,7 +111,7 @@ function facetOf(
   return { gateway: gateway?.value ?? null, vlanId, location, customFields, createdBy }
 }
 
-/** To a network that is there without. */
+/** Adds the subnet facet to an existing network. */
 function giveSubnet(
   context: CommandContext,
   node: NetworkNode,

@@ -58,7 +58,7 @@ export type CheckReport = {
 /**
  * Opens the state read-only; a write-ahead log that a crash left is read with it.
  * @param directory the node's data directory; no daemon may run on it.
- * @throws a full sentence when it holds no state, or one of a newer program.
+ * @throws a readable error when it holds no state, or one of a newer program.
  */
 export function checkState(directory: string): CheckReport {
   const path = currentState(directory)
@@ -66,7 +66,7 @@ export function checkState(directory: string): CheckReport {
   return checkStateFile(path)
 }
 
-/** The same of a state anywhere. @throws a full sentence on one of a newer program, or an older one */
+/** The same of a state anywhere. @throws a readable error on one of a newer program, or an older one */
 export function checkStateFile(path: string): CheckReport {
   const findings = new Findings()
   let db: Database

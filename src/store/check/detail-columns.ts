@@ -1,4 +1,4 @@
-// Columns of details: there are all of them or none, and what is JSON can be read.
+// Checks that the details columns are set or null together, and that their JSON is valid.
 import { type ColumnRule, notJson } from './column-rule.js'
 
 const tables = {

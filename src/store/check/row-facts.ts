@@ -1,4 +1,4 @@
-// Rows as history would tell of them: what `ipam check` compares with the newest Changes.
+// Rows as history would record them: what `ipam check` compares with the newest Changes.
 import {
   allocationImage,
   answers,

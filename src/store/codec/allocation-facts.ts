@@ -20,7 +20,7 @@ export function packFacts(said: AllocationFacts): unknown {
   return facts.toPacked(said as never)
 }
 
-/** @throws a full sentence on damage */
+/** @throws a readable error on damage */
 export function readFacts(fields: Fields): AllocationFacts {
   return facts.read(fields) as AllocationFacts
 }
@@ -37,7 +37,7 @@ export function updatePacker(hostname: Field<string | null> | Field<string>) {
       const rest = Object.entries(set).filter(entry => !isFact(entry))
       return [Object.fromEntries(rest), packFacts(Object.fromEntries(said))]
     },
-    /** @throws a full sentence on damage */
+    /** @throws a readable error on damage */
     read: (fields: Fields): Changes => {
       const set = others.read(fields) as Changes
       return fields.more() && !fields.skipNull() ? { ...set, ...readFacts(fields) } : set

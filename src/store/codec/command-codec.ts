@@ -103,7 +103,7 @@ export function encodeCommand(command: Command): unknown[] {
   }
 }
 
-/** @throws a full sentence when `values` is not what `encodeCommand` gives. */
+/** @throws a readable error when `values` is not what `encodeCommand` gives. */
 export function decodeCommand(values: unknown): Command {
   const fields = new Fields(values, 'A command')
   const code = fields.count()

@@ -28,7 +28,7 @@ export function packDescribed(command: DescribedCommand): unknown[] {
   return recordOf(command.type).pack(command)
 }
 
-/** @throws a full sentence on damage */
+/** @throws a readable error on damage */
 export function readDescribed(type: Type, fields: Fields): DescribedCommand {
   return { type, ...(recordOf(type).read(fields) as object) } as DescribedCommand
 }

@@ -56,7 +56,7 @@ export function encodeOutcomes(outcomes: readonly NumberedOutcome[]): Uint8Array
   return packAs(OUTCOMES_FORMAT, values)
 }
 
-/** @throws a full sentence on damage. */
+/** @throws a readable error on damage. */
 export function decodeOutcomes(bytes: Uint8Array): NumberedOutcome[] {
   const what = 'A stored outcome'
   const list = new Fields([unpackAs(OUTCOMES_FORMAT, bytes, what)], what)
@@ -67,7 +67,7 @@ export function encodeOutcome(outcome: Outcome): Uint8Array {
   return packAs(OUTCOMES_FORMAT, outcomeFields(outcome))
 }
 
-/** @throws a full sentence on damage. */
+/** @throws a readable error on damage. */
 export function decodeOutcome(bytes: Uint8Array): Outcome {
   const what = 'A stored outcome'
   return readOutcome(new Fields(unpackAs(OUTCOMES_FORMAT, bytes, what), what))

@@ -44,7 +44,7 @@ export function readRequestAhead(bytes: Uint8Array): Request {
   return request
 }
 
-/** @throws a full sentence when the bytes are damaged, or of a newer program. */
+/** @throws a readable error when the bytes are damaged, or of a newer program. */
 export function decodeRequest(bytes: Uint8Array): Request {
   const read = readAhead.get(bytes)
   if (read !== undefined) {

@@ -66,7 +66,7 @@ export function splitStep(step: TransactionStep): SplitStep {
   }
 }
 
-/** The inverse of `splitStep`. @throws a full sentence when the command is no step, or one that names no other. */
+/** The inverse of `splitStep`. @throws a readable error when the command is no step, or one that names no other. */
 export function joinStep({ command, reference }: SplitStep): TransactionStep {
   if (!isStep(command)) throw new Error(`A transaction is damaged: ${command.type} is no step.`)
   if (reference === null) return command

@@ -1,10 +1,10 @@
-// Which of 10.X.Y.0/24 are regions. Hosts are not marked, as an allocation becomes one without a change of its own
-// when a region is made: hosts are what lies in regions when the question is asked.
+// A bitmap of which 10.X.Y.0/24 networks are regions. Hosts are worked out at query time, because creating a region
+// turns its allocations into hosts without changing them.
 import type { Image } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { DEFAULT_VRF } from './occupant.js'
 
-/** Of all X · 256 + Y. */
+/** The number of possible keys; a key is X · 256 + Y. */
 export const REGION_KEYS = 65_536
 const BITS = 8
 const REGION_CIDR = /^10\.(\d{1,3})\.(\d{1,3})\.0\/24$/
@@ -19,7 +19,7 @@ export class RegionBits {
     this.#replace = db.prepare('REPLACE INTO regions VALUES (?, ?)')
   }
 
-  /** 8 KiB, bit by bit. */
+  /** One bit per key, 8 KiB in total. */
   read(): Uint8Array {
     return this.#select.get() ?? new Uint8Array(REGION_KEYS / BITS)
   }

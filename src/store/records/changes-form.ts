@@ -22,7 +22,7 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
     }
     return packed
   }
-  /** @throws a full sentence on damage */
+  /** @throws a readable error on damage */
   const ofPacked = (packed: unknown): Changes => {
     if (!isObject(packed)) throw new Error('An update is damaged: what it sets is no object.')
     const changes = Object.entries(packed).map(([name, value]) => {

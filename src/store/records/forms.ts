@@ -23,7 +23,7 @@ type Composed = 'spread' | 'part' | 'list' | 'changes'
 
 /** A value on its way into the store and out of it. */
 export type StoredForm = {
-  /** Of the next field of a packed array. @throws a full sentence on damage */
+  /** Of the next field of a packed array. @throws a readable error on damage */
   readonly read: (fields: Fields) => unknown
   readonly toPacked: (value: never) => unknown
   readonly toColumn: (value: never) => unknown

@@ -12,7 +12,7 @@ import { asItIs, nullable, type StoredForm, storedForm } from './forms.js'
 /** Writes and reads what stands as several fields among the others. */
 export type Packer = {
   readonly pack: (value: never) => unknown[]
-  /** @throws a full sentence on damage */
+  /** @throws a readable error on damage */
   readonly read: (fields: Fields) => unknown
 }
 type SpecialForms = { readonly [Form in SpecialForm]: Packer }
@@ -78,7 +78,7 @@ export class StoredRecord<Value, Shown = Value> {
     return packed
   }
 
-  /** @throws a full sentence on damage */
+  /** @throws a readable error on damage */
   read(fields: Fields): Shown {
     const value: Record<string, unknown> = {}
     for (const { name, field, form, packer } of this.#shown) {
@@ -100,7 +100,7 @@ export class StoredRecord<Value, Shown = Value> {
     return row
   }
 
-  /** @throws a full sentence on a name that this program does not know */
+  /** @throws a readable error on a name that this program does not know */
   ofRow(row: readonly unknown[]): Value {
     const value: Record<string, unknown> = {}
     let at = 0

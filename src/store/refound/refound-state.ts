@@ -15,8 +15,8 @@ import { nameOf } from '../snapshot/snapshot-files.js'
 import { readState, timeOf } from '../tables/state-row.js'
 
 /**
- * Revisions left out, so that what the lost cluster gave after this state (in ETags, in the positions of watchers) is
- * never given again with another meaning: a day at 10,000 writes a second.
+ * Skipped so that revisions the lost cluster already issued (in ETags and watch positions) are not reused. Covers a day
+ * at 10,000 writes a second.
  */
 export const REVISIONS_SKIPPED = 1_000_000_000
 
@@ -25,7 +25,7 @@ const CACHE_BYTES = 16 << 20
 export type Refounding = {
   readonly action: 'cluster.restored' | 'cluster.recovered'
   readonly clusterUuid: string
-  /** The only one. */
+  /** The new cluster's only member. */
   readonly member: ClusterMember
   /** Ids that are not to be used again. */
   readonly removed: readonly number[]
@@ -36,9 +36,9 @@ export type Refounding = {
 }
 
 /**
- * Changes a state that nobody uses, in one transaction.
- * @returns where it stands then: the log of the new cluster begins there
- * @throws a full sentence on a state that never belonged to a cluster, or of a newer program
+ * Rewrites a state database in one transaction. It must not be in use.
+ * @returns the position at which the new cluster's log begins
+ * @throws if the state never belonged to a cluster, or was written by a newer version
  */
 export function refoundState(databasePath: string, refounding: Refounding): SnapshotMark {
   const db = openStateAt(databasePath, CACHE_BYTES)
@@ -86,9 +86,9 @@ function change(db: Database, refounding: Refounding): SnapshotMark {
     before: clusterImage(before),
     after: clusterImage(after),
   })
-  // Nobody waits for their answers; a member with an old id would be taken for an earlier life of its node.
+  // No request awaits these outcomes, and a node that reuses an id must not inherit the old session.
   db.exec('DELETE FROM sessions; DELETE FROM outcomes')
-  // Their sign-ins end: the new cluster makes a key of its own, which no old backup contains.
+  // Sign everyone out. The new cluster generates its own key, which no old backup contains.
   db.exec('DELETE FROM signing_keys; DELETE FROM revocations')
   rows.flush()
   const { appliedIndex: index, appliedTerm: term, appliedTimeMs: timeMs, membership } = state
@@ -100,7 +100,7 @@ function membershipOf(nodeId: number): Membership {
   return { voters: [nodeId], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false }
 }
 
-/** Moves a refounded state to its place and makes it the directory's, durably: all of it or nothing. */
+/** Makes a refounded state the directory's current one, atomically and durably. */
 export async function adoptState(
   directory: string,
   databasePath: string,
@@ -118,11 +118,11 @@ export type StandingState = {
   readonly applied: { readonly index: number; readonly term: number; readonly timeMs: number }
   readonly membership: Membership | null
   readonly cluster: ClusterIdentity | null
-  /** The cluster's time as of there, ms since 1970. */
+  /** Cluster time at the last applied entry, in ms since 1970. */
   readonly timeMs: number
 }
 
-/** What the state of a stopped node says of itself, unchanged; null in a directory without. @throws a full sentence */
+/** Reads a stopped node's state without changing it; null if there is none. @throws a readable error */
 export function standingState(directory: string): StandingState | null {
   const databasePath = existsSync(directory) ? currentState(directory) : null
   if (databasePath === null) return null

@@ -5,7 +5,7 @@ import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'
 import type { Database } from '../open.js'
 import { readState } from '../tables/state-row.js'
 
-/** What the state itself says: where it stands is never taken from the one it was copied from. @throws a sentence */
+/** Reads the mark from the snapshot itself, as the source database may have moved on. @throws a readable error */
 export function readMark(db: Database): SnapshotMark {
   const schema = schemaOf(db)
   if (schema === 0) throw new Error(`${db.name} is no state of ipam.`)
@@ -23,20 +23,20 @@ export function readMark(db: Database): SnapshotMark {
 
 type Bytes = Pick<SnapshotHeader, 'bytes' | 'sha256'>
 
-/** @throws a sentence */
+/** @throws a readable error */
 export function assertSameBytes(found: Bytes, said: Bytes): void {
   if (found.sha256 === said.sha256 && found.bytes === said.bytes) return
   throw new Error('The snapshot is damaged: its SHA-256 is not the one that was announced.')
 }
 
-/** Whether what was received of one goes on with the other: they announce the same bytes, and the same of them. */
+/** Whether both headers describe the same snapshot, so a partial transfer can be resumed. */
 export function isSameHeader(one: SnapshotHeader, other: SnapshotHeader): boolean {
   return (
     one.sha256 === other.sha256 && one.bytes === other.bytes && isSameMark(one.mark, other.mark)
   )
 }
 
-/** @throws a sentence */
+/** @throws a readable error */
 export function assertSameMark(found: SnapshotMark, said: SnapshotMark): void {
   if (isSameMark(found, said)) return
   throw new Error('The snapshot holds another state than the one that was announced.')

@@ -1,4 +1,4 @@
-// Rows of idempotency records: what a client's key was first answered.
+// Rows of idempotency records: the first outcome for each client key.
 import type { IdempotencyRecord, PruneSlice } from '../../ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../codec/outcome-codec.js'
 import type { Database, Statement } from '../open.js'
@@ -41,7 +41,7 @@ export class IdempotencyRows {
     this.#state.idempotencyCount++
   }
 
-  /** None is of a later time from now on. */
+  /** Caps every record's timestamp at `latestMs`. */
   date(latestMs: number): void {
     this.#date.run(latestMs, latestMs)
   }

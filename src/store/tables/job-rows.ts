@@ -32,7 +32,10 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
     this.#goneUsers = goneOwners(db, { table: 'jobs', column: 'user_id', owners: 'users' })
   }
 
-  /** Deletes those of users that are gone, then those that ended before that time, the oldest first; at most `limit`. Returns how many. */
+  /**
+   * Deletes up to `limit` jobs: those of deleted users, then those that ended before `beforeMs`, oldest first.
+   * @returns how many were deleted
+   */
   tidyJobs(beforeMs: number, limit: number): number {
     let left = limit
     for (const userId of this.#goneUsers()) {

@@ -1,4 +1,4 @@
-// How many comments there are about something, and names of hosts in the rows of claims.
+// Queries for comment counts and host names.
 import { type Comment, type HostName, type RegionRows, resourceTypes } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordReader } from '../records/record-table.js'

@@ -5,7 +5,7 @@ import { Field, Form } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
 import { say } from '../texts/more'
 
-/** How long the nightly backups stay: the program that takes them asks the cluster. */
+/** How long nightly backups are kept. The backup program reads this setting from the cluster. */
 export function BackupDays(): ReactNode {
   const isSignedIn = useSession()?.user != null
   const isAdmin = useMay('admin') && isSignedIn

@@ -4,7 +4,7 @@ import { client } from '../api/client'
 import { statusKey } from './status'
 
 const NODES = 'api/v1/cluster/nodes'
-/** What takes longer goes on by itself. */
+/** A slow change returns 503 but continues in the background. */
 const UNDER_WAY = 503
 
 async function ask(

@@ -4,7 +4,7 @@ import { call } from '../api/call'
 import { t } from '../look/words'
 
 const KEPT_AS = 'ipam.reloaded'
-/** Whoever comes back so soon is not helped by another try. */
+/** Minimum time between automatic reloads, to avoid a reload loop. */
 const AGAIN_MS = 10_000
 
 type Props = {
@@ -15,8 +15,8 @@ type Props = {
 type State = { readonly error: Error | null }
 
 /**
- * In place of a page that cannot be shown. Mostly its code is missing, because the node was silent when it was fetched, or has a
- * newer version by now: the page is loaded again as soon as the node answers.
+ * Shown when a page fails. Usually its code could not be fetched because the node was down or upgraded, so the page
+ * reloads once the node responds.
  */
 export class Failure extends Component<Props, State> {
   override state: State = { error: null }

@@ -1,43 +1,43 @@
-// One line that says what was done, with a button that takes it back.
+// A one-line notice of what was done, with an undo button.
 import { type ReactNode, useEffect, useState } from 'react'
 import { makeStore } from '../api/store'
 import { Icon } from './Icon'
 import { isField } from './keys'
 import { t } from './words'
 
-type Said = {
+type Message = {
   readonly text: string
   readonly isWrong?: boolean
   readonly undo?: (() => Promise<void>) | undefined
 }
-const said = makeStore<Said | null>(null)
-export const tell = (text: string, undo?: () => Promise<void>): void => said.set({ text, undo })
-export const complain = (text: string): void => said.set({ text, isWrong: true })
+const current = makeStore<Message | null>(null)
+export const tell = (text: string, undo?: () => Promise<void>): void => current.set({ text, undo })
+export const complain = (text: string): void => current.set({ text, isWrong: true })
 
-/** What went wrong wants to be read. */
+/** Errors stay longer, to give time to read them. */
 const SHOWN_MS = { done: 8_000, wrong: 20_000 }
 
 function undo(): void {
-  const work = said.get()?.undo
-  said.set(null)
+  const work = current.get()?.undo
+  current.set(null)
   work?.().catch(error => complain((error as Error).message))
 }
 
-/** It stays while somebody is on it. */
+/** Stays open while hovered or focused. */
 export function Notice(): ReactNode {
-  const notice = said.use()
+  const notice = current.use()
   const [isHeld, setHeld] = useState(false)
   useEffect(() => {
     if (!notice) return setHeld(false)
     if (isHeld) return
-    const timer = setTimeout(() => said.set(null), SHOWN_MS[notice.isWrong ? 'wrong' : 'done'])
+    const timer = setTimeout(() => current.set(null), SHOWN_MS[notice.isWrong ? 'wrong' : 'done'])
     return () => clearTimeout(timer)
   }, [notice, isHeld])
   useEffect(() => {
     const listen = (event: KeyboardEvent): void => {
       const isCommand = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey
-      // What is typed is taken back by the browser.
-      if (!isCommand || event.key !== 'z' || isField(event.target) || !said.get()?.undo) return
+      // In a text field, leave undo to the browser.
+      if (!isCommand || event.key !== 'z' || isField(event.target) || !current.get()?.undo) return
       event.preventDefault()
       undo()
     }
@@ -60,7 +60,7 @@ export function Notice(): ReactNode {
               {t('undo')}
             </button>
           )}
-          <button type="button" aria-label={t('close')} onClick={() => said.set(null)}>
+          <button type="button" aria-label={t('close')} onClick={() => current.set(null)}>
             <Icon name="cross" size={14} />
           </button>
         </p>

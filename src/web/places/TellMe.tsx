@@ -8,9 +8,9 @@ import { RULES, type Rule, rulesKey, stopTelling, tellAt, type Watched } from '.
 
 type Props = { readonly type: Watched; readonly id: string; readonly name: string }
 
-const USUAL_PERCENT = '80'
+const DEFAULT_PERCENT = '80'
 
-/** Whoever asks for it is told on this page and on the overview. */
+/** Subscribes the user to utilization notifications, which appear on this page and on the overview. */
 export function TellMe(props: Props): ReactNode {
   const { type, id } = props
   const [isAsking, setAsking] = useState(false)
@@ -44,7 +44,7 @@ export function TellMe(props: Props): ReactNode {
       <Field
         name="utilization_threshold"
         label={say('tellMeAt')}
-        defaultValue={USUAL_PERCENT}
+        defaultValue={DEFAULT_PERCENT}
         inputMode="numeric"
         autoFocus
       />

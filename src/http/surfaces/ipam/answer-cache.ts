@@ -15,7 +15,7 @@ export class AnswerCache {
     this.#maxAgeMs = maxAgeMs
   }
 
-  /** The caller has awaited a read. @param make is called when nothing is kept; what it throws is not kept */
+  /** Call `awaitRead` first. @param make is called when nothing is kept; what it throws is not kept */
   async answer(call: Call, query: unknown, make: () => Promise<string>): Promise<string> {
     const { app, caller } = call
     const kept = this.#keptOf(app)

@@ -1,4 +1,4 @@
-// What people say of regions and hosts; the routes of both ask and answer alike.
+// Comment handlers shared by the region and host routes.
 import type { Comment } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -11,7 +11,7 @@ const writePage = jsonWriter(schemas.CommentPage)
 
 type About = Pick<Comment, 'resourceType' | 'resourceId'>
 
-/** The caller has awaited a read. */
+/** Call `awaitRead` first. */
 export function commentsAnswer(call: Call, about: About, query: PageAsked): Answer {
   const { rows, total } = call.app.store.reads.regions.commentPage(about, windowOf(query))
   const results = rows.map(comment => schemas.Comment.show(comment, call))

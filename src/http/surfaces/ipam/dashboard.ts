@@ -15,7 +15,7 @@ const X_MAX = 255
 
 const writeDashboard = jsonWriter(schemas.Dashboard)
 
-/** As JSON text. The caller has awaited a read. */
+/** As JSON text. Call `awaitRead` first. */
 export async function dashboardText(call: Call): Promise<string> {
   const { app } = call
   const nowMs = app.nowMs()

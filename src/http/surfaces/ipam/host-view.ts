@@ -12,7 +12,7 @@ import { uuidOf } from './uuids.js'
 
 export const hostStatuses = ['Active', 'Reserved', 'Released']
 
-/** `region`: in which it lies; null: in none, or it is gone by now. */
+/** `region` is null if the host is outside all regions or its region was deleted. */
 type Place = { readonly call: Call; readonly region: Region | null }
 
 const fact = (name: keyof HostFacts) =>
@@ -73,7 +73,7 @@ export function presentHost(call: Call, host: Allocation, region = regionOf(call
   return HostView.show(host, { call, region })
 }
 
-/** Those that lie in a region: of the others nothing is shown here. */
+/** Leaves out allocations that are not in a region. */
 export function presentHosts(call: Call, allocations: readonly Allocation[]) {
   return allocations.flatMap(allocation => {
     const region = regionOf(call, allocation)

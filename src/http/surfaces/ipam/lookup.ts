@@ -37,14 +37,14 @@ export function requireId(call: Call, noun: Noun & UuidKind, text: string): numb
   return id
 }
 
-/** The caller has awaited a read. @throws ApiError 404 */
+/** Call `awaitRead` first. @throws ApiError 404 */
 export function findRegion(call: Call, text: string): Region {
   const network = call.app.store.reads.network(requireId(call, 'region', text))
   if (network === null || !isRegion(network)) throw notFound('region', text)
   return network
 }
 
-/** A live allocation of an address or a run in a region. The caller has awaited a read. @throws ApiError 404 */
+/** A live allocation of an address or a run in a region. Call `awaitRead` first. @throws ApiError 404 */
 export function findHost(call: Call, text: string): Allocation {
   const allocation = everHost(call, text)
   if (allocation.status !== 'allocated') throw notFound('host', text)
@@ -58,7 +58,7 @@ export function everHost(call: Call, text: string): Allocation {
   return allocation
 }
 
-/** Who has the address; null: no host. The caller has awaited a read. */
+/** Who has the address; null: no host. Call `awaitRead` first. */
 export function hostAt(call: Call, address: Address): Allocation | null {
   const { reads } = call.app.store
   const { value } = address

@@ -23,7 +23,7 @@ export function requireOwnId(call: Call, noun: Noun, text = call.param('id')): n
 }
 
 /**
- * The thing, if it is the caller's; an admin may see anybody's. The caller has awaited a read.
+ * The thing, if it is the caller's; an admin may see anybody's. Call `awaitRead` first.
  * @throws ApiError 404
  */
 export function requireOwn<Thing extends { readonly userId: number }>(

@@ -17,7 +17,7 @@ export type AskedRegions = PageAsked & {
   readonly region_name?: string
 }
 
-/** The caller has awaited a read. @returns those of the page, the newest first */
+/** Call `awaitRead` first. @returns those of the page, the newest first */
 export async function findRegions(
   call: Call,
   asked: AskedRegions,

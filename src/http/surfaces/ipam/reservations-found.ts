@@ -9,7 +9,7 @@ const REGION_BITS = 24
 const TEN = 10n
 const TEN_SHIFT = 24n
 
-/** One's own, or anybody's for an admin; neither cancelled nor hidden. The caller has awaited a read. @throws ApiError 404 */
+/** One's own, or anybody's for an admin; neither cancelled nor hidden. Call `awaitRead` first. @throws ApiError 404 */
 export function findReservation(call: Call, uid: string): Reservation {
   const reservation = everReservation(call, uid)
   if (reservation.isHidden || reservation.status === 'cancelled') throw notFound('reservation', uid)

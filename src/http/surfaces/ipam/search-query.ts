@@ -39,7 +39,7 @@ export type SearchQuery = {
 const ADDRESS_BEGINNING = /^[\d.]+$/
 const RANGE = /^\s*([\d.]+)\s*-\s*([\d.]+)\s*$/
 
-/** The caller has awaited a read. @throws ApiError 400 */
+/** Call `awaitRead` first. @throws ApiError 400 */
 export function readSearch(call: Call, asked: AskedSearch): SearchQuery {
   const { q, tags, created_after: after, created_before: before } = asked
   const isAddress = ADDRESS_BEGINNING.test(q?.trim() ?? '')

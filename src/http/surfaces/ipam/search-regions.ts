@@ -36,7 +36,7 @@ export type SearchedRegions = {
   readonly around: readonly RegionHit[] | null
 }
 
-/** The caller has awaited a read. @param rows of the search that are wanted, from its first on. @throws ClientGone */
+/** Call `awaitRead` first. @param rows of the search that are wanted, from its first on. @throws ClientGone */
 export async function searchRegions(
   call: Call,
   { query, order }: { readonly query: SearchQuery; readonly order: SearchOrder },

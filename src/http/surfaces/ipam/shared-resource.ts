@@ -38,7 +38,7 @@ export const SharedData = Type.Object(
   { title: 'SharedData', additionalProperties: false },
 )
 
-/** @returns null when it is gone. The caller has awaited a read. */
+/** @returns null when it is gone. Call `awaitRead` first. */
 export function presentShared(call: Call, { resourceType, resourceId }: Share): object | null {
   switch (resourceType) {
     case 'country':

@@ -7,7 +7,7 @@ type Kept = { readonly appliedIndex: number; readonly totals: RegionTotals }
 
 const kept = new WeakMap<App, Kept>()
 
-/** The caller has awaited a read. */
+/** Call `awaitRead` first. */
 export function regionTotals({ app }: Call): RegionTotals {
   const appliedIndex = app.store.appliedIndex()
   const known = kept.get(app)

@@ -38,7 +38,7 @@ export function periodOf({ start_date: start, end_date: end }: TrendsAsked, toda
   return { from, to: last }
 }
 
-/** As JSON text. The caller has awaited a read. @throws ApiError 404 */
+/** As JSON text. Call `awaitRead` first. @throws ApiError 404 */
 export async function trendsText(call: Call, asked: TrendsAsked, period: Period): Promise<string> {
   const series = seriesOf(period, asked.group_by ?? 'day')
   const counted = countedBy(asked.resource_type)
@@ -53,7 +53,7 @@ export async function trendsText(call: Call, asked: TrendsAsked, period: Period)
   return writeTrends({
     time_series: buckets.map(({ day, ...counts }) => ({
       timestamp: timestamp(day * DAY_MS),
-      ...grown(counts),
+      ...withNetGrowth(counts),
     })),
     summary: {
       total_allocations: allocations,
@@ -68,7 +68,7 @@ export async function trendsText(call: Call, asked: TrendsAsked, period: Period)
 
 type Counts = { readonly allocations: number; readonly releases: number }
 
-function grown({ allocations, releases }: Counts) {
+function withNetGrowth({ allocations, releases }: Counts) {
   return { allocations, releases, net_growth: allocations - releases }
 }
 

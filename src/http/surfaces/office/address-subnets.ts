@@ -4,7 +4,7 @@ import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { spelled } from './address-text.js'
 
-/** The caller has awaited a read. @throws ApiError 404 */
+/** Call `awaitRead` first. @throws ApiError 404 */
 export function findSubnet(call: Call, id: number): Network {
   const network = call.app.store.reads.network(id)
   if (network === null || network.vrfId !== DEFAULT_VRF_ID) throw noSuchSubnet(String(id))
@@ -21,7 +21,7 @@ export async function subnetToChange(call: Call, id: number): Promise<Network | 
   return reads.network(id) === null ? null : findSubnet(call, id)
 }
 
-/** The most specific one that contains the address. The caller has awaited a read. @throws ApiError 404 */
+/** The most specific one that contains the address. Call `awaitRead` first. @throws ApiError 404 */
 export function subnetAt(call: Call, address: Address): Network {
   const network = call.app.store.reads.networkAt(DEFAULT_VRF_ID, address)
   if (network === null) throw inNoSubnet(address)

@@ -48,7 +48,7 @@ export function callerOf({ caller }: Call): Caller {
   return caller
 }
 
-/** The caller as the state has him now. The caller has awaited a read. */
+/** The caller as the state has him now. Call `awaitRead` first. */
 export function callerNow(call: Call): User {
   return findUser(call, callerOf(call).user.id)
 }

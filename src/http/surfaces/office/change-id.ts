@@ -1,4 +1,4 @@
-// A line of history has one number here, made from revision and position.
+// This surface identifies a change by one number, made from its revision and position.
 import type { Change } from '../../../ledger/index.js'
 
 /** More than a log entry can write; revisions below 2^41 stay exact. */

@@ -51,7 +51,7 @@ export type FoundAddresses = {
 const CONFLICTS_MAX = 10_000
 const CONFLICTS_PAGE = 500
 
-/** The caller has awaited a read. @throws ApiError 422 */
+/** Call `awaitRead` first. @throws ApiError 422 */
 export async function findAddresses(call: Call, asked: AskedAddresses): Promise<FoundAddresses> {
   const { subnet, status, order } = asked
   const searches = asked.text !== null || asked.tags.length > 0

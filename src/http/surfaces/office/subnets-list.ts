@@ -9,7 +9,7 @@ import type { ListedQuery } from './subnets-schemas.js'
 
 type FoundSubnets = { readonly page: readonly Network[]; readonly total: number }
 
-/** The caller has awaited a read. */
+/** Call `awaitRead` first. */
 export async function findSubnets(call: Call, query: ListedQuery): Promise<FoundSubnets> {
   const isAsked = filterOf(query)
   const found: Network[] = []
