@@ -1,4 +1,4 @@
-// Chance as this module needs it: unguessable bytes, and what is made of them. Given from outside, so that tests repeat.
+// Secure random bytes and values made from them. The source is injected, so tests are repeatable.
 import { randomBytes } from 'node:crypto'
 
 /** So many bytes that nobody can guess (RFC 4086). */

@@ -1,4 +1,4 @@
-// Writes a backup piece by piece from a copy of the state: for a client that may be slow, holding one piece in memory.
+// Streams a backup from a copy of the state. Only one chunk is in memory, however slow the client is.
 import { webcrypto } from 'node:crypto'
 import {
   type BackupFacts,
@@ -10,7 +10,7 @@ import {
   trailerBytes,
 } from './format.js'
 
-/** The SQLite database as it is read, from any place. */
+/** Random access to the SQLite file. */
 export type BackupBody = { read(offset: number, bytes: number): Promise<Uint8Array> }
 
 /** Size of the whole file, known before it is written. */
@@ -34,7 +34,7 @@ export async function* writeBackup(
   yield encodeTrailer(sha256(header), chunks)
 }
 
-/** In another thread: a piece takes some milliseconds, during which the event loop would stand still. */
+/** Hashes off the main thread, because each chunk would block the event loop for milliseconds. */
 async function digest(bytes: Uint8Array): Promise<string> {
   return Buffer.from(await webcrypto.subtle.digest('SHA-256', bytes)).toString('hex')
 }

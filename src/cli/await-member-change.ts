@@ -1,5 +1,5 @@
-// Sees a change of the members through: asks until some node has taken it, then watches until it has come about, past
-// lost answers, changes of leader and nodes that leave meanwhile.
+// Retries a membership change until a node accepts it, then polls until it is complete. Survives lost responses, leader
+// changes and departing nodes.
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterStatusAnswer } from './api.js'
@@ -12,14 +12,14 @@ export type MemberChange = {
   readonly isTaken: (status: ClusterStatusAnswer) => boolean
   /** Progress, as a clause; null = done. */
   readonly progress: (status: ClusterStatusAnswer) => string | null
-  /** The node being removed; when it says so itself, that is the end. */
+  /** The node being removed. The change is complete once that node reports its own removal. */
   readonly goes: number | null
 }
 
 export type WaitOptions = {
   /** false: returns once the change is recorded. */
   readonly wait: boolean
-  /** null = no end. */
+  /** null = no timeout. */
   readonly timeoutMs: number | null
   readonly onProgress: (clause: string) => void
 }
@@ -32,10 +32,10 @@ export class UnfinishedError extends CommandError {
   }
 }
 
-const LOOK_MS = 500
+const POLL_MS = 500
 /** Recording a change is quick; its progress is in the status. */
 const ASK_SECONDS = 2
-/** Then another node is asked. */
+/** After this long without a response, try another node. */
 const ANSWER_MS = 5_000
 const STATUS = { method: 'GET', path: '/api/v1/cluster/status', timeoutMs: ANSWER_MS } as const
 
@@ -59,7 +59,7 @@ export async function awaitMemberChange(
       const tail = watch.taken ? 'it goes on all the same: ipam cluster status' : 'nobody took it'
       throw new UnfinishedError(`not done after ${seconds} s (${clause}); ${tail}`)
     }
-    await sleep(Math.min(LOOK_MS, leftMs))
+    await sleep(Math.min(POLL_MS, leftMs))
   }
 }
 
@@ -80,8 +80,8 @@ class ChangeWatch {
     this.#change = change
     this.#wait = wait
     // The same key each time: asked twice, it is done once and answered the same.
-    const patience = { timeoutMs: ANSWER_MS, requestTimeoutSeconds: ASK_SECONDS }
-    this.#request = { ...change.request, ...patience, idempotencyKey: randomUUID() }
+    const timeouts = { timeoutMs: ANSWER_MS, requestTimeoutSeconds: ASK_SECONDS }
+    this.#request = { ...change.request, ...timeouts, idempotencyKey: randomUUID() }
   }
 
   /** @returns progress, as a clause; null = done */
@@ -91,7 +91,7 @@ class ChangeWatch {
       if (this.taken && !this.#wait) return null
       return this.#judge(await this.#client.call<ClusterStatusAnswer>(STATUS), problem)
     } catch (error) {
-      const clause = this.#excuse(error)
+      const clause = this.#describeOrRethrow(error)
       this.#client.turn()
       return clause
     }
@@ -111,7 +111,7 @@ class ChangeWatch {
         this.#take(status.applied_index)
         return null
       }
-      const problem = this.#excuse(error)
+      const problem = this.#describeOrRethrow(error)
       this.#asked = true
       return problem
     }
@@ -142,7 +142,7 @@ class ChangeWatch {
   }
 
   /** A node that cannot answer now is no reason to give up. */
-  #excuse(error: unknown): string {
+  #describeOrRethrow(error: unknown): string {
     if (error instanceof RefusedError) {
       this.#answered = true
       if (error.status < 500) throw error

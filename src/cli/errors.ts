@@ -1,4 +1,4 @@
-// Errors that a command explains in one sentence, each with what it means for whoever called the program.
+// Command errors, each with a one-sentence message and an exit code.
 
 export const exitCodes = {
   done: 0,
@@ -27,7 +27,7 @@ export class InterruptedError extends CommandError {
   }
 }
 
-/** What was typed cannot be meant. */
+/** The command line is invalid. */
 export class UsageError extends CommandError {
   override readonly name = 'UsageError'
   constructor(message: string) {

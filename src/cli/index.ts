@@ -1,4 +1,4 @@
-// What the starting program and the local commands may use of the command line.
+// The CLI's exports for the entry point and the local commands.
 export type { Surroundings } from './context.js'
 export { CommandError, exitCodes } from './errors.js'
 export { type CommandEntry, createProgram, runProgram } from './program.js'

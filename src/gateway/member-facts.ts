@@ -68,7 +68,7 @@ export class MemberFacts {
     }
   }
 
-  /** @returns false when the frame is another room's affair. */
+  /** @returns false if the frame is for another module */
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
     const [type, start, id, body] = unpackFrame(bytes) ?? []
     if ((type !== ASK && type !== ANSWER) || !isCount(start) || !isCount(id)) return false

@@ -1,4 +1,4 @@
-// Small things with at least two users.
+// Small helpers shared by at least two modules.
 export { AssertionError, assert, unreachable } from './assert.js'
 export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'

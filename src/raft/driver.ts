@@ -1,4 +1,4 @@
-// What the rooms above see of Raft: the contract that raft-driver.ts keeps.
+// Raft's public interface, implemented by raft-driver.ts.
 import type { Index, MembershipChange, NodeId, RaftNodeStatus, Role, Term } from './core/index.js'
 import type { SeenConflicts } from './history/history-watch.js'
 

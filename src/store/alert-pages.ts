@@ -1,4 +1,4 @@
-// Alerts a page at a time, and how many there are, each by an index.
+// Indexed queries that page through alerts and count them.
 import type { Alert } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { PageRequest } from './reads.js'

@@ -44,7 +44,7 @@ export type StoreDependencies = {
   readonly onInstallStep?: (step: InstallStep) => void
 }
 
-/** What the rooms above see of the store; the class Store also implements raft's StateMachine. */
+/** The store's public interface. The Store class also implements raft's StateMachine. */
 export interface StoreView {
   readonly reads: Reads
   readonly scans: Scans

@@ -1,4 +1,4 @@
-// Pools are named in paths: percent-encoded, any script and sign.
+// Pool names in URL paths are percent-encoded and may contain any character.
 import type { PoolKind } from '../../ledger/index.js'
 import { Refused } from '../answer/fail.js'
 import { NAME_CHARS_MAX } from '../answer/schema-parts.js'
@@ -15,7 +15,7 @@ export function poolNotFound(kind: PoolKind, pool: string): Refused {
   return new Refused({ code: 'pool-not-found', kind, pool })
 }
 
-/** Where the pool is found, as `Location` says it. */
+/** The pool's URL path, for the `Location` header. */
 export function poolPath(collection: string, name: string): string {
   return `${collection}/${encodeURIComponent(name)}`
 }

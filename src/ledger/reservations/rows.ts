@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of reservations.
+// The storage interface for reservations.
 import type { AddressRange } from '../address/range.js'
 import type { Family } from '../entities.js'
 import type { Reservation } from './nouns.js'
@@ -9,11 +9,11 @@ export interface ReservationRows {
   /** Replaces the row of that id. */
   updateReservation(reservation: Reservation): void
   /**
-   * Active ones directly in the network that overlap first..last, in (first, prefixLength) order (what covers an address before the
-   * address), at most `limit`.
+   * Up to `limit` active reservations directly in the network that overlap first..last. Ordered by (first,
+   * prefixLength), so a prefix comes before the addresses in it.
    */
   reservationsIn(networkId: number, first: bigint, last: bigint, limit: number): Reservation[]
-  /** The same of those that lie in no network. */
+  /** Like `reservationsIn`, for reservations outside every network. */
   reservationsOutside(
     site: { readonly vrfId: number; readonly family: Family } & AddressRange,
     limit: number,

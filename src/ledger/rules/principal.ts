@@ -1,5 +1,5 @@
-// Whether whoever asks may still ask when the command is decided: the node that took the request may not have known of
-// a deactivation, a new password or a revoked token that stands in the log before it.
+// Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
+// password change or token revocation earlier in the log.
 import type { IdentityView } from '../identity/identities.js'
 import { type Principal, rolePermissions } from '../identity/nouns.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
@@ -7,8 +7,9 @@ import type { IdentityRefusal } from '../identity/outcomes.js'
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
 /**
- * Surfaces ask the same of the state that answers a read.
- * @returns null when he may. @param timeMs the entry's time, or the reader's
+ * The HTTP surfaces also use this check for reads.
+ * @param timeMs the time of the log entry or of the read
+ * @returns null if allowed
  */
 export function refusePrincipal(
   identities: IdentityView,

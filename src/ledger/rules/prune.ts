@@ -7,7 +7,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 import { forgetPast } from './past.js'
 
-/** `more` when the slice was full: what is left is found by the next one. */
+/** Returns `more` if it hit the row limit; the next command deletes the rest. */
 export function decidePrune(context: CommandContext, command: PruneCommand): Decision {
   const { rowsMax, changesMax, idempotencyMax } = command
   const refused =

@@ -28,7 +28,7 @@ import { keyOf, type Space, spanClass } from './places.js'
 type Page = [afterId: number, limit: number]
 type PlaceRaw = [vrfId: number, family: 4 | 6, first: Uint8Array, last: Uint8Array]
 
-/** Where something lies or lay. */
+/** The address range of a current or past occupant. */
 export type Place = {
   readonly spanClass: number
   readonly first: Uint8Array
@@ -120,13 +120,13 @@ export class OccupantRows {
     return this.#covering.get(network.id, key, key) === 0 ? gatewayOccupant(network, address) : null
   }
 
-  /** Of an allocation, over or not. */
+  /** Also finds allocations that have ended. */
   allocationPlace(id: number): Place | null {
     const raw = this.#allocationPlace.get(id, id)
     return raw === undefined ? null : placeOf(raw)
   }
 
-  /** Of a reservation, over or not. */
+  /** Also finds reservations that have ended. */
   reservationPlace(id: number): Place | null {
     const reservation = this.#reservations.reservation(id)
     return reservation === null ? null : rangePlace(reservation, networkRange(reservation))

@@ -1,5 +1,5 @@
-// Rows of alerts: open ones and those that were resolved and are not forgotten yet, in one table. Saving one throws when another one
-// is open of that kind and about the same.
+// Open and resolved alerts share one table. Saving throws if an alert of the same kind is already open for the same
+// subject.
 import type { Alert, AlertRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordReader, type Selection } from '../records/record-table.js'

@@ -10,7 +10,7 @@ type Props = {
   readonly allocation: Allocation | undefined
 }
 
-/** What is known of it; what nobody said is left out. */
+/** An address's details. Empty fields are left out. */
 export function AddressFacts({ said, allocation }: Props): ReactNode {
   const ends = said?.ends_at
   const also = allocation?.former_mac_addresses?.join(' ')

@@ -12,7 +12,7 @@ type PageProps = {
   readonly style: CSSProperties
 }
 
-/** Above each 256 addresses. */
+/** The heading above each page of 256 addresses. */
 export function PageLine({ network, known, at, style }: PageProps): ReactNode {
   const last = at + PAGE - 1n
   const taken = known.taken
@@ -41,9 +41,9 @@ type GapProps = {
   readonly onOpen: (page: bigint) => void
 }
 
-/** Pages with no address taken are one line; pressed, the first of them opens. */
+/** Collapses empty pages into one line. Clicking it expands the first page. */
 export function GapLine({ network, known, line, style, onOpen }: GapProps): ReactNode {
-  // Networks inside are all that a folded stretch may hold.
+  // A collapsed range can contain only child networks.
   const last = line.end - 1n
   const inside = known.taken
     .between(line.at, last)

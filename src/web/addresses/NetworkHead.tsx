@@ -17,7 +17,7 @@ export function goUp({ parent }: Branch): void {
 
 type Props = {
   readonly branch: Branch
-  /** Conditions of what is seen of it, as an export takes them; null: nothing that can be exported. */
+  /** The current view's filter as export parameters; null if the view cannot be exported. */
   readonly seen?: { readonly [name: string]: string } | null
   readonly children?: ReactNode
 }
@@ -25,7 +25,7 @@ type Props = {
 /** Where the network lies, what it is called, and what is known of it. */
 export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
   const { cidr, name, vrf, vlan, gateway, place, tags } = branch.network
-  const mayAsk = useMay('update')
+  const maySeeHistory = useMay('update')
   const own = useOwnValues(branch.network.id) ?? {}
   return (
     <header className="network-head">
@@ -48,7 +48,7 @@ export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
         <Fact name={t('tags')}>{tags.join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />
-        {mayAsk && (
+        {maySeeHistory && (
           <Link
             to={`history?${new URLSearchParams({ network: cidr, vrf })}`}
             className="other-view"
@@ -67,7 +67,7 @@ export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
             <Icon name="download" />
           </a>
         )}
-        {/* Known a little later: behind the others, which stay where they are. */}
+        {/* These load later, so they go last to avoid shifting the layout. */}
         {Object.entries(own).map(([field, value]) => (
           <Fact key={field} name={field}>
             {String(value)}

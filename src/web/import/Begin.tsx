@@ -9,7 +9,7 @@ import { useData } from '../parts/useData'
 import { say } from '../texts/import'
 import { type Import, isUnderWay, send } from './imports'
 
-/** Where a file is dropped or chosen, above what was imported before. */
+/** The import start page: a drop zone above the list of earlier imports. */
 export function Begin(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (

@@ -1,4 +1,4 @@
-// Which part of 10.0.0.0/8 is whose.
+// Creates, edits and deletes countries, each of which owns a part of 10.0.0.0/8.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -39,7 +39,7 @@ export async function changeCountry(before: CountryFacts, facts: CountryFacts): 
   await refresh()
 }
 
-/** Its regions stay, and are its own again when it comes back. */
+/** Its regions are kept, and belong to it again if it is recreated. */
 export async function deleteCountry(facts: CountryFacts): Promise<void> {
   await call('DELETE', `${PATH}/${facts.country_code}`)
   tell(

@@ -1,4 +1,4 @@
-// /api/v1/networks: the core surface's four endpoints and statistics, with parents, VRFs and changes beside them.
+// /api/v1/networks: list, create, read, update, delete and statistics.
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_NAME, type Network, type Vrf } from '../../../ledger/index.js'
 import { Refused } from '../../answer/fail.js'
@@ -186,7 +186,7 @@ export async function ifMatchNetwork(call: Call): Promise<number | null> {
   if (!tags.some(tag => tag.includes('-'))) return revision
   await call.awaitNewest()
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
-  // Perhaps by this very request, sent before: the ledger knows its answer.
+  // An earlier try of this request may have changed the network. Let the ledger replay or refuse it.
   if (network === null || !revisionsOf(tags).includes(network.revision)) return revision
   const [tag, plain] = [tagOf(call, network), String(network.revision)]
   if (tags.includes(`"${tag}"`) || tags.includes(`"${plain}"`)) return network.revision
