@@ -8,7 +8,7 @@ export const FIRST_ADMIN_VARIABLE = 'IPAM_ADMIN_PASSWORD'
 /** No 0 O o, 1 I l i, 2 Z, 5 S, 8 B: 49 characters, and 20 of them have 112 bits. */
 const ALPHABET = '34679ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrstuvwxyz'
 const GENERATED_CHARS = 20
-/** Of UTF-8, the line end included. */
+/** In UTF-8 bytes, including the newline. */
 const FILE_BYTES_MAX = PASSWORD_UNITS_MAX * 4
 /** Read or write, for everybody. */
 const MODE_OTHERS = 0o006
@@ -23,7 +23,7 @@ export type FirstAdminPassword = {
 
 export type FirstAdminSources = {
   readonly environment: Readonly<Record<string, string | undefined>>
-  /** Path; the environment comes before it. null = no such option. */
+  /** Path of the password file, or null. The environment variable takes precedence. */
   readonly file: string | null
 }
 
@@ -63,7 +63,7 @@ function checked(given: Given, from: string): FirstAdminPassword {
   )
 }
 
-/** One line end at the end is the editor's, not the password's. */
+/** Strips one trailing newline, which editors tend to add. */
 function readPasswordFile(path: string): Given {
   try {
     const { text, mode } = readStart(path)
@@ -85,7 +85,7 @@ function openToAll(path: string): string {
   return `The file with the first admin's password, ${path}, is open to every user of this machine; chmod 600 it, or delete it now.`
 }
 
-/** A file that is longer than any password gives one that is too long. */
+/** Reads at most FILE_BYTES_MAX. A truncated password is still too long, so it is refused. */
 function readStart(path: string): { readonly text: string; readonly mode: number } {
   const descriptor = openSync(path, 'r')
   try {

@@ -6,7 +6,7 @@ import { type FirstAdminDependencies, FirstAdminMaker } from './first-admin-make
 import { attempt, STEP_TIMEOUT_MS, submitStep } from './step.js'
 
 export type IdentityJobOptions = {
-  /** Between two looks, ms. */
+  /** Polling interval, ms. */
   readonly everyMs: number
   /** The same while the cluster's first command is awaited, ms. */
   readonly foundingMs: number

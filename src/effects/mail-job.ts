@@ -12,7 +12,7 @@ import { SettledLead } from './settled-lead.js'
 import { stepContext } from './step.js'
 
 export type MailJobOptions = {
-  /** Between two looks, ms. */
+  /** Polling interval, ms. */
   readonly everyMs: number
   /** How long a new leader waits for the one before it to record what it has just sent, ms. */
   readonly settleMs: number

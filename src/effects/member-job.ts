@@ -4,7 +4,7 @@ import type { Member, MemberCommand, Origin } from '../ledger/index.js'
 import { type MemberChange, type MemberStep, type MetNode, nextMemberStep } from './member-steps.js'
 
 export type MemberJobOptions = {
-  /** Between two looks, ms. */
+  /** Polling interval, ms. */
   readonly everyMs: number
   /** A learner votes once it was close behind at every check for this long, ms. */
   readonly stableMs: number

@@ -25,7 +25,7 @@ export type MembersView = {
   /** Learners that have been close behind the leader for long enough. */
   readonly ready: ReadonlySet<number>
   readonly met: readonly MetNode[]
-  /** How often the leader has tried to hand over, as it is being removed. */
+  /** How many leadership transfers the leader has tried before removing itself. */
   readonly transfersTried: number
 }
 
@@ -133,7 +133,7 @@ function removal(view: MembersView): MemberStep | null {
       leaving === true &&
       !book.some(member => member.replaces === nodeId && !voters.includes(member.nodeId)),
   )
-  // A node in Raft but not in the book: a leader added it before it had applied that the addition was taken back.
+  // A node can be in Raft but not in the book if a leader added it before applying the cancellation.
   const stray = [...voters, ...learners].find(id => !book.some(({ nodeId }) => nodeId === id))
   const goes = leaving?.nodeId ?? stray
   if (goes === undefined || book.length === 0) return null

@@ -245,7 +245,7 @@ export type Member = {
 /** Who asked, as recorded in Changes. `actor` is `system` where nobody is named. */
 export type Origin = {
   readonly actor: string
-  /** Who it was, if he had signed in: names may be given again. */
+  /** The user's id, if signed in. A name is not enough, because names can be reused. */
   readonly userId?: number
   readonly clientAddress: string | null
   readonly userAgent: string | null

@@ -1,4 +1,4 @@
-// What the ledger asks of its rows. Synchronous; every read sees every write before it. Implemented by the store on
+// The ledger's storage interface. Synchronous; every read sees every write before it. Implemented by the store on
 // SQLite, and by a plain in-memory version in test/support that passes the same contract suite.
 import type { AlertRows } from './alerts/rows.js'
 import type { CatalogueImage } from './catalogue/nouns.js'

@@ -7,7 +7,7 @@ import type { ScanSlots } from './scan/scan-slots.js'
 import type { StateWorker } from './scan/state-worker-client.js'
 import type { Transaction } from './transaction.js'
 
-/** A failed reset is repeated; above this many times the limit the log warns. */
+/** Failed resets are retried. Warn once the write-ahead log exceeds this multiple of its limit. */
 const WARN_TIMES = 4
 
 export type CheckpointerOptions = {
@@ -113,7 +113,7 @@ export class Checkpointer {
     }
   }
 
-  /** Until the worker has moved pages, all that was applied since the start is in this one file. @returns its size */
+  /** Before the first checkpoint, syncing the write-ahead log makes all applied entries durable. @returns its size */
   async #syncWal(): Promise<number> {
     const { transaction, appliedIndex } = this.#dependencies
     const { walPath } = this.#options

@@ -13,9 +13,9 @@ import type { Database } from './open.js'
 const PAGE_ROWS = 2000
 
 type Claim = ReturnType<LedgerImage['claims']> extends Iterable<infer Item> ? Item : never
-/** `ids` and `others` are JSON; `firsts` are the addresses, one behind the other. */
+/** `ids` and `others` are JSON; `firsts` holds the start addresses, concatenated. */
 type Page = { readonly ids: string; readonly firsts: Buffer | null; readonly others: string }
-/** What is to say of a claim that is not one live address without tags. `last`: hexadecimal; null = as the first. */
+/** Extra fields for any claim other than a single live untagged address. `last` is hex, or null if equal to `first`. */
 type Other = readonly [
   id: number,
   last: string | null,

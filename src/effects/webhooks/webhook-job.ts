@@ -25,7 +25,7 @@ import {
 import type { WebhookTransport } from './webhook-transport.js'
 
 export type WebhookJobOptions = {
-  /** Between two looks, ms. */
+  /** Polling interval, ms. */
   readonly everyMs: number
   /** How often the list of webhooks is read, ms. */
   readonly syncMs: number
@@ -89,7 +89,7 @@ const HOUR_MS = 3_600_000
 const FULL_HOUR_WAIT_MS = 10_000
 /** Pause after an attempt that could not be recorded, before it is repeated. */
 const UNRECORDABLE_WAIT_MS = 60_000
-/** Slower receivers leave half of the attempts to the others. */
+/** Receivers slower than this may use only half of the delivery slots. */
 const SLOW_MS = 1_000
 /** Pause between two pages of history, for other work. */
 const PAUSE_MS = 1
@@ -131,7 +131,7 @@ export class WebhookJob {
     )
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
-      work: () => this.#look(),
+      work: () => this.#poll(),
       warning: GIVEN_UP,
     })
   }
@@ -144,14 +144,14 @@ export class WebhookJob {
   /** Starts nothing more, waits for running attempts, breaks off the rest, and records what ended. */
   async close(): Promise<void> {
     void this.#rounds.close()
-    await this.#upTo(Promise.all(this.#underWay))
+    await this.#waitBounded(Promise.all(this.#underWay))
     this.#abort.abort(new Error('the node stops'))
-    await this.#upTo(Promise.all(this.#underWay).then(() => this.#reports.ended()))
+    await this.#waitBounded(Promise.all(this.#underWay).then(() => this.#reports.ended()))
     this.#reports.close()
     this.#sending?.transport.close()
   }
 
-  async #upTo(ended: Promise<unknown>): Promise<void> {
+  async #waitBounded(ended: Promise<unknown>): Promise<void> {
     let cancel = (): void => {}
     const tooLong = new Promise<void>(resolve => {
       cancel = this.#dependencies.clock.after(this.#options.stopMs, resolve)
@@ -160,12 +160,12 @@ export class WebhookJob {
     cancel()
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     if (!(await this.#lead.begins()) || this.#term === null) return
     this.#sync(this.#term)
-    this.#beginWhatCan()
+    this.#startAttempts()
     await this.#readChanges()
-    this.#beginWhatCan()
+    this.#startAttempts()
     this.#reportSeen()
   }
 
@@ -187,13 +187,13 @@ export class WebhookJob {
     const index = appliedIndex()
     for (let term = this.#term; term !== null; term = this.#term) {
       if (term !== this.#syncedTerm || !this.#lines.readPage(term, index)) return
-      this.#beginWhatCan()
+      this.#startAttempts()
       await new Promise<void>(resolve => void clock.after(PAUSE_MS, resolve))
     }
   }
 
   /** Starts attempts in turns. Failing or slow webhooks leave half of them to the others. */
-  #beginWhatCan(): void {
+  #startAttempts(): void {
     const term = this.#term
     if (term === null) return
     const { concurrency } = this.#options
@@ -215,7 +215,7 @@ export class WebhookJob {
     const webhook = reads.webhooks.webhook(line.id)
     if (!webhook?.isActive || webhook.revision !== line.revision) this.#lines.refresh(line.id)
     const delivery = webhook?.isActive ? line.next(times, retryMs) : null
-    if (webhook === null || delivery === null || !this.#hasShare(line)) return false
+    if (webhook === null || delivery === null || !this.#hasQuota(line)) return false
     this.#sending ??= this.#openSending()
     const prepared = prepareDelivery(webhook, delivery, this.#sending)
     if (prepared === null) line.skip()
@@ -223,7 +223,7 @@ export class WebhookJob {
     return true
   }
 
-  #hasShare(line: WebhookLine): boolean {
+  #hasQuota(line: WebhookLine): boolean {
     const { reads, entryTimeMs, clock } = this.#dependencies
     const made = reads.webhooks.attemptsSince(line.id, Math.max(0, entryTimeMs() - HOUR_MS))
     if (made + line.underWay < this.#options.perHour) return true
@@ -252,7 +252,7 @@ export class WebhookJob {
     line.begin(delivery)
     const work = this.#send(line, delivery, prepared).finally(() => this.#underWay.delete(work))
     this.#underWay.add(work)
-    const next = () => work.then(() => this.#beginWhatCan())
+    const next = () => work.then(() => this.#startAttempts())
     void attempt(next, this.#dependencies.log, GIVEN_UP)
   }
 
@@ -264,7 +264,7 @@ export class WebhookJob {
     try {
       ended = await this.#attempt(delivery, prepared)
     } catch {
-      // Broken off as the node stops: the next leader repeats this attempt.
+      // Aborted by shutdown. The next leader repeats this attempt.
       line.free(delivery)
       return
     }
@@ -310,13 +310,10 @@ export class WebhookJob {
       for (const ended of attempts) line?.free(ended)
       this.#lines.refresh(webhookId)
     }
-    this.#beginWhatCan()
+    this.#startAttempts()
   }
 
-  /**
-   * A bug, which must neither lose an event nor repeat it endlessly: after a pause the webhook is read from the state
-   * again.
-   */
+  /** Only a bug gets a report refused. Pause and reload the webhook, so no event is lost or resent in a tight loop. */
   #refused({ webhookId, attempts }: Command<'deliveries.record'>['reports'][number]): void {
     const line = this.#lines.line(webhookId)
     if (line === null) return

@@ -1,4 +1,4 @@
-// One attempt: makes the signed request from a change in history, and the record from its answer.
+// One delivery attempt: builds the signed request from a change, and turns the response into an attempt record.
 import {
   ATTEMPTS_MAX,
   type Change,

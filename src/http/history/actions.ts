@@ -1,4 +1,4 @@
-// What each surface calls what happened, and what it happened to. A new action of the ledger does not compile until it stands here.
+// Each surface's names for actions and entities. A new ledger action does not compile until it is listed here.
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
@@ -7,16 +7,16 @@ import { spell } from '../request/ids.js'
 type ActionWords = {
   /** In the office surface's audit log. */
   readonly office: string
-  /** In its history of one address; absent: it is no part of that. */
+  /** In the office surface's address history; absent if not shown there. */
   readonly ofAddress?: string
 } & (
   | {
       /** In the core surface's audit log and watch. */
       readonly event: string
-      /** The same as a sentence. @param image what it left, or what was there before it was deleted */
+      /** Describes the event in a sentence. @param image the entity after the change, or before it for a deletion */
       readonly details: (image: Image, change: Change) => string
     }
-  /** That surface does not show it. */
+  /** The core surface does not show this action. */
   | { readonly event?: never }
 )
 
@@ -114,7 +114,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
     event: 'network_deleted',
     details: image => `Deleted network ${image.cidr}`,
   },
-  // A pool is something about an existing network.
+  // A pool is a facet of a network, so these count as updates.
   'pool.created': {
     office: 'UPDATE',
     event: 'pool_created',

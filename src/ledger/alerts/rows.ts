@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of alerts.
+// The storage interface for alerts.
 import type { Alert } from './nouns.js'
 
 export interface AlertRows {

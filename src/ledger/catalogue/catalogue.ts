@@ -1,4 +1,4 @@
-// Tags, custom fields and settings in memory, as every write and every list asks for them; what changes goes to the rows at once.
+// A write-through cache of tags, custom fields and settings, because every write and list needs them.
 
 import type { PlainRows } from '../kinds.js'
 import {
@@ -11,7 +11,7 @@ import {
 } from './nouns.js'
 import type { CatalogueRows } from './rows.js'
 
-/** Whoever only asks sees this much. */
+/** The read-only part of the catalogue. */
 export interface CatalogueView {
   tag(id: number): Tag | null
   tagNamed(name: string): Tag | null

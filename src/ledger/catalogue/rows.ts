@@ -1,4 +1,4 @@
-// What the ledger asks of the row of the settings; they are read once when the node opens.
+// The storage interface for the settings; they are read once when the node opens.
 import type { Settings } from './nouns.js'
 
 export interface CatalogueRows {

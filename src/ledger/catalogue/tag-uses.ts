@@ -6,7 +6,7 @@ import type { UndoList } from '../undo-list.js'
 const bearers = ['network', 'allocation', 'vrf', 'number-pool', 'number', 'tag'] as const
 export type Bearer = (typeof bearers)[number]
 
-/** Whoever only asks sees this much. */
+/** The read-only view. */
 export interface TagUsesView {
   /** Of one kind of thing, or of all. What was released bears nothing. */
   count(tag: string, bearer?: Bearer): number

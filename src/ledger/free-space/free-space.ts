@@ -76,7 +76,7 @@ export class FreeSpace {
     return start + this.#origin
   }
 
-  /** The same of those that begin at `from` or behind it. */
+  /** The same for those that begin at or after `from`. */
   firstBlockFrom(from: bigint, sizeLog2: number): bigint | null {
     const { first, last } = this.range
     if (from > last) return null

@@ -12,7 +12,7 @@ import type {
 
 type Rows = Pick<PlainRows, 'users' | 'apiTokens' | 'signingKeys' | 'revocations' | 'loginFailures'>
 
-/** Whoever only asks sees this much. */
+/** The read-only view. */
 export interface IdentityView {
   user(id: number): User | null
   userNamed(username: string): User | null

@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of imports.
+// The storage interface for imports.
 import type { RecordRows } from '../records/rows.js'
 import type { Import, ImportPart } from './nouns.js'
 

@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of jobs.
+// The storage interface for jobs.
 import type { RecordRows } from '../records/rows.js'
 import type { TagJob } from './nouns.js'
 

@@ -1,4 +1,4 @@
-// What the ledger answers about one's own things.
+// What the ledger answers about per-user items.
 import type { ResourceType } from '../regions/nouns.js'
 
 export type PersonalRefusal =

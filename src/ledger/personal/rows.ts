@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of one's own things. Lists in id order.
+// The storage interface for per-user items. Lists in id order.
 import type { RecordRows } from '../records/rows.js'
 import type { Crossing, Notification, NotificationRule, SavedFilter, Share } from './nouns.js'
 

@@ -1,4 +1,4 @@
-// When a notification rule has something to say: asked by the ledger, and by whoever proposes to it what to look at.
+// Decides when a notification rule fires. Shared by the ledger and the code that proposes checks to it.
 import type { Crossing, NotificationRule } from './nouns.js'
 
 /** Whether the rule is about that resource. One that is switched off watches nothing. */
@@ -15,7 +15,7 @@ export function watches(
   return isActive && isOfKind && (resourceIds.length === 0 || resourceIds.includes(id))
 }
 
-/** @param utilization hundredths of a percent, rounded down: a resource is at a threshold when it is nowhere below it */
+/** @param utilization in hundredths of a percent, rounded down so that a rule never fires early */
 export function isCrossed(
   { threshold }: Pick<NotificationRule, 'threshold'>,
   utilization: number,

@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of one described kind of thing.
+// The storage interface for one described kind of thing.
 
 export interface RecordRows<Value, Key = number> {
   byKey(key: Key): Value | null

@@ -17,7 +17,7 @@ const countryFacts = { name: text, continent: text, xFirst: number, xLast: numbe
 /** What a client says of a region. */
 export const RegionFacts = record({
   name: text,
-  /** null: who asks (`origin.actor`), as far as he has signed in. */
+  /** null: the caller (`origin.actor`), if signed in. */
   owner: maybe(text),
   description: maybe(text),
   tags: texts,

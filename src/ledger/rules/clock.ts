@@ -1,4 +1,4 @@
-// The cluster's time follows the voters' clocks. Open ends move along, so that no lease gets shorter or longer.
+// Cluster time follows the voters' clocks. Pending expiry times ("ends") shift with it, so leases keep their length.
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
 import { type ClusterTime, NO_TIME } from '../clock/nouns.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -31,7 +31,7 @@ export function setClock(context: CommandContext, command: Command<'clock.set'>)
   return done()
 }
 
-/** Time has gone on already. Leases that ended meanwhile wait, as clocks may be wrong right after a start. */
+/** Records cluster downtime. Leases that ran out during it do not expire yet, as clocks may be wrong after a start. */
 function standStill(
   context: CommandContext,
   cluster: ClusterIdentity,
@@ -46,10 +46,7 @@ function standStill(
   })
 }
 
-/**
- * At the start the clocks were ahead, so the cluster was off for less time. Ends from before have not moved, and
- * stay.
- */
+/** The clocks were ahead at startup, so the downtime was overestimated. Expiry times set before it are unchanged. */
 function takeBack(
   context: CommandContext,
   cluster: ClusterIdentity,
@@ -65,7 +62,7 @@ function takeBack(
   setTime(context, cluster, { ...time, waitingMs, standstillMs, movingMs }, -backMs)
 }
 
-/** All open ends go with the time. */
+/** Shifts all pending expiry times by the clock correction. */
 function follow(
   context: CommandContext,
   cluster: ClusterIdentity,
@@ -101,7 +98,7 @@ function setTime(
   context.record('clock.set', 'cluster', cluster.clusterId, image(timeMs), image(newMs))
 }
 
-/** Keys keep their age. Access tokens keep their end, so their revocations must not end earlier. */
+/** Shifts signing keys' dates. Access tokens have a fixed expiry, so revocations are only ever extended. */
 function moveSignIns(context: CommandContext, byMs: number): void {
   const { identities, timeMs, revision } = context
   for (const key of identities.signingKeys()) {
@@ -120,7 +117,7 @@ function moveSignIns(context: CommandContext, byMs: number): void {
   }
 }
 
-/** `more` until every end has moved: nothing ends before. */
+/** Returns `more` until every expiry time is shifted. Nothing expires in the meantime. */
 export function moveEnds(context: CommandContext, { rowsMax }: Command<'clock.move'>): Decision {
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused

@@ -1,4 +1,4 @@
-// Networks in use that become others: what lies in them moves along, or nothing is done.
+// Resizes, splits, merges or moves networks that are in use. Their contents move with them, or nothing changes.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { isSingleAddress, networkRange, rangeContains, usableRange } from '../address/range.js'
@@ -22,7 +22,7 @@ import { reservationsAt } from './reservation-placement.js'
 /** Read at once; more would hold up the log. */
 const CLAIMS_MAX = 65_536
 
-/** What a network is to be; `id` 0: a new one. */
+/** A network's desired state; `id` is 0 for a new one. */
 export type Target = Network
 type Part = {
   readonly target: Target
@@ -36,9 +36,9 @@ type Content = {
 }
 
 /**
- * @param olds they are gone then, but for those whose ids are among the targets'
- * @param targets from the largest on
- * @returns the networks as they are then, in the order of the targets
+ * @param olds the networks to replace; each is deleted unless a target has its id
+ * @param targets largest first
+ * @returns the resulting networks, in the order of the targets
  */
 export function refit(
   context: CommandContext,
@@ -64,7 +64,7 @@ export function refit(
   return refused ?? write(context, olds, parts)
 }
 
-/** A network that stays between an old one and the new one around it would keep its addresses. */
+/** Refuses if another network is nested between an old one and its target, as the addresses would belong to it. */
 function checkBetween(olds: readonly NetworkNode[], targets: readonly Target[]): Decision | null {
   for (const target of targets)
     for (const { parent } of olds)
@@ -141,7 +141,7 @@ export function networkInTheWay(target: Network, network: Network): Decision {
   return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...there })
 }
 
-/** Each stays in its network if it can, or goes to another that has room for it. @returns why not */
+/** Assigns each claim and reservation to a target, preferring its current network. @returns a refusal, or null */
 function distribute(
   olds: readonly NetworkNode[],
   { claims, reservations }: Content,
@@ -177,7 +177,7 @@ function distribute(
   return refuse({ code: 'too-many-rows', rows: moved, rowsMax: COMMAND_ROWS_MAX })
 }
 
-/** A network that lay in a block may have given out what the block has. */
+/** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
 function checkBlocks({ target, claims }: Part): Decision | null {
   const inOrder = [...claims].sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
   const at = inOrder.findIndex((claim, n) => claim.first <= (inOrder[n - 1]?.last ?? -1n))
@@ -187,7 +187,7 @@ function checkBlocks({ target, claims }: Part): Decision | null {
   return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
 }
 
-/** One of a CIDR may cover edges, which no claim has. */
+/** A CIDR reservation may include the network and broadcast addresses; a single address may not. */
 function mayReserve(target: Target, one: Reservation): boolean {
   const range = networkRange(one)
   return isSingleAddress(one)
@@ -202,7 +202,7 @@ function isElsewhere(
   return target.id !== one.networkId || target.vrfId !== one.vrfId
 }
 
-/** Some network has it as its gateway, where a host could have it. */
+/** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */
 function hasGatewayOf(network: Network, parts: readonly Part[]): boolean {
   const gateway = gatewayOf(network)
   return (
@@ -222,7 +222,7 @@ function write(
 ): readonly Network[] {
   const { rows, space } = context
   const before = new Map(olds.map(({ network }) => [network.id, network]))
-  // From the most specific on: each gives its range back to the one around it.
+  // Remove the most specific first, so each returns its range to its parent.
   const enclosures = olds.map(node => enclosureOf(context, node))
   for (const [at, node] of [...olds.entries()].reverse())
     space.removeNetwork(node, enclosures[at] ?? 'none')
@@ -247,13 +247,13 @@ function write(
         : (['network.updated', imageOf(Network, old)] as const)
     context.record(action, 'network', network.id, image, imageOf(Network, network))
     adopt(context, network, part.adoption, part)
-    bring(context, network, part)
+    moveContents(context, network, part)
     return network
   })
 }
 
-/** The rows of what lay in another network, or in another VRF. */
-function bring(context: CommandContext, network: Network, part: Part): void {
+/** Updates the claims and reservations that changed network or VRF. */
+function moveContents(context: CommandContext, network: Network, part: Part): void {
   const { revision } = context
   const where = { networkId: network.id, vrfId: network.vrfId, revision }
   const home = { ...part, target: network }

@@ -1,4 +1,4 @@
-// What the ledger asks of the rows of webhooks.
+// The storage interface for webhooks.
 import type { DeliveryAttempt, PendingDelivery, Webhook } from './nouns.js'
 import type { HistoryPosition } from './position.js'
 

@@ -66,7 +66,7 @@ export function checkState(directory: string): CheckReport {
   return checkStateFile(path)
 }
 
-/** The same of a state anywhere. @throws a readable error on one of a newer program, or an older one */
+/** The same check for a state at any path. @throws a readable error if its version is newer or older */
 export function checkStateFile(path: string): CheckReport {
   const findings = new Findings()
   let db: Database

@@ -1,4 +1,4 @@
-// How each form of a field lies in a packed array and in a column.
+// How each field type is encoded in a packed array and in a column.
 import {
   addressToBytes,
   bytesToAddress,
@@ -18,23 +18,23 @@ import { type Fields, isTexts } from '../codec/fields.js'
 import { numberOf, positionOf, revisionOf } from '../tables/change-line.js'
 
 type Form = Field<unknown>['form']
-/** Those that consist of other described things: `StoredRecord` knows them. */
+/** Forms made of other records. `StoredRecord` handles them. */
 type Composed = 'spread' | 'part' | 'list' | 'changes'
 
-/** A value on its way into the store and out of it. */
+/** Encodes and decodes one field type. */
 export type StoredForm = {
-  /** Of the next field of a packed array. @throws a readable error on damage */
+  /** Reads the next field of a packed array. @throws a readable error if it is corrupt */
   readonly read: (fields: Fields) => unknown
   readonly toPacked: (value: never) => unknown
   readonly toColumn: (value: never) => unknown
   readonly ofColumn: (column: never) => unknown
-  /** Whether an update may set it so: names stand there as they are. */
+  /** Whether the value is valid in an update. Updates carry enum names, not their codes. */
   readonly isValue: (value: unknown) => boolean
-  /** What an update sets, where it does not stand there as it is. */
+  /** Decodes an update's value, for forms that need it. */
   readonly ofChange?: (value: never) => unknown
 }
 
-/** Most values are stored as they are; whoever sees this function need not call it. */
+/** The identity function. Callers may compare against it to skip the call. */
 export const asItIs = (value: unknown) => value
 const plain = { toPacked: asItIs, toColumn: asItIs, ofColumn: asItIs }
 const list = {
@@ -116,7 +116,7 @@ export function storedForm(field: Field<unknown>): StoredForm {
   return isNullable ? nullable(stored) : stored
 }
 
-/** One name is kept as its code; a list of names as it is, and each is looked up when it is read. */
+/** A single name is stored as its code. Lists are stored as names, except that the 'codes' form packs codes. */
 function named(form: Form, names: NameCodes<string | number>): StoredForm {
   if (form !== 'texts' && form !== 'codes') {
     const toCode = (name: string) => names.codeOf(name)

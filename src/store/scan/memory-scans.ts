@@ -1,4 +1,4 @@
-// Scans of a state in memory, for tests: pages on the one connection there is.
+// Scans of an in-memory database, for tests. They page through its single connection.
 import { setImmediate } from 'node:timers/promises'
 import type { Database } from '../open.js'
 import { Pages } from '../pages.js'
@@ -31,7 +31,7 @@ export class MemoryScans extends ScansBySource {
     return this.stateHash(new AbortController().signal)
   }
 
-  /** Read in one turn: there is no transaction of its own that would keep count and rows together. */
+  /** Reads everything synchronously, because no separate transaction keeps the count and the rows consistent. */
   protected async *slices<Row extends ScanRow>(
     source: ScanSource,
     signal: AbortSignal,

@@ -1,4 +1,4 @@
-// What is left of one's own things when nobody wants it any more: it is too old, or its user or rule is gone. A slice at a time.
+// Deletes per-user rows that are too old or whose user or rule was deleted, a slice at a time.
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { storedLinks } from '../records/stored.js'
@@ -8,13 +8,13 @@ import type { SqliteWebhookRows } from './webhook-rows.js'
 
 type Before = Parameters<PersonalRows['tidyPersonal']>[0]
 
-/** Rows that go with the time in one of their columns. */
+/** Rows that expire by a timestamp column. */
 type Old = {
   readonly has: Statement<[number], number>
   readonly delete: Statement<[number, number]>
 }
 
-/** Rows of somebody, or of a rule. */
+/** Rows owned by a user or a rule. */
 type Owned = {
   readonly gone: () => Generator<number>
   readonly delete: Statement<[number, number]>
@@ -22,7 +22,7 @@ type Owned = {
 
 const OF_USERS = { column: 'user_id', owners: 'users' } as const
 
-/** Each has an index that begins with its owner. In this order, so that what a rule has told of follows the rule. */
+/** Each table is indexed by owner. Crossings come after rules, so a deleted rule's crossings go in the same pass. */
 const owned = [
   { table: 'shares', key: 'id', ...OF_USERS },
   { table: 'preferences', key: 'user_id', ...OF_USERS },

@@ -13,7 +13,7 @@ type Props = {
   readonly mayAllocate: boolean
 }
 
-/** What the pointer is on, always at the same place: no balloon covers the neighbours. */
+/** Details of the hovered address. Shown in a fixed line, because a tooltip would cover its neighbours. */
 export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
   const at = useHot()
   const isPhone = useScreen('phone')

@@ -35,5 +35,5 @@ export function ClusterState(): ReactNode {
   )
 }
 
-/** A node without a cluster has no status to tell. */
+/** A standalone node has no cluster status, so this stands in for it. */
 const alone: ClusterStatus = { leader_id: 1, members: [{ node_id: 1, active: true }] }

@@ -2,21 +2,21 @@ import type { ReactNode } from 'react'
 import { type TextKey, t } from '../look/words'
 
 export type Trouble = {
-  /** Id of the list that has them. */
+  /** Element id of the list to scroll to. */
   readonly at: string
   /** "100+" where there are more than were asked for. */
   readonly n: number | string
-  /** What leads to the list stands in brackets. */
+  /** The part in [brackets] becomes the link to the list. */
   readonly text: TextKey
 }
 
 type Props = {
   readonly troubles: readonly Trouble[]
-  /** Said where there are none. */
+  /** Shown when there are no problems. */
   readonly otherwise: TextKey
 }
 
-/** What needs somebody, as a sentence. */
+/** A summary of what needs attention. */
 export function Troubles({ troubles, otherwise }: Props): ReactNode {
   if (troubles.length === 0) return <h1>{t(otherwise)}</h1>
   return (

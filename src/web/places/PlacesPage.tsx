@@ -1,4 +1,4 @@
-// 10.0.0.0/8 divided into countries, and these into regions of 256 addresses: for who keeps his networks so.
+// An optional addressing plan: 10.0.0.0/8 divided into countries, and those into regions of 256 addresses.
 import './places.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'

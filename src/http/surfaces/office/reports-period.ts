@@ -1,4 +1,4 @@
-// The days that a report is about, and what began and ended on each of them.
+// A report's date range, and the allocations and releases on each day.
 
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
@@ -10,8 +10,8 @@ import { DAY_MS, dayOf } from '../../request/dates.js'
 const DAYS_DEFAULT = 30
 /** Ten years. */
 const DAYS_MAX = 3653
-/** Between two looks at the clock. */
-const ROWS_UNWATCHED = 256
+/** Rows between checks of whether to yield to other requests. */
+const ROWS_PER_CHECK = 256
 
 /** Days since 1970-01-01, both included. */
 export type Period = { readonly fromDay: number; readonly toDay: number }
@@ -32,7 +32,7 @@ export function periodOf(call: Call, { start_date, end_date }: Asked): Period {
 
 export type Counts = { allocated: number; released: number }
 
-/** What began and ended, by day and by network. */
+/** Allocation and release counts, by day and by network. */
 export class Movements {
   readonly days: readonly Counts[]
   readonly all: Counts = { allocated: 0, released: 0 }
@@ -58,7 +58,7 @@ export class Movements {
   }
 }
 
-/** @param networkId null: of all of them that are, or were, in the default VRF */
+/** @param networkId null for all networks in the default VRF, plus deleted ones */
 export async function movementsOf(
   call: Call,
   { networkId, period, turns }: { networkId: number | null; period: Period; turns: Turns },
@@ -69,7 +69,7 @@ export async function movementsOf(
   for (const [index, row] of rows.entries()) {
     const vrfId = reads.network(row.networkId)?.vrfId ?? DEFAULT_VRF_ID
     if (vrfId === DEFAULT_VRF_ID) movements.add(row.networkId, row.day, row)
-    if (index % ROWS_UNWATCHED === 0) await turns.over()
+    if (index % ROWS_PER_CHECK === 0) await turns.over()
   }
   return movements
 }
