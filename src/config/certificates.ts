@@ -1,10 +1,10 @@
-// Reads certificates as operators keep them, and says what is wrong with them before anybody connects.
+// Reads and validates PEM certificate files, so that mistakes are reported before any client connects.
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import { ConfigError } from './values.js'
 
-/** Files in PEM. `ca` signs those who connect; null: anybody may. */
+/** Paths of PEM files. `ca` verifies client certificates; null means that none is required. */
 export type CertificatePaths = {
   readonly cert: string
   readonly key: string

@@ -33,8 +33,8 @@ export class Endpoint {
   readonly secretFields: readonly string[]
 
   /**
-   * @param gate null where nothing limits the route
-   * @param shown how what it changes is shown, when it changes something that is
+   * @param gate null if the route has no limits
+   * @param shown how GET shows the resource that this route changes, if it does
    */
   constructor(
     readonly route: Route,

@@ -7,7 +7,7 @@ export type RaftDriverOptions = {
   /** Length of one tick. Elapsed time is measured, not counted in timers. */
   readonly tickMs: number
   /**
-   * A longer gap between two looks at the clock is a stall: messages that arrived meanwhile are handled before time
+   * A longer gap between two clock checks is a stall: messages that arrived meanwhile are handled before time
    * passes.
    */
   readonly stallTicksMax: number

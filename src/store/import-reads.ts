@@ -6,7 +6,7 @@ import { SqliteImportRows } from './tables/import-rows.js'
 export interface ImportReads {
   import(uid: string): Import | null
   part(uid: string, part: number): ImportPart | null
-  /** Of its parts in their order, as they stand there. */
+  /** Of its parts in their order, as stored. */
   news(uid: string): readonly string[]
   /** Those that the leader goes on with, at most `limit`. */
   underWay(limit: number): readonly Import[]

@@ -1,4 +1,4 @@
-// The state's hash at one index that is still to come: the batch that holds it is cut there, and hashing begins before the next entry.
+// Hashes the state at a future log index. The batch is split there, so hashing starts before the next entry is applied.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Index } from '../raft/index.js'
 import type { StateHash } from './scan/state-hash.js'
@@ -9,7 +9,7 @@ export type HashNow = () => Promise<StateHash> | null
 export class WantedHash {
   #wanted: { readonly index: Index; readonly answer: Deferred<string | null> } | null = null
 
-  /** A new request replaces the one before. @returns null when the index could not be hashed by itself */
+  /** Replaces any earlier request. @returns null if the state could not be hashed at exactly that index */
   at(index: Index, appliedIndex: Index, hashNow: HashNow): Promise<string | null> {
     this.giveUp()
     if (appliedIndex > index) return Promise.resolve(null)

@@ -5,7 +5,7 @@ import { ClientGone } from '../request/body.js'
 
 /** Longest slice. */
 const SLICE_MS = 4
-/** Items between two looks at the clock; some take 50 µs. */
+/** Items between two clock checks; some take 50 µs. */
 const ITEMS_UNWATCHED = 16
 
 /** Other requests are served between slices, so the state may change meanwhile. @throws ClientGone */

@@ -29,7 +29,7 @@ export function bytesToAddress(bytes: Uint8Array): bigint {
   return addressAt(bytes, 0)
 }
 
-/** One of several addresses that stand behind each other. @param at its first byte */
+/** Reads one address from a buffer of concatenated addresses. @param at byte offset */
 export function addressAt(bytes: Uint8Array, at: number): bigint {
   return joinWords(
     wordAt(bytes, at),

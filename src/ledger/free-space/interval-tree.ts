@@ -95,7 +95,7 @@ export class IntervalTree {
     replaceBelow(this.root, false)
   }
 
-  /** Puts one that contains it, and overlaps no other, in the place of the interval at `first`. */
+  /** Replaces the interval at `first` with a wider one, which must not overlap any other. */
   extend(first: bigint, wider: Interval): void {
     splitWords(first, key, 0, this.width)
     encodeEntry(entry, wider, this.width)
@@ -148,7 +148,7 @@ function insertBelow(node: IntervalNode): IntervalNode | null {
   return node.count > ENTRIES_MAX ? node.split(node.count >>> 1) : null
 }
 
-/** Writes `entry` over the interval that starts at `key`. @param grown it contains what it replaces, else the reverse. */
+/** Writes `entry` over the interval that starts at `key`. @param grown true if it grew, false if it shrank */
 function replaceBelow(node: IntervalNode, grown: boolean): void {
   const slot = node.slotAtOrBefore(key)
   if (node.children === null) {
@@ -173,7 +173,7 @@ function removeBelow(node: IntervalNode): void {
   else rebalance(node, Math.max(slot - 1, 0))
 }
 
-/** Makes one node of the children at `slot` and after it, or two of equal size when they are too many for one. */
+/** Merges the children at `slot` and `slot + 1`, then splits them evenly if the result is too large. */
 function rebalance(parent: IntervalNode, slot: number): void {
   const children = parent.children as IntervalNode[]
   const left = children[slot] as IntervalNode
@@ -191,7 +191,7 @@ function lowestBlockBelow(node: IntervalNode, sizeLog2: number): Interval | null
     const slot = node.slotWithBlock(sizeLog2, from + 1)
     return slot < 0 ? null : node.intervalAt(slot)
   }
-  // Only the child where the key is may have its blocks all below the key.
+  // Only the child that contains the key can come up empty, so at most two children are searched.
   for (let slot = node.slotWithBlock(sizeLog2, Math.max(from, 0)); slot >= 0; ) {
     const found = lowestBlockBelow(children[slot] as IntervalNode, sizeLog2)
     if (found !== null) return found

@@ -10,11 +10,14 @@ export type IdentityRefusal =
   | { readonly code: 'api-token-not-found'; readonly id: number }
   | { readonly code: 'too-many-api-tokens'; readonly userId: number; readonly max: number }
   | { readonly code: 'too-many-revocations'; readonly max: number }
-  /** The user is gone or inactive, or the token was revoked or is over. */
+  /** The user is deleted or inactive, or the token is revoked or expired. */
   | { readonly code: 'not-signed-in' }
   | { readonly code: 'not-permitted'; readonly permission: Permission; readonly userId: number }
 
-/** `lockedUntilMs`: of the account; null = not locked. `failures`: under that name and address in the window. */
+/**
+ * `lockedUntilMs` is null unless the account is locked. `failures` counts recent failed logins for this name and
+ * address.
+ */
 export type IdentityResult = {
   readonly type: 'login'
   readonly failures: number

@@ -1,4 +1,4 @@
-// Alerts: raised, changed and resolved where the leader says to look, and marked as mailed.
+// Raises, updates and resolves alerts for the subjects that the leader names, and marks alerts as mailed.
 
 import { REVIEW_SUBJECTS_MAX } from '../alerts/commands.js'
 import { Alert } from '../alerts/nouns.js'
@@ -15,10 +15,10 @@ import {
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 
-/** Alerts that one review forgets: with two of each subject it stays within what one command may write. */
+/** Old alerts deleted per review. Leaves room for two alerts per subject within a command's row limit. */
 const FORGOTTEN_MAX = 100
 
-/** `rows` of the answer: how many alerts changed, without those deleted for their age, which leave no Change. */
+/** The result's `rows` counts changed alerts. Old alerts that were deleted are not counted. */
 export function reviewAlerts(context: CommandContext, command: Command<'alerts.review'>): Decision {
   const { networkIds, allocationIds, forgetBeforeMs } = command
   const subjects = networkIds.length + allocationIds.length
@@ -52,7 +52,7 @@ export function markMailed(
   return done()
 }
 
-/** @param open of one subject, and @param conditions of the same: no two of either are of one kind */
+/** Reconciles one subject's open alerts with its current conditions. Each list has at most one entry per kind. */
 function settle(
   context: CommandContext,
   open: readonly Alert[],

@@ -1,4 +1,4 @@
-// Definitions of custom fields: made, changed, deleted. Values that there are already are not looked at.
+// Creates, updates and deletes custom field definitions. Existing values are not revalidated.
 
 import { CUSTOM_FIELDS_MAX, FIELD_OPTIONS_MAX } from '../catalogue/commands.js'
 import { CustomField, type FieldEntity, type FieldType } from '../catalogue/nouns.js'
@@ -22,10 +22,10 @@ export function createCustomField(
 ): Decision {
   const { catalogue, timeMs, revision } = context
   const { type: _, details: given, ...what } = command
-  const said = changeDetails(context, null, given)
-  if ('refused' in said) return said.refused
+  const merged = changeDetails(context, null, given)
+  if ('refused' in merged) return merged.refused
   const times = { createdMs: timeMs, updatedMs: timeMs }
-  const field = { id: 0, ...what, ...times, revision, details: said.details }
+  const field = { id: 0, ...what, ...times, revision, details: merged.details }
   const refused = checkField(context, field)
   if (refused !== null) return refused
   if (catalogue.customFieldCount >= CUSTOM_FIELDS_MAX)
@@ -45,9 +45,9 @@ export function updateCustomField(
   const old = catalogue.customField(id)
   if (old === null) return refuse({ code: 'custom-field-not-found', id })
   const kept = (set.fieldType ?? old.fieldType) === 'select' ? old.fieldOptions : null
-  const said = changeDetails(context, old.details, set)
-  if ('refused' in said) return said.refused
-  const { details } = said
+  const merged = changeDetails(context, old.details, set)
+  if ('refused' in merged) return merged.refused
+  const { details } = merged
   const other = { ...withoutDetails(set), updatedMs: timeMs, revision, details }
   const field = { ...old, fieldOptions: kept, ...other }
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkField(context, field)

@@ -1,4 +1,4 @@
-// Tags in a column: JSON, with the common case of none spared the parser.
+// Tags are stored as JSON, with a fast path for the common empty list.
 
 export function tagsToText(tags: readonly string[]): string {
   return tags.length === 0 ? '[]' : JSON.stringify(tags)

@@ -1,4 +1,4 @@
-// One free address: a name and Enter. What else there is to say, and to do with it, is under "More".
+// Allocates a free address: type a name and press Enter. Other fields and actions are under "More".
 import { ActionIcon, Button, TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { FormButtons, textOf, useSending } from '../look/Form'

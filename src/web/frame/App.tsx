@@ -35,7 +35,7 @@ export function App(): ReactNode {
       </div>
     )
   return (
-    // Everything speaks another language at once, also rows that think nothing has changed.
+    // The key remounts everything when the language changes, including memoized rows.
     <div className="whole" key={language}>
       {isIn ? (
         <Frame>

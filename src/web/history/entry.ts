@@ -1,4 +1,4 @@
-// One change as the audit log tells it, and what there is to say of it.
+// An audit log entry and how to describe it.
 import { say } from '../texts/more'
 import type { MoreKey } from '../texts/more-en'
 

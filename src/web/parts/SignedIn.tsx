@@ -9,7 +9,7 @@ import { SentencePage } from './Page'
 
 type Props = { readonly title: string; readonly children: ReactNode }
 
-/** A node that is open to everybody on its machine asks who it is for some things all the same. */
+/** Some pages require sign-in even when the node allows anonymous local access. */
 export function SignedIn({ title, children }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
   if (isSignedIn) return children

@@ -1,4 +1,4 @@
-// Countries, their regions of 256 addresses, and what is kept for one: made, reserved and given back.
+// Country and region types, and the API calls that create, reserve and release regions.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -29,7 +29,7 @@ export type Regions = {
   readonly results: readonly Region[]
   readonly pagination: { readonly total_count: number }
 }
-/** A region that is nobody else's until it is made, or given up. */
+/** A region's range, reserved until it is converted or cancelled. */
 export type Reserved = {
   readonly reservation_id: string
   readonly x_octet: number
@@ -42,7 +42,7 @@ export type Next = { readonly cidr: string; readonly x_octet: number; readonly y
 export const countriesKey = live('countries')
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: countriesKey })
 
-/** The next free one of its country. @throws Refusal */
+/** Creates the country's next free region. @throws Refusal */
 export async function makeRegion(country: string, name: string): Promise<void> {
   const body = { country_code: country, region_name: name }
   const { region_id: id, cidr } = await call<Region>('POST', 'ipam/regions', body)
@@ -75,7 +75,7 @@ export async function changeRegion(region: Region, changed: Partial<RegionFacts>
   await refresh()
 }
 
-/** Whoever has an address in it loses it, and nothing takes this back. @param reason is kept in the history */
+/** Releases every address in the region and cannot be undone. @param reason recorded in history */
 export async function retireRegion({ region_id: id, cidr }: Region, reason: string): Promise<void> {
   const query = new URLSearchParams({ cascade: 'true', reason })
   await call('DELETE', `ipam/regions/${id}?${query}`)

@@ -22,7 +22,7 @@ type Props = {
 }
 
 export function EditPool({ family, pool, onClose }: Props): ReactNode {
-  // As it was when the form opened: what others change meanwhile was not typed here.
+  // Compare with the pool as it was when the form opened, so saving does not revert other users' changes.
   const [{ name, description, ...rest }] = useState(pool)
   const strategy = 'cidr' in rest ? (rest.strategy ?? 'first') : undefined
   const before: PoolFacts = { description, ...(strategy && { strategy }) }

@@ -13,7 +13,7 @@ import type { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
 type Props<Row extends { readonly id: number | string }> = SectionProps & {
-  /** Its address below settings/. */
+  /** Its URL path under settings/. */
   readonly to: string
   readonly catalogue: Catalogue<Row>
   readonly words: {
@@ -28,7 +28,7 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   readonly read: (typed: Typed) => Readonly<Record<string, unknown>>
 }
 
-/** A list whose entries are made, changed and deleted beside it. */
+/** A list with a side panel for creating, editing and deleting entries. */
 export function CatalogueSection<Row extends { readonly id: number | string }>({
   picked,
   sections,

@@ -22,9 +22,9 @@ export function Webhooks({ picked, sections }: SectionProps): ReactNode {
   const close = (): void => go('settings/webhooks')
   const hook = hooks?.find(({ webhook_id }) => webhook_id === picked)
   const broken = hooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
-  const told = hooks?.filter(({ is_active }) => is_active).length ?? 0
+  const active = hooks?.filter(({ is_active }) => is_active).length ?? 0
   const all =
-    told > 0 ? say('webhooksSentence', { n: told }) : say(hooks ? 'noWebhooks' : 'webhooks')
+    active > 0 ? say('webhooksSentence', { n: active }) : say(hooks ? 'noWebhooks' : 'webhooks')
   const panel =
     picked === 'new' && mayMake ? (
       <NewWebhook onClose={close} />

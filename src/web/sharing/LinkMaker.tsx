@@ -7,7 +7,7 @@ import { makeLink, type PublicLink, pageOf, type Shared } from './links'
 
 type Props = { readonly type: Shared; readonly id: string; readonly name: string }
 
-/** One press, and the link stands there to be copied. */
+/** Creates a link with one click and shows it for copying. */
 export function LinkMaker({ type, id, name }: Props): ReactNode {
   const [link, setLink] = useState<PublicLink>()
   if (link === undefined)

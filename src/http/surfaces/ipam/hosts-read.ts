@@ -1,4 +1,4 @@
-// /ipam/hosts: listed, read one by one and many at once, and what people say of them.
+// /ipam/hosts: list, read, bulk lookup and comments.
 import {
   type Address,
   type AddressRange,

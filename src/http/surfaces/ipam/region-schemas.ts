@@ -1,4 +1,4 @@
-// Regions as they are taken and shown, and what people say of them.
+// Regions as they are taken and shown, and their comments.
 import { Type } from '@sinclair/typebox'
 import type { Comment as CommentRow } from '../../../ledger/index.js'
 import { strict, stringOrNull } from '../../answer/schema-parts.js'

@@ -13,21 +13,21 @@ import { presentRegion } from './region-view.js'
 import { factsOf } from './regions.js'
 import { isRegionSized } from './reservations-found.js'
 
-type Said = HostSaid & { readonly region_name?: string; readonly hostname?: string }
+type ConversionBody = HostSaid & { readonly region_name?: string; readonly hostname?: string }
 
-/** Fields of both. */
-const ofBoth = ['description', 'owner', 'tags']
+/** Fields that regions and hosts share. */
+const sharedFields = ['description', 'owner', 'tags']
 
 /** @throws ApiError 400 for fields of the other kind */
 export function targetOf(
   reservation: Reservation,
-  body: Said,
+  body: ConversionBody,
 ): Command<'reservation.convert'>['to'] {
   const { region_name, hostname } = body
   if (isRegionSized(reservation)) {
     if (region_name === undefined) throw missing('region_name', 'a region has one')
     const foreign = Object.keys(body).find(
-      field => field !== 'region_name' && !ofBoth.includes(field),
+      field => field !== 'region_name' && !sharedFields.includes(field),
     )
     if (foreign !== undefined)
       throw invalid(foreign, Reflect.get(body, foreign), 'it is said of hosts, not of a region')
@@ -39,7 +39,7 @@ export function targetOf(
   return { host: { hostname, ...newHost(body) } }
 }
 
-/** Outside a region, the result would be no host for this surface. @throws ApiError 409 */
+/** This surface only shows hosts in regions, so the address must be in one. @throws ApiError 409 */
 export function checkRegionAround(call: Call, found: Reservation): void {
   const { status, networkId, family, first: value } = found
   if (status !== 'active' || networkId === null) return

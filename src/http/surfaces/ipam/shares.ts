@@ -102,7 +102,7 @@ const openShare = defineRoute({
     const data = share === null ? null : presentShared(call, share)
     if (share === null || data === null)
       throw new ApiError(404, 'share-not-found', 'Share not found or expired.', {}, unstored)
-    // HEAD is no view.
+    // HEAD requests do not count as views.
     if (call.request.method !== 'HEAD') await countView(call.app, share.id)
     return { status: 200, body: schemas.SharedResource.text(share, data), headers: unstored }
   },

@@ -1,4 +1,4 @@
-// /api/auth/login, logout, refresh: an access token for a password, its end, and another one before it is over.
+// /api/auth/login, logout, refresh: issue, revoke and renew access tokens.
 
 import { issueToken, signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -47,7 +47,7 @@ const logout = defineRoute({
         : {
             type: 'access-token.revoke',
             tokenId: principal.tokenId,
-            // Access tokens always end.
+            // Access tokens always have an expiry.
             expiresMs: expiresMs ?? 0,
           },
       null,

@@ -12,7 +12,7 @@ const ACTIVITIES_SHOWN = 10
 /** Changes read at once, and looked at in all. */
 const CHANGES_AT_ONCE = 100
 const CHANGES_MAX = 1000
-/** Between two looks at the clock. */
+/** Between two clock checks. */
 const SUBNETS_UNWATCHED = 64
 
 const writeDashboard = jsonWriter(Dashboard)

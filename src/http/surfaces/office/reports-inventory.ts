@@ -16,7 +16,7 @@ import type { InventoryStatus } from './reports-schemas.js'
 
 /** Read in one go: half a millisecond. */
 const ROWS_AT_ONCE = 64
-/** Between two looks at the clock, where there is nothing to show. */
+/** Between two clock checks, where there is nothing to show. */
 const SUBNETS_UNWATCHED = 64
 
 export type InventoryAsked = {
