@@ -1,4 +1,4 @@
-// What the rooms above see of Raft: the contract that raft-driver.ts keeps.
+// Raft's public interface, implemented by raft-driver.ts.
 import type { Index, MembershipChange, NodeId, RaftNodeStatus, Role, Term } from './core/index.js'
 import type { SeenConflicts } from './history/history-watch.js'
 
@@ -7,7 +7,7 @@ export type RaftDriverOptions = {
   /** Length of one tick. Elapsed time is measured, not counted in timers. */
   readonly tickMs: number
   /**
-   * A longer gap between two looks at the clock is a stall: messages that arrived meanwhile are handled before time
+   * A longer gap between two clock checks is a stall: messages that arrived meanwhile are handled before time
    * passes.
    */
   readonly stallTicksMax: number

@@ -1,4 +1,4 @@
-// The store as other rooms see it, and its options.
+// The store as other modules see it, and its options.
 import type { Outcome } from '../ledger/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Finder, Reads } from './reads.js'
@@ -26,7 +26,7 @@ export type OpenStoreOptions = StoreOptions & {
   readonly image?: Uint8Array
   /** Time between two checkpoints; default 1,000 ms. */
   readonly checkpointMs?: number
-  /** The write-ahead log is begun anew above this size; default 128 MiB. */
+  /** The write-ahead log is restarted above this size; default 128 MiB. */
   readonly walBytesMax?: number
   /** A scan is given up after this long; default 30,000 ms. */
   readonly scanMsMax?: number
@@ -44,7 +44,7 @@ export type StoreDependencies = {
   readonly onInstallStep?: (step: InstallStep) => void
 }
 
-/** What the rooms above see of the store; the class Store also implements raft's StateMachine. */
+/** The store's public interface. The Store class also implements raft's StateMachine. */
 export interface StoreView {
   readonly reads: Reads
   readonly scans: Scans

@@ -1,4 +1,4 @@
-// How many things bear each tag, in memory: kept by what history says of each effect, and counted anew when a node starts.
+// In-memory count of each tag's uses. Updated from history's changes, and recounted when a node starts.
 import type { Image } from '../entities.js'
 import type { EntityKind } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'
@@ -6,7 +6,7 @@ import type { UndoList } from '../undo-list.js'
 const bearers = ['network', 'allocation', 'vrf', 'number-pool', 'number', 'tag'] as const
 export type Bearer = (typeof bearers)[number]
 
-/** Whoever only asks sees this much. */
+/** The read-only view. */
 export interface TagUsesView {
   /** Of one kind of thing, or of all. What was released bears nothing. */
   count(tag: string, bearer?: Bearer): number

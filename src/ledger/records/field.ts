@@ -47,7 +47,7 @@ export type Field<Value> = {
   readonly column: string | null
   /** In rows only: no answer and no history has it. */
   readonly isSecret: boolean
-  /** What history tells of it: one thing as a rule, none of what is silent. */
+  /** What history records it: one thing as a rule, none of what is silent. */
   readonly told: readonly Told[]
   /** Carries the type; no field has it. */
   readonly value?: Value
@@ -143,7 +143,7 @@ export function later<Value>(of: Field<Value>, absent: (whole: never) => Value):
   return { ...of, later: { absent } }
 }
 
-/** History does not tell of it. */
+/** Leaves the field out of history. */
 export function silent<Value>(of: Field<Value>): Field<Value> {
   return { ...of, told: [] }
 }
