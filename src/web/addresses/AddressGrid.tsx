@@ -1,4 +1,4 @@
-// Every address of a network as a cell. Rows in a virtual list: 65,536 addresses cost as much as those in view.
+// Shows each address of a network as a cell. Rows are virtualized, so a /16 costs only as much as its visible rows.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import {
   type ReactNode,
@@ -23,17 +23,17 @@ const WIDE = 16
 const HEIGHT = { page: 36, gap: 44 }
 
 export type GridHandle = {
-  /** Scrolls there, and opens the page when it was folded. */
+  /** Scrolls to the address, expanding its page if it is collapsed. */
   readonly show: (address: bigint) => void
 }
-/** Addresses of the first line in view, of that in the middle, and of the last. */
+/** Start addresses of the first, middle and last visible lines. */
 export type Seen = { readonly first: bigint; readonly middle: bigint; readonly last: bigint }
 export type Pick = (range: Range | undefined, isDone: boolean) => void
 
 type Props = {
   readonly network: Network
   readonly known: Known
-  /** First addresses of the pages that are not folded. */
+  /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
   readonly onOpen: (page: bigint) => void
   readonly onSeen: (seen: Seen) => void
@@ -80,7 +80,7 @@ export function AddressGrid(props: Props): ReactNode {
   useEffect(() => {
     if (wanted === undefined) return
     const heading = lines.findIndex(({ kind, at }) => kind === 'page' && at === wanted)
-    // On a phone what is picked comes up from below, and covers the rest.
+    // On a phone, scroll to the top, because the bottom sheet for the selection covers the rest.
     const isOnTop = heading >= 0 || columns < WIDE
     const align = isOnTop ? 'start' : isPaged(network) ? 'center' : 'auto'
     rows.scrollToIndex(heading >= 0 ? heading : lineWith(lines, wanted), { align })

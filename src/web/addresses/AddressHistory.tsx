@@ -1,4 +1,4 @@
-// What became of an address: who, when, and what was there before. The latest can be taken back.
+// An address's history: who changed it, when, and the previous values. The latest change can be undone.
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
@@ -27,7 +27,7 @@ const deeds: { readonly [action: string]: TextKey } = {
   reservation_cancelled: 'didRelease',
   reservation_converted: 'didConvert',
 }
-/** What is worth a line; the name says itself. */
+/** The fields to show, and their labels. The hostname needs no label. */
 const fields: { readonly [field: string]: TextKey | null } = {
   hostname: null,
   mac_address: 'mac',
@@ -87,7 +87,7 @@ function UndoButton({ change }: { readonly change: Change }): ReactNode {
   )
 }
 
-/** What one has and the other has otherwise, or not at all. */
+/** The fields that a change added, modified or removed. */
 function Differences({ change }: { readonly change: Change }): ReactNode {
   const [before, after] = [withOwnFields(change.before), withOwnFields(change.after)]
   const own = Object.keys({ ...before, ...after }).filter(name => name.startsWith(PREFIX))
@@ -106,7 +106,7 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
   })
 }
 
-/** Those that people have defined stand beside the others. */
+/** Flattens custom fields into the top level, under prefixed names. */
 function withOwnFields(image: Image | null): Image {
   const own = Object.entries((image?.custom_fields as CustomValues | undefined) ?? {})
   return { ...image, ...Object.fromEntries(own.map(([name, value]) => [PREFIX + name, value])) }

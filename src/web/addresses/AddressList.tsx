@@ -1,4 +1,4 @@
-// The same addresses as a list, with what is free between them; it follows the grid.
+// The grid's addresses as a list, including free ranges. It follows the grid's scroll position.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Link } from '../look/Link'
@@ -21,10 +21,10 @@ type Props = {
   readonly first: bigint
   readonly last: bigint
   readonly shown: ((holder: Holder | undefined) => boolean) | undefined
-  /** From the whole of a large network; in place of the stretch in view. */
+  /** Search results from the whole of a large network, shown instead of the visible range. */
   readonly found: Found | undefined
   readonly picked: bigint | undefined
-  /** Without MAC and end: something else needs the room. */
+  /** Hides the MAC and expiry columns to make room for the panel. */
   readonly isBrief: boolean
 }
 
@@ -90,7 +90,7 @@ export function AddressList(props: Props): ReactNode {
   )
 }
 
-/** Holders and the free stretches between them. */
+/** The holders and the free ranges between them. */
 function itemsOf(taken: Taken, first: bigint, last: bigint): Item[] {
   const items: Item[] = []
   let next = first
@@ -150,7 +150,7 @@ function ListRow({ network, item, order, top, height, isPicked }: RowProps): Rea
   )
 }
 
-/** "10.64.0.2–9" */
+/** Formats a range without repeating the common prefix: "10.64.0.2–9". */
 function stretch({ version }: Network, first: bigint, last: bigint): string {
   const from = formatAddress(version, first)
   if (first === last) return from

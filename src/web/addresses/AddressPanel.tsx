@@ -1,4 +1,4 @@
-// One address: who has it, since when and until when, and what can be done with it.
+// The side panel for one address: its holder, allocation and expiry times, and available actions.
 import { ActionIcon, Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
@@ -25,9 +25,9 @@ import { usePanelFocus } from './usePanelFocus'
 type Props = {
   readonly network: Network
   readonly address: bigint
-  /** undefined: nobody has it. */
+  /** undefined if the address is free. */
   readonly holder: Holder | undefined
-  /** undefined: it cannot be given out. */
+  /** undefined if the address cannot be allocated. */
   readonly onGive: (() => void) | undefined
   readonly onClose: () => void
 }
@@ -93,7 +93,7 @@ export function AddressPanel(props: Props): ReactNode {
 
 type DeedsProps = { readonly allocation: Allocation; readonly onEdit: () => void }
 
-/** Nobody sees a button that would be refused. */
+/** Shows only the actions that the user has permission for. */
 function Deeds({ allocation, onEdit }: DeedsProps): ReactNode {
   const [mayRenew, mayEdit] = [useMay('allocate'), useMay('update')]
   return (
@@ -119,7 +119,7 @@ type PromiseProps = { readonly network: Network; readonly said: TakenAddress }
 
 function ReservationDeeds({ network, said }: PromiseProps): ReactNode {
   const mayReserve = useMay('allocate')
-  // A range is one reservation, made and ended elsewhere.
+  // A range is a single reservation, which is created and cancelled elsewhere.
   if (!mayReserve || said.end_ip !== null) return null
   const { ip, description: reason, ends_at: until } = said
   const promised = { ip, reason, until }

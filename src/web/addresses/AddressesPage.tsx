@@ -1,4 +1,4 @@
-// The addresses of one network: grid and list of the same, and beside them whoever is picked.
+// A network's addresses as a grid and a list, with a side panel for the selected one.
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useMay } from '../api/session'
@@ -29,7 +29,7 @@ import { usePages } from './usePages'
 import { type View, ViewSwitch } from './ViewSwitch'
 
 const ROWS = 16
-/** What stands above and below the grid, px. */
+/** Total height of the content above and below the grid, in px. */
 const AROUND_GRID = 250
 const ROW = { min: 33, max: 43 }
 
@@ -95,7 +95,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
       setRange(isDone && isOne ? undefined : next)
       if (!isDone) return
       choose(isOne ? next?.first : undefined)
-      // It was open before somebody released it: its page has the same address.
+      // If the address was released while selected, the URL does not change, so open the form explicitly.
       if (isOne && next && next.first === at) give()
     },
     [choose, at, give],
@@ -105,11 +105,11 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const nextFree = knows(firstWithFree) ? taken.nextFree(firstWithFree, end) : undefined
   const closeForm = (): void => {
     choose(undefined)
-    // Whoever works by keyboard goes on where they were.
+    // Return focus to the cell, so keyboard users keep their place.
     cellAt(giving)?.focus()
   }
   const goNext = (): boolean => {
-    // In the grid it goes on from where one is.
+    // When a cell has focus, useGridKeys handles this key instead and searches from that cell.
     if (nextFree === undefined || !mayAllocate) return false
     choose(nextFree)
     return true
@@ -231,7 +231,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
 const cellAt = (address: bigint | undefined): HTMLElement | null =>
   document.querySelector<HTMLElement>(`.grid-scroll [data-at="${address}"]`)
 
-/** ".11": what the others do not share. */
+/** The trailing part that identifies an address within its network: ".11". */
 function tailOf({ version, start, end }: Branch['network'], address: bigint): string {
   const text = formatAddress(version, address)
   if (version === 6) return text.slice(text.lastIndexOf(':'))

@@ -18,9 +18,9 @@ const fields = [
 
 type Props = { readonly allocation: Allocation; readonly onClose: () => void }
 
-/** Sends only what was changed, so that nobody's work on the rest is undone. */
+/** Sends only the changed fields, so concurrent edits to other fields are kept. */
 export function EditForm({ allocation, onClose }: Props): ReactNode {
-  // As it was when the form opened: what others change meanwhile was not typed here.
+  // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(allocation)
   const tags = before.tags.join(', ')
   const save = async (typed: Typed, form: HTMLFormElement): Promise<void> => {

@@ -25,7 +25,7 @@ type Props = {
   readonly onClose: () => void
 }
 
-/** Where somebody was faster, Enter again takes the next free one. */
+/** If someone else takes the address first, pressing Enter again allocates the next free one. */
 export function GiveOut({ network, address, taken, onClose }: Props): ReactNode {
   const { id, version, end } = network
   const [name, setName] = useState('')

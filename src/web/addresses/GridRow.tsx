@@ -12,12 +12,11 @@ type Props = {
   readonly at: bigint
   readonly count: number
   readonly taken: Taken
-  /** It is not known yet who has these. */
   readonly isLoading: boolean
   readonly shown: ((holder: Holder | undefined) => boolean) | undefined
-  /** As far as it is in this row. */
+  /** The selection, if it overlaps this row. */
   readonly picked: Range | undefined
-  /** The cell that Tab goes to, when it is in this row. */
+  /** The grid's tab stop, if it is in this row. */
   readonly focus: bigint | undefined
   readonly style: CSSProperties
 }
@@ -77,7 +76,7 @@ function isSame(before: Props, after: Props): boolean {
   )
 }
 
-/** "10.64.0.17 used, varnish-02.fra, ends soon" */
+/** The screen reader label: "10.64.0.17 used, varnish-02.fra, ends soon". */
 function spoken({ version }: Network, address: bigint, holder: Holder | undefined): string {
   const state = holder?.state ?? 'free'
   const name = holder?.said?.hostname ?? holder?.said?.description
@@ -86,9 +85,9 @@ function spoken({ version }: Network, address: bigint, holder: Holder | undefine
   return `${formatAddress(version, address)} ${words.filter(Boolean).join(', ')}`
 }
 
-/** The last part of the address: what differs in a row. */
+/** The cell's text: the last octet or group of the address. */
 function written({ version }: Network, address: bigint, state: State): string {
-  if (state === 'gateway') return '' // the style sheet says GW
+  if (state === 'gateway') return '' // the style sheet adds "GW"
   const last = version === 4 ? String(address & 0xffn) : (address & 0xffffn).toString(16)
   return state === 'conflict' ? `!${last}` : last
 }

@@ -8,13 +8,13 @@ const order: readonly State[] = ['free', 'used', 'soon', 'conflict', 'reserved',
 
 type Props = {
   readonly network: Network
-  /** undefined where only a part of the network is known */
+  /** undefined if only part of the network is loaded. */
   readonly taken: Taken | undefined
   readonly chosen: State | undefined
   readonly onChoose: (state: State | undefined) => void
 }
 
-/** What the cells mean and how many there are; pressed, one kind stands out. */
+/** The cell states and their counts. Clicking a state highlights its cells. */
 export function Legend({ network, taken, chosen, onChoose }: Props): ReactNode {
   const counts = taken ? countsOf(network, taken.holders) : roughCounts(network)
   return (
@@ -43,7 +43,7 @@ export function Legend({ network, taken, chosen, onChoose }: Props): ReactNode {
   )
 }
 
-/** Ends soon and conflict are used ones, too. */
+/** Expiring and conflicting addresses also count as used. */
 function countsOf({ start, end }: Network, holders: readonly Holder[]): Map<State, bigint> {
   const counts = new Map<State, bigint>()
   const add = (state: State, n: bigint): unknown => counts.set(state, (counts.get(state) ?? 0n) + n)

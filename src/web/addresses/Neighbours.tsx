@@ -7,19 +7,19 @@ import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import type { Branch } from '../networks/tree'
 
-/** The nearest of thousands. */
+/** There may be thousands of siblings, so only the nearest are listed. */
 const SHOWN = 50
 
 type Props = { readonly branch: Branch }
 
-/** The networks beside this one; `[` and `]` go to the one before and after. */
+/** A menu of sibling networks. `[` and `]` go to the previous and next network. */
 export function Neighbours({ branch }: Props): ReactNode {
   const forest = useForest()
   const { parent, network } = branch
   const siblings = parent?.children ?? forest?.roots.get(network.vrf) ?? []
   const first = Math.max(0, siblings.indexOf(branch) - SHOWN / 2)
   const step = (by: number): boolean => {
-    // Also into the next site: from one network with addresses to the next, wherever it lies.
+    // Not limited to siblings: the next network of the same kind may have a different parent.
     const alike = [...(forest?.byId.values() ?? [])].filter(isLike(branch))
     const next = alike[alike.indexOf(branch) + by]
     if (next) go(`networks/${next.network.id}`)
@@ -49,7 +49,7 @@ export function Neighbours({ branch }: Props): ReactNode {
   )
 }
 
-/** With networks inside, or without, as the one that one comes from. */
+/** Matches leaves if `branch` is a leaf, and parent networks otherwise. */
 const isLike =
   (branch: Branch) =>
   ({ children }: Branch): boolean =>

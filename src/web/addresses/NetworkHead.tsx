@@ -10,7 +10,7 @@ import { useOwnValues } from '../networks/ownValues'
 import { type Branch, wayTo } from '../networks/tree'
 import { Neighbours } from './Neighbours'
 
-/** To the network around it, or to all of them. */
+/** Navigates to the parent network, or to the network tree if there is none. */
 export function goUp({ parent }: Branch): void {
   go(parent ? `networks/${parent.network.id}` : '')
 }
@@ -22,7 +22,7 @@ type Props = {
   readonly children?: ReactNode
 }
 
-/** Where the network lies, what it is called, and what is known of it. */
+/** The network's breadcrumbs, name and details. */
 export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
   const { cidr, name, vrf, vlan, gateway, place, tags } = branch.network
   const maySeeHistory = useMay('update')

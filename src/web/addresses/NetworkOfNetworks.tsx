@@ -7,7 +7,7 @@ import { NetworkTree } from '../networks/NetworkTree'
 import { type Branch, growForest, type Network } from '../networks/tree'
 import { goUp, NetworkHead } from './NetworkHead'
 
-/** A network that holds others: a plan of them to scale, and beside it the same as a tree. */
+/** Shows a network's children side by side as a map drawn to scale and as a tree. */
 export function NetworkOfNetworks({ branch }: { readonly branch: Branch }): ReactNode {
   const forest = useMemo(() => growForest(allIn(branch)), [branch])
   const back = (): void => goUp(branch)

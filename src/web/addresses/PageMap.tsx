@@ -5,7 +5,7 @@ import type { Network } from '../networks/tree'
 import { PAGE } from './lines'
 import { usable } from './usePages'
 
-/** Of a page with one address taken. */
+/** Colour intensity of a page with only one address taken. */
 const PALEST = 0.3
 
 type Props = {
@@ -16,7 +16,7 @@ type Props = {
   readonly onShow: (page: bigint) => void
 }
 
-/** All pages of a large network, as dark as they are full: a press goes there. */
+/** A heat map of a large network's pages, darker when fuller. Clicking a page scrolls to it. */
 export function PageMap({ network, free, page, onShow }: Props): ReactNode {
   const { version, start } = network
   return (

@@ -1,4 +1,4 @@
-// What can be done with the addresses that somebody has dragged over, each button with the number that it concerns.
+// Bulk actions for the selected address range. Each button shows how many addresses it affects.
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
@@ -13,7 +13,7 @@ import { RenewMenu } from './RenewMenu'
 import { extend, reserve, unreserve } from './reservations'
 import type { Holder, Taken } from './taken'
 
-/** What the node takes in one step. */
+/** The most steps the node accepts in one bulk request. */
 const STEPS_MAX = 400n
 
 type Props = {
@@ -104,7 +104,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
   )
 }
 
-/** Only what has an end wants to be renewed. */
+/** Only allocations that expire need renewing. */
 function leaseOf({ said }: Holder): Lease[] {
   const { allocation: id, ends_at: ends = null } = said ?? {}
   return id === undefined || ends === null ? [] : [{ id, ends }]

@@ -14,7 +14,7 @@ export const stateNames: { readonly [state in State]: TextKey } = {
   edge: 'edge',
 }
 
-/** The cell itself, small: what stands in legend and lists. */
+/** A miniature grid cell for the legend and lists. */
 export function Swatch({ state }: { readonly state: State }): ReactNode {
   return (
     <span className={`cell swatch ${state}`} aria-hidden="true">

@@ -4,7 +4,7 @@ import { t } from '../look/words'
 export type View = 'grid' | 'list'
 type Props = { readonly view: View; readonly onView: (view: View) => void }
 
-/** Where there is no room for both. */
+/** Switches between grid and list on screens too narrow for both. */
 export function ViewSwitch({ view, onView }: Props): ReactNode {
   return (
     <span className="view-switch">

@@ -1,4 +1,4 @@
-// What is done with addresses: said in one line, and taken back with one button.
+// Address actions. Each shows a one-line notice with an undo button.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import type { Allocation } from '../api/types'
@@ -9,7 +9,7 @@ import { type CustomChanges, formerValues } from '../parts/customValues'
 import { hoursUntil } from './durations'
 
 type Place = { readonly network_id: string; readonly ip: string }
-/** What may be said of a new allocation. */
+/** Optional fields of a new allocation. */
 export type Said = {
   readonly hostname?: string
   readonly mac_address?: string
@@ -18,14 +18,14 @@ export type Said = {
   readonly ttl_hours?: number
 }
 
-/** The feed would say it, too, but a little later. */
+/** Refetches now instead of waiting for the change feed. */
 export async function refresh(networkId: string): Promise<void> {
   await client.invalidateQueries({ queryKey: ['addresses', networkId] })
   for (const key of ['networks', 'allocation', 'history', 'ending'])
     void client.invalidateQueries({ queryKey: [key] })
 }
 
-/** @throws Refusal, such as when somebody was faster */
+/** @throws Refusal if, for example, someone else took the address first */
 export async function allocate(place: Place, said: Said): Promise<void> {
   const made = await call<Allocation>('POST', 'api/v1/allocations', { ...place, ...said })
   const isCopied = await copy(made.ip)
@@ -35,7 +35,7 @@ export async function allocate(place: Place, said: Said): Promise<void> {
   await refresh(made.network_id)
 }
 
-/** As if it had never been: the address is not held back. */
+/** Undoes an allocation by releasing it with no hold period. */
 export async function takeBack({
   id,
   network_id,
@@ -44,7 +44,7 @@ export async function takeBack({
   await refresh(network_id)
 }
 
-/** The revision keeps a late press from taking it from somebody else. */
+/** Sends the revision, so a click on stale data cannot release someone else's address. */
 export async function release(allocation: Allocation): Promise<void> {
   const { id, revision, network_id } = allocation
   await call('POST', `api/v1/allocations/${id}/release`, { revision })
@@ -52,7 +52,7 @@ export async function release(allocation: Allocation): Promise<void> {
   await refresh(network_id)
 }
 
-/** With all that was said of it. @throws Refusal when somebody has the address by now */
+/** Restores a released allocation with all its fields. @throws Refusal if the address has been taken since */
 export async function restore({
   id,
   network_id,
@@ -64,7 +64,7 @@ export async function restore({
 export type Reservation = {
   readonly ip: string
   readonly reason: string | null
-  /** When it ends; null: it does not. */
+  /** Expiry time; null = never expires. */
   readonly until: string | null
 }
 export type Step =
@@ -75,7 +75,7 @@ export type Step =
   | { readonly reserve: Place & Reservation }
   | { readonly unreserve: Place }
 
-/** All of it happens, or none. */
+/** Applies the steps atomically. */
 export async function inOneStep(
   networkId: string,
   steps: readonly Step[],
@@ -88,7 +88,7 @@ export async function inOneStep(
 
 const counted = (name: string, index: number): string => name.replaceAll('{n}', String(index + 1))
 
-/** @param name `{n}` in it counts */
+/** @param name hostname template; `{n}` is replaced by 1, 2, 3 and so on */
 export async function allocateSeveral(
   networkId: string,
   ips: readonly string[],
@@ -116,10 +116,10 @@ export async function releaseSeveral(networkId: string, ids: readonly string[]):
   })
 }
 
-/** What there is to renew, and when it ended before. */
+/** An allocation to renew, with its previous expiry for undo. */
 export type Lease = { readonly id: string; readonly ends: string | null }
 
-/** Several of them are renewed with one step, or none. @param hours from now on; null = never expires */
+/** Renews the leases atomically. @param hours counted from now; null = never expires */
 export async function renewSeveral(
   networkId: string,
   leases: readonly Lease[],
@@ -141,7 +141,7 @@ export async function renewSeveral(
   )
 }
 
-/** @param hours from now on; null = never expires */
+/** @param hours counted from now; null = never expires */
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
   const { id, network_id, expires_at: before } = allocation
   const set = async (ttl_hours: number | null): Promise<Allocation> => {
@@ -162,7 +162,7 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
 
 type Changes = { readonly custom_fields?: CustomChanges }
 
-/** @param changed only what is new */
+/** @param changed only the fields that changed */
 export async function change(allocation: Allocation, changed: Changes): Promise<void> {
   const { id, network_id } = allocation
   const path = `api/v1/allocations/${id}`

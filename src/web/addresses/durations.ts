@@ -3,7 +3,7 @@ import type { TextKey } from '../look/words'
 
 const DAY = 24
 
-/** How long something may be kept, from now on; null = never expires. */
+/** The lifetimes to choose from, counted from now; null = never expires. */
 export const durations: readonly { readonly hours: number | null; readonly name: TextKey }[] = [
   { hours: DAY, name: 'oneDay' },
   { hours: 7 * DAY, name: 'oneWeek' },

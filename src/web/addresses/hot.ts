@@ -1,4 +1,4 @@
-// The address under the pointer or the focus: outside React's state, so that moving over the grid re-renders one line.
+// The hovered or focused address. Kept outside React state, so moving over the grid re-renders only one line.
 import { useSyncExternalStore } from 'react'
 import { makeStore } from '../api/store'
 
@@ -6,7 +6,7 @@ const hot = makeStore<bigint | undefined>(undefined)
 export const setHot = hot.set
 export const useHot = hot.use
 
-/** Whether it lies there; those for whom that stays the same are not drawn. */
+/** Whether the hovered address is in the range. The caller re-renders only when the result changes. */
 export function useIsHot(first: bigint, last: bigint): boolean {
   return useSyncExternalStore(hot.subscribe, () => {
     const at = hot.get()

@@ -13,8 +13,8 @@ export const pageOf = (network: Network, address: bigint): bigint =>
   address - ((address - network.start) % PAGE)
 
 /**
- * @param pages first addresses of the pages to show, in order; what lies between them is one line
- * @param columns how many cells a row has
+ * @param pages sorted start addresses of the pages to show; each gap between them collapses into one line
+ * @param columns cells per row
  */
 export function linesOf(network: Network, pages: readonly bigint[], columns: number): Line[] {
   const lines: Line[] = []
@@ -39,7 +39,7 @@ export function linesOf(network: Network, pages: readonly bigint[], columns: num
   return lines
 }
 
-/** The line an address is in. */
+/** Index of the line that contains the address. */
 export function lineWith(lines: readonly Line[], address: bigint): number {
   return lines.findLastIndex(line => line.at <= address && line.kind !== 'page')
 }

@@ -1,4 +1,4 @@
-// Addresses are asked for a stretch at a time: those that are seen.
+// Fetches addresses in fixed-size chunks ("stretches") as they come into view.
 import { useQueries } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call } from '../api/call'
@@ -7,19 +7,19 @@ import { formatAddress } from '../networks/cidr'
 import type { Branch, Network } from '../networks/tree'
 import { type Holder, readHolder, Taken } from './taken'
 
-/** What the node tells at once: 16 pages. */
+/** Addresses per request: 16 pages. */
 export const STRETCH = 4096n
 
 export type Known = {
   readonly taken: Taken
-  /** Whether it is known who has this address. */
+  /** Whether this address's chunk has been loaded. */
   readonly knows: (address: bigint) => boolean
 }
 
 export const stretchOf = (network: Network, address: bigint): bigint =>
   address - ((address - network.start) % STRETCH)
 
-/** @param stretches first addresses */
+/** @param stretches start addresses of the chunks to load */
 export function useTaken(branch: Branch, stretches: readonly bigint[]): Known {
   const { network } = branch
   const found = useQueries({

@@ -1,9 +1,8 @@
-// Addresses that are promised: nobody else is given them. Said in one line, and taken back with one button.
+// Actions on reservations, which keep addresses from being allocated to others. Each shows a notice with undo.
 import { tell } from '../look/Notice'
 import { t, when } from '../look/words'
 import { inOneStep, type Reservation, type Step } from './actions'
 
-/** Nobody else is given these. */
 export async function reserve(networkId: string, promised: readonly Reservation[]): Promise<void> {
   await inOneStep(
     networkId,

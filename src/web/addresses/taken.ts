@@ -1,19 +1,19 @@
-// Who has which address of a network, in address order. What is not in it is free.
+// A sorted index of a network's taken addresses. Any address not in it is free.
 import { now } from '../api/clock'
 import type { TakenAddress, TakenState } from '../api/types'
 import { formatAddress, parseAddress, widthOf } from '../networks/cidr'
 import type { Branch, Network } from '../networks/tree'
 
-/** A word, a colour and a shape each. `edge`: network and broadcast address. */
+/** Each state has a label, a colour and a shape. `edge` is the network or broadcast address. */
 export type State = TakenState | 'free' | 'soon' | 'edge'
 
 export type Holder = {
   readonly first: bigint
   readonly last: bigint
   readonly state: State
-  /** undefined of network and broadcast address */
+  /** The API record; undefined for the network and broadcast addresses. */
   readonly said: TakenAddress | undefined
-  /** A network inside, whose addresses these are. */
+  /** The child network that owns this range, if any. */
   readonly network?: Network
 }
 
@@ -48,7 +48,7 @@ export class Taken {
     return this.at(address)?.state ?? 'free'
   }
 
-  /** Those that have an address from `first` to `last`. */
+  /** Holders that overlap [first, last]. */
   between(first: bigint, last: bigint): readonly Holder[] {
     const found: Holder[] = []
     for (let at = Math.max(0, this.#indexBefore(first)); at < this.holders.length; at++) {
@@ -59,7 +59,7 @@ export class Taken {
     return found
   }
 
-  /** The first free address from `from` on, before `end`. */
+  /** The first free address in [from, end). */
   nextFree(from: bigint, end: bigint): bigint | undefined {
     let address = from
     for (const holder of this.between(from, end - 1n)) {
@@ -69,7 +69,7 @@ export class Taken {
     return address < end ? address : undefined
   }
 
-  /** The last one that begins at or before `address`; -1 = none. */
+  /** Index of the last holder that starts at or before `address`, or -1. */
   #indexBefore(address: bigint): number {
     let [low, high] = [0, this.holders.length]
     while (low < high) {
@@ -81,7 +81,7 @@ export class Taken {
   }
 }
 
-/** A network inside has its addresses for itself. */
+/** Represents a child network as a block, since it owns its whole range. */
 function holderOf({ network }: Branch): Holder {
   const { version, start, end, cidr, name } = network
   const [ip, end_ip] = [formatAddress(version, start), formatAddress(version, end - 1n)]
@@ -90,7 +90,7 @@ function holderOf({ network }: Branch): Holder {
   return { first: start, last: end - 1n, state: 'block', said, network }
 }
 
-/** Nobody can have these. */
+/** The network address and the IPv4 broadcast address, which cannot be allocated. */
 function edgesOf({ version, length, start, end }: Network): Holder[] {
   if (widthOf(version) - length < 2) return []
   const edges = version === 4 ? [start, end - 1n] : [start]

@@ -1,4 +1,4 @@
-// How the latest change of an address is taken back.
+// Undoes the latest change to an address.
 import { call } from '../api/call'
 import type { Change, CustomValues, Image, Permission } from '../api/types'
 import { type CustomChanges, formerValues } from '../parts/customValues'
@@ -7,7 +7,7 @@ import { hoursUntil } from './durations'
 
 type Undo = { readonly needs: Permission; readonly run: () => Promise<void> }
 
-/** What history calls otherwise than whoever changes it. */
+/** Maps history field names to PATCH field names, where they differ. */
 const names: { readonly [field: string]: string } = { allocated_to: 'assigned_to' }
 const editable = new Set([
   'hostname',
@@ -19,7 +19,7 @@ const editable = new Set([
   'location',
 ])
 
-/** @returns undefined: nothing takes it back. */
+/** @returns undefined if the change cannot be undone */
 export function undoOf({ action, resource: id, before, after }: Change): Undo | undefined {
   const network_id = String((after ?? before)?.network_id)
   const path = `api/v1/allocations/${id}`
@@ -58,7 +58,7 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
   }
 }
 
-/** undefined: they are as before. */
+/** Previous values of the changed custom fields; undefined if none changed. */
 function formerOwnFields(before: Image | null, after: Image | null): CustomChanges | undefined {
   const [old, now] = [before, after].map(image => (image?.custom_fields ?? {}) as CustomValues)
   const changed = Object.entries({ ...old, ...now }).filter(([name]) => old?.[name] !== now?.[name])

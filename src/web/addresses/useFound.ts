@@ -1,4 +1,4 @@
-// The filter over a whole large network, of which the page has only a part: the node looks for the rest.
+// Filters a large network on the server, because the browser has loaded only part of it.
 import { useQuery } from '@tanstack/react-query'
 import { useDeferredValue } from 'react'
 import { call } from '../api/call'
@@ -10,7 +10,7 @@ const LIMIT = 100
 
 export type Found = { readonly holders: readonly Holder[]; readonly isAll: boolean }
 
-/** @returns undefined while nothing is looked for, or the answer is on its way */
+/** @returns undefined if there is no search, or until the first results arrive */
 export function useFound(network: Network, filter: string, isWanted: boolean): Found | undefined {
   const text = useDeferredValue(filter.trim())
   const { data } = useQuery({

@@ -15,12 +15,15 @@ type Grid = {
   readonly goTo: (address: bigint) => void
 }
 
-/** Arrows move, with Shift they choose several; Enter gives out or opens, Escape goes back, n is the next free one. */
+/**
+ * Arrow keys move, and extend the selection with Shift. Enter allocates or opens an address, Escape deselects, and `n`
+ * jumps to the next free address.
+ */
 export function useGridKeys(grid: Grid) {
   const { network, taken, columns, picked, onPick, goTo } = grid
-  // Not in React's state: the next key may come before it has drawn.
+  // A ref rather than state, because the next key may arrive before React renders.
   const focus = useRef(network.start)
-  /** Where choosing with Shift began. */
+  /** Where the Shift selection started. */
   const anchor = useRef<bigint>(undefined)
   useEffect(() => {
     if (!picked) anchor.current = undefined
@@ -67,7 +70,7 @@ export function useGridKeys(grid: Grid) {
     } else return
     event.preventDefault()
   }
-  /** However the focus came there. */
+  /** Tracks the focused cell, however it received focus. */
   const onFocus = ({ target }: { readonly target: EventTarget }): void => {
     const { at } = (target as HTMLElement).dataset
     if (at !== undefined) focus.current = BigInt(at)

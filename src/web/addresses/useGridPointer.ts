@@ -10,9 +10,9 @@ type Grid = {
 }
 type Drag = { readonly from: bigint; readonly to: bigint }
 
-/** Pressed and let go: one address. Dragged: all from the first to the last, as one selects text. Touched: one. */
+/** A click or tap selects one address. Dragging selects a contiguous range, like selecting text. */
 export function useGridPointer({ picked, onPick, onFocus }: Grid) {
-  // Not in React's state: the button may be let go before it has drawn.
+  // A ref rather than state, because the button may be released before React renders.
   const drag = useRef<Drag>(undefined)
   const pick = (next: Drag, isDone: boolean): void => {
     const { from, to } = next
@@ -44,7 +44,7 @@ export function useGridPointer({ picked, onPick, onFocus }: Grid) {
       pick(drag.current, false)
     },
     onPointerLeave: (): void => setHot(undefined),
-    /** Of a finger, or of a screen reader: the mouse has been heard above. */
+    /** For touch and screen readers. The pointer handlers above cover the mouse. */
     onClick: (event: MouseEvent): void => {
       const at = addressAt(event.target)
       const { pointerType } = event.nativeEvent as unknown as { pointerType?: string }

@@ -1,4 +1,4 @@
-// Which pages of 256 addresses a grid shows: those with something in them, and those that somebody opened.
+// Decides which 256-address pages the grid shows: the non-empty ones and those the user expanded.
 import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo, useState } from 'react'
 import { call } from '../api/call'
@@ -9,16 +9,16 @@ import { isPaged, PAGE, pageOf } from './lines'
 import { STRETCH } from './queries'
 
 type Pages = {
-  /** First addresses of the pages to show, in order. */
+  /** Sorted start addresses of the pages to show. */
   readonly pages: readonly bigint[]
   readonly open: (page: bigint) => void
-  /** How many addresses are free in each page from the first on; null where there are too many pages. */
+  /** Free address count of every page, in order; null if there are too many pages. */
   readonly free: readonly number[] | null
 }
 type Found = { readonly filled: readonly bigint[]; readonly free: readonly number[] | null }
 
 const nothing: Found = { filled: [], free: null }
-/** A large network is gone through from one taken address to the next, so many times. */
+/** Maximum requests when scanning a large network. Each one skips ahead to the next taken address. */
 const HOPS_MAX = 64
 
 export function usePages(branch: Branch): Pages {
@@ -70,7 +70,7 @@ function filledOf({ start }: Network, free: readonly number[]): bigint[] {
   )
 }
 
-/** Network and broadcast address are never free. */
+/** Usable addresses in a page, excluding the network and broadcast addresses. */
 export function usable(free: readonly number[], page: number): number {
   return Number(PAGE) - (page === 0 || page === free.length - 1 ? 1 : 0)
 }

@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
 
 /**
- * Whoever opens the panel from the grid by keyboard is in it, and back at the cell when it closes.
- * Buttons come and go with the allocation and the form: where one of them had the focus, the panel has it.
+ * Focuses the panel when it is opened from the grid by keyboard, and refocuses the cell when it closes.
+ * The panel also takes focus when a focused button disappears because the allocation or edit mode changed.
  */
 export function usePanelFocus(
   allocation: string | undefined,

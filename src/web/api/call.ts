@@ -1,34 +1,34 @@
-// One way to ask the node: waits while it does not answer, and asks for the sign-in where the session is over.
+// The HTTP client. It retries while the node is unavailable and prompts for sign-in when the session has expired.
 import { learnRevision } from './beginning'
 import { learnTime } from './clock'
 import { makeStore } from './store'
 
-/** The page may live below any path: the API is beside it. */
+/** Relative, because the console may be served under any path prefix. */
 const api = new URL('../', document.baseURI)
 export const apiUrl = (path: string): URL => new URL(path, api)
 
-/** Of a file to download. @param query what is empty is no condition */
+/** The download URL of an export. @param query filters; empty values are ignored */
 export function exportUrl(query: { readonly [name: string]: string }): string {
   const conditions = Object.entries(query).filter(([, value]) => value !== '')
   return apiUrl(`api/v1/export?${new URLSearchParams(conditions)}`).href
 }
 
-/** Why questions wait: the node is silent, or says that the cluster cannot answer now. The frame says so. */
+/** Why requests are stalled, for the banner: the node is unreachable (`silent`) or the cluster is unavailable. */
 export const trouble = makeStore<'silent' | 'undecided' | null>(null)
-/** The node is making its index of words: searches wait for it, nothing else does. */
+/** Whether the node is building its search index. Only searches wait for it. */
 export const indexing = makeStore(false)
 
-/** When somebody last did something here: what the page asks by itself does not keep a session alive. */
+/** Time of the last user input. Background requests must not keep the session alive. */
 let usedAt = 0
 const USED_MS = 60_000
 for (const event of ['pointerdown', 'keydown'])
   addEventListener(event, () => (usedAt = performance.now()), { capture: true, passive: true })
 
-/** Set while a request waits for the sign-in: called when it is done, or given up. */
+/** Set while a request waits for sign-in. Call it when the user signs in or cancels. */
 export const signInWanted = makeStore<((isSignedIn: boolean) => void) | null>(null)
 let signIn: Promise<boolean> | null = null
 
-/** @returns whether somebody is signed in now */
+/** @returns whether the user signed in */
 export function askForSignIn(): Promise<boolean> {
   signIn ??= new Promise<boolean>(resolve => signInWanted.set(resolve)).finally(() => {
     signIn = null
@@ -37,12 +37,12 @@ export function askForSignIn(): Promise<boolean> {
   return signIn
 }
 
-/** The node said no, in its own words. */
+/** An error response from the node, with its message. */
 export class Refusal extends Error {
   constructor(
     readonly status: number,
     message: string,
-    /** What the words speak of, such as "hostname". */
+    /** The field that the error refers to, such as "hostname". */
     readonly field: string | undefined,
   ) {
     super(message)
@@ -51,20 +51,20 @@ export class Refusal extends Error {
 
 type Options = {
   readonly signal?: AbortSignal
-  /** The question is about the session itself: 401 is an answer. */
+  /** For session requests: a 401 goes to the caller instead of prompting for sign-in. */
   readonly isSignIn?: boolean
-  /** Only if nobody has changed it since this revision. */
+  /** Apply only if the resource is still at this revision. */
   readonly ifMatch?: number
-  /** What cannot be done now is an answer: it is not asked again. */
+  /** Do not retry on 502, 503 or 504. */
   readonly isOnce?: boolean
 }
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
 
 const RETRY_MS = [300, 700, 1500, 3000]
-/** What a node, or a proxy before it, says when it cannot answer now. */
+/** Statuses that a node or a proxy returns when temporarily unavailable. */
 const cannotAnswer = new Set([502, 503, 504])
 
-/** A write that got no answer is sent again with the same key: it happens once. */
+/** Writes are retried with the same idempotency key, so they are applied only once. */
 export async function call<T>(
   method: Method,
   path: string,
@@ -76,11 +76,11 @@ export async function call<T>(
 
 export type Page<T> = {
   readonly rows: readonly T[]
-  /** Where the list goes on; null = nowhere. */
+  /** Path of the next page; null on the last page. */
   readonly next: string | null
 }
 
-/** A page of a list of /api/v1. */
+/** Fetches one page of an /api/v1 list. */
 export async function callPage<T>(path: string, options: Options = {}): Promise<Page<T>> {
   const response = await ask('GET', path, undefined, options)
   const [, next = null] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
@@ -94,7 +94,7 @@ async function ask(
   { signal, isSignIn = false, ifMatch, isOnce = false }: Options,
 ): Promise<Response> {
   const headers: Record<string, string> = { Accept: 'application/json' }
-  // A form says by itself what it is.
+  // The browser sets the Content-Type for FormData.
   const isForm = body instanceof FormData
   if (body !== undefined && !isForm) headers['Content-Type'] = 'application/json'
   if (method !== 'GET' && !isSignIn) headers['Idempotency-Key'] = newKey()
@@ -124,7 +124,7 @@ async function ask(
   }
 }
 
-/** @returns whether it is only the index of words that is missing */
+/** @returns whether the only problem is that the search index is not ready */
 async function noteTrouble(response: Response | null): Promise<boolean> {
   const said = response && ((await response.json().catch(() => null)) as Said | null)
   const isIndexing = said?.reason === 'search-not-ready'
@@ -133,11 +133,11 @@ async function noteTrouble(response: Response | null): Promise<boolean> {
   return isIndexing
 }
 
-/** What stands in an answer that is no, on each of the surfaces. */
+/** Covers the error formats of all API surfaces. */
 type Said = {
   readonly error?: string | { readonly message?: string; readonly details?: { field?: string } }
   readonly message?: string
-  /** By the name of the field. */
+  /** Keyed by field name. */
   readonly details?: object
   readonly reason?: string
   readonly field?: string
@@ -158,11 +158,11 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    return undefined // a page of a proxy
+    return undefined // such as a proxy's error page
   }
 }
 
-/** Not randomUUID: browsers have it only under https. */
+/** Avoids randomUUID, which browsers provide only in secure contexts (HTTPS). */
 function newKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')

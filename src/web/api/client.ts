@@ -1,6 +1,6 @@
 import { QueryClient } from '@tanstack/react-query'
 
-/** Nothing grows old by itself: the feed says what has changed. `call` tries again where the node is silent. */
+/** The change feed invalidates cached queries. Retries are off because `call` does its own. */
 export const client = new QueryClient({
   defaultOptions: { queries: { staleTime: 30_000, retry: false, networkMode: 'always' } },
 })

@@ -1,6 +1,6 @@
-// What time it is for the node: the clock of this machine may be wrong, and leases end by the node's.
+// Tracks the node's clock, because leases expire by it and the browser's clock may be wrong.
 
-/** Of a Date header, which has whole seconds, and of the way. */
+/** Allows for network latency and the Date header's one-second resolution. */
 const TOLERATED_MS = 5_000
 let aheadMs = 0
 

@@ -1,4 +1,4 @@
-/** Work that many ask for and that is done once for all of them. Who asks while it runs gets another run. */
+/** Coalesces many requests for a task into one run. A request made during a run schedules another. */
 export class Later {
   readonly #work: () => Promise<void>
   #timer = 0
@@ -9,7 +9,7 @@ export class Later {
     this.#work = work
   }
 
-  /** Within `ms`: the most urgent call counts. */
+  /** Schedules a run within `ms`. The earliest deadline wins. */
   ask(ms: number): void {
     const due = performance.now() + ms
     if (due >= this.#due) return

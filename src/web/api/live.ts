@@ -1,4 +1,4 @@
-// What others do, as it happens: queries that show what has changed are asked again.
+// Subscribes to the change feed and refetches the affected queries.
 import { firstUntold } from './beginning'
 import { apiUrl } from './call'
 import { client } from './client'
@@ -6,12 +6,12 @@ import { Later } from './later'
 import type { Change } from './types'
 
 const GATHER_MS = 300
-/** The tree is one large answer: where only addresses change, its figures may be a little old. */
+/** The tree is one large response, so its counts may lag this long when only addresses change. */
 const TREE_MS = 5_000
 const RECONNECT_MS = { first: 1_000, most: 30_000 }
 const MARKED_MAX = 50
 
-/** @returns ends it */
+/** @returns a function that unsubscribes */
 export function listen(): () => void {
   const url = apiUrl('api/v1/watch')
   url.protocol = url.protocol.replace('http', 'ws')
@@ -45,7 +45,7 @@ export function listen(): () => void {
   const connect = (): void => {
     socket = new WebSocket(url)
     socket.onopen = () => {
-      // What happened in between is not asked for: everything in view is asked again.
+      // Refetch everything visible instead of replaying the missed changes.
       if (isAgain) void client.invalidateQueries()
       wait = RECONNECT_MS.first
     }
@@ -53,7 +53,7 @@ export function listen(): () => void {
     socket.onclose = () => {
       isAgain = true
       url.search = ''
-      // Any question tells whether the node still answers.
+      // Check that the node is still reachable; any request would do.
       void client.invalidateQueries({ queryKey: ['session'] }, { cancelRefetch: false })
       timer = window.setTimeout(connect, wait)
       wait = Math.min(2 * wait, RECONNECT_MS.most)
@@ -69,7 +69,7 @@ export function listen(): () => void {
   }
 }
 
-/** A ring around the cell, for a moment. */
+/** Briefly highlights the address's cell with a ring. */
 function mark(ip: string): void {
   if (matchMedia('(prefers-reduced-motion: reduce)').matches) return
   const ring = [{ boxShadow: '0 0 0 3px var(--ink)' }, { boxShadow: '0 0 0 3px transparent' }]

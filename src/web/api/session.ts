@@ -1,4 +1,4 @@
-// Who uses this page, and what they may do: buttons that would be refused are not shown.
+// The current user and their permissions, used to hide actions that would be refused.
 import { useQuery } from '@tanstack/react-query'
 import { askForSignIn, call, signInWanted } from './call'
 import { client } from './client'
@@ -14,7 +14,7 @@ export function useSession(): Session | undefined {
   }).data
 }
 
-/** Where a session has ended, whoever had it signs in again over the page: what was typed there stays. */
+/** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
   const before = client.getQueryData<Session>(key)
   const now = await call<Session>('GET', 'api/v1/session', undefined, { signal, isSignIn: true })
@@ -23,7 +23,7 @@ async function readSession(signal: AbortSignal): Promise<Session> {
   return client.getQueryData<Session>(key) ?? now
 }
 
-/** @throws Refusal with the node's words */
+/** @throws Refusal with the node's error message */
 export async function signIn(username: string, password: string): Promise<void> {
   const body = { username, password }
   client.setQueryData(key, await call<Session>('POST', 'api/v1/session', body, { isSignIn: true }))
@@ -32,7 +32,7 @@ export async function signIn(username: string, password: string): Promise<void> 
 
 export async function signOut(): Promise<void> {
   await call('DELETE', 'api/v1/session', undefined, { isSignIn: true })
-  // Nothing that somebody has read stays in this tab.
+  // Reload, so none of the user's data stays in this tab.
   location.assign(document.baseURI)
 }
 

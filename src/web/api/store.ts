@@ -1,4 +1,4 @@
-// A value outside React that components may read: each one that uses it is re-rendered when it changes.
+// A value stored outside React. Components that use it re-render when it changes.
 import { useSyncExternalStore } from 'react'
 
 export type Store<T> = {

@@ -1,4 +1,4 @@
-// What the node answers, as far as these pages use it. /openapi.json has all of it.
+// The parts of the API responses that the console uses. See /openapi.json for the full schemas.
 export type Permission = 'read' | 'allocate' | 'release' | 'update' | 'admin'
 export type Session = {
   readonly user: {
@@ -8,7 +8,7 @@ export type Session = {
   } | null
   /** This browser may read and change networks and addresses without a sign-in. */
   readonly open: boolean
-  /** Nobody else can reach this node. */
+  /** The node is reachable only from its own machine. */
   readonly local_only: boolean
   readonly mode: 'cluster' | 'standalone'
   readonly version: string
@@ -23,7 +23,7 @@ export type NetworkInTree = {
   readonly gateway?: string | null
   readonly vlan_id?: number | null
   readonly location?: string | null
-  /** Left out where it is 0. */
+  /** Omitted when 0. */
   readonly hold_hours?: number
   readonly used: number
   readonly reserved: number
@@ -48,13 +48,13 @@ export type NetworkAddresses = {
   readonly from: string
   readonly count: number
   readonly taken: readonly TakenAddress[]
-  /** The first taken address behind this stretch. */
+  /** The first taken address after this range. */
   readonly next: string | null
-  /** Free addresses in each 256 of the network; null when it has more than 65,536. */
+  /** Free address count per 256-address page; null if the network has more than 65,536 addresses. */
   readonly pages: readonly number[] | null
 }
 
-/** Of fields that people have defined themselves, by name. */
+/** Custom field values by name. */
 export type CustomValues = Readonly<Record<string, string | number | boolean>>
 
 export type Allocation = {
@@ -85,7 +85,7 @@ export type ClusterStatus = {
   readonly members: readonly { readonly node_id: number; readonly active: boolean | null }[]
 }
 
-/** One change, as the feed and the history tell it. */
+/** An entry in the change feed or in history. */
 export type Change = {
   readonly revision: number
   readonly n: number

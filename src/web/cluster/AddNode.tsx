@@ -9,12 +9,12 @@ import { bears, type Member, type Status, votersOf } from './status'
 
 type Props = {
   readonly status: Status
-  /** The node whose place it takes. */
+  /** The member that the new node replaces. */
   readonly replaces?: Member | undefined
   readonly onClose: () => void
 }
 
-/** What is to be started, and where the cluster finds it. */
+/** Shows the command that starts the new node, and asks for its peer address. */
 export function AddNode({ status, replaces, onClose }: Props): ReactNode {
   const title = replaces ? say('replaceNode', { node: replaces.node_id }) : say('addNode')
   return (

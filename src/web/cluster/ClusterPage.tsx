@@ -1,4 +1,4 @@
-// The nodes: whether one more may fail, what each of them does, and who comes or goes.
+// The cluster page: fault tolerance, each node's role, and membership changes in progress.
 import './cluster.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'

@@ -1,4 +1,4 @@
-// One node: what it does, and handing over, replacing or removing it, with what that means for the others.
+// One node's details and actions: transfer leadership, replace or remove it, with the effect on fault tolerance.
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
@@ -64,7 +64,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
 
 const conflicts = { forgot: 'diskPutBack', 'another-history': 'anotherHistory' } as const
 
-/** While too few would be heard from afterwards it is refused, and done by force only with its name typed. */
+/** Removal is refused if too few reachable voters would remain. To force it, the user must type the node's name. */
 function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): ReactNode {
   const [risk, setRisk] = useState('')
   const rest = votersOf(status).filter(({ node_id }) => node_id !== id).length

@@ -1,4 +1,4 @@
-// A change of the members, as steps: what is done, what goes on, and what the last one means for safety.
+// Shows the progress of a membership change step by step, and the resulting fault tolerance.
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Act } from '../parts/Act'

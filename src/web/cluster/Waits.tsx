@@ -1,4 +1,4 @@
-// After a restore no lease ends, and after a standstill some wait: until somebody has looked and says so.
+// Lets an admin resume lease expiry, which is paused for all leases after a restore and for some after an outage.
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'

@@ -1,4 +1,4 @@
-// Changes of the members: asked for here, carried out by the leader, and seen in the status.
+// Requests membership changes. The leader carries them out, and the cluster status shows their progress.
 import { call, Refusal } from '../api/call'
 import { client } from '../api/client'
 import { statusKey } from './status'

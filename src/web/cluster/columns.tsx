@@ -5,7 +5,7 @@ import type { Column } from '../parts/List'
 import { say } from '../texts/more'
 import { isClockOff, isDiskFull, isOld, type Member, type Status } from './status'
 
-/** Amber stands only in the field that is wrong, with what to do. */
+/** Only the cell with the problem, and its suggested fix, is highlighted in amber. */
 const soon = (isWrong: boolean): string => (isWrong ? 'soon-word' : '')
 
 export function columnsFor(status: Status): Column<Member>[] {
@@ -92,6 +92,6 @@ function Behind({ member, last }: { readonly member: Member; readonly last: numb
 
 const signed = (value: number): string =>
   `${value > 0 ? '+' : value < 0 ? '−' : ''}${count(Math.abs(Math.round(value)))}`
-/** With a digit behind the point below 100. */
+/** One decimal place below 100 GB. */
 const gigabytes = (bytes: number): string =>
   bytes < 1e11 ? tenths(bytes / 1e9) : count(Math.round(bytes / 1e9))

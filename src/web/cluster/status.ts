@@ -1,4 +1,4 @@
-// What a node knows of its cluster, and what follows from it: how many more nodes may fail.
+// The cluster status as one node sees it, and the number of further failures the cluster can tolerate.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { say } from '../texts/more'
@@ -16,7 +16,7 @@ export type Member = {
   readonly program: string | null
   readonly history_conflict: 'forgot' | 'another-history' | null
   readonly held: string | null
-  /** Of its machine; null, as what follows, when it has not answered. */
+  /** The machine's name. This and the fields below are null if the node did not respond. */
   readonly name: string | null
   readonly heard_ms: number | null
   readonly clock_offset_ms: number | null
@@ -28,7 +28,7 @@ export type Status = {
   readonly leader_id: number | null
   readonly last_index: number
   readonly members: readonly Member[]
-  /** The node that was asked is no member any more. */
+  /** The responding node is no longer a member. */
   readonly removed: boolean
   readonly clock: {
     readonly clocks_ahead_seconds: number | null
@@ -42,7 +42,7 @@ const CHANGING_MS = 700
 
 export const statusKey = ['cluster']
 
-/** undefined: not known yet. */
+/** undefined while loading. */
 export function useStatus(): Status | undefined {
   return useQuery({
     queryKey: statusKey,
@@ -54,13 +54,13 @@ export function useStatus(): Status | undefined {
 export const isMoving = ({ role, leaving }: Member): boolean => role === 'learner' || leaving
 const isChanging = (status: Status | undefined): boolean => status?.members.some(isMoving) === true
 
-/** How many of so many voters may fail, and the rest still decides. */
+/** How many voters can fail without losing quorum. */
 export const bears = (voters: number): number => Math.floor((voters - 1) / 2)
 
 export const votersOf = ({ members }: Status): readonly Member[] =>
   members.filter(({ role }) => role !== 'learner')
 
-/** Whether one more may fail: the first line of the page. */
+/** The page's headline: whether the cluster can tolerate another failure. */
 export function sentenceOf(status: Status): string {
   const voters = votersOf(status)
   const silent = voters.filter(({ active }) => active === false)
@@ -84,7 +84,7 @@ export const isClockOff = ({ clock_offset_ms: off }: Member): boolean =>
 export const isDiskFull = ({ disk_used_bytes: used, disk_total_bytes: all }: Member): boolean =>
   used != null && all != null && used / all > DISK_FULL
 
-/** Older than another node's: it is to be updated. */
+/** Whether the node runs an older version than another member and needs an upgrade. */
 export function isOld({ program }: Member, { members }: Status): boolean {
   const compare = new Intl.Collator('en', { numeric: true }).compare
   return (
@@ -92,7 +92,7 @@ export function isOld({ program }: Member, { members }: Status): boolean {
   )
 }
 
-/** The worst thing there is beside nodes that are missing; undefined = nothing. */
+/** The most serious problem other than unreachable nodes, if any. */
 export function worstOf(status: Status): string | undefined {
   const { members, clock } = status
   const conflict = members.find(({ history_conflict }) => history_conflict !== null)

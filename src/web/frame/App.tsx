@@ -10,7 +10,7 @@ import { NetworkPage, placeOf } from './pages'
 import { SignInDialog, SignInPage } from './SignIn'
 import { Trouble } from './Trouble'
 
-/** For people who have a link, and no account. */
+/** Opened through a public link, with no account needed. */
 const SharedPage = lazy(async () => ({
   default: (await import('../sharing/SharedPage')).SharedPage,
 }))

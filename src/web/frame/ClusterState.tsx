@@ -7,7 +7,7 @@ import { t } from '../look/words'
 
 const ASK_EVERY_MS = 15_000
 
-/** How many nodes there are, and whether one of them is missing. */
+/** Shows the node count and whether any node is unreachable. */
 export function ClusterState(): ReactNode {
   const isAnswering = trouble.use() === null
   const mode = useSession()?.mode

@@ -1,4 +1,4 @@
-// What is around every page: places to go, the search, the state of the cluster, light or dark, oneself.
+// The layout around every page: navigation, search, cluster health, theme switch and user menu.
 import { ActionIcon, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { Icon } from '../look/Icon'

@@ -8,7 +8,7 @@ import { useScreen } from '../look/screen'
 import { t } from '../look/words'
 import { placeOf, places } from './pages'
 
-/** On top; on a phone at the bottom, where some are behind "More". */
+/** The main navigation, at the top. On a phone it is at the bottom, with some pages under "More". */
 export function Places(): ReactNode {
   const { path } = usePlace()
   const isPhone = useScreen('phone')

@@ -1,4 +1,4 @@
-// The sign-in: a page of its own at first; over the page where a session ends in the middle of something.
+// The sign-in form: a full page at first, and a dialog when the session expires during use.
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { signInWanted } from '../api/call'
@@ -17,7 +17,7 @@ export function SignInPage(): ReactNode {
   )
 }
 
-/** What is below it stays as it was, and goes on when somebody is signed in. */
+/** The page underneath keeps its state, and its requests resume after sign-in. */
 export function SignInDialog(): ReactNode {
   const answer = signInWanted.use()
   const dialog = useRef<HTMLDialogElement>(null)

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { trouble } from '../api/call'
 import { t } from '../look/words'
 
-/** Why everything waits: the node is silent, or the cluster cannot decide. */
+/** A banner that explains stalled requests: the node is unreachable or the cluster is unavailable. */
 export function Trouble(): ReactNode {
   const why = trouble.use()
   if (!why) return null

@@ -1,4 +1,4 @@
-// The pages one can go to. A new one is an entry here, and its name in texts; its style sheet comes with its component.
+// The route table. To add a page, add an entry here and its name in texts/. Each page imports its own style sheet.
 import { type ComponentType, lazy } from 'react'
 import type { Permission } from '../api/types'
 import type { IconName } from '../look/Icon'
@@ -7,17 +7,17 @@ import type { TextKey } from '../look/words'
 import { NetworksPage } from '../networks/NetworksPage'
 
 type Place = {
-  /** The first part of its address below /ui/. */
+  /** The first path segment after /ui/. */
   readonly to: string
   readonly name: TextKey
   readonly Page: ComponentType<PageProps>
-  /** With one it stands in the bar of a phone, which has room for three; the others are under "More". */
+  /** Pages with an icon appear in the phone's navigation bar, which fits three. The others go under "More". */
   readonly icon?: IconName
-  /** Who may not do this does not see it. */
+  /** Hidden from users without this permission. */
   readonly needs?: Permission
 }
 
-/** Its code is fetched when somebody goes there. */
+/** Loads the page's code on the first visit. */
 function later(load: () => Promise<ComponentType<PageProps>>): ComponentType<PageProps> {
   return lazy(async () => ({ default: await load() }))
 }
@@ -61,7 +61,7 @@ export const places: readonly Place[] = [
   },
 ]
 
-/** Not in the bar: another page leads there where somebody uses it. */
+/** Pages left out of the navigation bar. Other pages link to them when the feature is in use. */
 const others: readonly Place[] = [
   {
     to: 'places',
@@ -73,7 +73,7 @@ const others: readonly Place[] = [
 /** One network, at networks/{id}. */
 export const NetworkPage = later(async () => (await import('../addresses/NetworkPage')).NetworkPage)
 
-/** Where an address belongs: what nobody knows is the first page. */
+/** The page for a URL path. Unknown paths fall back to the networks page. */
 export function placeOf(path: string): Place {
   const [first] = path.split('/')
   return [...places, ...others].find(({ to }) => to === first) ?? networks

@@ -15,7 +15,7 @@ const SHOWN_MAX = 50
 
 type Props = { readonly deed: Deed; readonly onClose: () => void }
 
-/** All that one request did, field by field. */
+/** Shows everything that one request changed, field by field. */
 export function DeedPanel({ deed, onClose }: Props): ReactNode {
   const { first, entries } = deed
   const mayChange = useMay('update')

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { type TextKey, t, when } from '../look/words'
 import { type Difference, differencesOf, type Entry } from './entry'
 
-/** Fields that have a name elsewhere in the console; others are shown as the API calls them. */
+/** Labels used elsewhere in the console. Other fields are shown under their API names. */
 const names: { readonly [field: string]: TextKey } = {
   hostname: 'hostName',
   mac_address: 'mac',
@@ -26,14 +26,14 @@ const TIME = /^\d{4}-\d\d-\d\dT/
 
 type Props = {
   readonly entry: Entry
-  /** In a row there is room for so many. */
+  /** Maximum number of fields to show in a table row. */
   readonly most?: number
 }
 
-/** What was there before, struck, and what is there now. */
+/** Shows old values struck through, next to the new ones. */
 export function Differences({ entry, most }: Props): ReactNode {
   const all = differencesOf(entry)
-  // Of what is new, the row says its name already.
+  // A row shows no fields for a new entity, since it already shows the name.
   const shown = most === undefined ? all : entry.old_values ? all.slice(0, most) : []
   return shown.map(difference => <Line key={difference.field} {...difference} />)
 }

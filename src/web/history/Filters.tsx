@@ -1,4 +1,4 @@
-// Which changes one wants to see. They stand in the address of the page, so that it can be sent to somebody.
+// History filters. They are kept in the URL, so a filtered view can be shared.
 import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useId, useState } from 'react'
@@ -12,7 +12,7 @@ import { Choice } from '../parts/Form'
 import { say } from '../texts/more'
 import { type Entry, kinds } from './entry'
 
-/** Names in the address of the page, and in the question to the node. */
+/** Maps the page's URL parameters to API parameters. */
 const asked = {
   person: 'user_id',
   kind: 'entity_type',
@@ -22,7 +22,7 @@ const asked = {
   vrf: 'vrf',
 } as const
 
-/** @returns the query of the audit log */
+/** @returns the query string for the audit log API */
 export function questionOf(query: URLSearchParams): string {
   const question = new URLSearchParams()
   for (const [name, field] of Object.entries(asked)) {
@@ -33,7 +33,7 @@ export function questionOf(query: URLSearchParams): string {
 }
 
 const DEFAULT_VRF = 'default'
-/** Of thousands; more letters find fewer. */
+/** Limits the suggestions, as there may be thousands of networks. Typing narrows them down. */
 const NETWORKS_SHOWN = 30
 
 type Props = {
@@ -57,7 +57,7 @@ export function Filters({ query, entries }: Props): ReactNode {
       else next.set(field, wanted)
     go(`history?${next}`, { instead: true })
   }
-  /** In the VRF that has it. */
+  /** Also selects a VRF that has the network, preferring the default VRF. */
   const setNetwork = (wanted: string): void => {
     const having = networks.filter(network => network.cidr === wanted).map(({ vrf }) => vrf)
     const [vrf = DEFAULT_VRF] = having.includes(DEFAULT_VRF) ? [] : having
@@ -120,7 +120,7 @@ export function Filters({ query, entries }: Props): ReactNode {
   )
 }
 
-/** All users, for who may see them; others choose among those who have done something lately. */
+/** Admins can choose any user. Others can choose only users who appear in the loaded entries. */
 function usePeople(entries: readonly Entry[]): (readonly [id: string, name: string])[] {
   const isAdmin = useMay('admin')
   const { data } = useQuery({

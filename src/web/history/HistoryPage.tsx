@@ -1,4 +1,4 @@
-// Who changed what: the latest on top, with what was there before. What can be, is taken back here.
+// The audit log: who changed what, newest first, with previous values and undo where possible.
 import './history.css'
 import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'

@@ -5,9 +5,9 @@ import type { MoreKey } from '../texts/more-en'
 export type Values = Readonly<Record<string, unknown>>
 export type Entry = {
   readonly id: number
-  /** All that one request did has the same one. */
+  /** Shared by all entries from the same request. */
   readonly revision: number
-  /** The node may take it back. */
+  /** Whether the node can undo this change. */
   readonly can_undo: boolean
   readonly user_id: number | null
   readonly user_name: string
@@ -20,20 +20,20 @@ export type Entry = {
   readonly created_at: string
 }
 
-/** What one person did at once, by one request or many; sign-ins in a row are one, too. */
+/** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type Deed = {
   readonly revision: number
   readonly first: Entry
   readonly entries: readonly Entry[]
 }
 
-/** Of the same thing done to several, one after the other. */
+/** The longest gap between similar entries that are still grouped together. */
 const PAUSE_MS = 2_000
 
 /** @param entries newest first */
 export function deedsOf(entries: readonly Entry[]): Deed[] {
   const deeds: Deed[] = []
-  // Two changes of one thing are two deeds: each is taken back by itself.
+  // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let touched = new Set<string>()
   for (const entry of entries) {
     const { revision } = entry
@@ -63,7 +63,7 @@ const isAlike = (one: Entry, other: Entry): boolean =>
 const isSoonAfter = (earlier: Entry, later: Entry): boolean =>
   Date.parse(later.created_at) - Date.parse(earlier.created_at) <= PAUSE_MS
 
-/** What the console calls the things of the audit log. */
+/** Labels for the audit log's entity types. */
 export const kinds = {
   subnet: 'kindNetwork',
   ip: 'kindAddress',
@@ -123,17 +123,17 @@ export const kindOf = ({ entity_type: type }: Entry): string =>
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** There is one of them, or one for each person. */
+/** Types that need no name, as there is only one per system or per user. */
 const only = new Set(['system_config', 'preferences'])
 
-/** What it is known by: its address, its name. */
+/** The entity's display name, such as its address or name. */
 export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
   const said = after ?? before ?? {}
   if (only.has(type)) return ''
   if (type === 'user') return text(said.username)
   const { ip_address: ip, end_ip_address: end, allocated_cidr: cidr } = said
-  // Of a reservation, which may be of a whole network.
+  // A reservation may cover a whole network.
   const whole = text(cidr) || (type === 'ip' && text(said.network))
   if (ip) return whole || (end ? `${ip}–${end}` : text(ip))
   const names = [
@@ -151,7 +151,7 @@ export function nameOf(entry: Entry): string {
   return text(said.alert_message) || text(said.description) || String(id)
 }
 
-/** Whom or what it is for, where its name does not say so. */
+/** A secondary label, such as the hostname or owner; empty if it would repeat the name. */
 export function aliasOf(entry: Entry): string {
   const { old_values: before, new_values: after } = entry
   const { hostname, assigned_to: owner, pool_name: pool, description } = after ?? before ?? {}
@@ -159,14 +159,14 @@ export function aliasOf(entry: Entry): string {
   return alias === nameOf(entry) ? '' : alias
 }
 
-/** Addresses and numbers are set in the font that is made for them. */
+/** The CSS class for a name: monospace for addresses and numbers. */
 export const looksOf = (name: string): string =>
   /^[\da-f.:/–-]*\d[\da-f.:/–-]*$/i.test(name) ? 'mono' : ''
 
-/** They did it to nobody but themselves. */
+/** Sign-in entries have no subject other than the user. */
 export const isOwnSignIn = ({ action }: Entry): boolean => action.startsWith('LOGIN')
 
-/** Where it can be looked at. */
+/** Path of the entity's page, if it has one. */
 export function placeOf({ entity_type: type, entity_id: id, new_values: after }: Entry) {
   if (type === 'subnet' && after) return `networks/net-${id}`
   const { ip_address: ip, subnet_id: network } = after ?? {}
@@ -179,7 +179,7 @@ export type Difference = {
   readonly after: string
 }
 
-/** Says nothing to anybody, or is said elsewhere. */
+/** Fields that mean nothing to users or are shown elsewhere. */
 const unsaid = new Set([
   ...['id', 'revision', 'created_at', 'updated_at', 'vrf_id', 'subnet_id', 'pool_id', 'network_id'],
   ...['entity_type', 'former_mac_addresses', 'created_by', 'allocated_by', 'allocated_at', 'uid'],

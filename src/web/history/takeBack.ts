@@ -1,5 +1,5 @@
-// What was done is taken back: by the node where it can, a whole request at once, or by doing the opposite. Either way only while
-// nobody has changed it since.
+// Undoes a change: the node reverts the whole request if it can, and otherwise the console sends the inverse request.
+// Either way, this works only if the entity has not changed since.
 import { call } from '../api/call'
 import type { Deed, Entry, Values } from './entry'
 
@@ -8,10 +8,10 @@ type Request = {
   readonly path: string
   readonly body?: object
 }
-/** @returns null where there is nothing to go back to */
+/** @returns null if there is nothing to revert */
 type Opposite = (entry: Entry, before: Values, after: Values) => Request | null
 
-/** Of what the node does not take back itself. */
+/** Inverse requests for the changes that the node cannot undo itself. */
 const opposites: { readonly [deed: string]: Opposite } = {
   'subnet CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/v1/networks/net-${id}` }),
   'tag CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/tags/${id}` }),
@@ -56,7 +56,7 @@ function oppositeOf(entry: Entry): Request | null {
 export const canTakeBack = ({ entries }: Deed): boolean =>
   entries.every(entry => entry.can_undo || oppositeOf(entry) !== null)
 
-/** The last first. @throws Refusal where somebody has changed it since */
+/** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
 export async function takeBack({ entries }: Deed): Promise<void> {
   const undone = new Set<number>()
   for (const entry of [...entries].reverse()) {

@@ -1,4 +1,4 @@
-// The list grows at its end as one scrolls, and at its beginning as things happen; never under the pointer.
+// Appends older entries on scroll and prepends new ones live, but never shifts rows under the pointer.
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { call } from '../api/call'
@@ -10,16 +10,19 @@ const OLDER_SIZE = 100
 const NEWEST_SIZE = 50
 
 export type Changes = {
-  /** undefined: not known yet. */
+  /** undefined while loading. */
   readonly deeds: readonly Deed[] | undefined
-  /** So many more have come, which are not in `deeds` as long as somebody reads. */
+  /** Number of new entries withheld from `deeds` while the user is reading. */
   readonly waiting: number
   readonly showWaiting: () => void
-  /** undefined: there are no older ones. */
+  /** Loads older entries; undefined if there are none or they are already loading. */
   readonly more: (() => void) | undefined
 }
 
-/** @param filter the query of the audit log @param isRead somebody reads: what is new waits */
+/**
+ * @param filter the query string for the audit log API
+ * @param isRead whether the user is reading, in which case new entries are withheld
+ */
 export function useChanges(filter: string, isRead: boolean): Changes {
   const ask = (page: number, size: number, signal: AbortSignal): Promise<Page> =>
     call('GET', `api/audit-logs?${filter}&page=${page}&size=${size}`, undefined, { signal })
@@ -31,7 +34,7 @@ export function useChanges(filter: string, isRead: boolean): Changes {
       pages.length < last.pagination.pages ? pages.length + 1 : undefined,
     placeholderData: keepPreviousData,
   })
-  // The feed of changes has this one asked again, whatever has changed.
+  // The change feed invalidates this query on every change.
   const newest = useQuery({
     queryKey: ['history', 'audit', filter],
     queryFn: ({ signal }) => ask(1, NEWEST_SIZE, signal),
@@ -47,7 +50,7 @@ export function useChanges(filter: string, isRead: boolean): Changes {
     if (!isRead) setSeen(latest)
   }, [isRead, latest])
   const { refetch } = older
-  // More has happened than the newest page holds.
+  // There may be more new entries than fit in the newest page.
   const isGap = fresh.length === NEWEST_SIZE
   useEffect(() => {
     if (isGap) void refetch()

@@ -1,4 +1,4 @@
-// Drop a file, see what it would change, put right what is refused, import it, and take it back.
+// The import flow: upload a file, preview the changes, fix refused rows, apply, and undo if needed.
 import './import.css'
 import type { ReactNode } from 'react'
 import type { PageProps } from '../look/route'

@@ -24,7 +24,7 @@ import { Rows } from './Rows'
 
 const LOOK_MS = 400
 
-/** What a file would change, and after that what it has changed. */
+/** An import's preview, or its result once applied. */
 export function OneImport({ id }: { readonly id: string }): ReactNode {
   const [shown, setShown] = useState<Result | null>(null)
   const { data: one, isError } = useQuery({

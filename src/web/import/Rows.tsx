@@ -1,4 +1,5 @@
-// The rows of a file as it has them: what a column means stands in its head, what changes is struck, what is refused can be mended.
+// The file's rows as a table. Headers show the column mapping, replaced values are struck through, and refused rows can
+// be corrected in place.
 import { type ReactNode, useRef } from 'react'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
@@ -14,7 +15,7 @@ import {
   useWanted,
 } from './imports'
 
-/** What people may make of a column, in this order. */
+/** The fields that a column can map to, in menu order. */
 const uses = [
   'address',
   'network',
@@ -37,7 +38,7 @@ const uses = [
 type Use = (typeof uses)[number]
 const isUse = (use: string): use is Use => (uses as readonly string[]).includes(use)
 
-/** The column in which the fault of a refused row is, the first that is there. */
+/** The column to flag in a refused row, by row type. The first one that the file has is used. */
 const faulty: { readonly [type: string]: readonly string[] } = {
   network: ['network', 'address'],
   number: ['vlan'],
@@ -46,7 +47,7 @@ const faulty: { readonly [type: string]: readonly string[] } = {
 
 type Props = {
   readonly one: Import
-  /** null: all. */
+  /** null shows all rows. */
   readonly result: Result | null
   readonly mayChange: boolean
 }
@@ -113,7 +114,7 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
   )
 }
 
-/** A phone has no heads of columns: what they mean is said above the rows. */
+/** Phones show no table header, so the column mapping goes above the rows. */
 function Meanings({ columns }: Pick<Import, 'columns'>): ReactNode {
   return (
     <details className="meanings">
@@ -131,11 +132,11 @@ function Meanings({ columns }: Pick<Import, 'columns'>): ReactNode {
 
 type HeadProps = {
   readonly column: Column
-  /** Somebody may say what it means. */
+  /** Whether the user can change the mapping. */
   readonly isOpen: boolean
 }
 
-/** Theirs above, ours below. */
+/** The file's column title, above the field it maps to. */
 function Head({ column, isOpen }: HeadProps): ReactNode {
   const { title } = column
   const use = useWanted().columns[title] ?? column.use ?? 'none'
@@ -177,7 +178,7 @@ function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
       : (faulty[row.type] ?? ['address']).find(use => columns.some(one => one.use === use))
   const changeOf = ({ title, use }: Column) =>
     row.changes.find(({ field }) => field === use || (use === 'field' && field === title))
-  // What no column shows is said below the first.
+  // If no column shows the change, the reason goes under the faulty column or else the first mapped one.
   const isToldInPlace = row.changes.length > 0 && columns.some(column => changeOf(column))
   return columns.map((column, at) => {
     const { title, use } = column
@@ -238,7 +239,7 @@ function Mend({ title, text, onMend }: MendProps): ReactNode {
   )
 }
 
-/** What stands in no row of a table. */
+/** Shows an entry that did not come from a table row. */
 function Plain({ row, span }: { readonly row: Row; readonly span: number }): ReactNode {
   return (
     <>

@@ -1,4 +1,4 @@
-// What the node knows of imports, and the file, which stays in this page: changed choices send it again.
+// Import types and API calls. The browser keeps the file and uploads it again whenever an option changes.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { makeStore } from '../api/store'
@@ -57,14 +57,14 @@ export type Choices = {
 
 const nothing: Choices = { columns: {}, cells: [] }
 
-/** Of one import; after a reload of the page it is gone, and the import can only be done as it is. */
+/** One import's file and options. A reload loses them, after which the plan can only be applied as it is. */
 type Sent = { readonly id: string; readonly file: File; readonly choices: Choices }
 export const sent = makeStore<Sent | null>(null)
 
 export const isUnderWay = ({ state }: Import): boolean =>
   state === 'applying' || state === 'undoing'
 
-/** Plans it, and goes to the plan. @throws Refusal when it is no file that can be read */
+/** Uploads the file for planning and opens the preview. @throws Refusal if the file cannot be parsed */
 export async function send(file: File, choices: Choices = nothing): Promise<void> {
   const form = new FormData()
   form.set('file', file, file.name)
@@ -73,21 +73,21 @@ export async function send(file: File, choices: Choices = nothing): Promise<void
   const planned = await call<Import>('POST', 'api/v1/imports', form)
   client.setQueryData(['import', planned.id], planned)
   const isAgain = before?.file === file
-  // At once: in between the page would be that of a plan that nobody can change.
+  // Do both in the same tick, or the page would briefly show a read-only plan.
   sent.set({ id: planned.id, file, choices })
   go(`import/${planned.id}`, { instead: isAgain })
-  // The plan that it replaces is of no use to anybody.
+  // Delete the superseded plan.
   if (isAgain) void forget(before.id)
   void client.invalidateQueries({ queryKey: ['imports'] })
 }
 
-/** Choices that the node has not answered yet. */
+/** Option changes still waiting for the node's response. */
 const wanted = makeStore(nothing)
 export const useWanted = wanted.use
 export const useIsPlanning = (): boolean => wanted.use() !== nothing
 let last: Promise<unknown> = Promise.resolve()
 
-/** One more choice for the same file; somebody may make the next one before this is answered. */
+/** Replans the file with a changed option. Calls are queued, as the user may change another before the response. */
 export function choose(change: Partial<Choices>): void {
   const all = join(wanted.get(), change)
   wanted.set(all)
@@ -120,14 +120,14 @@ async function forget(id: string): Promise<void> {
   await call('DELETE', `api/v1/imports/${id}`).catch(() => undefined)
 }
 
-/** The rows that were refused as a table, with the reason in its last column: to be put right and sent again. */
+/** Downloads the refused rows as CSV, with the reason in the last column, so they can be fixed and reimported. */
 export async function saveRefused({ id, name, columns }: Import): Promise<void> {
   const rows = await call<Row[]>('GET', `api/v1/imports/${id}/rows?result=refused`)
   const head = columns.length > 0 ? columns.map(({ title }) => title) : ['value']
   const lines = rows.map(({ cells, value, reason }) => [...(cells ?? [value]), reason ?? ''])
   const text = [[...head, 'reason'], ...lines].map(line => line.map(quoted).join(',')).join('\r\n')
   const link = document.createElement('a')
-  // The mark tells spreadsheet programs that it is UTF-8.
+  // The byte order mark tells spreadsheet programs that the file is UTF-8.
   link.href = URL.createObjectURL(new Blob(['\ufeff', text], { type: 'text/csv' }))
   link.download = `refused-${(name ?? 'import').replace(/\.\w+$/, '')}.csv`
   link.click()
