@@ -21,11 +21,11 @@ import { theme } from './look/theme'
 import { preferredLanguage, speak } from './look/words'
 import { askEarly } from './networks/forest'
 
-// Pages that are made of the networks need them first.
+// Prefetch the network tree for the pages that depend on it.
 if (/^(?:networks|overview|$)/.test(currentPlace().path)) void askEarly()
 await speak(preferredLanguage())
 createRoot(document.getElementById('page') as HTMLElement).render(
-  // Its variables are in mantine.css: a style element written by a script would need a hole in the page's policy.
+  // Mantine's variables are in mantine.css, because an injected style element would need a CSP exception.
   <MantineProvider
     theme={theme}
     defaultColorScheme="auto"

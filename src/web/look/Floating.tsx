@@ -5,17 +5,17 @@ const GAP = 8
 const MARGIN = 8
 
 type Props = {
-  /** Finds the element that it stands below, or above where there is no room. */
+  /** Returns the anchor element. The popover opens below it, or above if there is no room. */
   readonly anchor: () => Element | null
   readonly label: string
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
-/** A small form beside what it speaks of. Escape closes it; a press elsewhere does not, since something may be typed in it. */
+/** A popover for a small form. Escape closes it; clicking outside does not, so input is not lost. */
 export function Floating({ anchor, label, onClose, children }: Props): ReactNode {
   const box = useRef<HTMLDivElement>(null)
-  // Asked before a field in it takes the focus.
+  // Read during the first render, before a field inside takes focus.
   const [before] = useState(() => document.activeElement as HTMLElement | null)
   useLayoutEffect(() => {
     const element = box.current

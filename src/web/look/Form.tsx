@@ -1,4 +1,4 @@
-// What all forms share: sent once at a time, the node's words where it refuses, and the buttons at the end.
+// Shared form logic: one submission at a time, the node's error message, and the button row.
 import { Button } from '@mantine/core'
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
@@ -8,13 +8,13 @@ import { t } from './words'
 type Sending = {
   readonly refusal: Refusal | undefined
   readonly isBusy: boolean
-  /** For the form. */
+  /** The form's onSubmit handler. */
   readonly submit: (event: FormEvent<HTMLFormElement>) => void
-  /** For buttons that do something else. */
+  /** Runs a secondary button's action with the same busy and error handling. */
   readonly run: (work: () => Promise<void>) => Promise<void>
 }
 
-/** @param work what was typed is in `said`; a Refusal that it throws is kept to be shown, and the form stays as it is */
+/** @param work receives the form data; if it throws a Refusal, that is stored for display and the input is kept */
 export function useSending(work: (said: FormData) => Promise<void>): Sending {
   const [refusal, setRefusal] = useState<Refusal>()
   const [isBusy, setBusy] = useState(false)
@@ -40,14 +40,14 @@ export function useSending(work: (said: FormData) => Promise<void>): Sending {
 }
 
 type Props = {
-  /** What Enter does, as the button says it. */
+  /** The submit button's label. */
   readonly action: ReactNode
   readonly isBusy: boolean
   readonly onCancel?: (() => void) | undefined
   readonly icon?: ReactNode
-  /** In one line with the fields: a cross says "Cancel". */
+  /** For inline forms: shows a cross instead of "Cancel". */
   readonly isBrief?: boolean
-  /** More buttons. */
+  /** Extra buttons. */
   readonly children?: ReactNode
 }
 
@@ -70,7 +70,7 @@ export function FormButtons(props: Props): ReactNode {
 
 export const textOf = (said: FormData, name: string): string => String(said.get(name) ?? '').trim()
 
-/** "web, production" */
+/** Splits a comma-separated list, such as "web, production". */
 export function wordsIn(text: string): string[] {
   return text
     .split(/[,，]/)

@@ -1,4 +1,4 @@
-// Drawings after Tabler Icons (MIT), only those that are used: the package has five thousand.
+// Icons based on Tabler Icons (MIT). Only those in use are included, as the package has five thousand.
 import type { ReactNode } from 'react'
 
 const circle = (x: number, y: number, r: number): string =>
@@ -30,7 +30,7 @@ const drawings = {
 export type IconName = keyof typeof drawings
 
 type Props = {
-  /** Or a drawing of one's own, as the path of an icon 24 wide: one that only a single page shows stays with it. */
+  /** An icon name or a 24×24 SVG path, so an icon used by only one page can stay in that page's code. */
   readonly name: IconName | `M${string}`
   readonly size?: number
   readonly className?: string

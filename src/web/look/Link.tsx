@@ -6,7 +6,7 @@ type Props = AnchorHTMLAttributes<HTMLAnchorElement> & {
   readonly children: ReactNode
 }
 
-/** A link within the console. With a key held it opens a tab of its own, as any other. */
+/** A link within the console. Clicks with a modifier key are left to the browser, such as to open a new tab. */
 export function Link({ to, children, ...rest }: Props): ReactNode {
   const follow = (event: MouseEvent): void => {
     if (event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey)

@@ -5,7 +5,7 @@ import { t } from './words'
 
 const queries = client.getQueryCache()
 
-/** Why something in view was never answered; null while it is still on its way. */
+/** The error of an active query that has no data; null while any such query is still loading. */
 function whyNot(): Error | null {
   const missing = queries.findAll({
     type: 'active',
@@ -18,7 +18,7 @@ function whyNot(): Error | null {
 const askAgain = (): Promise<void> =>
   client.refetchQueries({ type: 'active', predicate: ({ state }) => state.status === 'error' })
 
-/** In place of what a page waits for; where the node refuses it, its words. */
+/** A loading placeholder. Shows the node's error message if the request fails. */
 export function Loading(): ReactNode {
   const error = useSyncExternalStore(queries.subscribe, whyNot)
   if (error === null) return <div className="loading" />

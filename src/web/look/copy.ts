@@ -1,4 +1,4 @@
-/** @returns whether it worked: browsers refuse it without a key or a button pressed. */
+/** @returns whether it worked; browsers require a user gesture */
 export async function copy(text: string): Promise<boolean> {
   if (navigator.clipboard) {
     try {
@@ -8,7 +8,7 @@ export async function copy(text: string): Promise<boolean> {
       return false
     }
   }
-  // Without https there is no clipboard but this one.
+  // Fallback for plain HTTP, where navigator.clipboard is unavailable.
   const field = document.createElement('textarea')
   field.value = text
   const before = document.activeElement as HTMLElement | null

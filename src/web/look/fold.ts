@@ -1,2 +1,2 @@
-/** In which texts are compared: lower case, and `é` as one sign, though macOS writes it as two. */
+/** Normalizes text for comparison: lower case and NFC, because macOS writes `é` as two code points. */
 export const fold = (text: string): string => text.toLowerCase().normalize('NFC')

@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react'
 
-/** What a key does on this page. @returns false: nothing, others may have it */
+/** Handlers by key. A handler returns false to leave the event unhandled. */
 type Keys = { readonly [key: string]: () => unknown }
 
-/** Keys of a whole page. They do nothing while somebody types, and where a part of the page has heard them already. */
+/** Page-wide shortcuts. Ignored while the user types in a field, or if a component has already handled the key. */
 export function useKeys(keys: Keys): void {
   const latest = useRef(keys)
   latest.current = keys
   useEffect(() => {
     const listen = (event: KeyboardEvent): void => {
       const { key, target, ctrlKey, metaKey, altKey } = event
-      // Many keyboards have brackets on AltGr, which some systems call Ctrl and Alt.
+      // Many layouts need AltGr for brackets, and some systems report it as Ctrl+Alt.
       const isCommand = (ctrlKey || metaKey || altKey) && !event.getModifierState('AltGraph')
       if (event.defaultPrevented || isCommand || isField(target)) return
       if (document.querySelector('dialog[open], [role="menu"]')) return

@@ -1,4 +1,4 @@
-// Addresses of the pages, below wherever the page lives.
+// Client-side routing, relative to the console's base URL.
 import { useEffect, useState } from 'react'
 import { makeStore } from '../api/store'
 
@@ -8,9 +8,8 @@ export type Place = {
   readonly query: URLSearchParams
 }
 
-/** What every page is given. */
 export type PageProps = {
-  /** What follows the page's own part of the address: "hooks/5" in "settings/hooks/5". */
+  /** The path after the page's own segment: "hooks/5" in "settings/hooks/5". */
   readonly rest: string
 }
 
@@ -26,7 +25,7 @@ addEventListener('popstate', () => place.set(read()))
 export const usePlace = place.use
 export const currentPlace = place.get
 
-/** @param to as in a link: "networks/net-5?a=10.0.0.7" */
+/** @param to a relative URL, such as "networks/net-5?a=10.0.0.7" */
 export function go(to: string, { instead = false } = {}): void {
   const url = new URL(to || '.', document.baseURI)
   if (url.href === location.href) return
@@ -35,7 +34,7 @@ export function go(to: string, { instead = false } = {}): void {
   place.set(read())
 }
 
-/** What somebody types into a filter stands in the address of the page: Back has it again, and whoever the address is sent to. */
+/** Keeps a filter's text in the URL, so Back restores it and links include it. */
 export function useTyped(name: string): readonly [text: string, type: (text: string) => void] {
   const { query } = usePlace()
   const [text, setText] = useState(query.get(name) ?? '')
@@ -45,7 +44,7 @@ export function useTyped(name: string): readonly [text: string, type: (text: str
     const url = new URL(location.href)
     if (next === '') url.searchParams.delete(name)
     else url.searchParams.set(name, next)
-    // Nothing but the filter depends on it, so that nobody else is told at each key.
+    // Only the filter depends on this, so do not notify route subscribers on every keystroke.
     history.replaceState(null, '', url)
   }
   return [text, type]

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 
-/** Widths at which the layout changes; the same as in the style sheets. */
+/** Layout breakpoints. They must match the style sheets. */
 const screens = {
   phone: '(max-width: 720px)',
   narrow: '(max-width: 1039px)',

@@ -1,4 +1,4 @@
-// Mantine dressed in our colours: its variables point at ours (mantine.css), and its buttons take theirs from here.
+// The Mantine theme. mantine.css maps its variables to our colours; button colours are set here.
 import { Button, createTheme, TextInput } from '@mantine/core'
 
 const size = {
@@ -44,7 +44,7 @@ export const theme = createTheme({
         },
       }),
     },
-    // The first item has the focus: an element before it that has it would be no part of a menu.
+    // Focus the first item, because Mantine's focus placeholder is not a valid child of a menu.
     Menu: { defaultProps: { withInitialFocusPlaceholder: false } },
     TextInput: TextInput.extend({ defaultProps: { size: 'xs' } }),
     Checkbox: {

@@ -42,7 +42,7 @@ export async function speak(language: Language): Promise<void> {
 }
 
 /**
- * Texts of a page that is fetched when somebody goes there:
+ * Loads the texts of a lazily loaded page:
  * `export const t = await textsOf(en, { zh: async () => (await import('./zh')).zh })`
  */
 export async function textsOf<T extends Dictionary>(
@@ -135,7 +135,7 @@ const units = [
 /** Beyond this many days, show the date instead of a relative time. */
 const DAYS_AWAY = 14
 
-/** As one would say it: "in 5 hr.", "21 Feb". */
+/** A relative time or a short date: "in 5 hr.", "21 Feb". */
 export function when(time: string): string {
   const away = Date.parse(time) - now()
   const [unit, size] = units.find(([, length]) => Math.abs(away) >= 1.5 * length) ?? units[2]

@@ -1,4 +1,4 @@
-// Only the fields that are ticked are changed, in all rows alike; typing ticks a field.
+// The bulk edit form. Only ticked fields are applied to the selected rows; typing in a field ticks it.
 import { Checkbox } from '@mantine/core'
 import { type ReactNode, useId, useState } from 'react'
 import { wordsIn } from '../look/Form'

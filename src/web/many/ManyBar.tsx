@@ -1,4 +1,4 @@
-// What can be done with all rows that are ticked. A list shows it below itself; it is not there while nothing is ticked.
+// The bulk action bar below a list. Hidden while no rows are selected.
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useMay } from '../api/session'
@@ -14,7 +14,7 @@ export function ManyBar({ kind }: { readonly kind: Kind }): ReactNode {
   const selection = useSelection()
   const [isEditing, setEditing] = useState(false)
   const [mayEdit, mayRelease] = [useMay('update'), useMay('release')]
-  // What is ticked in one list means nothing in the next.
+  // Clear the selection on unmount, so it does not carry over to another list.
   useEffect(() => clearSelection, [])
   const ids = [...(selection.kind === kind ? selection.ids : [])]
   const n = ids.length

@@ -6,16 +6,16 @@ import { clearSelection, type Kind, selectAll, toggle, useSelection } from './se
 
 type Props = {
   readonly kind: Kind
-  /** Of the network, or of the allocation. */
+  /** A network or allocation id. */
   readonly id: string
-  /** What stands in the row, for who does not see it. */
+  /** The row's label for screen readers. */
   readonly name: string
-  /** Ids of all rows as they are shown: a press with Shift takes those between. */
+  /** All row ids in display order, for selecting a range with Shift-click. */
   readonly order?: readonly string[]
   readonly tabIndex?: number
 }
 
-/** At the beginning of a row; seen when the pointer is there, and as long as anything is chosen. */
+/** A row's checkbox. Visible on hover and whenever any row is selected. */
 export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode {
   const { kind: chosen, ids } = useSelection()
   const mayChange = useMay('update')
@@ -37,11 +37,11 @@ export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode
 type AllProps = {
   readonly kind: Kind
   readonly ids: readonly string[]
-  /** What all of them are called. */
+  /** The label for screen readers. */
   readonly name: string
 }
 
-/** In the head of the list: all that it shows. */
+/** The header checkbox, which selects all listed rows. */
 export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
   const { kind: chosen, ids: selected } = useSelection()
   const mayChange = useMay('update')
@@ -61,7 +61,7 @@ export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
 
 const ManyBar = lazy(async () => ({ default: (await import('./ManyBar')).ManyBar }))
 
-/** Below a list: what can be done with all that is chosen in it. */
+/** Lazily loads the bulk action bar once a row is selected. */
 export function Chosen({ kind }: { readonly kind: Kind }): ReactNode {
   const selection = useSelection()
   if (selection.kind !== kind || selection.ids.size === 0) return null

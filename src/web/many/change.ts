@@ -1,4 +1,4 @@
-// The same change to many networks or addresses: all of them, or none.
+// Applies the same change to many networks or addresses, atomically for up to STEPS_MAX rows.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -12,7 +12,7 @@ type Row = Values & {
   readonly revision: number
   readonly tags: readonly string[]
 }
-/** With its revision: what somebody has changed meanwhile is not overwritten. */
+/** Includes the revision, so concurrent edits are not overwritten. */
 type Change = { readonly id: string; readonly revision: number; readonly set: Values }
 type Step = { readonly [name: string]: Values }
 
@@ -24,12 +24,12 @@ export type Wanted = {
 
 const paths = { network: 'api/v1/networks', address: 'api/v1/allocations' } as const
 const updates = { network: 'update_network', address: 'update' } as const
-/** So many questions are under way at once. */
+/** Maximum concurrent requests. */
 const AT_ONCE = 6
-/** What the node takes in one step; more are several, each whole. */
+/** The most steps the node accepts in one transaction. Larger changes are split into several transactions. */
 const STEPS_MAX = 400
 
-/** @throws Refusal, and nothing is changed */
+/** @throws Refusal; the refused transaction changes nothing, but earlier ones stay applied */
 export async function changeMany(
   kind: Kind,
   ids: readonly string[],
@@ -56,7 +56,7 @@ export async function changeMany(
   })
 }
 
-/** Only what is not so already. */
+/** Only the fields that differ from the row's current values. */
 function changesOf(row: Row, { set, addTags, removeTags }: Wanted): Values {
   const changed = Object.entries(set).filter(([name, value]) => (row[name] ?? null) !== value)
   const tags = [...new Set([...row.tags, ...addTags])].filter(tag => !removeTags.includes(tag))
@@ -83,7 +83,7 @@ async function run(steps: readonly Step[]): Promise<readonly Row[]> {
   return results
 }
 
-/** In the order of the ids. */
+/** Returns the rows in the order of `ids`. */
 async function readAll(kind: Kind, ids: readonly string[]): Promise<readonly Row[]> {
   const rows: Row[] = []
   let next = 0

@@ -1,4 +1,4 @@
-// What somebody has ticked in a list of networks or of addresses: one kind at a time.
+// The rows selected in a list: either networks or addresses, never both.
 import { makeStore } from '../api/store'
 
 export type Kind = 'network' | 'address'
@@ -14,10 +14,10 @@ const selection = makeStore<Selection>(nothing)
 export const useSelection = selection.use
 export const clearSelection = (): void => selection.set(nothing)
 
-/** The last that was ticked: with Shift all rows between it and the next are, too. */
+/** The last row toggled, which is where a Shift-click range starts. */
 let last: string | undefined
 
-/** @param order ids of all rows, for a press with Shift */
+/** @param order all row ids, passed only for a Shift-click */
 export function toggle(kind: Kind, id: string, order?: readonly string[]): void {
   const before = selection.get()
   const ids = new Set(before.kind === kind ? before.ids : [])

@@ -8,10 +8,10 @@ import { gradientOf } from './strip'
 import { TakeForm } from './TakeForm'
 import type { Branch, Gap, Network } from './tree'
 
-/** Fewer parts have no room for a whole CIDR. */
+/** The fewest grid columns that fit a full CIDR label. */
 const WIDE = 4
 
-/** The networks inside, to scale, and the free blocks between them: each is a way to it. */
+/** A clickable map of the child networks and the free blocks between them, drawn to scale. */
 export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
   const parts = useMemo(() => planOf(branch), [branch])
   const [taking, setTaking] = useState<Gap>()
@@ -80,7 +80,7 @@ function PartCell({ part, onTake }: CellProps): ReactNode {
   )
 }
 
-/** Read out as a whole, also where only a part of it has room. */
+/** Screen readers get the full CIDR even when the visible label is shortened. */
 function Place({ cidr, isWide }: { readonly cidr: string; readonly isWide: boolean }): ReactNode {
   if (isWide) return <span className="mono">{cidr}</span>
   return (
@@ -96,7 +96,7 @@ function Place({ cidr, isWide }: { readonly cidr: string; readonly isWide: boole
 const nameOf = ({ network }: { readonly network: Network }): string =>
   `${network.cidr} ${network.name}`
 
-/** The part of the address in which neighbours differ: "64" of 10.64.0.0/16. */
+/** The octet or group that distinguishes a network from its neighbours: "64" for 10.64.0.0/16. */
 function shortOf(cidr: string): string {
   const [address = '', length = ''] = cidr.split('/')
   if (address.includes(':')) return address.replace(/::$/, '').split(':').at(-1) ?? ''

@@ -1,4 +1,4 @@
-// What is said of a network, and its end.
+// The form that edits or deletes a network.
 import { Button, TextInput } from '@mantine/core'
 import { lazy, type ReactNode, Suspense, useCallback, useRef, useState } from 'react'
 import { useMay } from '../api/session'
@@ -50,7 +50,7 @@ type Props = { readonly network: Network; readonly onClose: () => void }
 function Form({ network, onClose }: Props): ReactNode {
   const { cidr, id } = network
   const form = useRef<HTMLFormElement>(null)
-  // As it was when the form opened: what others change meanwhile was not typed here.
+  // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
   const own = useOwnValues(id)
   const [isEnding, setEnding] = useState(false)

@@ -3,7 +3,7 @@ import { useMay } from '../api/session'
 import { t } from '../look/words'
 import { NewNetworkForm } from './NewNetworkForm'
 
-/** What an empty system shows: what to do first, and where. */
+/** The empty state, which prompts the user to create a network. */
 export function FirstNetwork(): ReactNode {
   const mayCreate = useMay('update')
   return (

@@ -4,10 +4,10 @@ import { fullnessOf, gradientOf, isNearlyFull } from './strip'
 import type { Branch } from './tree'
 
 const ALMOST = 95
-/** From there on a share of the addresses says nothing: an IPv6 /64 is always empty. */
+/** Above this many free addresses, show a count instead of a percentage: an IPv6 /64 always looks empty. */
 const TOO_LARGE = 2 ** 32
 
-/** The strip of a network, and how full it is. */
+/** A network's usage bar and utilization. */
 export function Fullness({ branch }: { readonly branch: Branch }): ReactNode {
   const { network, children } = branch
   const full = fullnessOf(branch)

@@ -5,7 +5,7 @@ import { textOf, wordsIn } from '../look/Form'
 import { type TextKey, t } from '../look/words'
 import type { Network } from './tree'
 
-/** What people say of a network, new or old. */
+/** Fields shared by the create and edit forms. */
 const fields = [
   { name: 'description', label: 'name', isWide: true },
   { name: 'gateway', label: 'gateway', isWide: false },
@@ -18,7 +18,7 @@ const fields = [
 const isNumber: ReadonlySet<string> = new Set(['vlan_id', 'hold_hours'])
 
 type Props = {
-  /** As it is now; undefined: a new one. */
+  /** The network being edited; undefined when creating one. */
   readonly network?: Network
   readonly refusal: Refusal | undefined
   readonly hasFocus?: boolean
@@ -46,7 +46,7 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
   )
 }
 
-/** Whether the words of a refusal stand at one of these fields. */
+/** Whether the error is shown next to one of these fields. */
 export const isPlaced = (refusal: Refusal | undefined): boolean =>
   fields.some(({ name }) => name === refusal?.field)
 
@@ -65,7 +65,7 @@ export type NetworkFacts = {
   readonly hold_hours?: number | string
 }
 
-/** What differs from before; nothing else is sent, so that nobody's work on the rest is undone. */
+/** Returns only the changed fields, so concurrent edits to other fields are kept. */
 export function changedFacts(said: FormData, network?: Network): NetworkFacts {
   const before = network && saidOf(network)
   const changed = fields.filter(({ name }) => textOf(said, name) !== (before?.[name] ?? ''))

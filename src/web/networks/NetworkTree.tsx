@@ -1,4 +1,4 @@
-// All networks with what is free between them. One flat virtual list: only the rows in view exist.
+// The tree of networks and free ranges, rendered as a flat virtual list with only the visible rows in the DOM.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import {
   type KeyboardEvent,
@@ -22,13 +22,13 @@ import { TreeRow, Twist } from './TreeRow'
 import { TreeWay } from './TreeWay'
 import { type Forest, foldable, type Row, rowsOf } from './tree'
 
-/** After that the focus is somewhere else on purpose. */
+/** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
 const GONE_MS = 1_000
 const HEIGHT = { vrf: 36, network: 30, free: 30, phone: 48 }
 
 type Props = {
   readonly forest: Forest
-  /** Beside something else: without the columns that one can choose. */
+  /** Compact layout for side-by-side use, without the optional columns. */
   readonly isBrief?: boolean
 }
 
@@ -42,7 +42,7 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
   const [chosen, setChosen] = useState<readonly Column[]>(isBrief ? [] : rememberedColumns)
   const [current, setCurrent] = useState(0)
   const [taking, setTaking] = useState<string>()
-  // The letter appears at once, the list right behind it.
+  // Deferred, so filtering the list does not delay typing.
   const wanted = useDeferredValue(filter)
   const rows = useMemo(() => {
     const all = rowsOf(roots, { closed, filter: wanted, withFree })
@@ -73,7 +73,7 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
   }
   const focusRow = (at: number): void =>
     scroller.current?.querySelector<HTMLElement>(`[data-row="${at}"] [data-stop]`)?.focus()
-  /** Whoever took a block, or did not, goes on in its row, also when that is another one a moment later. */
+  /** The row index to refocus when the form closes, even if the new network replaces that row a moment later. */
   const left = useRef({ row: 0, atMs: Number.NEGATIVE_INFINITY })
   const take = (key: string | undefined, at: number): void => {
     setTaking(key)
@@ -163,7 +163,7 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
 
 const isHit = (row: Row): boolean => row.kind === 'network' && !row.isWay
 
-/** What Enter in the filter does; an address that was typed is opened in the smallest network that holds it. */
+/** Opens the first match on Enter. If the filter is an address, opens it in the most specific network. */
 function openFirst(rows: readonly Row[], filter: string): void {
   const address = parseAddress(filter.trim()) ? filter.trim() : null
   const hit = address ? rows.findLast(isHit) : rows.find(isHit)

@@ -4,7 +4,7 @@ import { t } from '../look/words'
 
 type Props = { readonly filter: string; readonly onClear: () => void }
 
-/** In place of an empty list. */
+/** Shown when nothing matches the filter. */
 export function Nothing({ filter, onClear }: Props): ReactNode {
   return (
     <p className="nothing">

@@ -1,4 +1,4 @@
-// A network in use becomes another: larger or smaller, several, one with its neighbour, or one of another VRF.
+// Resizes, splits or merges a network that is in use, or moves it to another VRF.
 import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
@@ -10,7 +10,7 @@ import { type Refitting, refit } from './actions'
 import { useForest } from './forest'
 import type { Branch, Forest, Network } from './tree'
 
-/** Of a split in the console; the API makes more. */
+/** The console splits into at most 2^6 parts; the API allows more. */
 const HALVINGS_MAX = 6
 
 type Props = { readonly network: Network; readonly onClose: () => void }
@@ -86,7 +86,7 @@ function useChoices(network: Network): { readonly [how in Refitting]: readonly C
   }
 }
 
-/** Those that lie beside it in the same network. */
+/** The network's siblings of the same IP version. */
 function besides(forest: Forest | undefined, { id, vrf, version }: Network): readonly Branch[] {
   const own = forest?.byId.get(id)
   const all = own?.parent?.children ?? forest?.roots.get(vrf) ?? []

@@ -6,13 +6,13 @@ import { t } from '../look/words'
 import type { Forest } from './tree'
 
 export const VRF = 'sample'
-/** Of networks that were made here: somebody may have a VRF of that name already. */
+/** Marks the sample networks, since a user may already have a VRF named "sample". */
 export const TAG = 'sample-data'
 
 const hasSample = ({ roots }: Forest): boolean =>
   roots.get(VRF)?.some(({ network }) => network.tags.includes(TAG)) ?? false
 
-/** An empty system offers it; one that has it takes it away again. */
+/** Offers to add sample data to an empty system, or to remove it if present. */
 export function SampleData({ forest }: { readonly forest: Forest }): ReactNode {
   const mayChange = useMay('update')
   const [isBusy, setBusy] = useState(false)

@@ -9,7 +9,7 @@ import type { Gap } from './tree'
 
 type Props = { readonly gap: Gap; readonly onEnd: () => void }
 
-/** In place of the free row: how large, what for, Enter. */
+/** An inline form that replaces a free row and creates a network there from a size and a name. */
 export function TakeForm({ gap, onEnd }: Props): ReactNode {
   const { parent, start, end } = gap
   const isPhone = useScreen('phone')

@@ -20,7 +20,7 @@ type Props = {
   readonly onColumns: ((columns: readonly Column[]) => void) | undefined
 }
 
-/** Above the tree: filter, and what to show. */
+/** The tree's toolbar: filter and display options. */
 export function TreeBar(props: Props): ReactNode {
   const { filter, found, onFilter, onEnter, withFree, onWithFree, columns, onColumns } = props
   const isPhone = useScreen('phone')

@@ -1,4 +1,4 @@
-// One row of the tree: a VRF, a network, or what is free between two.
+// One row of the tree: a VRF, a network or a free range.
 import { memo, type ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
@@ -21,10 +21,10 @@ type Props = {
   readonly template: string
   readonly columns: readonly Column[]
   readonly isPhone: boolean
-  /** The one that Tab goes to; arrows go to the others. */
+  /** Whether this row is the tree's tab stop. Arrow keys reach the other rows. */
   readonly isCurrent: boolean
   readonly onToggle: (key: string) => void
-  /** Its form is open. */
+  /** Whether this row's form for creating a network is open. */
   readonly isTaking: boolean
   readonly onTake: (key: string | undefined, index: number) => void
 }
@@ -56,7 +56,7 @@ export const TreeRow = memo(
     before.onToggle === after.onToggle,
 )
 
-/** Rows are rebuilt for each filter; what they show mostly stays. */
+/** Compares by content, because every filter change rebuilds the row objects and most stay the same. */
 function isSameRow(before: Row, after: Row): boolean {
   if (before.key !== after.key) return false
   if (before.kind === 'network' && after.kind === 'network')
@@ -147,7 +147,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
   }
 }
 
-/** "7 × /24": what could still be made in it. */
+/** How many more networks would fit: "7 × /24". */
 function roomIn(branch: Branch): string {
   const gaps = gapsOf(branch)
   const length = Math.min(...gaps.map(gap => gap.length))
@@ -210,7 +210,7 @@ type TwistProps = {
   readonly children?: ReactNode
 }
 
-/** The arrow that opens and closes. Within a row, keys do it: Tab stops once for the tree. */
+/** The expand/collapse arrow. Tab skips it in network rows, where arrow keys toggle it, so the tree is one tab stop. */
 export function Twist({ label, isOpen, onClick, isStop, children }: TwistProps): ReactNode {
   return (
     <button

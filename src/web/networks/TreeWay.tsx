@@ -10,7 +10,7 @@ type Props = {
   readonly virtual: Virtualizer<HTMLDivElement, Element>
 }
 
-/** On top while one scrolls: where one is, each part of it a link. */
+/** Sticky breadcrumbs that link to the ancestors of the first visible row. */
 export function TreeWay({ rows, virtual }: Props): ReactNode {
   const scrolled = virtual.scrollOffset ?? 0
   const first = scrolled <= HEIGHT ? 0 : virtual.getVirtualItemForOffset(scrolled + HEIGHT)?.index

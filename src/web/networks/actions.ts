@@ -1,4 +1,4 @@
-// What is done with networks: said in one line, and taken back with one button.
+// Network actions. Each shows a one-line notice, with an undo button where possible.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import type { CustomValues, NetworkInTree } from '../api/types'
@@ -9,12 +9,12 @@ import { forestKey } from './forest'
 import type { NetworkFacts } from './NetworkFields'
 import type { Network } from './tree'
 
-/** What the node says of them, and the tree: the feed would do it a little later. */
+/** Refetches the tree and network details now instead of waiting for the change feed. */
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: forestKey })
 
 type NewNetwork = NetworkFacts & { readonly cidr: string; readonly vrf: string }
 
-/** @throws Refusal @returns its id */
+/** Returns the new network's id. @throws Refusal */
 export async function createNetwork({ cidr, vrf, ...said }: NewNetwork): Promise<string> {
   const { description, tags, ...facts } = said
   const body = { cidr, vrf, ...(description && { description }), ...(tags && { tags }) }
@@ -24,7 +24,7 @@ export async function createNetwork({ cidr, vrf, ...said }: NewNetwork): Promise
     await call('DELETE', path)
     await refresh()
   }
-  // All of it or nothing: a gateway that does not fit leaves no network behind.
+  // Roll back on failure, so an invalid gateway, for example, leaves no network behind.
   if (Object.keys(facts).length > 0)
     await call('PATCH', path, facts).catch(async error => {
       await takeBack()
@@ -38,7 +38,10 @@ export async function createNetwork({ cidr, vrf, ...said }: NewNetwork): Promise
 
 type Changes = NetworkFacts & { readonly custom_fields?: CustomChanges }
 
-/** @param changed only what is new @param own values of custom fields before */
+/**
+ * @param changed only the fields that changed
+ * @param own the previous custom field values
+ */
 export async function changeNetwork(
   network: Network,
   changed: Changes,
@@ -61,7 +64,7 @@ export async function changeNetwork(
   await refresh()
 }
 
-/** Custom fields have an endpoint of their own. @param former takes them back where the rest is refused */
+/** Custom fields use a separate endpoint. @param former used to roll them back if the other fields are refused */
 async function send({ id }: Network, changed: Changes, former: Changes): Promise<void> {
   const { custom_fields, ...facts } = changed
   const setOwn = (values: CustomChanges | undefined): Promise<unknown> =>
@@ -74,7 +77,7 @@ async function send({ id }: Network, changed: Changes, former: Changes): Promise
   })
 }
 
-/** What was said of it is gone with it: nothing takes this back. */
+/** Cannot be undone, because the network's details are deleted with it. */
 export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
   await call('DELETE', `api/v1/networks/${id}`)
   tell(t('isDeleted', { cidr }))
@@ -83,7 +86,7 @@ export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
 
 export type Refitting = 'resize' | 'split' | 'merge' | 'move'
 
-/** @param into a CIDR, the length of the parts, the id of another network, or a VRF */
+/** @param into a CIDR (resize), a prefix length (split), a network id (merge) or a VRF (move) */
 export async function refit(network: Network, how: Refitting, into: string): Promise<void> {
   const { id, cidr, vrf } = network
   const ask = (what: Refitting, body: object) =>
@@ -98,7 +101,7 @@ export async function refit(network: Network, how: Refitting, into: string): Pro
   const back = {
     resize: () => ask('resize', { cidr }),
     split: () => ask('merge', { with: (made as NetworkInTree[]).slice(1).map(part => part.id) }),
-    // What was said of the other is gone with it.
+    // A merge cannot be undone, because the other network's details are lost.
     merge: undefined,
     move: () => ask('move', { vrf }),
   }[how]

@@ -1,4 +1,4 @@
-// Columns of the tree that can be chosen, and how wide they are.
+// The tree's optional columns and their widths.
 import type { TextKey } from '../look/words'
 
 export const columns = {

@@ -1,4 +1,4 @@
-// Which networks are closed in the tree: remembered by this browser.
+// Tracks which networks are collapsed in the tree, saved in localStorage.
 import { useMemo, useState } from 'react'
 import { makeStore, type Store } from '../api/store'
 import { closedAtFirst, type Forest } from './tree'
@@ -13,7 +13,7 @@ const closed: Store<ReadonlySet<string> | null> = makeStore(remembered())
 
 type Closing = readonly [ReadonlySet<string>, (next: ReadonlySet<string>) => void]
 
-/** @param isOwn a tree that stands beside something else: it opens by itself, and is not remembered */
+/** @param isOwn true for an embedded tree, which has its own state and does not save it */
 export function useClosed(forest: Forest, isOwn: boolean): Closing {
   const remembered = closed.use()
   const [own, setOwn] = useState<ReadonlySet<string>>()

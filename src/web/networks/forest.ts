@@ -1,4 +1,4 @@
-// All networks, asked for once and kept fresh by the feed.
+// The network tree, fetched once and kept current by the change feed.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { client } from '../api/client'
@@ -16,10 +16,10 @@ const ask =
   }
 const query = {
   queryKey: forestKey,
-  structuralSharing: false, // it has whole numbers that JSON does not know
+  structuralSharing: false, // the data has bigints, so it is not plain JSON
 }
 
 export const useForest = (): Forest | undefined => useQuery({ ...query, queryFn: ask(false) }).data
 
-/** While it is still being asked who is there; whoever has to sign in first asks again. */
+/** Prefetches while the session is still loading. If sign-in is required, the tree is fetched again afterwards. */
 export const askEarly = (): Promise<void> => client.prefetchQuery({ ...query, queryFn: ask(true) })

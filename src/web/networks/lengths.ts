@@ -2,7 +2,7 @@ import { firstBlock, formatAddress, type Version, widthOf } from './cidr'
 
 const CHOICES_MAX = 12
 
-/** Prefix lengths of blocks that fit between two addresses, the largest first. */
+/** Prefix lengths that fit in [start, end), largest block first. */
 export function lengthsIn(version: Version, start: bigint, end: bigint): number[] {
   const lengths: number[] = []
   for (let length = 1; length <= widthOf(version) && lengths.length < CHOICES_MAX; length++)
@@ -10,7 +10,7 @@ export function lengthsIn(version: Version, start: bigint, end: bigint): number[
   return lengths
 }
 
-/** The first block of that length there. */
+/** The CIDR of the first aligned block of that length in [start, end). */
 export function blockIn(version: Version, start: bigint, end: bigint, length: number): string {
   return `${formatAddress(version, firstBlock(version, start, end, length) ?? start)}/${length}`
 }

@@ -5,7 +5,7 @@ import { forestKey } from './forest'
 
 const nothing: CustomValues = {}
 
-/** Values of custom fields, which the tree of all networks does not have; undefined: not known yet. */
+/** Fetches a network's custom field values, which the tree response omits; undefined while loading. */
 export function useOwnValues(id: string): CustomValues | undefined {
   const { data } = useQuery({
     queryKey: [...forestKey, id],

@@ -1,4 +1,4 @@
-// A network of networks drawn to scale: 16 rows of 16 parts, each block as large as its share.
+// Lays out child networks to scale on a 16×16 grid.
 import { blockAt, formatAddress, sizeOf, type Version } from './cidr'
 import { type Branch, type Gap, gapsOf } from './tree'
 
@@ -16,7 +16,7 @@ export type Part = Area &
   (
     | { readonly kind: 'network'; readonly branch: Branch }
     | { readonly kind: 'free'; readonly gap: Gap }
-    /** Networks that are smaller than a part. */
+    /** Networks smaller than one grid cell. */
     | { readonly kind: 'several'; readonly branches: readonly Branch[] }
   )
 
@@ -49,7 +49,7 @@ export function planOf(branch: Branch): Part[] {
   return parts.sort((a, b) => a.row - b.row || a.column - b.column)
 }
 
-/** A free stretch as the largest blocks that can be cut there. */
+/** Splits a free range into the largest possible aligned blocks. */
 function* blocksIn(version: Version, gap: Gap): Iterable<Gap> {
   for (let start = gap.start; start < gap.end; ) {
     const length = blockAt(version, start, gap.end)

@@ -1,11 +1,11 @@
-// Sample data for whoever looks around first: in a VRF of its own, and taken away as a whole.
+// Sample data for new users. It has its own VRF and is removed all at once.
 import { call, callPage } from '../api/call'
 import { client } from '../api/client'
 import type { Allocation, NetworkAddresses } from '../api/types'
 import { TAG, VRF } from './SampleData'
 import type { Forest } from './tree'
 
-/** What the node takes in one step. */
+/** Steps per bulk request. */
 const STEPS_MAX = 200
 
 type Site = { readonly code: string; readonly name: string; readonly x: number }
@@ -13,7 +13,7 @@ const sites: readonly Site[] = [
   { code: 'ham', name: 'Hamburg', x: 1 },
   { code: 'sha', name: 'Shanghai', x: 2 },
 ]
-/** @param used how many of its addresses have a host */
+/** `used` is the number of addresses to allocate. */
 type Part = { readonly name: string; readonly host: string; readonly used: number }
 const parts: readonly Part[] = [
   { name: 'Servers', host: 'web', used: 70 },
@@ -40,7 +40,7 @@ async function makePart({ code, x }: Site, part: Part, y: number): Promise<void>
   const hosts = Array.from({ length: part.used }, (_, n) => ({
     allocate: {
       network_id,
-      // Every ninth stays free, as it is where people come and go.
+      // Leave every ninth address free, to mimic a network where hosts come and go.
       ip: `${start}.${part.used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)}`,
       hostname: `${part.host}-${n + 1}.${code}`,
       ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
@@ -63,7 +63,7 @@ async function inSteps(steps: readonly object[]): Promise<void> {
     await call('POST', 'api/v1/allocations/bulk', { steps: steps.slice(at, at + STEPS_MAX) })
 }
 
-/** With all that was tried out in it. */
+/** Also removes anything the user added to the sample VRF. */
 export async function removeSample({ byId }: Forest): Promise<void> {
   const networks = [...byId.values()].filter(({ network }) => network.vrf === VRF)
   for (const { network } of networks.toReversed()) {

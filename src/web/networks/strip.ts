@@ -1,11 +1,11 @@
-// A network drawn as a strip from its first to its last address, dark where it is taken: one CSS gradient, no elements.
+// Draws a network's address range as a bar, dark where taken. Uses one CSS gradient instead of DOM elements.
 import type { Branch } from './tree'
 
-/** Per cent of the colour, for a part with one address of many. */
+/** Colour intensity of a nearly empty segment, in per cent. */
 const PALEST = 14
 const HEX_MAX = 15
 
-/** Networks that hold others show where those lie; the others how full each part is. */
+/** A parent network shows where its children are. A leaf shows how full each segment is. */
 export function gradientOf({ network, children }: Branch): string {
   const stops: string[] = []
   const paint = (from: number, to: number, fullness: number): void => {
@@ -31,14 +31,14 @@ export function gradientOf({ network, children }: Branch): string {
 
 const NEARLY_FULL = 85
 
-/** Links between two routers, and single addresses, are made to be full: nobody has to be told of them. */
+/** Point-to-point links and single addresses are meant to be full, so they are never flagged. */
 export function isNearlyFull(branch: Branch): boolean {
   const { version, length } = branch.network
   const isLink = (version === 4 ? 32 : 128) - length <= 2
   return branch.children.length === 0 && !isLink && fullnessOf(branch) >= NEARLY_FULL
 }
 
-/** @returns per cent: of the space given to networks inside, or else of the addresses taken. */
+/** @returns the percentage covered by child networks or, for a leaf, the percentage of addresses taken */
 export function fullnessOf({ network, children }: Branch): number {
   const { used, reserved, free, start, end } = network
   if (children.length === 0) {

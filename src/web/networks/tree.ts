@@ -1,4 +1,4 @@
-// Networks as a tree with what is free between them: pure, and fast enough for each key stroke.
+// Builds the tree of networks and free ranges. Pure, and fast enough to run on every keystroke.
 import type { NetworkInTree } from '../api/types'
 import { fold } from '../look/fold'
 import {
@@ -20,13 +20,13 @@ export type Network = Block & {
   readonly vlan: number | null
   readonly place: string | null
   readonly tags: readonly string[]
-  /** Hours that a released address waits until somebody else gets it. */
+  /** Hours that a released address is held before someone else can get it. */
   readonly hold: number
   readonly used: number
   readonly reserved: number
   readonly free: number
   readonly strip: string
-  /** What the filter looks at, in lower case. */
+  /** Lower-case text that the filter matches against. */
   readonly words: string
 }
 export type Branch = {
@@ -35,7 +35,7 @@ export type Branch = {
   readonly parent: Branch | null
   readonly children: Branch[]
 }
-/** By VRF, in the order of their addresses. */
+/** Top-level networks by VRF, in address order. */
 export type Roots = ReadonlyMap<string, readonly Branch[]>
 export type Forest = { readonly roots: Roots; readonly byId: ReadonlyMap<string, Branch> }
 
@@ -44,7 +44,7 @@ export function readNetwork(said: NetworkInTree): Network {
   const { id, cidr, vrf, tags, used, reserved, free, strip } = said
   const [name, vlan, place] = [said.description ?? '', said.vlan_id ?? null, said.location ?? null]
   const words = [cidr, name, vrf, place, vlan === null ? '' : `vlan ${vlan}`, ...tags]
-  // One by one: with a spread, V8 needs a hundred times as long, and there are thousands.
+  // No spread: it is a hundred times slower in V8, and there are thousands of networks.
   return {
     version,
     length,
@@ -67,7 +67,7 @@ export function readNetwork(said: NetworkInTree): Network {
   }
 }
 
-/** @param networks by VRF and address, a network before those inside it. */
+/** @param networks sorted by VRF and address, parents before children */
 export function growForest(networks: readonly Network[]): Forest {
   const roots = new Map<string, Branch[]>()
   const byId = new Map<string, Branch>()
@@ -87,7 +87,7 @@ export function growForest(networks: readonly Network[]): Forest {
   return { roots, byId }
 }
 
-/** A stretch between two networks, and the block one would take of it. */
+/** A free range between networks, and the block to suggest from it. */
 export type Gap = {
   readonly parent: Network
   readonly depth: number
@@ -95,13 +95,13 @@ export type Gap = {
   readonly end: bigint
   readonly block: string
   readonly length: number
-  /** How many blocks of that length it has room for. */
+  /** How many blocks of that length fit. */
   readonly fits: bigint
 }
 
 const known = new WeakMap<Branch, readonly Gap[]>()
 
-/** What is free between the networks inside. The block offered is as long as most of its neighbours. */
+/** The free ranges between child networks. Suggested blocks use the children's most common prefix length. */
 export function gapsOf(branch: Branch): readonly Gap[] {
   const found = known.get(branch) ?? findGaps(branch)
   known.set(branch, found)
@@ -147,7 +147,7 @@ export type Row =
       readonly key: string
       readonly branch: Branch
       readonly isOpen: boolean
-      /** Not found itself: it leads to what was. */
+      /** The row does not match the filter, but is an ancestor of one that does. */
       readonly isWay: boolean
     }
   | { readonly kind: 'free'; readonly key: string; readonly gap: Gap }
@@ -158,7 +158,7 @@ export type View = {
   readonly withFree: boolean
 }
 
-/** The rows to show. With a filter: what matches, and above it the way there. */
+/** The rows to show. With a filter, these are the matches and their ancestors. */
 export function rowsOf(roots: Roots, { closed, filter, withFree }: View): Row[] {
   const rows: Row[] = []
   const matches = matcherOf(filter)
@@ -202,7 +202,7 @@ function freeRow(gap: Gap): Row {
   return { kind: 'free', key: `free ${gap.parent.id} ${gap.start}`, gap }
 }
 
-/** All words must be found, in any order; an address finds the networks that hold it. */
+/** All words must match, in any order. An address matches the networks that contain it. */
 export function matcherOf(filter: string): (network: Network) => boolean {
   const address = parseAddress(filter.trim())
   if (address)
@@ -214,7 +214,7 @@ export function matcherOf(filter: string): (network: Network) => boolean {
 
 const ROWS_AT_FIRST = 200
 
-/** What is closed on the first visit: open as far as fits some pages of rows. */
+/** The networks collapsed on a first visit. Levels are expanded as long as they fit in ROWS_AT_FIRST rows. */
 export function closedAtFirst({ roots, byId }: Forest): Set<string> {
   const perDepth: number[] = []
   for (const { depth } of byId.values()) perDepth[depth] = (perDepth[depth] ?? 0) + 1
@@ -227,7 +227,7 @@ export function closedAtFirst({ roots, byId }: Forest): Set<string> {
   return foldable(roots, last)
 }
 
-/** Networks with others inside, from `depth` on. */
+/** Ids of the networks at `depth` or deeper that have children. */
 export function foldable(roots: Roots, depth: number): Set<string> {
   const keys = new Set<string>()
   const visit = (branch: Branch): void => {
@@ -238,7 +238,7 @@ export function foldable(roots: Roots, depth: number): Set<string> {
   return keys
 }
 
-/** From the outermost to the one that holds this one. */
+/** The branch's ancestors, from the root to its parent. */
 export function wayTo(branch: Branch): Branch[] {
   const way: Branch[] = []
   for (let at = branch.parent; at; at = at.parent) way.unshift(at)

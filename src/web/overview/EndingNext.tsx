@@ -1,4 +1,4 @@
-// Leases and reservations that end next, each with the way to go on.
+// The leases and reservations that expire next, each with a menu to renew it.
 import type { ReactNode } from 'react'
 import { renew } from '../addresses/actions'
 import { timeIn } from '../addresses/durations'

@@ -9,7 +9,7 @@ import { WhatWasDone } from './WhatWasDone'
 const CHANGES_MAX = 200
 const LINES_MAX = 20
 
-/** What happened today; on a quiet day what happened last. */
+/** Today's changes, or the most recent ones if there were none today. */
 export function Latest(): ReactNode {
   const { data: changes = [] } = useQuery({
     queryKey: ['history', 'latest'],
@@ -18,7 +18,7 @@ export function Latest(): ReactNode {
   })
   const today = changes.filter(({ timestamp }) => isToday(timestamp))
   const deeds = gathered(today.length > 0 ? today : changes)
-  // The oldest that was asked for may be one of many more.
+  // The fetch limit may have truncated the oldest group.
   const isCut = changes.length === CHANGES_MAX && changes.length === deeds.reduce(countAll, 0)
   const moreOf = ({ count }: Deed, at: number): string =>
     `${count - 1}${isCut && at === deeds.length - 1 ? '+' : ''}`

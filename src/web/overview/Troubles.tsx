@@ -4,7 +4,7 @@ import { type TextKey, t } from '../look/words'
 export type Trouble = {
   /** Element id of the list to scroll to. */
   readonly at: string
-  /** "100+" where there are more than were asked for. */
+  /** "100+" if the count exceeds the fetch limit. */
   readonly n: number | string
   /** The part in [brackets] becomes the link to the list. */
   readonly text: TextKey

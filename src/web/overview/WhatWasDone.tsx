@@ -20,7 +20,7 @@ const deeds: { readonly [deed: string]: MoreKey } = {
   updated: 'didChange',
 }
 
-/** "ip_hold_ended": what was done stands behind the thing. */
+/** The verb for an action. Action names are the entity followed by the verb, as in "ip_hold_ended". */
 function deedOf({ action }: AuditEntry): MoreKey {
   if (action === 'reservation_created') return 'didPromise'
   return (
@@ -29,10 +29,10 @@ function deedOf({ action }: AuditEntry): MoreKey {
   )
 }
 
-/** Behind the name of who did it; the address or network leads to its page. */
+/** The text after the user's name. The address or network links to its page. */
 export function WhatWasDone({ entry }: { readonly entry: AuditEntry }): ReactNode {
   const { subject, hostname, network_id: network, details } = entry
-  // Of nodes and clocks the node itself tells it.
+  // Membership and clock events have no subject, so use the node's description.
   if (subject === null) return details.charAt(0).toLowerCase() + details.slice(1)
   const [ip = ''] = subject.split('-')
   const isAddress = /^[\d.]+$|:/.test(ip) && !ip.includes('/')

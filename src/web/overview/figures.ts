@@ -1,4 +1,4 @@
-// What the overview asks for: networks with the days they have left, what ends next, what is wrong.
+// Queries for the overview: days until networks are full, upcoming expiries, and conflicts.
 
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
@@ -9,7 +9,7 @@ import { useForest } from '../networks/forest'
 import { isNearlyFull } from '../networks/strip'
 import type { Branch, Forest } from '../networks/tree'
 
-/** The node tells so many at once. */
+/** The most forecasts the node returns per request. */
 const FORECASTS_MAX = 100
 const ROWS_MAX = 100
 const DAY_MS = 86_400_000
@@ -18,7 +18,7 @@ const SOON_DAYS = 3
 type Forecast = { readonly network_id: string; readonly days_left: number | null }
 export type Filling = { readonly branch: Branch; readonly daysLeft: number | null }
 
-/** Those that hurt first come first: by days until they are full, then by what is left. */
+/** Nearly full networks, most urgent first: by days until full, then by free addresses. */
 export function useFilling(): readonly Filling[] | undefined {
   const forest = useForest()
   const full = useMemo(() => forest && nearlyFull(forest), [forest])
@@ -46,11 +46,11 @@ function nearlyFull({ byId }: Forest): Branch[] {
   return [...byId.values()].filter(isNearlyFull).sort((a, b) => a.network.free - b.network.free)
 }
 
-/** "100+" where the list goes on. */
+/** The row count, or "100+" if there are more pages. */
 export const countOf = ({ rows, next }: Page<unknown>): number | string =>
   next === null ? rows.length : `${rows.length}+`
 
-/** undefined, here and below: not known yet. */
+/** Returns undefined while loading, as does useEnding. */
 export function useConflicts(): Page<Allocation> | undefined {
   return useQuery({
     queryKey: ['ending', 'conflicts'],
@@ -59,7 +59,7 @@ export function useConflicts(): Page<Allocation> | undefined {
   }).data
 }
 
-/** A lease or a reservation that ends within three days. */
+/** A lease or reservation that expires within three days. */
 export type Ending = Pick<Allocation, 'id' | 'ip' | 'network_id' | 'expires_at'>
 
 export function useEnding<T extends Ending>(

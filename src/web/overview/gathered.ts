@@ -1,6 +1,6 @@
 import type { AuditEntry } from '../api/types'
 
-/** What one person did many times in a row is one line. */
+/** Consecutive entries with the same user and action, shown as one line. */
 export type Deed = { readonly last: AuditEntry; readonly count: number }
 
 /** @param changes newest first */

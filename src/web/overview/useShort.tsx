@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { t } from '../look/words'
 
-/** The first of a list, and the button that shows the others. */
+/** Returns the first `max` items and a button that reveals the rest. */
 export function useShort<T>(all: readonly T[], max: number): readonly [readonly T[], ReactNode] {
   const [isWhole, setWhole] = useState(false)
   if (isWhole || all.length <= max) return [all, null]

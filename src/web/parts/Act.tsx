@@ -5,12 +5,12 @@ import { complain } from '../look/Notice'
 type Props = {
   readonly work: () => Promise<unknown>
   readonly variant?: 'filled' | 'default' | 'subtle'
-  /** Not now: something that it depends on is under way. */
+  /** Disables the button while something it depends on is in progress. */
   readonly isWaiting?: boolean
   readonly children: ReactNode
 }
 
-/** A button that does something at once; where it is refused, the node's words are said. */
+/** A button that acts without confirmation and shows the node's error message on failure. */
 export function Act({ work, variant = 'default', isWaiting = false, children }: Props): ReactNode {
   const [isBusy, setBusy] = useState(false)
   const act = (): void => {

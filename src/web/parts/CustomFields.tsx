@@ -14,7 +14,7 @@ type Defined = {
 
 type Props = { readonly of: 'ip' | 'subnet'; readonly values: CustomValues | undefined }
 
-/** Fields that the settings define, and those that it has without a definition. */
+/** Inputs for the defined custom fields, and for any existing values that have no definition. */
 export function CustomFields({ of, values = {} }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
   const path = `api/custom-fields?entity_type=${of}`
@@ -37,7 +37,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
             inputMode={kind === 'number' ? 'decimal' : undefined}
           />
         )
-      // What it has may be no choice any more.
+      // The current value may no longer be one of the options.
       const choices = new Set([value, ...(options ?? [])])
       choices.delete('')
       const said = [...choices].map(each => [each, each] as const)

@@ -1,4 +1,4 @@
-// What nothing takes back is done only when its name was typed.
+// Confirms an irreversible action by having the user type the item's name.
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
@@ -6,12 +6,12 @@ import { say } from '../texts/more'
 import { Field, Form, type Typed } from './Form'
 
 type Props = {
-  /** What is to be typed. */
+  /** The text that the user must type. */
   readonly name: string
-  /** What will happen. */
+  /** The button's label. */
   readonly button: string
   readonly send: (typed: Typed) => Promise<unknown>
-  /** What else is to be said. */
+  /** Extra form fields. */
   readonly children?: ReactNode
 }
 
@@ -22,7 +22,7 @@ export function Final({ name, button, send, children }: Props): ReactNode {
       <Button
         variant="subtle"
         className="wrong-word final"
-        // Back from the question.
+        // Restore focus after the confirmation is cancelled.
         autoFocus={isAsked === false}
         onClick={() => setAsked(true)}
       >

@@ -1,19 +1,19 @@
-// A form that says a refusal below the field it speaks of, in the server's words, and keeps what was typed.
+// A form that shows the server's error below the relevant field and keeps the user's input.
 import { Checkbox, TextInput, type TextInputProps } from '@mantine/core'
 import { createContext, type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
 import { FormButtons, textOf, useSending } from '../look/Form'
 
-/** What was typed, by the names of the fields, without blanks around it. */
+/** Returns the trimmed value of the named field. */
 export type Typed = (name: string) => string
 
 type Props = {
   /** @throws Refusal, which is shown */
   readonly send: (typed: Typed, form: HTMLFormElement) => Promise<unknown>
-  /** On the button: what will happen. */
+  /** The submit button's label. */
   readonly button: string
   readonly onCancel?: () => void
   readonly className?: string
-  /** More buttons, behind the first. */
+  /** Extra buttons, after the submit button. */
   readonly others?: ReactNode
   readonly children: ReactNode
 }
@@ -29,7 +29,7 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
     const said = new FormData(element)
     void run(async () => void (await send(name => textOf(said, name), element)))
   }
-  // "custom_fields.rack" is a field; of "choices[2]" it is the first word.
+  // Try the full field name ("custom_fields.rack"), then its first word ("choices" for "choices[2]").
   const about = refusal?.field ?? ''
   const field = [about, /^\w*/.exec(about)?.[0] ?? ''].find(
     name => name !== '' && form.current?.elements.namedItem(name),
@@ -70,12 +70,11 @@ export function Field({ name, ...rest }: FieldProps): ReactNode {
 type ChoiceProps = {
   readonly name?: string
   readonly label: string
-  /** Values and what is said for them. */
   readonly options: readonly (readonly [value: string, said: string])[]
   readonly value?: string
   readonly defaultValue?: string | undefined
   readonly onChange?: (value: string) => void
-  /** For whoever reads the form. */
+  /** Passed to the select element, for code that reads the form. */
   readonly [about: `data-${string}`]: string
 }
 

@@ -3,7 +3,7 @@ import type { KeyboardEvent, ReactNode } from 'react'
 export type Column<Row> = {
   readonly title: string
   readonly cell: (row: Row) => ReactNode
-  /** Classes of its cells, such as "mono" or "right num". */
+  /** CSS classes for the column's cells, such as "mono" or "right num". */
   readonly looks?: string
 }
 
@@ -16,7 +16,7 @@ type Props<Row> = {
   readonly isPicked?: (row: Row) => boolean
 }
 
-/** A table; on a phone each row is a few lines, with the names of the columns before the cells. */
+/** A table. On a phone, each row's cells are stacked and prefixed with their column titles. */
 export function List<Row>(props: Props<Row>): ReactNode {
   const { label, className = '', rows, columns, keyOf, isPicked } = props
   return (
@@ -25,7 +25,7 @@ export function List<Row>(props: Props<Row>): ReactNode {
         <tr>
           {columns.map(({ title, looks }) => (
             <th key={title} className={looks?.includes('right') ? 'right' : ''} scope="col">
-              {/* Buttons say themselves what they do. */}
+              {/* Action columns need no visible header. */}
               <span className={looks?.includes('deed') ? 'unseen' : ''}>{title}</span>
             </th>
           ))}
@@ -48,7 +48,7 @@ export function List<Row>(props: Props<Row>): ReactNode {
 
 const steps: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1 }
 
-/** Arrows go from row to row. */
+/** Moves focus between rows with the arrow keys. */
 function walk(event: KeyboardEvent<HTMLElement>): void {
   const links = [...event.currentTarget.querySelectorAll<HTMLElement>('.row-link')]
   const at = links.indexOf(event.target as HTMLElement)

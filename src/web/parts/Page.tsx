@@ -1,4 +1,4 @@
-// What the pages beside the networks have in common: a sentence that says what matters, a list, and whatever is picked beside it.
+// The layout of the non-network pages: a summary sentence, a list, and a panel for the selected item.
 import './parts.css'
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
@@ -8,7 +8,7 @@ import { t } from '../look/words'
 type Props = {
   readonly title: string
   readonly sentence: ReactNode
-  /** Beside the list; on a phone it comes up from below. */
+  /** Shown beside the list, or as a bottom sheet on a phone. */
   readonly panel?: ReactNode
   readonly children: ReactNode
 }
@@ -33,10 +33,10 @@ type PanelProps = {
   readonly children: ReactNode
 }
 
-/** Escape closes it, and the focus goes back to where it was. */
+/** Closes on Escape and restores the previous focus. */
 export function Panel({ title, isMono, onClose, children }: PanelProps): ReactNode {
   const box = useRef<HTMLElement>(null)
-  // Asked before a field in it takes the focus.
+  // Read during the first render, before a field inside takes focus.
   const [before] = useState(() => document.activeElement as HTMLElement | null)
   useEffect(() => {
     if (!box.current?.contains(document.activeElement)) box.current?.focus()

@@ -4,11 +4,11 @@ import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
 import { t } from '../look/words'
 
-/** Something to run or to keep, ready to be copied. */
+/** A command or value with a copy button. */
 type Props = {
   readonly text: string
   readonly label?: string
-  /** Its lines are not broken. */
+  /** Disables line wrapping. */
   readonly isProgram?: boolean
 }
 

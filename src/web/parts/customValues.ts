@@ -1,14 +1,14 @@
-// Values of the fields that people have defined themselves, as a form has them.
+// Reads custom field values from a form.
 import type { CustomValues } from '../api/types'
 
 export type CustomValue = CustomValues[string]
 export type CustomChanges = Readonly<Record<string, CustomValue | null>>
 export type CustomKind = 'text' | 'number' | 'date' | 'boolean' | 'select'
 
-/** As the node names them where it refuses a value. */
+/** Matches the field names in the node's validation errors. */
 export const PREFIX = 'custom_fields.'
 
-/** What was typed; null takes a value away. Each field of the form says of which kind it is, and what stood in it. */
+/** The changed values; null clears one. Each input has its type in data-kind and its old value in data-before. */
 export function changedValues(form: HTMLFormElement): CustomChanges {
   const fields = [...form.elements] as (HTMLInputElement | HTMLSelectElement)[]
   const changed = fields.filter(
@@ -26,10 +26,10 @@ export function changedValues(form: HTMLFormElement): CustomChanges {
 function read(kind: string | undefined, text: string): CustomValue | null {
   if (text === '') return null
   if (kind === 'boolean') return text === 'true'
-  // Of what is no number the node says so.
+  // Send an invalid number as text, so the node reports the error.
   return kind === 'number' && !Number.isNaN(Number(text)) ? Number(text) : text
 }
 
-/** What takes the changes back. */
+/** The patch that undoes `changed`. */
 export const formerValues = (changed: CustomChanges, before: CustomValues = {}): CustomChanges =>
   Object.fromEntries(Object.keys(changed).map(name => [name, before[name] ?? null]))

@@ -1,4 +1,4 @@
-// A list of the core API that may be very long: it is read page by page, as far as one scrolls.
+// Infinite scrolling for a paginated list from the core API.
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect } from 'react'
 import { callPage } from '../api/call'
@@ -6,7 +6,10 @@ import { useIsSeen } from './useIsSeen'
 
 const PAGE = 200
 
-/** @param end stands below the list: when it is seen, more is asked for @returns one answer a page; undefined = not known yet */
+/**
+ * @param end a sentinel below the list; the next page loads when it comes into view
+ * @returns one response per page; undefined while loading
+ */
 export function useLongList<Answer>(
   key: readonly unknown[],
   path: string,
@@ -17,7 +20,7 @@ export function useLongList<Answer>(
     queryFn: ({ pageParam: page, signal }) => callPage<unknown>(page, { signal }),
     initialPageParam: `${path}${path.includes('?') ? '&' : '?'}limit=${PAGE}`,
     getNextPageParam: ({ next }) => next,
-    // Of another filter, until the answer comes: nothing jumps.
+    // Keep the previous filter's rows while loading, so the layout does not jump.
     placeholderData: before => before,
   })
   const isAtEnd = useIsSeen(end)
@@ -25,6 +28,6 @@ export function useLongList<Answer>(
   useEffect(() => {
     if (isAtEnd && hasNextPage && !isFetching) void fetchNextPage()
   }, [isAtEnd, hasNextPage, isFetching, fetchNextPage])
-  // Some lists stand in an object that says more.
+  // Some endpoints wrap their list in an object with other fields.
   return list.data?.pages.map(({ rows }) => rows as Answer)
 }

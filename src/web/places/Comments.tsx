@@ -14,7 +14,7 @@ type Comment = {
   readonly created_at: string
 }
 
-/** @param path where they are listed, and added */
+/** @param path the endpoint that lists and adds comments */
 export function Comments({ path }: { readonly path: string }): ReactNode {
   const key = live('comments', path)
   const mayWrite = useMay('update')

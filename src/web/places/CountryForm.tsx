@@ -9,7 +9,7 @@ import { type CountryFacts, changeCountry, deleteCountry, makeCountry } from './
 import type { Country } from './regions'
 
 type Props = {
-  /** undefined: a new one. */
+  /** undefined when creating a country. */
   readonly country?: Country
   readonly onClose: () => void
 }

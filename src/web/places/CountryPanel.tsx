@@ -26,7 +26,7 @@ type Trends = {
   readonly summary: { readonly total_allocations: number; readonly total_releases: number }
 }
 
-/** Its regions, what is reserved, and the next one. */
+/** A country's regions, its reservations and its next free region. */
 export function CountryPanel({ country, onClose }: Props): ReactNode {
   const { country_code: code, country: name, allocated_regions: made } = country
   const [mayMake, isAdmin] = [useMay('update'), useMay('admin')]
@@ -80,7 +80,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
   )
 }
 
-/** Made at once, or kept for later. */
+/** Creates or reserves the next free region. */
 function NextRegion({ code }: { readonly code: string }): ReactNode {
   const name = useRef<HTMLInputElement>(null)
   const next = useData<Next>(

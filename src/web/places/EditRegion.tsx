@@ -18,7 +18,7 @@ type Props = { readonly region: Region; readonly onClose: () => void }
 
 export function EditRegion({ region, onClose }: Props): ReactNode {
   const mayRetire = useMay('release')
-  // As it was when the form opened: what others change meanwhile was not typed here.
+  // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(region)
   const save = async (typed: Typed): Promise<void> => {
     const changed = fields

@@ -5,7 +5,7 @@ import { Act } from '../parts/Act'
 import { say } from '../texts/more'
 import { markSeen, useTold } from './notices'
 
-/** What one wanted to be told, until one has seen it. */
+/** The user's unread notifications. */
 export function ForYou(): ReactNode {
   const told = useTold()
   if (told.length === 0) return null

@@ -15,7 +15,7 @@ import { TellMe } from './TellMe'
 
 type Props = { readonly id: string; readonly onClose: () => void }
 
-/** Its addresses are on the page of its network; here is what people say of it. */
+/** A region's details and comments. Its addresses are on its network's page. */
 export function RegionPanel({ id, onClose }: Props): ReactNode {
   const region = useData<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
   const forest = useForest()

@@ -8,7 +8,7 @@ import { useData } from '../parts/useData'
 import { say } from '../texts/more'
 import { type Country, countriesKey, giveUp, makeReserved, type Reserved } from './regions'
 
-/** One's own, and for an administrator those of everybody. */
+/** The user's own reservations; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
   const isAdmin = useMay('admin')
   const query = `status=active&resource_type=region&page_size=100${isAdmin ? '&all=true' : ''}`

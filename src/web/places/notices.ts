@@ -1,4 +1,4 @@
-// What one wants to be told: when a country or a region fills up.
+// Utilization notifications for countries and regions, and the rules that trigger them.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { client } from '../api/client'
@@ -37,10 +37,10 @@ export async function stopTelling({ rule_id: id }: Rule): Promise<void> {
 }
 
 const toldKey = ['told']
-/** The feed of changes has nothing of them. */
+/** Notifications are polled, because they are not in the change feed. */
 const ASK_EVERY_MS = 15_000
 
-/** What one has not seen yet, the newest first. */
+/** Unread notifications, newest first. */
 export function useTold(isWanted = true): readonly Told[] {
   const { data } = useQuery({
     queryKey: toldKey,

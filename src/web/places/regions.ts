@@ -63,7 +63,10 @@ export type RegionFacts = {
   readonly description: string | null
 }
 
-/** @param changed only what is new @throws Refusal */
+/**
+ * @param changed only the fields that changed
+ * @throws Refusal
+ */
 export async function changeRegion(region: Region, changed: Partial<RegionFacts>): Promise<void> {
   const path = `ipam/regions/${region.region_id}`
   const names = Object.keys(changed) as (keyof RegionFacts)[]

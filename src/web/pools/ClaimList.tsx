@@ -10,11 +10,11 @@ import { isFree, type Row, type Stretch } from './stretches'
 type Props = {
   readonly pool: PoolRef
   readonly rows: readonly Row[]
-  /** Somebody wants the first of them. */
+  /** Called when the user picks the first number of a free range. */
   readonly onTake: (free: Stretch) => void
 }
 
-/** Who has what, and what is free. */
+/** A pool's allocations and free ranges. */
 export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
   const [mayTake, mayRelease] = [useMay('allocate'), useMay('release')]
   const columns: (Column<Row> | false)[] = [

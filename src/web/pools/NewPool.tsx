@@ -6,7 +6,7 @@ import { Panel } from '../parts/Page'
 import { say } from '../texts/more'
 import { kindNames, makePool, type NumberKind, strategiesFor } from './pools'
 
-/** The widest that each kind can be; of route targets and distinguishers nobody wants all. */
+/** Default ranges: the widest for each kind, except route targets and distinguishers, where nobody needs them all. */
 const ranges: { readonly [kind in NumberKind]: readonly [first: string, last: string] } = {
   vlan: ['2', '4094'],
   asn: ['64512', '65534'],
@@ -94,7 +94,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
 }
 
 const TWO_OCTETS = 65_535
-/** As RFC 4364 numbers them: an AS number of two octets, an IPv4 address, an AS number of four. */
+/** The RFC 4364 type: 0 for a two-octet AS number, 1 for an IPv4 address, 2 for a four-octet AS number. */
 function formatOf(administrator: string): 0 | 1 | 2 {
   if (administrator.includes('.')) return 1
   return Number(administrator) > TWO_OCTETS ? 2 : 0

@@ -1,4 +1,4 @@
-// One pool: the next free one is taken with a name and Enter; below it who has what.
+// One pool: a form that allocates the next free value (type a name and press Enter), above the list of allocations.
 import { type ReactNode, useRef, useState } from 'react'
 import { exportUrl } from '../api/call'
 import { useMay } from '../api/session'
@@ -30,13 +30,13 @@ type Blocks = { readonly allocations: readonly Block[] }
 export function PoolPage({ family, name }: PoolRef): ReactNode {
   const end = useRef<HTMLDivElement>(null)
   const [isEditing, setEditing] = useState(false)
-  /** A number of one's choice; empty: the next. */
+  /** A specific number to allocate; empty for the next free one. */
   const [wanted, setWanted] = useState('')
   const whom = useRef<HTMLInputElement>(null)
   const path = `api/v1/${family}-pools/${encodeURIComponent(name)}`
   const key = [...poolsKey, family, name]
   const mayTake = useMay('allocate')
-  // Of an IP pool the answer would hold all its blocks: the list of pools has what is needed.
+  // Fetching a single IP pool would return all its blocks, so look it up in the pool list instead.
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools', family === 'ip')
   const numberPool = useData<NumberPool>(key, path, family === 'number')
   const pool = ipPools?.find(each => each.name === name) ?? numberPool

@@ -1,4 +1,4 @@
-// All pools, with what is left in each of them.
+// Lists all pools and their remaining capacity.
 import './pools.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
@@ -18,7 +18,7 @@ import { NewPool } from './NewPool'
 import { PoolPage } from './PoolPage'
 import { type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
 
-/** A line of the list, of whichever family. */
+/** A table row for either an IP pool or a number pool. */
 type Row = {
   readonly to: string
   readonly name: string
@@ -35,7 +35,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
   const mayMake = useMay('update')
   const ip = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
   const numbers = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
-  // Who is not signed in may not ask: without a question they are not shown.
+  // Listing regions requires sign-in, so skip the request and hide the link for anonymous users.
   const isSignedIn = useSession()?.user != null
   const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', isSignedIn)
   const [family, name] = rest.split('/')
@@ -105,7 +105,7 @@ export function rangeOf({ kind, admin_value: of, range_start, range_end }: Numbe
 
 const isNearlyFull = ({ free, all }: Row): boolean => free <= all * (1 - NEARLY_FULL)
 
-/** "<1 %" where there is something. */
+/** Returns "<1 %" rather than rounding a non-zero share down to 0. */
 function percentOf(part: number, all: number): string {
   const percent = (100 * part) / all
   return `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`

@@ -9,19 +9,19 @@ import { type IpPool, type NumberPool, poolsKey, take } from './pools'
 type Props = {
   readonly family: 'ip' | 'number'
   readonly pool: IpPool | NumberPool
-  /** What was given out before: the next block is proposed to be as large. */
+  /** The previous allocation. Its prefix length is the default for the next block. */
   readonly last: string | undefined
-  /** A number of one's choice; empty: the next. */
+  /** A specific number to allocate; empty for the next free one. */
   readonly wanted: string
   readonly onWant: (number: string) => void
-  /** The first field. */
+  /** A ref to the form's first input. */
   readonly whom: Ref<HTMLInputElement>
 }
 
-/** Blocks that can be chosen are at most so much smaller than the pool. */
+/** The prefixes offered are at most this many bits longer than the pool's. */
 const LENGTHS_MAX = 32
 
-/** The button says what it takes. */
+/** The allocation form. Its button shows the value that will be allocated. */
 export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): ReactNode {
   const { name } = pool
   const lengths = 'cidr' in pool ? lengthsIn(pool.cidr) : []

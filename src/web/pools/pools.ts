@@ -1,4 +1,4 @@
-// IP pools give out blocks, number pools give out VLAN ids, AS numbers, route targets and route distinguishers.
+// IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import type { Allocation } from '../api/types'
@@ -13,7 +13,7 @@ export type IpPool = {
   readonly description: string | null
   readonly pool_type: 'ipv4' | 'ipv6'
   readonly cidr: string
-  /** Left out where it is the first. */
+  /** Omitted for the default, `first`. */
   readonly strategy?: Strategy
   readonly usable_addresses: number
   readonly available_count: number
@@ -30,23 +30,23 @@ export type NumberPool = {
   readonly total_values: number
   readonly allocated_count: number
   readonly available_count: number
-  /** null: there is none. */
+  /** null if the pool is full. */
   readonly next_free: string | null
 }
 
 export type Claim = {
   /** A number, or a block. */
   readonly value: string
-  /** Of a VLAN, say. */
+  /** For example, a VLAN's name. */
   readonly name?: string | null
   readonly allocated_to: string | null
   readonly description: string | null
   readonly allocated_at: string
-  /** Only blocks end, and most do not. */
+  /** Only blocks can expire, and most do not. */
   readonly expires_at?: string
 }
 
-/** Which free block is given out. */
+/** Labels for the strategies that choose a free block. */
 export const strategyNames = {
   first: 'lowestFree',
   last: 'highestFree',
@@ -55,7 +55,7 @@ export const strategyNames = {
   sparse: 'roomToGrow',
 } as const
 
-/** IPv4 has no room for gaps between blocks. */
+/** `sparse` is for IPv6 only, as IPv4 has no room for gaps between blocks. */
 export const strategiesFor = (type: IpPool['pool_type']) =>
   Object.entries(strategyNames)
     .filter(([strategy]) => strategy !== 'sparse' || type === 'ipv6')
@@ -74,14 +74,14 @@ export type PoolRef = { readonly family: 'ip' | 'number'; readonly name: string 
 type Wanted = {
   readonly allocated_to: string | null
   readonly name?: string
-  /** Of a block. */
+  /** IP pools only. */
   readonly prefix_length?: number
   readonly ttl_hours?: number
-  /** This number, not the next free one. */
+  /** A specific number to allocate instead of the next free one. */
   readonly value?: string
 }
 
-/** It is copied, as an address is. @throws Refusal */
+/** Allocates a value and copies it to the clipboard, as for addresses. @throws Refusal */
 export async function take({ family, name }: PoolRef, body: Wanted): Promise<void> {
   const to = body.allocated_to
   const made = await call<Given>('POST', `${urlOf(family, name)}/allocate`, body)
@@ -120,7 +120,7 @@ export async function release(
   await refresh()
 }
 
-/** A block is an allocation, too: as such its release can be taken back. */
+/** Finds the block's allocation record, which is needed to undo its release. */
 async function allocationOf(cidr: string): Promise<Allocation | undefined> {
   const found = await call<Allocation[]>('GET', `api/v1/allocations?ip=${cidr.split('/')[0]}`)
   return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
@@ -154,7 +154,7 @@ export async function makePool(family: 'ip' | 'number', body: NewPool): Promise<
   await refresh()
 }
 
-/** All that it has given out is free again, and nothing takes this back. */
+/** Releases all the pool's allocations and cannot be undone. */
 export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
   await call('DELETE', urlOf(family, name))
   tell(say('isGone', { name }))

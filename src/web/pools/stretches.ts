@@ -1,12 +1,12 @@
-// Numbers that nobody has stand between those that somebody has.
+// Interleaves a number pool's free ranges with its allocations.
 import type { Claim, NumberPool } from './pools'
 
-/** Free numbers in a row. */
+/** A run of consecutive free numbers. */
 export type Stretch = {
   readonly count: number
-  /** The first of them. */
+  /** The first number in the run. */
   readonly next: string
-  /** As it is written: "704–709", "64512:7". */
+  /** Display text: "704–709", "64512:7". */
   readonly value: string
 }
 export type Row = Claim | Stretch
@@ -15,7 +15,10 @@ export const isFree = (row: Row): row is Stretch => 'next' in row
 
 const numberIn = ({ value }: Claim): number => Number(value.split(':').at(-1))
 
-/** @returns by number; as they were given out while not all of them are known, or where other pools have some of the range */
+/**
+ * Returns the claims and free ranges sorted by number. If some claims are not loaded yet, or other pools use part of
+ * the range, returns only the claims, in allocation order.
+ */
 export function withFree(claims: readonly Claim[], pool: NumberPool): readonly Row[] {
   const { range_start: start, range_end: end, total_values: all, allocated_count: taken } = pool
   if (claims.length !== taken || pool.available_count !== all - taken) return claims

@@ -1,4 +1,4 @@
-// One box on every page, by keyboard alone: from the question to the address.
+// The global search box, available on every page and usable by keyboard alone.
 import { useQuery } from '@tanstack/react-query'
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { indexing } from '../api/call'
@@ -13,7 +13,7 @@ import { Results } from './Results'
 
 const TYPING_MS = 60
 
-/** The dialog is always in the page: one that is made when it opens loses the first letters. */
+/** The dialog stays mounted, because mounting it on open would lose the first keystrokes. */
 export function Search(): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null)
   const input = useRef<HTMLInputElement>(null)
@@ -49,7 +49,7 @@ export function Search(): ReactNode {
     close()
     go(result.to)
   }
-  /** Of what is typed now, also when the answer is still on its way. */
+  /** Opens a result for the current text, waiting for the response if necessary. */
   const enter = async (): Promise<void> => {
     const isShown = asked === text.trim() && results.length > 0
     const found = isShown
@@ -104,7 +104,7 @@ export function Search(): ReactNode {
   )
 }
 
-/** The value when it has not changed for a moment. */
+/** Debounces a value. */
 function useSettled<T>(value: T, ms: number): T {
   const [settled, setSettled] = useState(value)
   useEffect(() => {

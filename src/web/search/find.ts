@@ -1,4 +1,4 @@
-// What the search shows for the words typed: who has an address, networks, and ways to give out a free one.
+// Builds the search results: addresses, networks, and shortcuts to allocate the next free address.
 
 import type { State } from '../addresses/taken'
 import { call } from '../api/call'
@@ -21,7 +21,7 @@ type Found = {
 export type Result = {
   readonly key: string
   readonly group: 'addresses' | 'networks' | 'giveNext'
-  /** Where Enter goes. */
+  /** The path to open when the result is chosen. */
   readonly to: string
   readonly place: string
   readonly name: string
@@ -32,7 +32,7 @@ export type Result = {
 
 const LIMIT = 16
 const GIVE_MAX = 3
-/** What comes behind them is to be seen, too. */
+/** Limits network results, so the shortcuts below them stay visible. */
 const NETWORKS_MAX = 8
 
 export function searchQuery(text: string) {
@@ -61,7 +61,7 @@ function resultsOf(found: readonly Found[]): readonly Result[] {
   ]
 }
 
-/** Networks of one name are told apart by where they are. */
+/** The location and VRF, to distinguish networks with the same name. */
 const whereOf = ({ location, vrf }: Found): string =>
   [location, vrf !== 'default' && vrf].filter(Boolean).join(', ')
 

@@ -23,7 +23,7 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   }
   readonly columns: readonly Column<Row>[]
   readonly nameOf: (row: Row) => string
-  /** Fields of the form, for a row or for a new one. */
+  /** Renders the form fields; `row` is undefined for a new entry. */
   readonly fields: (row: Row | undefined) => ReactNode
   readonly read: (typed: Typed) => Readonly<Record<string, unknown>>
 }
@@ -41,7 +41,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   read,
 }: Props<Row>): ReactNode {
   const mayChange = useMay('update')
-  // Some surfaces put their lists into an object.
+  // Some API surfaces wrap their lists in `{ data }`.
   const answer = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
   const rows = answer && 'data' in answer ? answer.data : answer
   const row = rows?.find(({ id }) => String(id) === picked)

@@ -34,7 +34,7 @@ const customFields = new Catalogue<CustomField>(
   }),
 )
 
-/** Only one of them has a list. */
+/** The field type selector. Only `select` takes a list of options. */
 function Type({ field }: { readonly field: CustomField | undefined }): ReactNode {
   const [type, setType] = useState<string>(field?.field_type ?? 'text')
   return (

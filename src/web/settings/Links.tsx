@@ -1,4 +1,4 @@
-// Which public links there are; an administrator sees those of everybody.
+// Lists the user's public links; admins see everyone's.
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'

@@ -1,4 +1,4 @@
-// Through which server mail goes out, and who is told of alerts.
+// Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
 import { complain, tell } from '../look/Notice'
 import { t } from '../look/words'

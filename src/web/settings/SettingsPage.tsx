@@ -1,4 +1,4 @@
-// Who may do what, programs and their tokens, tags, custom fields, VRFs, webhooks, public links, mail: each with an address of its own.
+// Settings for users, API tokens, tags, custom fields, VRFs, webhooks, public links and mail. Each has its own URL.
 import './settings.css'
 import type { ComponentType, ReactNode } from 'react'
 import { may, useSession } from '../api/session'
@@ -20,7 +20,7 @@ import { Webhooks } from './Webhooks'
 import { You } from './You'
 
 export type SectionProps = {
-  /** What is picked in it: an id, "new", or nothing. */
+  /** The selected item: an id, "new" or an empty string. */
   readonly picked: string
   /** Links to all sections, above the list. */
   readonly sections: ReactNode

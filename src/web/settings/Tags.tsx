@@ -20,7 +20,7 @@ const tags = new Catalogue<Tag>(
   ({ name, color, description }) => ({ name, color, description }),
 )
 
-/** Used to be taken for "no colour": browsers have no empty one. */
+/** Stands for "no colour", because a colour input cannot be empty. */
 const NO_COLOUR = '#7d8a84'
 
 export function Tags(props: SectionProps): ReactNode {
@@ -68,7 +68,7 @@ export function Tags(props: SectionProps): ReactNode {
   )
 }
 
-/** A drawing, since the page's policy allows no styles of its own. */
+/** Uses SVG, because the CSP forbids inline styles. */
 function Dot({ colour }: { readonly colour: string }): ReactNode {
   return (
     <svg width="10" height="10" aria-hidden="true">

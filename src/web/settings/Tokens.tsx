@@ -1,4 +1,4 @@
-// Tokens of one's own, for programs; a new one comes with what to run.
+// The user's API tokens. A new token is shown with usage examples.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'

@@ -19,7 +19,7 @@ import {
   type User,
 } from './people'
 
-/** A new user has a password from here, and whoever invites hands it over. */
+/** Creates a user with a generated password, which the admin passes on to them. */
 export function Invitation({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [password] = useState(newPassword)
   const [invited, setInvited] = useState('')

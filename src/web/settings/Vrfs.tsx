@@ -13,7 +13,7 @@ const vrfs = new Catalogue<Vrf>(
   'api/v1/vrfs',
   ({ name }) => name,
   ({ name, description }) => ({ name, description }),
-  // Whoever makes a network chooses among them.
+  // Shares its cache key with the VRF selector in the new network form.
   { key: ['networks', 'vrfs'], method: 'PATCH' },
 )
 

@@ -1,4 +1,4 @@
-// Where events are sent, and whether they arrive.
+// Lists webhooks and their delivery status.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'

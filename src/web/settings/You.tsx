@@ -34,7 +34,7 @@ export function You({ sections }: SectionProps): ReactNode {
       new_password: next,
     })
     form.reset()
-    // All sessions have ended, this one too.
+    // Changing the password ends all the user's sessions, including this one.
     if (me) await signIn(me.username, next)
     tell(say('passwordChanged'))
   }

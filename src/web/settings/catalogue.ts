@@ -1,4 +1,4 @@
-// Tags, custom fields and VRFs are lists of the same kind: what is made, changed or deleted in them is taken back with one button.
+// Shared create, update and delete actions, each with undo, for tags, custom fields and VRFs.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -7,9 +7,9 @@ import { say } from '../texts/more'
 type Body = Readonly<Record<string, unknown>>
 
 type Options = {
-  /** Where others ask for the same. */
+  /** The cache key, if other components query the same list. */
   readonly key?: readonly string[]
-  /** How the API has things changed. */
+  /** The HTTP method for updates. */
   readonly method?: 'PUT' | 'PATCH'
 }
 
@@ -18,7 +18,7 @@ export class Catalogue<Row extends { readonly id: number | string }> {
   readonly key: readonly string[]
   readonly #method: 'PUT' | 'PATCH'
   readonly #nameOf: (row: Row) => string
-  /** Everything that is needed to make it once more. */
+  /** Builds the request body that would recreate the row. */
   readonly #bodyOf: (row: Row) => Body
 
   constructor(

@@ -1,4 +1,4 @@
-// What is done with users: said in one line, and taken back with one button where that is possible.
+// User management actions. They show a one-line notice, with an undo button where possible.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -32,7 +32,7 @@ export async function invite(user: NewUser): Promise<void> {
 
 type Changes = Partial<Pick<User, 'email' | 'role' | 'is_active'>> & { readonly password?: string }
 
-/** A new password cannot be taken back: nobody knows the old one. */
+/** A password change cannot be undone, because the old password is unknown. */
 export async function changeUser(user: User, changes: Changes): Promise<void> {
   const path = `api/users/${user.id}`
   await call('PUT', path, changes)
@@ -52,7 +52,7 @@ export async function deleteUser({ id, username }: User): Promise<void> {
   await refresh()
 }
 
-/** Easy to read aloud, and more than 80 bits. */
+/** Easy to read aloud, with more than 80 bits of entropy. */
 export function newPassword(): string {
   const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
   const bytes = crypto.getRandomValues(new Uint8Array(20))

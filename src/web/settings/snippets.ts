@@ -1,7 +1,7 @@
-// What to run with a new token: works as it is copied, with nothing installed but curl, or Python alone.
+// Usage examples for a new token. They run as pasted and need only curl or Python's standard library.
 import { apiUrl } from '../api/call'
 
-/** Between single quotes of a shell. */
+/** Single-quotes text for the shell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
 
 export function curlSnippet(token: string): string {

@@ -1,4 +1,4 @@
-// Settings that the whole cluster shares.
+// Cluster-wide settings.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -14,7 +14,7 @@ export type SystemSettings = Readonly<Record<Texts, string | null>> & {
 const PATH = 'api/system/config'
 const key = ['settings']
 
-/** @param isWanted only administrators may see them */
+/** @param isWanted pass false for non-admins, who may not read the settings */
 export const useSystemSettings = (isWanted = true): SystemSettings | undefined =>
   useData<SystemSettings>(key, PATH, isWanted)
 
@@ -30,11 +30,11 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
   }
   await put(changed)
   const undo = () => put(Object.fromEntries(names.map(name => [name, before[name]])))
-  // The old password is shown to nobody.
+  // A password change cannot be undone, because the API never returns the old one.
   tell(say('settingsSaved'), 'smtp_password' in changed ? undefined : undo)
 }
 
-/** @returns what came of it, where it did not go out */
+/** @returns the error message, or null if the mail was sent */
 export async function sendTestMail(): Promise<string | null> {
   const tried = await call<{ error_message: string | null }>('POST', `${PATH}/test`)
   return tried.error_message

@@ -1,4 +1,4 @@
-// What a public link shows to somebody who has no account here.
+// The page that a public link opens. It needs no account.
 import '../parts/parts.css'
 import './shared.css'
 import { useQuery } from '@tanstack/react-query'

@@ -1,4 +1,4 @@
-// Public links: whoever has one may look at a country or a region for a while, without signing in.
+// Public links give temporary read access to a country or region without sign-in.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
@@ -9,7 +9,7 @@ export type PublicLink = {
   readonly share_id: string
   readonly share_url: string
   readonly resource_type: Shared
-  /** null: it is gone. */
+  /** null if the resource no longer exists. */
   readonly resource_id: string | null
   readonly description: string | null
   readonly view_count: number
@@ -22,11 +22,11 @@ const PATH = 'ipam/shares'
 export const linksKey = ['links']
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: linksKey })
 
-/** The page for people, beside the answer for programs. */
+/** Converts the link's API URL to the URL of its console page. */
 export const pageOf = ({ share_url: url }: PublicLink): string =>
   url.replace(/\/ipam\/shares\/(?=[^/]+$)/, '/ui/shared/')
 
-/** @param name is seen in the list of all links */
+/** @param name shown in the list of links */
 export async function makeLink(type: Shared, id: string, name: string): Promise<PublicLink> {
   const body = { resource_type: type, resource_id: id, description: name }
   const made = await call<PublicLink>('POST', PATH, body)

@@ -1,4 +1,4 @@
-// Everything the console says, in English. {names} are filled in; `one` and `other` where a number changes the words.
+// The console's main English texts. {names} are placeholders; `one` and `other` are plural forms.
 import type { Text } from '../look/words'
 
 export const en = {
@@ -140,7 +140,7 @@ export const en = {
   howToTap: 'Tap a free address to give it out.',
   until: 'ends {when}',
 
-  // Giving out and taking back
+  // Allocating and releasing
   hostName: 'Host name',
   allocate: 'Allocate',
   insteadGive: 'Give out {ip} instead',

@@ -1,4 +1,4 @@
-// What the page of imports says, in English.
+// English texts for the import page.
 import type { Text } from '../look/words'
 
 export const importEn = {

@@ -1,4 +1,4 @@
-// What the page of imports says, in Chinese.
+// Chinese texts for the import page.
 import type { Text } from '../look/words'
 import type { importEn } from './import-en'
 

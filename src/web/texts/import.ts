@@ -1,4 +1,4 @@
-// What the page of imports says: fetched with it.
+// Texts for the import page, loaded with it.
 import { textsOf } from '../look/words'
 import { importEn } from './import-en'
 

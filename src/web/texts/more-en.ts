@@ -1,4 +1,4 @@
-// What the pages beside the networks say, in English. {names} are filled in; `one` and `other` where a number changes the words.
+// English texts for the non-network pages. {names} are placeholders; `one` and `other` are plural forms.
 import type { Text } from '../look/words'
 import { placesEn } from './places-en'
 
@@ -21,7 +21,7 @@ export const moreEn = {
   takeBackN: 'Take {n} back',
   isTakenBack: '{name} is as it was before.',
 
-  // Things in the history
+  // History: entity types
   kindNetwork: 'network',
   kindAddress: 'address',
   kindNumber: 'number',
@@ -44,7 +44,7 @@ export const moreEn = {
   kindRule: 'notification rule',
   kindJob: 'job',
 
-  // What people do, after their name
+  // History: verbs that follow the user's name
   didCreate: 'created',
   didBringBack: 'restored',
   didRecover: 'recovered',
@@ -163,7 +163,7 @@ export const moreEn = {
   nodeLeaves: 'Node {node} leaves',
   keepNode: 'Keep node {node}',
 
-  // Everywhere
+  // Shared
   signInFirst: 'This is shown to people who have signed in.',
   typeIt: 'Type {name}: nothing takes this back',
   notTyped: 'This is not {name}.',
@@ -266,7 +266,7 @@ export const moreEn = {
   deliveries: 'Deliveries',
   nothingSent: 'Nothing was sent yet.',
 
-  // Settings: mail
+  // Settings: public links and mail
   links: 'Public links',
   linksSentence: {
     one: 'One public link is open to everybody who has it.',
@@ -337,7 +337,7 @@ export const moreEn = {
   nothingTaken: 'Nothing of it was taken yet.',
   deletePool: 'Delete the pool for good',
 
-  // Many at once
+  // Bulk actions
   chooseNone: 'Choose none',
   chosen: 'What is chosen',
   nNetworks: { one: 'One network', other: '{n} networks' },
@@ -353,7 +353,7 @@ export const moreEn = {
 
   ...placesEn,
 
-  // After a restore or a standstill
+  // After a restore or an outage
   noLeaseEnds:
     'This cluster was restored: no lease ends, and no history is cut, until somebody has looked.',
   letLeasesEnd: 'Let leases end again',

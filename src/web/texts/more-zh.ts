@@ -1,4 +1,4 @@
-// What the pages beside the networks say, in Chinese. The keys are those of more-en.ts.
+// Chinese texts for the non-network pages, with the same keys as more-en.ts.
 import type { Text } from '../look/words'
 import type { MoreKey } from './more-en'
 
@@ -21,7 +21,7 @@ export const moreZh: { readonly [key in MoreKey]: Text } = {
   takeBackN: '撤销 {n} 项变更',
   isTakenBack: '{name} 已恢复原状。',
 
-  // Things in the history
+  // History: entity types
   kindNetwork: '网段',
   kindAddress: '地址',
   kindNumber: '编号',
@@ -44,7 +44,7 @@ export const moreZh: { readonly [key in MoreKey]: Text } = {
   kindRule: '通知规则',
   kindJob: '任务',
 
-  // What people do, after their name
+  // History: verbs that follow the user's name
   didCreate: '创建了',
   didBringBack: '还原了',
   didRecover: '恢复了',
@@ -146,7 +146,7 @@ export const moreZh: { readonly [key in MoreKey]: Text } = {
   nodeLeaves: '节点 {node} 正在退出',
   keepNode: '保留节点 {node}',
 
-  // Everywhere
+  // Shared
   signInFirst: '登录后才能查看此页。',
   typeIt: '输入 {name}：此操作无法撤销',
   notTyped: '输入的不是 {name}。',
@@ -240,7 +240,7 @@ export const moreZh: { readonly [key in MoreKey]: Text } = {
   deliveries: '发送记录',
   nothingSent: '尚未发送任何内容。',
 
-  // Settings: mail
+  // Settings: public links and mail
   links: '公开链接',
   linksSentence: '{n} 个公开链接有效，持有链接者均可查看。',
   noLinks: '没有公开链接。可在国家或区域旁生成。',
@@ -307,7 +307,7 @@ export const moreZh: { readonly [key in MoreKey]: Text } = {
   nothingTaken: '尚未分配。',
   deletePool: '永久删除资源池',
 
-  // Many at once
+  // Bulk actions
   chooseNone: '取消选择',
   chosen: '已选内容',
   nNetworks: '{n} 个网段',
@@ -359,7 +359,7 @@ export const moreZh: { readonly [key in MoreKey]: Text } = {
   peers: '节点间',
   eventsAre: '区域是某个国家的 10.X.Y.0/24 网段，主机是其中的地址。',
 
-  // After a restore or a standstill
+  // After a restore or an outage
   noLeaseEnds: '此集群由备份还原：在确认之前，租约不会到期，历史也不会清理。',
   letLeasesEnd: '恢复租约到期',
   leasesEndAgain: '租约恢复正常到期。',

@@ -1,4 +1,4 @@
-// What the pages beside the networks say: fetched with the first of them.
+// Texts for the non-network pages, loaded when the first of them opens.
 import { textsOf } from '../look/words'
 import { moreEn } from './more-en'
 

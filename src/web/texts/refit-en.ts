@@ -1,4 +1,4 @@
-// What the form says that makes another network of one, in English.
+// English texts for the form that resizes, splits, merges or moves a network.
 import type { Text } from '../look/words'
 
 export const refitEn = {

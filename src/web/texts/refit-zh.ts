@@ -1,4 +1,4 @@
-// What the form says that makes another network of one, in Chinese.
+// Chinese texts for the form that resizes, splits, merges or moves a network.
 import type { Text } from '../look/words'
 import type { refitEn } from './refit-en'
 

@@ -1,4 +1,4 @@
-// What the form says that makes another network of one: fetched with it.
+// Texts for the form that resizes, splits, merges or moves a network, loaded with it.
 import { textsOf } from '../look/words'
 import { refitEn } from './refit-en'
 

@@ -1,7 +1,7 @@
-// Languages that a model has translated and nobody has read yet: one file has all that the console says.
+// Model translations that nobody has reviewed yet. Each language has one file with all the console's texts.
 import type { Text } from '../look/words'
 
-/** What a file does not have yet is said in English. */
+/** Missing keys fall back to English. */
 type Some = { readonly [key: string]: Text }
 
 export const translated = {

@@ -1,4 +1,4 @@
-// Everything the console says, in Chinese. The keys are those of en.ts.
+// The console's main Chinese texts, with the same keys as en.ts.
 import type { Texts } from '../look/words'
 
 export const zh: Texts = {
@@ -133,7 +133,7 @@ export const zh: Texts = {
   howToTap: '点按空闲地址即可分配。',
   until: '{when}到期',
 
-  // Giving out and taking back
+  // Allocating and releasing
   hostName: '主机名',
   allocate: '分配',
   insteadGive: '改为分配 {ip}',
