@@ -53,11 +53,11 @@ type FactProps = {
 
 function Fact({ name, children, isMono, isWrong }: FactProps): ReactNode {
   if (!children) return null
-  const looks = [isMono && 'mono', isWrong && 'wrong-word'].filter(Boolean).join(' ')
+  const classes = [isMono && 'mono', isWrong && 'wrong-word'].filter(Boolean).join(' ')
   return (
     <>
       <dt>{name}</dt>
-      <dd className={looks}>{children}</dd>
+      <dd className={classes}>{children}</dd>
     </>
   )
 }

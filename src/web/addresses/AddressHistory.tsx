@@ -11,7 +11,7 @@ import { PREFIX } from '../parts/customValues'
 import { undoOf } from './undo'
 
 const LINES_MAX = 50
-const deeds: { readonly [action: string]: TextKey } = {
+const actionLabels: { readonly [action: string]: TextKey } = {
   ip_allocated: 'didAllocate',
   ip_updated: 'didUpdate',
   ip_renewed: 'didRenew',
@@ -59,7 +59,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
       <ol>
         {changes.map((change, index) => (
           <li key={`${change.revision} ${change.n}`}>
-            <b>{change.user}</b> {t(deeds[change.action] ?? 'didGateway')}
+            <b>{change.user}</b> {t(actionLabels[change.action] ?? 'didGateway')}
             {index === 0 && <UndoButton change={change} />}
             <time className="quiet small" dateTime={change.time} title={exactly(change.time)}>
               {when(change.time)}
@@ -89,10 +89,10 @@ function UndoButton({ change }: { readonly change: Change }): ReactNode {
 
 /** The fields that a change added, modified or removed. */
 function Differences({ change }: { readonly change: Change }): ReactNode {
-  const [before, after] = [withOwnFields(change.before), withOwnFields(change.after)]
-  const own = Object.keys({ ...before, ...after }).filter(name => name.startsWith(PREFIX))
-  return [...Object.keys(fields), ...own].map(name => {
-    const [old, now] = [written(before[name]), written(after[name])]
+  const [before, after] = [withCustomFields(change.before), withCustomFields(change.after)]
+  const custom = Object.keys({ ...before, ...after }).filter(name => name.startsWith(PREFIX))
+  return [...Object.keys(fields), ...custom].map(name => {
+    const [old, now] = [formatValue(before[name]), formatValue(after[name])]
     if (old === now) return null
     const title = fields[name]
     return (
@@ -107,12 +107,12 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
 }
 
 /** Flattens custom fields into the top level, under prefixed names. */
-function withOwnFields(image: Image | null): Image {
-  const own = Object.entries((image?.custom_fields as CustomValues | undefined) ?? {})
-  return { ...image, ...Object.fromEntries(own.map(([name, value]) => [PREFIX + name, value])) }
+function withCustomFields(image: Image | null): Image {
+  const custom = Object.entries((image?.custom_fields as CustomValues | undefined) ?? {})
+  return { ...image, ...Object.fromEntries(custom.map(([name, value]) => [PREFIX + name, value])) }
 }
 
-function written(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === null || value === undefined) return ''
   if (typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value)) return when(value)
   return Array.isArray(value) ? value.join(', ') : String(value)

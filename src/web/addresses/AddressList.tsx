@@ -119,10 +119,10 @@ function ListRow({ network, item, order, top, height, isPicked }: RowProps): Rea
   const { allocation: id, hostname, description, mac_address: mac } = holder?.said ?? {}
   const ends = holder?.said?.ends_at
   const free = last === first ? t('isFree') : t('nFree', { n: last - first + 1n })
-  const looks = ['list-row', state, isHot && 'hot', isPicked && 'picked']
+  const classes = ['list-row', state, isHot && 'hot', isPicked && 'picked']
   return (
     <li
-      className={looks.filter(Boolean).join(' ')}
+      className={classes.filter(Boolean).join(' ')}
       style={{ transform: `translateY(${top}px)`, height }}
       onPointerEnter={() => setHot(first)}
       onPointerLeave={() => setHot(undefined)}
@@ -138,7 +138,7 @@ function ListRow({ network, item, order, top, height, isPicked }: RowProps): Rea
         )}
         <Swatch state={state} />{' '}
         <Link to={`networks/${network.id}?a=${formatAddress(network.version, first)}`}>
-          {stretch(network, first, last)}
+          {formatRange(network, first, last)}
         </Link>
       </span>
       <span className="cut">
@@ -151,7 +151,7 @@ function ListRow({ network, item, order, top, height, isPicked }: RowProps): Rea
 }
 
 /** Formats a range without repeating the common prefix: "10.64.0.2–9". */
-function stretch({ version }: Network, first: bigint, last: bigint): string {
+function formatRange({ version }: Network, first: bigint, last: bigint): string {
   const from = formatAddress(version, first)
   if (first === last) return from
   const to = formatAddress(version, last)

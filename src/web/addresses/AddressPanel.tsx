@@ -80,9 +80,9 @@ export function AddressPanel(props: Props): ReactNode {
               <Button onClick={onGive}>{t('allocate')}</Button>
             </div>
           )}
-          {allocation && <Deeds allocation={allocation} onEdit={() => setEditing(true)} />}
+          {allocation && <Actions allocation={allocation} onEdit={() => setEditing(true)} />}
           {holder?.said && state === 'reserved' && (
-            <ReservationDeeds network={network} said={holder.said} />
+            <ReservationActions network={network} said={holder.said} />
           )}
           <AddressHistory network={network} ip={ip} />
         </>
@@ -91,10 +91,10 @@ export function AddressPanel(props: Props): ReactNode {
   )
 }
 
-type DeedsProps = { readonly allocation: Allocation; readonly onEdit: () => void }
+type ActionsProps = { readonly allocation: Allocation; readonly onEdit: () => void }
 
 /** Shows only the actions that the user has permission for. */
-function Deeds({ allocation, onEdit }: DeedsProps): ReactNode {
+function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
   const [mayRenew, mayEdit] = [useMay('allocate'), useMay('update')]
   return (
     <div className="buttons">
@@ -115,22 +115,22 @@ function Deeds({ allocation, onEdit }: DeedsProps): ReactNode {
   )
 }
 
-type PromiseProps = { readonly network: Network; readonly said: TakenAddress }
+type ReservationProps = { readonly network: Network; readonly said: TakenAddress }
 
-function ReservationDeeds({ network, said }: PromiseProps): ReactNode {
+function ReservationActions({ network, said }: ReservationProps): ReactNode {
   const mayReserve = useMay('allocate')
   // A range is a single reservation, which is created and cancelled elsewhere.
   if (!mayReserve || said.end_ip !== null) return null
   const { ip, description: reason, ends_at: until } = said
-  const promised = { ip, reason, until }
+  const reservation = { ip, reason, until }
   return (
     <div className="buttons">
       <RenewMenu
         name={t('extend')}
         isMain={until !== null}
-        onChoose={hours => extend(network.id, [promised], timeIn(hours))}
+        onChoose={hours => extend(network.id, [reservation], timeIn(hours))}
       />
-      <ReleaseButton onRelease={() => unreserve(network.id, [promised])} />
+      <ReleaseButton onRelease={() => unreserve(network.id, [reservation])} />
     </div>
   )
 }
@@ -139,14 +139,14 @@ function ReleaseButton({ onRelease }: { readonly onRelease: () => Promise<void> 
   const mayRelease = useMay('release')
   const [isBusy, setBusy] = useState(false)
   if (!mayRelease) return null
-  const letGo = async (): Promise<void> => {
+  const runRelease = async (): Promise<void> => {
     setBusy(true)
     await onRelease()
       .catch(error => complain((error as Error).message))
       .finally(() => setBusy(false))
   }
   return (
-    <Button variant="default" disabled={isBusy} onClick={() => void letGo()}>
+    <Button variant="default" disabled={isBusy} onClick={() => void runRelease()}>
       {t('release')}
     </Button>
   )

@@ -41,9 +41,9 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const windowHeight = useWindowHeight()
   const place = usePlace()
   const at = useMemo(() => {
-    const said = parseAddress(place.query.get('a') ?? '')
-    return said?.version === version && start <= said.value && said.value < end
-      ? said.value
+    const parsed = parseAddress(place.query.get('a') ?? '')
+    return parsed?.version === version && start <= parsed.value && parsed.value < end
+      ? parsed.value
       : undefined
   }, [place, version, start, end])
 
@@ -65,13 +65,13 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const grid = useRef<GridHandle>(null)
   const [view, setView] = useState<View>('grid')
 
-  const without = branch.children.length > 0 ? '?addresses' : ''
+  const baseQuery = branch.children.length > 0 ? '?addresses' : ''
   const choose = useCallback(
     (address: bigint | undefined): void => {
-      const query = address === undefined ? without : `?a=${formatAddress(version, address)}`
+      const query = address === undefined ? baseQuery : `?a=${formatAddress(version, address)}`
       go(`networks/${id}${query}`, { instead: true })
     },
-    [id, version, without],
+    [id, version, baseQuery],
   )
   const isKnown = at !== undefined && knows(at)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a form that is open stays open, whatever others do meanwhile

@@ -31,8 +31,8 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
   const [name, setName] = useState('')
   const [hours, setHours] = useState<number | null>(null)
   const [isMore, setMore] = useState(false)
-  const { refusal, isBusy, submit, run } = useSending(async said => {
-    const facts = more.map(({ name: fact }) => [fact, textOf(said, fact)] as const)
+  const { refusal, isBusy, submit, run } = useSending(async data => {
+    const facts = more.map(({ name: fact }) => [fact, textOf(data, fact)] as const)
     await allocate(place, {
       ...(name.trim() && { hostname: name.trim() }),
       ...Object.fromEntries(facts.filter(([, text]) => text !== '')),
@@ -42,7 +42,7 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
   })
   const instead = refusal?.status === 409 ? taken.nextFree(address + 1n, end) : undefined
   const place = { network_id: id, ip: formatAddress(version, instead ?? address) }
-  const promise = async (): Promise<void> => {
+  const reserveAddress = async (): Promise<void> => {
     await reserve(id, [{ ip: place.ip, reason: name.trim() || null, until: timeIn(hours) }])
     onClose()
   }
@@ -86,9 +86,9 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
                 setHours(value === 'null' ? null : Number(value))
               }
             >
-              {durations.toReversed().map(({ hours: choice, name: said }) => (
-                <option key={said} value={String(choice)}>
-                  {t(said)}
+              {durations.toReversed().map(({ hours: choice, name: label }) => (
+                <option key={label} value={String(choice)}>
+                  {t(label)}
                 </option>
               ))}
             </select>
@@ -101,7 +101,7 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
         isBusy={isBusy}
       >
         {isMore ? (
-          <Button variant="default" disabled={isBusy} onClick={() => void run(promise)}>
+          <Button variant="default" disabled={isBusy} onClick={() => void run(reserveAddress)}>
             {t('reserve')}
           </Button>
         ) : (

@@ -39,7 +39,7 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
         const holder = taken.at(address)
         const state = holder?.state ?? 'free'
         const isPicked = picked && picked.first <= address && address <= picked.last
-        const look = [
+        const classes = [
           'cell',
           state,
           isPicked && 'chosen',
@@ -54,10 +54,10 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
             data-at={String(address)}
             tabIndex={address === focus ? 0 : -1}
             aria-pressed={isPicked ?? false}
-            aria-label={spoken(network, address, holder)}
-            className={look.filter(Boolean).join(' ')}
+            aria-label={ariaLabel(network, address, holder)}
+            className={classes.filter(Boolean).join(' ')}
           >
-            {written(network, address, state)}
+            {cellText(network, address, state)}
           </button>
         )
       })}
@@ -77,7 +77,7 @@ function isSame(before: Props, after: Props): boolean {
 }
 
 /** The screen reader label: "10.64.0.17 used, varnish-02.fra, ends soon". */
-function spoken({ version }: Network, address: bigint, holder: Holder | undefined): string {
+function ariaLabel({ version }: Network, address: bigint, holder: Holder | undefined): string {
   const state = holder?.state ?? 'free'
   const name = holder?.said?.hostname ?? holder?.said?.description
   const words = [t(stateNames[state === 'soon' ? 'used' : state]).toLowerCase(), name]
@@ -86,7 +86,7 @@ function spoken({ version }: Network, address: bigint, holder: Holder | undefine
 }
 
 /** The cell's text: the last octet or group of the address. */
-function written({ version }: Network, address: bigint, state: State): string {
+function cellText({ version }: Network, address: bigint, state: State): string {
   if (state === 'gateway') return '' // the style sheet adds "GW"
   const last = version === 4 ? String(address & 0xffn) : (address & 0xffffn).toString(16)
   return state === 'conflict' ? `!${last}` : last

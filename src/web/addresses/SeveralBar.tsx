@@ -32,7 +32,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
   const holders = taken.between(range.first, range.last)
   const used = isTooMany ? [] : holders.flatMap(({ said }) => said?.allocation ?? [])
   const leases = isTooMany ? [] : holders.flatMap(leaseOf)
-  const promised = isTooMany ? [] : holders.flatMap(reservationOf)
+  const reserved = isTooMany ? [] : holders.flatMap(reservationOf)
 
   const { refusal, isBusy, submit, run } = useSending(async () => {
     await allocateSeveral(id, ips, name.trim())
@@ -47,7 +47,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
       {text}
     </Button>
   )
-  const promise = (): Promise<void> => {
+  const reserveFree = (): Promise<void> => {
     const reason = name.trim() || null
     return reserve(
       id,
@@ -71,7 +71,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
             spellCheck={false}
           />
           <FormButtons action={t('allocateN', { n: ips.length })} isBusy={isBusy}>
-            {button(t('reserveN', { n: ips.length }), promise)}
+            {button(t('reserveN', { n: ips.length }), reserveFree)}
           </FormButtons>
         </>
       )}
@@ -86,13 +86,13 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
         />
       )}
       {mayAllocate &&
-        promised.length > 0 &&
-        button(t('unreserveN', { n: promised.length }), () => unreserve(id, promised))}
-      {mayAllocate && promised.length > 0 && (
+        reserved.length > 0 &&
+        button(t('unreserveN', { n: reserved.length }), () => unreserve(id, reserved))}
+      {mayAllocate && reserved.length > 0 && (
         <RenewMenu
-          name={t('extendN', { n: promised.length })}
+          name={t('extendN', { n: reserved.length })}
           isMain={false}
-          onChoose={hours => extend(id, promised, timeIn(hours)).then(onDone)}
+          onChoose={hours => extend(id, reserved, timeIn(hours)).then(onDone)}
         />
       )}
       {refusal && (

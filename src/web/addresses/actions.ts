@@ -26,8 +26,8 @@ export async function refresh(networkId: string): Promise<void> {
 }
 
 /** @throws Refusal if, for example, someone else took the address first */
-export async function allocate(place: Place, said: Said): Promise<void> {
-  const made = await call<Allocation>('POST', 'api/v1/allocations', { ...place, ...said })
+export async function allocate(place: Place, fields: Said): Promise<void> {
+  const made = await call<Allocation>('POST', 'api/v1/allocations', { ...place, ...fields })
   const isCopied = await copy(made.ip)
   const name = made.hostname ?? ''
   const words = t(name ? 'belongsTo' : 'isYours', { ip: made.ip, name })
@@ -86,7 +86,7 @@ export async function inOneStep(
   return allocations
 }
 
-const counted = (name: string, index: number): string => name.replaceAll('{n}', String(index + 1))
+const numbered = (name: string, index: number): string => name.replaceAll('{n}', String(index + 1))
 
 /** @param name hostname template; `{n}` is replaced by 1, 2, 3 and so on */
 export async function allocateSeveral(
@@ -95,7 +95,7 @@ export async function allocateSeveral(
   name: string,
 ): Promise<void> {
   const steps = ips.map((ip, index) => {
-    const hostname = counted(name, index)
+    const hostname = numbered(name, index)
     return { allocate: { network_id: networkId, ip, ...(hostname && { hostname }) } }
   })
   const made = await inOneStep(networkId, steps)
@@ -151,10 +151,10 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
   }
   const { expires_at: ends } = await set(hours)
   const ip = rangeOf(allocation)
-  const isTakenBack = before === null || hoursUntil(before) > 0
+  const canUndo = before === null || hoursUntil(before) > 0
   tell(
     ends ? t('keptUntil', { ip, when: when(ends) }) : t('keptForGood', { ip }),
-    isTakenBack
+    canUndo
       ? async () => void (await set(before === null ? null : hoursUntil(before)))
       : undefined,
   )

@@ -34,10 +34,10 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
           editable.has(name) && JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name]),
       )
       const old = changed.map(name => [names[name] ?? name, before?.[name] ?? null])
-      const own = formerOwnFields(before, after)
-      if (old.length === 0 && own === undefined) return undefined
+      const custom = formerCustomFields(before, after)
+      if (old.length === 0 && custom === undefined) return undefined
       const run = async (): Promise<void> => {
-        const body = { ...Object.fromEntries(old), ...(own && { custom_fields: own }) }
+        const body = { ...Object.fromEntries(old), ...(custom && { custom_fields: custom }) }
         await call('PATCH', path, body)
         await refresh(network_id)
       }
@@ -59,7 +59,7 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
 }
 
 /** Previous values of the changed custom fields; undefined if none changed. */
-function formerOwnFields(before: Image | null, after: Image | null): CustomChanges | undefined {
+function formerCustomFields(before: Image | null, after: Image | null): CustomChanges | undefined {
   const [old, now] = [before, after].map(image => (image?.custom_fields ?? {}) as CustomValues)
   const changed = Object.entries({ ...old, ...now }).filter(([name]) => old?.[name] !== now?.[name])
   return changed.length > 0 ? formerValues(Object.fromEntries(changed), old) : undefined

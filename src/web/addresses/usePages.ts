@@ -55,10 +55,10 @@ async function findPages(network: Network, signal: AbortSignal): Promise<Found> 
     const left: bigint = end - from
     const count = left < STRETCH ? left : STRETCH
     const path: string = `api/v1/networks/${id}/addresses?from=${formatAddress(version, from)}&count=${count}`
-    const said: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
-    if (said.pages) return { filled: filledOf(network, said.pages), free: said.pages }
-    for (const { ip } of said.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
-    const next: bigint | undefined = said.next === null ? undefined : parseAddress(said.next)?.value
+    const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
+    if (chunk.pages) return { filled: filledOf(network, chunk.pages), free: chunk.pages }
+    for (const { ip } of chunk.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
+    const next: bigint | undefined = chunk.next === null ? undefined : parseAddress(chunk.next)?.value
     from = next === undefined ? undefined : pageOf(network, next)
   }
   return { filled: [...filled], free: null }

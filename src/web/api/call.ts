@@ -126,15 +126,15 @@ async function ask(
 
 /** @returns whether the only problem is that the search index is not ready */
 async function noteTrouble(response: Response | null): Promise<boolean> {
-  const said = response && ((await response.json().catch(() => null)) as Said | null)
-  const isIndexing = said?.reason === 'search-not-ready'
+  const body = response && ((await response.json().catch(() => null)) as ErrorBody | null)
+  const isIndexing = body?.reason === 'search-not-ready'
   if (isIndexing) indexing.set(true)
-  else trouble.set(said?.reason ? 'undecided' : 'silent')
+  else trouble.set(body?.reason ? 'undecided' : 'silent')
   return isIndexing
 }
 
 /** Covers the error formats of all API surfaces. */
-type Said = {
+type ErrorBody = {
   readonly error?: string | { readonly message?: string; readonly details?: { field?: string } }
   readonly message?: string
   /** Keyed by field name. */
@@ -147,7 +147,7 @@ async function read<T>(response: Response): Promise<T> {
   const text = await response.text()
   const answer = text === '' ? undefined : parse(text)
   if (response.ok) return answer as T
-  const { error, message, field, details = {} } = (answer ?? {}) as Said
+  const { error, message, field, details = {} } = (answer ?? {}) as ErrorBody
   const inner = typeof error === 'object' ? error : {}
   const words = message ?? inner.message ?? (error as string | undefined)
   const about = field ?? inner.details?.field ?? Object.keys(details)[0]

@@ -7,8 +7,8 @@ let aheadMs = 0
 export const now = (): number => Date.now() + aheadMs
 
 export function learnTime(date: string | null): void {
-  const said = Date.parse(date ?? '')
-  if (Number.isNaN(said)) return
-  const ahead = said - Date.now()
+  const nodeTime = Date.parse(date ?? '')
+  if (Number.isNaN(nodeTime)) return
+  const ahead = nodeTime - Date.now()
   if (Math.abs(ahead - aheadMs) > TOLERATED_MS) aheadMs = ahead
 }

@@ -10,7 +10,7 @@ const soon = (isWrong: boolean): string => (isWrong ? 'soon-word' : '')
 
 export function columnsFor(status: Status): Column<Member>[] {
   const { members } = status
-  const says = (field: keyof Member): boolean => members.some(member => member[field] !== null)
+  const hasValues = (field: keyof Member): boolean => members.some(member => member[field] !== null)
   const columns: (Column<Member> | false)[] = [
     { title: say('node'), cell: member => <Name member={member} /> },
     {
@@ -18,11 +18,11 @@ export function columnsFor(status: Status): Column<Member>[] {
       cell: ({ role }) => (role === 'leader' ? <b>{say(roles[role])}</b> : say(roles[role])),
     },
     { title: say('behind'), cell: member => <Behind member={member} last={status.last_index} /> },
-    says('heard_ms') && {
+    hasValues('heard_ms') && {
       title: say('lastHeard'),
       cell: ({ heard_ms: ms }) => (ms === null ? '–' : say('msAgo', { n: ms })),
     },
-    says('disk_used_bytes') && {
+    hasValues('disk_used_bytes') && {
       title: say('disk'),
       cell: member => (
         <span className={soon(isDiskFull(member))}>
@@ -34,7 +34,7 @@ export function columnsFor(status: Status): Column<Member>[] {
         </span>
       ),
     },
-    says('clock_offset_ms') && {
+    hasValues('clock_offset_ms') && {
       title: say('clockHead'),
       cell: member => (
         <span className={soon(isClockOff(member))}>
@@ -59,11 +59,11 @@ const roles = { leader: 'leads', follower: 'votes', learner: 'joins' } as const
 
 function Name({ member }: { readonly member: Member }): ReactNode {
   const { node_id: id, addr, active, role, name } = member
-  const look = active === false ? 'ill' : role === 'learner' ? 'new' : 'well'
+  const health = active === false ? 'ill' : role === 'learner' ? 'new' : 'well'
   return (
     <>
       <span className="node-name">
-        <i className={look} />
+        <i className={health} />
         <Link to={`cluster/${id}`} className="row-link">
           <b>{say('nodeN', { node: id })}</b>
         </Link>

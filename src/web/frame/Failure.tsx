@@ -3,9 +3,9 @@ import { Component, type ReactNode } from 'react'
 import { call } from '../api/call'
 import { t } from '../look/words'
 
-const KEPT_AS = 'ipam.reloaded'
+const STORAGE_KEY = 'ipam.reloaded'
 /** Minimum time between automatic reloads, to avoid a reload loop. */
-const AGAIN_MS = 10_000
+const RELOAD_GAP_MS = 10_000
 
 type Props = {
   /** The current location. Navigating away clears the error. */
@@ -26,8 +26,8 @@ export class Failure extends Component<Props, State> {
   }
 
   override componentDidCatch(error: Error): void {
-    const last = Number(sessionStorage.getItem(KEPT_AS))
-    if (/import|module/i.test(error.message) && Date.now() - last > AGAIN_MS) void reload()
+    const last = Number(sessionStorage.getItem(STORAGE_KEY))
+    if (/import|module/i.test(error.message) && Date.now() - last > RELOAD_GAP_MS) void reload()
   }
 
   override componentDidUpdate(before: Props): void {
@@ -49,6 +49,6 @@ export class Failure extends Component<Props, State> {
 
 async function reload(): Promise<void> {
   await call('GET', 'api/v1/session', undefined, { isSignIn: true })
-  sessionStorage.setItem(KEPT_AS, String(Date.now()))
+  sessionStorage.setItem(STORAGE_KEY, String(Date.now()))
   location.reload()
 }

@@ -42,8 +42,8 @@ type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 function SignInForm({ onDone, onCancel }: Props): ReactNode {
   const known = useSession()?.user?.username ?? ''
-  const { refusal, isBusy, submit } = useSending(async said => {
-    await signIn(textOf(said, 'username'), String(said.get('password')))
+  const { refusal, isBusy, submit } = useSending(async data => {
+    await signIn(textOf(data, 'username'), String(data.get('password')))
     onDone()
   })
   return (

@@ -18,7 +18,7 @@ type Place = {
 }
 
 /** Loads the page's code on the first visit. */
-function later(load: () => Promise<ComponentType<PageProps>>): ComponentType<PageProps> {
+function lazyPage(load: () => Promise<ComponentType<PageProps>>): ComponentType<PageProps> {
   return lazy(async () => ({ default: await load() }))
 }
 
@@ -29,35 +29,35 @@ export const places: readonly Place[] = [
     to: 'overview',
     name: 'overview',
     icon: 'activity',
-    Page: later(async () => (await import('../overview/OverviewPage')).OverviewPage),
+    Page: lazyPage(async () => (await import('../overview/OverviewPage')).OverviewPage),
   },
   {
     to: 'pools',
     name: 'pools',
-    Page: later(async () => (await import('../pools/PoolsPage')).PoolsPage),
+    Page: lazyPage(async () => (await import('../pools/PoolsPage')).PoolsPage),
   },
   {
     to: 'history',
     name: 'history',
     needs: 'update',
-    Page: later(async () => (await import('../history/HistoryPage')).HistoryPage),
+    Page: lazyPage(async () => (await import('../history/HistoryPage')).HistoryPage),
   },
   {
     to: 'import',
     name: 'importExport',
     needs: 'update',
-    Page: later(async () => (await import('../import/ImportPage')).ImportPage),
+    Page: lazyPage(async () => (await import('../import/ImportPage')).ImportPage),
   },
   {
     to: 'cluster',
     name: 'cluster',
     icon: 'cluster',
-    Page: later(async () => (await import('../cluster/ClusterPage')).ClusterPage),
+    Page: lazyPage(async () => (await import('../cluster/ClusterPage')).ClusterPage),
   },
   {
     to: 'settings',
     name: 'settings',
-    Page: later(async () => (await import('../settings/SettingsPage')).SettingsPage),
+    Page: lazyPage(async () => (await import('../settings/SettingsPage')).SettingsPage),
   },
 ]
 
@@ -66,12 +66,12 @@ const others: readonly Place[] = [
   {
     to: 'places',
     name: 'place',
-    Page: later(async () => (await import('../places/PlacesPage')).PlacesPage),
+    Page: lazyPage(async () => (await import('../places/PlacesPage')).PlacesPage),
   },
 ]
 
 /** One network, at networks/{id}. */
-export const NetworkPage = later(async () => (await import('../addresses/NetworkPage')).NetworkPage)
+export const NetworkPage = lazyPage(async () => (await import('../addresses/NetworkPage')).NetworkPage)
 
 /** The page for a URL path. Unknown paths fall back to the networks page. */
 export function placeOf(path: string): Place {

@@ -13,7 +13,7 @@ import { say } from '../texts/more'
 import { type Entry, kinds } from './entry'
 
 /** Maps the page's URL parameters to API parameters. */
-const asked = {
+const apiParams = {
   person: 'user_id',
   kind: 'entity_type',
   from: 'start_date',
@@ -24,12 +24,12 @@ const asked = {
 
 /** @returns the query string for the audit log API */
 export function questionOf(query: URLSearchParams): string {
-  const question = new URLSearchParams()
-  for (const [name, field] of Object.entries(asked)) {
+  const params = new URLSearchParams()
+  for (const [name, field] of Object.entries(apiParams)) {
     const value = query.get(name)
-    if (value) question.set(field, value)
+    if (value) params.set(field, value)
   }
-  return question.toString()
+  return params.toString()
 }
 
 const DEFAULT_VRF = 'default'

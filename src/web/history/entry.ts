@@ -37,20 +37,20 @@ export function deedsOf(entries: readonly Entry[]): Deed[] {
   let touched = new Set<string>()
   for (const entry of entries) {
     const { revision } = entry
-    const thing = `${entry.entity_type} ${entry.entity_id}`
+    const entity = `${entry.entity_type} ${entry.entity_id}`
     const last = deeds.at(-1)
     if (last && isOwnSignIn(entry) && isAlike(entry, last.first))
       deeds[deeds.length - 1] = { ...last, entries: [...last.entries, entry] }
     else if (
       last?.revision === revision ||
-      (last && !touched.has(thing) && isAlike(entry, last.first) && isSoonAfter(entry, last.first))
+      (last && !touched.has(entity) && isAlike(entry, last.first) && isSoonAfter(entry, last.first))
     )
       deeds[deeds.length - 1] = { revision, first: entry, entries: [entry, ...last.entries] }
     else {
       deeds.push({ revision, first: entry, entries: [entry] })
       touched = new Set()
     }
-    touched.add(thing)
+    touched.add(entity)
   }
   return deeds
 }
@@ -124,17 +124,17 @@ export const kindOf = ({ entity_type: type }: Entry): string =>
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** Types that need no name, as there is only one per system or per user. */
-const only = new Set(['system_config', 'preferences'])
+const singletons = new Set(['system_config', 'preferences'])
 
 /** The entity's display name, such as its address or name. */
 export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
-  const said = after ?? before ?? {}
-  if (only.has(type)) return ''
-  if (type === 'user') return text(said.username)
-  const { ip_address: ip, end_ip_address: end, allocated_cidr: cidr } = said
+  const values = after ?? before ?? {}
+  if (singletons.has(type)) return ''
+  if (type === 'user') return text(values.username)
+  const { ip_address: ip, end_ip_address: end, allocated_cidr: cidr } = values
   // A reservation may cover a whole network.
-  const whole = text(cidr) || (type === 'ip' && text(said.network))
+  const whole = text(cidr) || (type === 'ip' && text(values.network))
   if (ip) return whole || (end ? `${ip}–${end}` : text(ip))
   const names = [
     'network',
@@ -147,8 +147,8 @@ export function nameOf(entry: Entry): string {
     'message',
     'addr',
   ]
-  for (const name of names) if (text(said[name])) return text(said[name])
-  return text(said.alert_message) || text(said.description) || String(id)
+  for (const name of names) if (text(values[name])) return text(values[name])
+  return text(values.alert_message) || text(values.description) || String(id)
 }
 
 /** A secondary label, such as the hostname or owner; empty if it would repeat the name. */
@@ -180,7 +180,7 @@ export type Difference = {
 }
 
 /** Fields that mean nothing to users or are shown elsewhere. */
-const unsaid = new Set([
+const hiddenFields = new Set([
   ...['id', 'revision', 'created_at', 'updated_at', 'vrf_id', 'subnet_id', 'pool_id', 'network_id'],
   ...['entity_type', 'former_mac_addresses', 'created_by', 'allocated_by', 'allocated_at', 'uid'],
   ...['ip_address', 'end_ip_address', 'allocated_cidr', 'owner_id', 'holder_id'],
@@ -190,15 +190,15 @@ const unsaid = new Set([
 export function differencesOf({ old_values: before, new_values: after }: Entry): Difference[] {
   const names = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])
   return [...names]
-    .filter(name => !unsaid.has(name))
-    .map(name => ({ field: name, before: written(before?.[name]), after: written(after?.[name]) }))
+    .filter(name => !hiddenFields.has(name))
+    .map(name => ({ field: name, before: display(before?.[name]), after: display(after?.[name]) }))
     .filter(difference => difference.before !== difference.after)
 }
 
-function written(value: unknown): string {
+function display(value: unknown): string {
   if (value === null || value === undefined) return ''
-  if (Array.isArray(value)) return value.map(written).join(', ')
+  if (Array.isArray(value)) return value.map(display).join(', ')
   if (typeof value !== 'object') return String(value)
   const parts = Object.entries(value).filter(([, part]) => part !== null)
-  return parts.map(([name, part]) => `${name}: ${written(part)}`).join(', ')
+  return parts.map(([name, part]) => `${name}: ${display(part)}`).join(', ')
 }

@@ -18,12 +18,12 @@ const opposites: { readonly [deed: string]: Opposite } = {
   'tag UPDATE': ({ entity_id: id }, before) => ({
     method: 'PUT',
     path: `api/tags/${id}`,
-    body: only(before, tagFields),
+    body: pick(before, tagFields),
   }),
   'tag DELETE': (_, before) => ({
     method: 'POST',
     path: 'api/tags',
-    body: only(before, tagFields),
+    body: pick(before, tagFields),
   }),
   'custom_field CREATE': ({ entity_id: id }) => ({
     method: 'DELETE',
@@ -32,12 +32,12 @@ const opposites: { readonly [deed: string]: Opposite } = {
   'custom_field DELETE': (_, before) => ({
     method: 'POST',
     path: 'api/custom-fields',
-    body: only(before, fieldFields),
+    body: pick(before, fieldFields),
   }),
   'user UPDATE': ({ entity_id: id }, before, after) => {
     const changed = userFields.filter(name => before[name] !== after[name])
     if (changed.length === 0) return null
-    return { method: 'PUT', path: `api/users/${id}`, body: only(before, changed) }
+    return { method: 'PUT', path: `api/users/${id}`, body: pick(before, changed) }
   },
 }
 
@@ -45,7 +45,7 @@ const tagFields = ['name', 'color', 'description']
 const fieldFields = ['entity_type', 'field_name', 'field_type', 'is_required', 'field_options']
 const userFields = ['email', 'role', 'is_active']
 
-const only = (values: Values, fields: readonly string[]): Values =>
+const pick = (values: Values, fields: readonly string[]): Values =>
   Object.fromEntries(fields.filter(name => name in values).map(name => [name, values[name]]))
 
 function oppositeOf(entry: Entry): Request | null {
@@ -60,9 +60,9 @@ export const canTakeBack = ({ entries }: Deed): boolean =>
 export async function takeBack({ entries }: Deed): Promise<void> {
   const undone = new Set<number>()
   for (const entry of [...entries].reverse()) {
-    const { revision, can_undo: isSimple } = entry
-    if (isSimple && !undone.has(revision)) await call('POST', `api/v1/changes/${revision}/undo`, {})
-    if (isSimple) undone.add(revision)
+    const { revision, can_undo: canUndo } = entry
+    if (canUndo && !undone.has(revision)) await call('POST', `api/v1/changes/${revision}/undo`, {})
+    if (canUndo) undone.add(revision)
     else await doOpposite(entry)
   }
 }

@@ -22,7 +22,7 @@ import {
 } from './imports'
 import { Rows } from './Rows'
 
-const LOOK_MS = 400
+const POLL_MS = 400
 
 /** An import's preview, or its result once applied. */
 export function OneImport({ id }: { readonly id: string }): ReactNode {
@@ -30,9 +30,9 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
   const { data: one, isError } = useQuery({
     queryKey: ['import', id],
     queryFn: ({ signal }) => call<Import>('GET', `api/v1/imports/${id}`, undefined, { signal }),
-    refetchInterval: ({ state }) => (state.data && isUnderWay(state.data) ? LOOK_MS : false),
+    refetchInterval: ({ state }) => (state.data && isUnderWay(state.data) ? POLL_MS : false),
   })
-  const own = sent.use()
+  const upload = sent.use()
   useEffect(() => {
     if (isError) go('import', { instead: true })
   }, [isError])
@@ -43,7 +43,7 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
       </SentencePage>
     )
   const { summary, name, kind } = one
-  const mayChange = own?.id === id && one.state === 'planned'
+  const mayChange = upload?.id === id && one.state === 'planned'
   return (
     <SentencePage title={t('importExport')} sentence={sentenceOf(one)}>
       <p className="import-file">
@@ -74,10 +74,10 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
           {note}
         </p>
       ))}
-      {mayChange && <Answers one={one} choices={own.choices} />}
+      {mayChange && <Answers one={one} choices={upload.choices} />}
       <Rows one={one} result={shown} mayChange={mayChange} />
       <footer className="import-deeds">
-        <Deeds one={one} />
+        <Actions one={one} />
       </footer>
     </SentencePage>
   )
@@ -108,7 +108,7 @@ function Progress({ one }: { readonly one: Import }): ReactNode {
   return <progress aria-label={say('underWay')} max={all} value={now} />
 }
 
-function Deeds({ one }: { readonly one: Import }): ReactNode {
+function Actions({ one }: { readonly one: Import }): ReactNode {
   const { id, state, steps, made, summary } = one
   const isPlanning = useIsPlanning()
   return (

@@ -179,7 +179,7 @@ function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
   const changeOf = ({ title, use }: Column) =>
     row.changes.find(({ field }) => field === use || (use === 'field' && field === title))
   // If no column shows the change, the reason goes under the faulty column or else the first mapped one.
-  const isToldInPlace = row.changes.length > 0 && columns.some(column => changeOf(column))
+  const isShownInline = row.changes.length > 0 && columns.some(column => changeOf(column))
   return columns.map((column, at) => {
     const { title, use } = column
     const text = cells[at] ?? ''
@@ -187,9 +187,9 @@ function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
     const isFirst =
       use === (wrong ?? columns.find(one => one.use !== null && one.use !== 'none')?.use)
     return (
-      <td key={title} data-title={title} className={looksOf(use)}>
+      <td key={title} data-title={title} className={classOf(use)}>
         {use === wrong && wrong !== undefined && onMend ? (
-          <Mend title={title} text={text} onMend={said => onMend(title, said)} />
+          <Mend title={title} text={text} onMend={value => onMend(title, value)} />
         ) : change?.from ? (
           <>
             <del>{change.from}</del> <ins>{change.to}</ins>
@@ -199,7 +199,7 @@ function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
         ) : (
           text
         )}
-        {isFirst && row.reason !== null && !isToldInPlace && (
+        {isFirst && row.reason !== null && !isShownInline && (
           <p className={row.result === 'refused' ? 'wrong-word' : 'quiet small'}>{row.reason}</p>
         )}
       </td>
@@ -207,7 +207,7 @@ function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
   })
 }
 
-function looksOf(use: string | null): string {
+function classOf(use: string | null): string {
   if (use === null || use === 'none') return 'unused'
   return /^(?:address|network|mask|mac|gateway|first|last|clientId)$/.test(use) ? 'mono' : ''
 }
@@ -223,8 +223,8 @@ function Mend({ title, text, onMend }: MendProps): ReactNode {
     <form
       onSubmit={event => {
         event.preventDefault()
-        const said = String(new FormData(event.currentTarget).get('text')).trim()
-        if (said !== text) onMend(said)
+        const value = String(new FormData(event.currentTarget).get('text')).trim()
+        if (value !== text) onMend(value)
       }}
     >
       <input

@@ -15,7 +15,7 @@ type Sending = {
 }
 
 /** @param work receives the form data; if it throws a Refusal, that is stored for display and the input is kept */
-export function useSending(work: (said: FormData) => Promise<void>): Sending {
+export function useSending(work: (data: FormData) => Promise<void>): Sending {
   const [refusal, setRefusal] = useState<Refusal>()
   const [isBusy, setBusy] = useState(false)
   const run = async (what: () => Promise<void>): Promise<void> => {
@@ -33,8 +33,8 @@ export function useSending(work: (said: FormData) => Promise<void>): Sending {
   }
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    const said = new FormData(event.currentTarget)
-    void run(() => work(said))
+    const data = new FormData(event.currentTarget)
+    void run(() => work(data))
   }
   return { refusal, isBusy, submit, run }
 }
@@ -68,7 +68,7 @@ export function FormButtons(props: Props): ReactNode {
   )
 }
 
-export const textOf = (said: FormData, name: string): string => String(said.get(name) ?? '').trim()
+export const textOf = (data: FormData, name: string): string => String(data.get(name) ?? '').trim()
 
 /** Splits a comma-separated list, such as "web, production". */
 export function wordsIn(text: string): string[] {

@@ -6,7 +6,7 @@ import { t } from './words'
 const queries = client.getQueryCache()
 
 /** The error of an active query that has no data; null while any such query is still loading. */
-function whyNot(): Error | null {
+function loadError(): Error | null {
   const missing = queries.findAll({
     type: 'active',
     predicate: ({ state }) => state.data === undefined,
@@ -15,17 +15,17 @@ function whyNot(): Error | null {
   return missing.find(({ state }) => state.error !== null)?.state.error ?? null
 }
 
-const askAgain = (): Promise<void> =>
+const retryFailed = (): Promise<void> =>
   client.refetchQueries({ type: 'active', predicate: ({ state }) => state.status === 'error' })
 
 /** A loading placeholder. Shows the node's error message if the request fails. */
 export function Loading(): ReactNode {
-  const error = useSyncExternalStore(queries.subscribe, whyNot)
+  const error = useSyncExternalStore(queries.subscribe, loadError)
   if (error === null) return <div className="loading" />
   return (
     <p className="nothing" role="alert">
       {error.message}{' '}
-      <Button variant="subtle" onClick={() => void askAgain()}>
+      <Button variant="subtle" onClick={() => void retryFailed()}>
         {t('reload')}
       </Button>
     </p>

@@ -6,7 +6,7 @@ const size = {
   '--button-fz': '13px',
   '--button-padding-x': '10px',
 }
-const looks: { readonly [variant: string]: { readonly [variable: string]: string } } = {
+const variants: { readonly [variant: string]: { readonly [variable: string]: string } } = {
   filled: {
     '--button-bg': 'var(--free)',
     '--button-hover': 'var(--mantine-primary-color-filled-hover)',
@@ -32,7 +32,7 @@ export const theme = createTheme({
   cursorType: 'pointer',
   components: {
     Button: Button.extend({
-      vars: (_, { variant = 'filled' }) => ({ root: { ...size, ...looks[variant] } }),
+      vars: (_, { variant = 'filled' }) => ({ root: { ...size, ...variants[variant] } }),
     }),
     ActionIcon: {
       defaultProps: { variant: 'subtle' },

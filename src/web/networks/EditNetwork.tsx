@@ -52,27 +52,27 @@ function Form({ network, onClose }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
-  const own = useOwnValues(id)
-  const [isEnding, setEnding] = useState(false)
+  const custom = useOwnValues(id)
+  const [isDeleting, setDeleting] = useState(false)
   const [typed, setTyped] = useState('')
-  const { refusal, isBusy, submit } = useSending(async said => {
-    if (isEnding) {
+  const { refusal, isBusy, submit } = useSending(async data => {
+    if (isDeleting) {
       await deleteNetwork(network)
       go('')
-    } else await save(said)
+    } else await save(data)
     onClose()
   })
-  const save = async (said: FormData): Promise<void> => {
+  const save = async (data: FormData): Promise<void> => {
     const values = form.current ? changedValues(form.current) : {}
     const changed = {
-      ...changedFacts(said, before),
+      ...changedFacts(data, before),
       ...(Object.keys(values).length > 0 && { custom_fields: values }),
     }
-    if (Object.keys(changed).length > 0) await changeNetwork(network, changed, own ?? {})
+    if (Object.keys(changed).length > 0) await changeNetwork(network, changed, custom ?? {})
   }
   return (
     <form ref={form} className="new-network" onSubmit={submit}>
-      {isEnding ? (
+      {isDeleting ? (
         <TextInput
           label={t('typeToDelete', { cidr })}
           value={typed}
@@ -83,17 +83,17 @@ function Form({ network, onClose }: Props): ReactNode {
       ) : (
         <>
           <NetworkFields network={before} refusal={refusal} hasFocus />
-          {own && <CustomFields of="subnet" values={own} />}
+          {custom && <CustomFields of="subnet" values={custom} />}
         </>
       )}
       {refusal && !isPlaced(refusal) && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons
-        action={t(isEnding ? 'deleteIt' : 'save')}
-        isBusy={isBusy || (isEnding && typed.trim() !== cidr)}
+        action={t(isDeleting ? 'deleteIt' : 'save')}
+        isBusy={isBusy || (isDeleting && typed.trim() !== cidr)}
         onCancel={onClose}
       >
-        {!isEnding && (
-          <Button variant="subtle" className="wrong-word" onClick={() => setEnding(true)}>
+        {!isDeleting && (
+          <Button variant="subtle" className="wrong-word" onClick={() => setDeleting(true)}>
             {t('deleteIt')}
           </Button>
         )}

@@ -25,7 +25,7 @@ type Props = {
 }
 
 export function NetworkFields({ network, refusal, hasFocus = false }: Props): ReactNode {
-  const before = network && saidOf(network)
+  const before = network && formValuesOf(network)
   return (
     <div className="pairs">
       {fields.map(({ name, label, isWide }) => (
@@ -50,7 +50,7 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
 export const isPlaced = (refusal: Refusal | undefined): boolean =>
   fields.some(({ name }) => name === refusal?.field)
 
-function saidOf({ name, gateway, vlan, place, tags, hold }: Network) {
+function formValuesOf({ name, gateway, vlan, place, tags, hold }: Network) {
   const texts = { description: name, gateway: gateway ?? '', location: place ?? '' }
   const numbers = { vlan_id: String(vlan ?? ''), hold_hours: String(hold || '') }
   return { ...texts, ...numbers, tags: tags.join(', ') }
@@ -66,14 +66,14 @@ export type NetworkFacts = {
 }
 
 /** Returns only the changed fields, so concurrent edits to other fields are kept. */
-export function changedFacts(said: FormData, network?: Network): NetworkFacts {
-  const before = network && saidOf(network)
-  const changed = fields.filter(({ name }) => textOf(said, name) !== (before?.[name] ?? ''))
-  return Object.fromEntries(changed.map(({ name }) => [name, factOf(said, name)]))
+export function changedFacts(data: FormData, network?: Network): NetworkFacts {
+  const before = network && formValuesOf(network)
+  const changed = fields.filter(({ name }) => textOf(data, name) !== (before?.[name] ?? ''))
+  return Object.fromEntries(changed.map(({ name }) => [name, factOf(data, name)]))
 }
 
-function factOf(said: FormData, name: string): unknown {
-  const text = textOf(said, name)
+function factOf(data: FormData, name: string): unknown {
+  const text = textOf(data, name)
   if (name === 'tags') return wordsIn(text)
   if (isNumber.has(name) && /^\d+$/.test(text)) return Number(text)
   if (name === 'hold_hours' && text === '') return 0

@@ -23,7 +23,7 @@ import { TreeWay } from './TreeWay'
 import { type Forest, foldable, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
-const GONE_MS = 1_000
+const REFOCUS_MS = 1_000
 const HEIGHT = { vrf: 36, network: 30, free: 30, phone: 48 }
 
 type Props = {
@@ -83,7 +83,7 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
   useEffect(() => {
     const { row, atMs } = left.current
     const isLost = document.activeElement === document.body
-    if (taking === undefined && isLost && performance.now() - atMs < GONE_MS) focusRow(row)
+    if (taking === undefined && isLost && performance.now() - atMs < REFOCUS_MS) focusRow(row)
   }, [taking, rows])
   const walk = (event: KeyboardEvent): void => {
     const target = event.target as HTMLElement

@@ -14,9 +14,9 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
     queryKey: ['networks', 'vrfs'],
     queryFn: ({ signal }) => call<{ name: string }[]>('GET', 'api/v1/vrfs', undefined, { signal }),
   })
-  const { refusal, isBusy, submit } = useSending(async said => {
-    const vrf = textOf(said, 'vrf') || 'default'
-    await createNetwork({ cidr: textOf(said, 'cidr'), vrf, ...changedFacts(said) })
+  const { refusal, isBusy, submit } = useSending(async data => {
+    const vrf = textOf(data, 'vrf') || 'default'
+    await createNetwork({ cidr: textOf(data, 'cidr'), vrf, ...changedFacts(data) })
     onDone()
   })
   return (

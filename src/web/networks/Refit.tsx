@@ -17,8 +17,8 @@ type Props = { readonly network: Network; readonly onClose: () => void }
 
 export function Refit({ network, onClose }: Props): ReactNode {
   const [how, setHow] = useState<Refitting>('resize')
-  const { refusal, isBusy, submit } = useSending(async said => {
-    await refit(network, how, textOf(said, 'into'))
+  const { refusal, isBusy, submit } = useSending(async data => {
+    await refit(network, how, textOf(data, 'into'))
     onClose()
   })
   const choices = useChoices(network)
@@ -78,7 +78,7 @@ function useChoices(network: Network): { readonly [how in Refitting]: readonly C
       const parts = { n: 2 ** (at + 1), length: length + at + 1 }
       return { value: String(parts.length), label: say('nParts', parts) }
     }),
-    merge: besides(forest, network).map(({ network: { id, cidr, name } }) => ({
+    merge: siblingsOf(forest, network).map(({ network: { id, cidr, name } }) => ({
       value: id,
       label: name === '' ? cidr : `${cidr} ${name}`,
     })),
@@ -87,8 +87,8 @@ function useChoices(network: Network): { readonly [how in Refitting]: readonly C
 }
 
 /** The network's siblings of the same IP version. */
-function besides(forest: Forest | undefined, { id, vrf, version }: Network): readonly Branch[] {
-  const own = forest?.byId.get(id)
-  const all = own?.parent?.children ?? forest?.roots.get(vrf) ?? []
+function siblingsOf(forest: Forest | undefined, { id, vrf, version }: Network): readonly Branch[] {
+  const branch = forest?.byId.get(id)
+  const all = branch?.parent?.children ?? forest?.roots.get(vrf) ?? []
   return all.filter(({ network }) => network.id !== id && network.version === version)
 }

@@ -15,8 +15,8 @@ export function TakeForm({ gap, onEnd }: Props): ReactNode {
   const isPhone = useScreen('phone')
   const [length, setLength] = useState(gap.length)
   const cidr = blockIn(parent.version, start, end, length)
-  const { refusal, isBusy, submit } = useSending(async said => {
-    await createNetwork({ cidr, vrf: parent.vrf, description: textOf(said, 'name') || null })
+  const { refusal, isBusy, submit } = useSending(async data => {
+    await createNetwork({ cidr, vrf: parent.vrf, description: textOf(data, 'name') || null })
     onEnd()
   })
   return (

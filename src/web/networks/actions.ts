@@ -15,8 +15,8 @@ const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: forest
 type NewNetwork = NetworkFacts & { readonly cidr: string; readonly vrf: string }
 
 /** Returns the new network's id. @throws Refusal */
-export async function createNetwork({ cidr, vrf, ...said }: NewNetwork): Promise<string> {
-  const { description, tags, ...facts } = said
+export async function createNetwork({ cidr, vrf, ...fields }: NewNetwork): Promise<string> {
+  const { description, tags, ...facts } = fields
   const body = { cidr, vrf, ...(description && { description }), ...(tags && { tags }) }
   const made = await call<NetworkInTree>('POST', 'api/v1/networks', body)
   const path = `api/v1/networks/${made.id}`
@@ -67,12 +67,12 @@ export async function changeNetwork(
 /** Custom fields use a separate endpoint. @param former used to roll them back if the other fields are refused */
 async function send({ id }: Network, changed: Changes, former: Changes): Promise<void> {
   const { custom_fields, ...facts } = changed
-  const setOwn = (values: CustomChanges | undefined): Promise<unknown> =>
+  const setCustom = (values: CustomChanges | undefined): Promise<unknown> =>
     call('PUT', `api/subnets/${id.replace('net-', '')}`, { custom_fields: values })
-  if (custom_fields) await setOwn(custom_fields)
+  if (custom_fields) await setCustom(custom_fields)
   if (Object.keys(facts).length === 0) return
   await call('PATCH', `api/v1/networks/${id}`, facts).catch(async error => {
-    if (custom_fields) await setOwn(former.custom_fields)
+    if (custom_fields) await setCustom(former.custom_fields)
     throw error
   })
 }

@@ -11,15 +11,15 @@ export const columns = {
 export type Column = keyof typeof columns
 export const allColumns = Object.keys(columns) as Column[]
 
-const KEPT_AS = 'ipam.columns'
+const STORAGE_KEY = 'ipam.columns'
 
 export function rememberedColumns(): readonly Column[] {
-  const kept = localStorage.getItem(KEPT_AS)?.split(' ')
+  const kept = localStorage.getItem(STORAGE_KEY)?.split(' ')
   return allColumns.filter(name => (kept ? kept.includes(name) : name !== 'tags'))
 }
 
 export function rememberColumns(chosen: readonly Column[]): void {
-  localStorage.setItem(KEPT_AS, chosen.join(' '))
+  localStorage.setItem(STORAGE_KEY, chosen.join(' '))
 }
 
 export function templateOf(chosen: readonly Column[], isBrief: boolean): string {

@@ -3,10 +3,10 @@ import { useMemo, useState } from 'react'
 import { makeStore, type Store } from '../api/store'
 import { closedAtFirst, type Forest } from './tree'
 
-const KEPT_AS = 'ipam.closed'
+const STORAGE_KEY = 'ipam.closed'
 
 function remembered(): ReadonlySet<string> | null {
-  const text = localStorage.getItem(KEPT_AS)
+  const text = localStorage.getItem(STORAGE_KEY)
   return text === null ? null : new Set(text.split('\n').filter(Boolean))
 }
 const closed: Store<ReadonlySet<string> | null> = makeStore(remembered())
@@ -23,6 +23,6 @@ export function useClosed(forest: Forest, isOwn: boolean): Closing {
 }
 
 function remember(next: ReadonlySet<string>): void {
-  localStorage.setItem(KEPT_AS, [...next].join('\n'))
+  localStorage.setItem(STORAGE_KEY, [...next].join('\n'))
   closed.set(next)
 }

@@ -11,8 +11,8 @@ const ask =
   (isSignIn: boolean) =>
   async ({ signal }: { readonly signal: AbortSignal }): Promise<Forest> => {
     const options = { signal, isSignIn }
-    const said = await call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options)
-    return growForest(said.map(readNetwork))
+    const rows = await call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options)
+    return growForest(rows.map(readNetwork))
   }
 const query = {
   queryKey: forestKey,

@@ -39,10 +39,10 @@ export type Branch = {
 export type Roots = ReadonlyMap<string, readonly Branch[]>
 export type Forest = { readonly roots: Roots; readonly byId: ReadonlyMap<string, Branch> }
 
-export function readNetwork(said: NetworkInTree): Network {
-  const { version, length, start, end } = parseBlock(said.cidr) as Block
-  const { id, cidr, vrf, tags, used, reserved, free, strip } = said
-  const [name, vlan, place] = [said.description ?? '', said.vlan_id ?? null, said.location ?? null]
+export function readNetwork(row: NetworkInTree): Network {
+  const { version, length, start, end } = parseBlock(row.cidr) as Block
+  const { id, cidr, vrf, tags, used, reserved, free, strip } = row
+  const [name, vlan, place] = [row.description ?? '', row.vlan_id ?? null, row.location ?? null]
   const words = [cidr, name, vrf, place, vlan === null ? '' : `vlan ${vlan}`, ...tags]
   // No spread: it is a hundred times slower in V8, and there are thousands of networks.
   return {
@@ -54,11 +54,11 @@ export function readNetwork(said: NetworkInTree): Network {
     cidr,
     vrf,
     name,
-    gateway: said.gateway ?? null,
+    gateway: row.gateway ?? null,
     vlan,
     place,
     tags,
-    hold: said.hold_hours ?? 0,
+    hold: row.hold_hours ?? 0,
     used,
     reserved,
     free,
@@ -99,12 +99,12 @@ export type Gap = {
   readonly fits: bigint
 }
 
-const known = new WeakMap<Branch, readonly Gap[]>()
+const gapCache = new WeakMap<Branch, readonly Gap[]>()
 
 /** The free ranges between child networks. Suggested blocks use the children's most common prefix length. */
 export function gapsOf(branch: Branch): readonly Gap[] {
-  const found = known.get(branch) ?? findGaps(branch)
-  known.set(branch, found)
+  const found = gapCache.get(branch) ?? findGaps(branch)
+  gapCache.set(branch, found)
   return found
 }
 

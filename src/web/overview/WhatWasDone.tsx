@@ -4,7 +4,7 @@ import { Link } from '../look/Link'
 import { say } from '../texts/more'
 import type { MoreKey } from '../texts/more-en'
 
-const deeds: { readonly [deed: string]: MoreKey } = {
+const verbs: { readonly [deed: string]: MoreKey } = {
   allocated: 'didGive',
   cancelled: 'didTakeBack',
   converted: 'didGive',
@@ -21,10 +21,10 @@ const deeds: { readonly [deed: string]: MoreKey } = {
 }
 
 /** The verb for an action. Action names are the entity followed by the verb, as in "ip_hold_ended". */
-function deedOf({ action }: AuditEntry): MoreKey {
+function verbOf({ action }: AuditEntry): MoreKey {
   if (action === 'reservation_created') return 'didPromise'
   return (
-    deeds[action.replace(/^(?:ip|network|number_pool|number|pool|reservation|vrf)_/, '')] ??
+    verbs[action.replace(/^(?:ip|network|number_pool|number|pool|reservation|vrf)_/, '')] ??
     'didChange'
   )
 }
@@ -38,7 +38,7 @@ export function WhatWasDone({ entry }: { readonly entry: AuditEntry }): ReactNod
   const isAddress = /^[\d.]+$|:/.test(ip) && !ip.includes('/')
   return (
     <>
-      {say(deedOf(entry))}{' '}
+      {say(verbOf(entry))}{' '}
       {network ? (
         <Link to={`networks/${network}${isAddress ? `?a=${ip}` : ''}`} className="mono">
           {subject}

@@ -40,7 +40,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
       // The current value may no longer be one of the options.
       const choices = new Set([value, ...(options ?? [])])
       choices.delete('')
-      const said = [...choices].map(each => [each, each] as const)
+      const selectOptions = [...choices].map(each => [each, each] as const)
       const yesOrNo = [
         ['true', t('yes')],
         ['false', t('no')],
@@ -50,7 +50,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
           key={name}
           {...field}
           defaultValue={value}
-          options={[['', '–'], ...(kind === 'boolean' ? yesOrNo : said)]}
+          options={[['', '–'], ...(kind === 'boolean' ? yesOrNo : selectOptions)]}
         />
       )
     },

@@ -26,8 +26,8 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const element = event.currentTarget
-    const said = new FormData(element)
-    void run(async () => void (await send(name => textOf(said, name), element)))
+    const data = new FormData(element)
+    void run(async () => void (await send(name => textOf(data, name), element)))
   }
   // Try the full field name ("custom_fields.rack"), then its first word ("choices" for "choices[2]").
   const about = refusal?.field ?? ''
@@ -70,7 +70,7 @@ export function Field({ name, ...rest }: FieldProps): ReactNode {
 type ChoiceProps = {
   readonly name?: string
   readonly label: string
-  readonly options: readonly (readonly [value: string, said: string])[]
+  readonly options: readonly (readonly [value: string, text: string])[]
   readonly value?: string
   readonly defaultValue?: string | undefined
   readonly onChange?: (value: string) => void
@@ -94,9 +94,9 @@ export function Choice(props: ChoiceProps): ReactNode {
         defaultValue={defaultValue}
         onChange={event => onChange?.(event.currentTarget.value)}
       >
-        {options.map(([option, said]) => (
+        {options.map(([option, text]) => (
           <option key={option} value={option}>
-            {said}
+            {text}
           </option>
         ))}
       </select>

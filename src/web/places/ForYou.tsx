@@ -7,12 +7,12 @@ import { markSeen, useTold } from './notices'
 
 /** The user's unread notifications. */
 export function ForYou(): ReactNode {
-  const told = useTold()
-  if (told.length === 0) return null
+  const unread = useTold()
+  if (unread.length === 0) return null
   return (
     <section className="for-you" aria-label={say('told')}>
       <ul>
-        {told.map(each => (
+        {unread.map(each => (
           <li key={each.notification_id}>
             <span className="grow">{each.message}</span>
             <time className="quiet" dateTime={each.created_at} title={exactly(each.created_at)}>

@@ -27,10 +27,10 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
   const strategy = 'cidr' in rest ? (rest.strategy ?? 'first') : undefined
   const before: PoolFacts = { description, ...(strategy && { strategy }) }
   const save = async (typed: Typed): Promise<void> => {
-    const said = typed('description') || null
+    const text = typed('description') || null
     const order = typed('strategy') as Strategy
     const changed = {
-      ...(said !== description && { description: said }),
+      ...(text !== description && { description: text }),
       ...(strategy && order !== strategy && { strategy: order }),
     }
     if (Object.keys(changed).length > 0) await changePool({ family, name }, before, changed)

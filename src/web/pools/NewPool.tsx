@@ -20,21 +20,21 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
   const type = cidr.includes(':') ? 'ipv6' : 'ipv4'
   const hasAdministrator = kind === 'rt' || kind === 'rd'
   const make = async (typed: Typed): Promise<void> => {
-    const said = { name: typed('name'), description: typed('description') || null }
+    const common = { name: typed('name'), description: typed('description') || null }
     if (kind === 'ip') {
       const strategy = typed('strategy')
-      await makePool('ip', { ...said, cidr: typed('cidr'), pool_type: type, strategy })
+      await makePool('ip', { ...common, cidr: typed('cidr'), pool_type: type, strategy })
     } else {
       const of = typed('admin_value')
       const body = {
-        ...{ ...said, kind, range_start: Number(typed('range_start')) },
+        ...{ ...common, kind, range_start: Number(typed('range_start')) },
         range_end: Number(typed('range_end')),
         ...(of && { admin_value: of }),
         ...(hasAdministrator && { format_type: formatOf(of) }),
       }
       await makePool('number', body)
     }
-    go(`pools/${kind === 'ip' ? 'ip' : 'number'}/${encodeURIComponent(said.name)}`)
+    go(`pools/${kind === 'ip' ? 'ip' : 'number'}/${encodeURIComponent(common.name)}`)
   }
   return (
     <Panel title={say('newPool')} onClose={onClose}>
@@ -45,7 +45,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
           onChange={next => setKind(next as NumberKind | 'ip')}
           options={[
             ['ip', say('ipBlocks')],
-            ...Object.entries(kindNames).map(([name, said]) => [name, say(said)] as const),
+            ...Object.entries(kindNames).map(([name, label]) => [name, say(label)] as const),
           ]}
         />
         <Field name="name" label={t('name')} autoFocus required />

@@ -87,8 +87,8 @@ export async function take({ family, name }: PoolRef, body: Wanted): Promise<voi
   const made = await call<Given>('POST', `${urlOf(family, name)}/allocate`, body)
   const value = made.value ?? made.allocated_cidr ?? ''
   const isCopied = await copy(value)
-  const said = to ? t('belongsTo', { ip: value, name: to }) : t('isYours', { ip: value })
-  tell(isCopied ? `${said} ${t('copied')}` : said, async () => {
+  const message = to ? t('belongsTo', { ip: value, name: to }) : t('isYours', { ip: value })
+  tell(isCopied ? `${message} ${t('copied')}` : message, async () => {
     await giveBack(family, name, value)
     await refresh()
   })
@@ -112,8 +112,8 @@ export async function release(
   tell(t('isReleased', { ip: value }), async () => {
     if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
     else {
-      const said = { value, name: called, allocated_to, description }
-      await call('POST', `${urlOf(family, name)}/allocate`, said)
+      const body = { value, name: called, allocated_to, description }
+      await call('POST', `${urlOf(family, name)}/allocate`, body)
     }
     await refresh()
   })

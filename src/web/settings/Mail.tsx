@@ -31,8 +31,8 @@ export function Mail({ sections }: SectionProps): ReactNode {
     await changeSettings(settings, Object.fromEntries(changed))
   }
   const test = async (): Promise<void> => {
-    const wrong = await sendTestMail()
-    if (wrong) complain(wrong)
+    const error = await sendTestMail()
+    if (error) complain(error)
     else tell(say('mailSent', { to: to ?? '' }))
   }
   return (
