@@ -1,4 +1,4 @@
-// GET /api/v1/addresses/{ip}/history: what became of one address.
+// GET /api/v1/addresses/{ip}/history: the change history of one address.
 
 import { Type } from '@sinclair/typebox'
 import { explainAddress, parseAddress } from '../../../ledger/index.js'

@@ -1,4 +1,4 @@
-// What a client asks to be allocated, as the ledger's command.
+// Converts allocation requests to ledger commands.
 import {
   type Address,
   type Command,
@@ -15,10 +15,10 @@ import { readFacts, readNewFacts } from '../../commands/address-facts.js'
 import { idOrStep, requireId } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
-/** In a transaction an earlier step may stand for the network; elsewhere Ref is never. */
+/** In a transaction, `network_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
 type NewAllocationIn<Ref> = Omit<NewAllocation, 'network_id'> & { network_id: string | Ref }
 
-/** @param prefix what stands before field names in errors: 'steps[3].allocate.' @throws ApiError 400, 404 */
+/** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
 export function allocationCommand<Ref extends StepReference>(
   body: NewAllocationIn<Ref>,
   prefix: string,
@@ -28,7 +28,7 @@ export function allocationCommand<Ref extends StepReference>(
     type: 'allocation.create' as const,
     networkId: idOrStep<Ref>('Network', body.network_id),
     place: place(body, prefix),
-    // An empty name is no name: shell scripts send one for an unset variable.
+    // Treat an empty hostname as none: shell scripts send one for an unset variable.
     hostname: body.hostname || null,
     description: body.description ?? null,
     tags: body.tags ?? [],

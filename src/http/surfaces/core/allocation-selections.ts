@@ -1,4 +1,4 @@
-// Leases that end next, and addresses in conflict, of all networks.
+// Allocation lists across all networks: leases by expiry time, and addresses with a MAC conflict.
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { answerEnding, type EndingQuery } from '../../lists/ending-lists.js'

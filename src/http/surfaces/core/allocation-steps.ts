@@ -1,4 +1,4 @@
-// Steps of POST /api/v1/allocations/bulk as one command of the ledger.
+// Converts the steps of POST /api/v1/allocations/bulk to a single ledger command.
 import type { BulkCommand, Command, Result, TransactionStep } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { resultOf } from '../../commands/submit.js'
@@ -18,7 +18,7 @@ type BulkStep = BulkCommand['steps'][number]
 /** Uses the older `bulk` command if possible, so that older nodes understand it. @throws ApiError 400, 404 */
 export function bulkCommand({ steps }: Bulk, nowMs: number): Command {
   const commands = steps.map((step, index) => commandOf(step, { nowMs, at: `steps[${index}]` }))
-  return commands.every(isOfBulk)
+  return commands.every(isBulkStep)
     ? { type: 'bulk', steps: commands }
     : { type: 'transaction', steps: commands }
 }
@@ -38,11 +38,11 @@ function commandOf(
   return releaseCommand<never>(release)
 }
 
-function isOfBulk(step: TransactionStep): step is BulkStep {
+function isBulkStep(step: TransactionStep): step is BulkStep {
   return step.type === 'allocation.create' || step.type === 'allocation.release'
 }
 
-/** @param result of `bulkCommand` */
+/** Renders the result of a `bulkCommand` as JSON. */
 export function presentBulk(result: Result): string {
   if (result.type === 'bulk')
     return `{"allocations":[${result.allocations.map(Allocation.text).join(',')}]}`

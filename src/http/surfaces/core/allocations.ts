@@ -1,4 +1,4 @@
-// /api/v1/allocations: take, read, change, renew, release.
+// /api/v1/allocations: allocate, read, update, renew and release.
 import { Type } from '@sinclair/typebox'
 import type { Allocation } from '../../../ledger/index.js'
 import { demand } from '../../access/authorize.js'

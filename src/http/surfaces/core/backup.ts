@@ -1,4 +1,4 @@
-// GET /api/v1/backup: this node's whole state as one file, while everything else goes on.
+// GET /api/v1/backup: streams this node's whole state as one file, without blocking other work.
 import { Type } from '@sinclair/typebox'
 import { backupBytes, writeBackup } from '../../../backup/index.js'
 import { NoRoomError } from '../../../store/index.js'
@@ -81,7 +81,7 @@ async function take({ app, revision }: Call) {
   }
 }
 
-/** At the client's pace; cut on failure. */
+/** Streams with backpressure. A failure cuts the response short. */
 async function stream(call: Call, bytes: number, pieces: AsyncIterable<Uint8Array>): Promise<void> {
   const { app, response } = call
   if (response.destroyed) return

@@ -1,5 +1,5 @@
-// /api/v1/cluster/clock (and /cluster/clock): the time that leases go by, and what waits after all nodes were off. A
-// standalone node has it, too.
+// /api/v1/cluster/clock (and /cluster/clock): the cluster time used for leases, and the expiries deferred after a
+// full outage. Also available on a standalone node.
 import { Type } from '@sinclair/typebox'
 import type { LeaderView } from '../../../gateway/index.js'
 import { NO_TIME, releaseMs } from '../../../ledger/index.js'
@@ -11,7 +11,7 @@ import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 
 const tag = 'Cluster'
-/** A status answers soon, also where the leader does not. */
+/** Short, so that status requests return quickly even if the leader is unresponsive. */
 const LEADER_VIEW_MS = 500
 
 const timeOf = ({ store }: App) => store.reads.cluster()?.time ?? NO_TIME
@@ -108,7 +108,7 @@ async function clockAnswer(call: Call) {
   return { status: 200, body: Clock.text(call.app, await soonLeaderView(call)) }
 }
 
-/** null when the leader does not answer soon. */
+/** @returns null if there is no leader or it does not respond in time */
 export async function soonLeaderView(call: Call): Promise<LeaderView | null> {
   const { gateway, raft } = call.app
   if (raft.status().leaderId === 0) return null

@@ -1,4 +1,4 @@
-// /api/v1/cluster/* (and /cluster/*): who is in the cluster, and whether the nodes agree.
+// /api/v1/cluster/* (and /cluster/*): membership status, and the state hash for comparing nodes.
 import { Type } from '@sinclair/typebox'
 import type { ChangePosition } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -99,7 +99,7 @@ const status = defineRoute({
   direct: true,
   answers: { 200: { description: 'Its members and their state.', schema: ClusterStatus.schema } },
   handle: async call => {
-    // On the old path, a standalone node answers 404, as older programs expect.
+    // A standalone node returns 404 on the legacy path, as older clients expect.
     if (call.request.url?.startsWith(OLD_STATUS_PATH)) requireCluster(call)
     const { app } = call
     const raft = app.raft.status()

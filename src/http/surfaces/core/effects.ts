@@ -1,4 +1,4 @@
-// /api/v1/effects: whether the cluster does by itself what time asks for. Off after a restore, until somebody says on.
+// /api/v1/effects: the switch for background work such as lease expiry. Stays off after a restore until re-enabled.
 import { Type } from '@sinclair/typebox'
 import { view } from '../../answer/view.js'
 import { submit } from '../../commands/submit.js'

@@ -1,4 +1,4 @@
-// Goes over the state in slices, and shows each thing as exports have it.
+// Scans the state in time slices and yields export entries.
 import type { Entry, EntryKind } from '../../../export/index.js'
 import {
   type Cidr,
@@ -25,11 +25,11 @@ import {
 
 export type Asked = {
   readonly kinds: ReadonlySet<EntryKind>
-  /** null: of all, and what is in none. */
+  /** null exports all VRFs, plus entries that belong to no VRF. */
   readonly vrf: Vrf | null
-  /** Only what lies in it; null: everything, and what has no address. */
+  /** Limits the export to this range. null exports everything, including entries without an address. */
   readonly cidr: Cidr | null
-  /** Only this pool, and what it has given out; null: everything. */
+  /** Limits the export to this pool and its allocations; null exports everything. */
   readonly pool: string | null
   readonly filter: ExportFilter
 }
@@ -37,7 +37,7 @@ export type Asked = {
 const PAGE = 128
 const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 
-/** By VRF and address, each network before what lies in it. @throws the signal's reason */
+/** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
 export async function* entriesOf(
   reads: Reads,
   asked: Asked,
@@ -45,7 +45,7 @@ export async function* entriesOf(
 ): AsyncGenerator<readonly Entry[], void, void> {
   let entries: Entry[] = []
   for (const entry of all(reads, asked)) {
-    // null: a moment to look at the clock.
+    // A null entry is only a chance to check whether the time slice is used up.
     if (entry !== null) entries.push(entry)
     const over = turns.over()
     if (over === null && entries.length < PAGE) continue
@@ -59,8 +59,8 @@ export async function* entriesOf(
 function* all(reads: Reads, asked: Asked): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = asked
   const vrfs = asked.vrf === null ? reads.vrfs() : [asked.vrf]
-  const isPart = cidr !== null || pool !== null
-  if (kinds.has('vrf') && !isPart) yield* vrfs.map(vrfEntry).filter(filter.other)
+  const isPartial = cidr !== null || pool !== null
+  if (kinds.has('vrf') && !isPartial) yield* vrfs.map(vrfEntry).filter(filter.other)
   if (inNetworks.some(kind => kinds.has(kind)))
     for (const vrf of vrfs) yield* networks(reads, vrf, asked)
   if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, asked)
@@ -120,8 +120,8 @@ function* reservations(
   for (const reservation of paged(page => reads.activeReservations(page))) {
     const vrf = names.get(reservation.vrfId)
     const isWithin = cidr === null || contains(cidr, reservation)
-    const isMeant = isWithin && filter.occupant({ kind: 'reservation', reservation })
-    yield vrf !== undefined && isMeant ? reservationEntry(reads, vrf, reservation) : null
+    const matches = isWithin && filter.occupant({ kind: 'reservation', reservation })
+    yield vrf !== undefined && matches ? reservationEntry(reads, vrf, reservation) : null
   }
 }
 

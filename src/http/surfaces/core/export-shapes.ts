@@ -1,4 +1,4 @@
-// Each thing as exports have it.
+// Converts ledger entities to export entries.
 import type { Entry } from '../../../export/index.js'
 import {
   type Allocation,
@@ -18,10 +18,10 @@ import {
 import type { Reads } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 
-// Literals without spreads: there may be a million of them.
+// The common entries are object literals without spreads, for speed: an export may have a million of them.
 
 export function vrfEntry({ name, description, details }: Vrf): Entry {
-  return { entry: 'vrf', vrf: name, description: said(description), ...detailsOf(details) }
+  return { entry: 'vrf', vrf: name, description: nonEmpty(description), ...detailsOf(details) }
 }
 
 export function networkEntry(vrf: Vrf, network: Network): Entry {
@@ -32,33 +32,33 @@ export function networkEntry(vrf: Vrf, network: Network): Entry {
     vrf: vrf.name,
     network: formatCidr(network),
     gateway: gateway === null ? undefined : formatAddress(family, gateway),
-    vlan: said(subnet?.vlanId),
-    location: said(subnet?.location),
+    vlan: nonEmpty(subnet?.vlanId),
+    location: nonEmpty(subnet?.location),
     hold_hours: holdHours === 0 ? undefined : holdHours,
-    description: said(description),
-    tags: said(tags),
-    custom_fields: said(subnet?.customFields),
+    description: nonEmpty(description),
+    tags: nonEmpty(tags),
+    custom_fields: nonEmpty(subnet?.customFields),
   }
 }
 
-/** null: it is none. */
+/** @returns null if the network is not a region */
 export function regionEntry(vrf: Vrf, network: Network): Entry | null {
   const { region } = network
   if (region === null) return null
   const { name, owner, status } = region
   const place = { vrf: vrf.name, network: formatCidr(network) }
-  return { entry: 'region', ...place, name, owner: said(owner), status }
+  return { entry: 'region', ...place, name, owner: nonEmpty(owner), status }
 }
 
-/** null: it has none. */
+/** @returns null if the network has no pool */
 export function ipPoolEntry(vrf: Vrf, network: Network): Entry | null {
   if (network.pool === null) return null
   const { name: pool, strategy, description } = network.pool
   const place = { vrf: vrf.name, network: formatCidr(network) }
-  return { entry: 'pool', kind: 'ip', pool, ...place, strategy, description: said(description) }
+  return { entry: 'pool', kind: 'ip', pool, ...place, strategy, description: nonEmpty(description) }
 }
 
-/** @param network as text */
+/** @param network the network's CIDR */
 export function claimEntry(vrf: Vrf, network: string, allocation: Allocation): Entry {
   const { family, first, last, prefixLength, details, expiresMs } = allocation
   const address = formatAddress(family, first)
@@ -71,15 +71,15 @@ export function claimEntry(vrf: Vrf, network: string, allocation: Allocation): E
     address: isBlock ? undefined : address,
     last_address: isBlock || isOne ? undefined : formatAddress(family, last),
     block: isBlock ? `${address}/${prefixLength}` : undefined,
-    hostname: said(allocation.hostname),
-    mac: said(details?.mac),
-    owner: said(allocation.owner),
-    device_type: said(details?.deviceType),
-    location: said(details?.location),
+    hostname: nonEmpty(allocation.hostname),
+    mac: nonEmpty(details?.mac),
+    owner: nonEmpty(allocation.owner),
+    device_type: nonEmpty(details?.deviceType),
+    location: nonEmpty(details?.location),
     expires_at: expiresMs === null ? undefined : timestamp(expiresMs),
-    description: said(allocation.description),
-    tags: said(allocation.tags),
-    custom_fields: said(details?.customFields),
+    description: nonEmpty(allocation.description),
+    tags: nonEmpty(allocation.tags),
+    custom_fields: nonEmpty(details?.customFields),
   }
 }
 
@@ -94,9 +94,9 @@ export function reservationEntry(reads: Reads, vrf: string, reservation: Reserva
     last_address: isSingleAddress(reservation)
       ? undefined
       : formatAddress(family, lastAddress(reservation)),
-    owner: said(holder),
+    owner: nonEmpty(holder),
     expires_at: expiresMs === null ? undefined : timestamp(expiresMs),
-    description: said(reason),
+    description: nonEmpty(reason),
   }
 }
 
@@ -104,9 +104,9 @@ export function poolEntry(pool: NumberPool): Entry {
   const { name, kind, administrator, format, rangeStart, rangeEnd, description, details } = pool
   return {
     ...{ entry: 'pool', pool: name, kind, number: rangeStart, last_number: rangeEnd },
-    administrator: said(administrator),
-    format: said(format),
-    description: said(description),
+    administrator: nonEmpty(administrator),
+    format: nonEmpty(format),
+    description: nonEmpty(description),
     ...detailsOf(details),
   }
 }
@@ -118,9 +118,9 @@ export function numberEntry(pool: NumberPool, claim: NumberClaim): Entry {
     pool: pool.name,
     kind: pool.kind,
     number: formatNumber(pool, value),
-    name: said(name),
-    owner: said(owner),
-    description: said(description),
+    name: nonEmpty(name),
+    owner: nonEmpty(owner),
+    description: nonEmpty(description),
     ...detailsOf(details),
   }
 }
@@ -128,11 +128,11 @@ export function numberEntry(pool: NumberPool, claim: NumberClaim): Entry {
 function detailsOf(details: Details | null) {
   if (details === null) return {}
   const { title, tags, customFields } = details
-  return { title: said(title), tags: said(tags), custom_fields: said(customFields) }
+  return { title: nonEmpty(title), tags: nonEmpty(tags), custom_fields: nonEmpty(customFields) }
 }
 
-/** undefined: there is nothing to say. */
-function said<Fact extends string | number | readonly string[] | CustomFields>(
+/** Maps null and empty strings, arrays and objects to undefined, so that the field is omitted. */
+function nonEmpty<Fact extends string | number | readonly string[] | CustomFields>(
   fact: Fact | null | undefined,
 ): Fact | undefined {
   if (fact === null || fact === undefined || fact === '') return undefined

@@ -1,4 +1,4 @@
-// GET /api/v1/export: what is here, in the format of the program that it is for.
+// GET /api/v1/export: exports the data in the format of the target program.
 import { Type } from '@sinclair/typebox'
 import {
   type About,
@@ -92,7 +92,7 @@ const exportState = defineRoute({
     await call.awaitRead()
     if (name === XLSX) return sendWorkbook(call, query, cidr)
     const format = formats[name as FormatName]
-    const asked = askedOf(call, query, cidr, format)
+    const asked = selectionOf(call, query, cidr, format)
     const { domain = null } = query
     const kinds = [...asked.kinds]
     const reverseZone =
@@ -126,7 +126,7 @@ async function* pieces(
 }
 
 async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
-  const asked = askedOf(call, query, cidr, { kinds: entryKinds })
+  const asked = selectionOf(call, query, cidr, { kinds: entryKinds })
   const workbook = new Workbook()
   const gone = new AbortController()
   call.response.once('close', () => gone.abort())
@@ -153,17 +153,17 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, void> 
   yield bytes
 }
 
-type Holds = { readonly kinds: readonly EntryKind[]; readonly isOfOneVrf?: true }
+type FormatSupport = { readonly kinds: readonly EntryKind[]; readonly isOfOneVrf?: true }
 
 /** @throws ApiError 400, 404 */
-function askedOf(call: Call, query: Query, cidr: Cidr | null, format: Holds): Asked {
+function selectionOf(call: Call, query: Query, cidr: Cidr | null, format: FormatSupport): Asked {
   const { reads } = call.app.store
   const name = query.vrf ?? (format.isOfOneVrf ? DEFAULT_VRF_NAME : undefined)
   const vrf = name === undefined ? null : (reads.vrfNamed(name) ?? notFound('VRF', name))
   const wanted = query.entries?.split(',') as EntryKind[] | undefined
-  const unfit = wanted?.find(kind => !format.kinds.includes(kind))
-  if (unfit !== undefined)
-    throw invalid('entries', unfit, `this format has only ${format.kinds.join(', ')}`)
+  const unsupported = wanted?.find(kind => !format.kinds.includes(kind))
+  if (unsupported !== undefined)
+    throw invalid('entries', unsupported, `this format has only ${format.kinds.join(', ')}`)
   const { pool = null } = query
   return { kinds: new Set(wanted ?? format.kinds), vrf, cidr, pool, filter: exportFilter(query) }
 }

@@ -1,8 +1,8 @@
-// Why a change of members waits, as a clause. The leader decides in effects/member-steps.ts by the same rules.
+// Explains why a membership change is blocked. The leader applies the same rules in effects/member-steps.ts.
 import { describeRisk, type LeaderView, quorumRisk, riskWithout } from '../../../gateway/index.js'
 import type { Member } from '../../../ledger/index.js'
 
-/** null = it does not wait, or no leader answers. */
+/** @returns the reason as a clause, or null if the change is not blocked */
 export function heldReason(
   member: Member,
   book: readonly Member[],

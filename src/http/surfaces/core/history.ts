@@ -1,4 +1,4 @@
-// Changes as `/api/v1/audit` and the watch show them.
+// Renders changes for `/api/v1/audit` and the watch stream.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import type { ChangeRow } from '../../../store/index.js'
@@ -60,7 +60,7 @@ export function auditEntry(change: Change): string | null {
   return JSON.stringify(AuditEntry.show(change, subjectOf(change)))
 }
 
-/** What it is about, as people know it, for whoever says it in another language than `details`. */
+/** The human-readable subject of a change, for clients that build a translated version of `details`. */
 function subjectOf({ entity, entityId, before, after }: Change) {
   const image = after ?? before ?? {}
   const nothing = { subject: null, hostname: null, network_id: null }
@@ -71,11 +71,11 @@ function subjectOf({ entity, entityId, before, after }: Change) {
     case 'reservation':
       return { ...nothing, subject: reservedOf(image), network_id: networkId }
     case 'network': {
-      const isThere = after !== null
+      const exists = after !== null
       return {
         ...nothing,
         subject: image.cidr,
-        network_id: isThere ? spell.network(entityId) : null,
+        network_id: exists ? spell.network(entityId) : null,
       }
     }
     case 'number':
@@ -88,7 +88,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
   }
 }
 
-/** @returns the action's name and the event as JSON text; null when this surface does not show it. */
+/** @returns the action name and the event as JSON, or null if this surface does not expose the action */
 export function watchEvent(change: ChangeRow): { action: string; json: string } | null {
   const { event } = actions[change.action]
   if (event === undefined) return null
@@ -118,7 +118,7 @@ function resourceOf({ entity, entityId }: Change): string {
   }
 }
 
-/** Images use this surface's field names, but other ids and times. */
+/** Before/after images mostly use this surface's field names, but their ids and times need reformatting. */
 function presentImage(change: Change, image: Image | null): object | null {
   if (image === null) return null
   const presented = Object.entries(image).map(([field, value]) => [

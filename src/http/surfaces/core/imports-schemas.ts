@@ -1,4 +1,4 @@
-// Imports as JSON.
+// Request and response schemas for imports.
 import { Type } from '@sinclair/typebox'
 import { dayOrders, encodings, meaningNames, results, takings } from '../../../import/index.js'
 import { importStates } from '../../../ledger/index.js'
@@ -41,13 +41,13 @@ const choices = {
   ),
 }
 
-/** In the query of a file that is the whole body. */
+/** Query parameters for a file uploaded as the raw request body. */
 export const ImportQuery = Type.Object({
   name: Type.Optional(Type.String({ ...line(1, 200), description: 'Of the file, for history.' })),
   ...choices,
 })
 
-/** Beside the file, in a form. */
+/** The `choices` part of a multipart upload. */
 export const ImportChoices = Type.Object(
   {
     ...choices,

@@ -1,4 +1,4 @@
-// The node's state, as it is read to plan an import.
+// The view of the node's state that the import planner reads.
 import type { Holder, Numbers, State } from '../../../import/index.js'
 import {
   type Address,
@@ -16,7 +16,7 @@ import type { Occupant, Reads, StoreView } from '../../../store/index.js'
 const POOLS_MAX = 1000
 const PAGE = 1000
 
-/** `reads` is asked for each time, as a snapshot may replace the state between two turns. */
+/** Does not cache `store.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements State {
   readonly #numbers = new Map<NumberKind, readonly Numbers[]>()
 

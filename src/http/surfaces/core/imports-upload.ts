@@ -1,4 +1,4 @@
-// The file of an import, as the whole body or in a form, and what is said of it.
+// Reads an import's file and options from a raw or multipart request body.
 import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions } from '../../../import/index.js'
 import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
@@ -18,10 +18,10 @@ export type Upload = {
   readonly options: PlanOptions
 }
 
-type Said = Static<typeof ImportChoices>
+type GivenChoices = Static<typeof ImportChoices>
 const NAME_CHARACTERS_MAX = 200
 const PARTS: readonly string[] = ['file', 'choices']
-/** What a form has beside the file. */
+/** Allowance for everything in a form other than the file. */
 const FORM_BYTES_MAX = 2 << 20
 
 const checkChoices = compileCheck(ImportChoices, 'choices')
@@ -29,15 +29,15 @@ const checkChoices = compileCheck(ImportChoices, 'choices')
 /** @throws ApiError 400, 413 */
 export async function readUpload(
   call: Call,
-  { name, ...said }: Static<typeof ImportQuery>,
+  { name, ...given }: Static<typeof ImportQuery>,
 ): Promise<Upload> {
   const type = call.request.headers['content-type'] ?? ''
   const isForm = /^multipart\/form-data/i.test(type)
   const bytesMax = IMPORT_BYTES_MAX + (isForm ? FORM_BYTES_MAX : 0)
-  // At once: gigabytes would take longer to arrive than a request may.
+  // Reject up front: receiving gigabytes would take longer than the request timeout.
   if (Number(call.header('content-length')) > bytesMax) throw bodyTooLarge(bytesMax, [])
   const body = await withTimeForFile(call, () => readBytes(call.request, bytesMax))
-  if (!isForm) return uploadOf(call, body, name ?? null, said)
+  if (!isForm) return uploadOf(call, body, name ?? null, given)
   const form = await readForm(body, type)
   for (const part of form.keys())
     if (!PARTS.includes(part))
@@ -47,19 +47,19 @@ export async function readUpload(
     throw invalid('file', '', 'the form must have a file of that name')
   const more = choicesIn(form.get('choices'))
   const bytes = Buffer.from(await file.arrayBuffer())
-  return uploadOf(call, bytes, name ?? (file.name || null), { ...said, ...more })
+  return uploadOf(call, bytes, name ?? (file.name || null), { ...given, ...more })
 }
 
-function uploadOf({ app }: Call, bytes: Buffer, name: string | null, said: Said): Upload {
-  const { vrf = DEFAULT_VRF_NAME, existing = 'fill', columns = {}, cells = [] } = said
+function uploadOf({ app }: Call, bytes: Buffer, name: string | null, given: GivenChoices): Upload {
+  const { vrf = DEFAULT_VRF_NAME, existing = 'fill', columns = {}, cells = [] } = given
   return {
     name: name?.slice(0, NAME_CHARACTERS_MAX) ?? null,
     bytes,
     choices: {
       ...noChoices,
-      encoding: (said.encoding ?? null) as Choices['encoding'],
-      dayOrder: (said.day_order ?? null) as Choices['dayOrder'],
-      leases: said.leases === true,
+      encoding: (given.encoding ?? null) as Choices['encoding'],
+      dayOrder: (given.day_order ?? null) as Choices['dayOrder'],
+      leases: given.leases === true,
       columns: columns as Choices['columns'],
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
       nowMs: app.nowMs(),
@@ -78,7 +78,7 @@ async function readForm(body: Buffer, type: string): Promise<FormData> {
 }
 
 /** @throws ApiError 400 */
-function choicesIn(text: ReturnType<FormData['get']>): Said {
+function choicesIn(text: ReturnType<FormData['get']>): GivenChoices {
   if (text === null || text === '') return {}
   let choices: unknown
   try {
@@ -87,5 +87,5 @@ function choicesIn(text: ReturnType<FormData['get']>): Said {
     throw invalid('choices', String(text).slice(0, 100), 'they must be JSON')
   }
   checkChoices(choices)
-  return choices as Said
+  return choices as GivenChoices
 }

@@ -1,4 +1,4 @@
-// An import as the state has it: its rows as they were planned, and what became of them.
+// Presents a stored import: its planned rows and their actual outcomes.
 import {
   type Counts,
   type FileColumn,
@@ -14,7 +14,7 @@ import { timestamp } from '../../answer/timestamps.js'
 import { messageOf } from '../../refusals/refusals.js'
 import { spell } from '../../request/ids.js'
 
-/** What an import keeps about its file. */
+/** File metadata stored with an import. */
 export type About = {
   readonly kind: string
   readonly encoding: string | null
@@ -24,8 +24,8 @@ export type About = {
 }
 
 export type NumberedRow = { readonly id: number; readonly row: ShownRow }
-/** What became of a row, where it is not what was planned. */
-type News = {
+/** The outcome of a row that did not go as planned. */
+type RowOutcome = {
   readonly result: RowResult
   readonly reason: string
   readonly planned: RowResult | null
@@ -33,14 +33,14 @@ type News = {
 
 export class ImportView {
   readonly about: About
-  readonly #news = new Map<number, News>()
+  readonly #news = new Map<number, RowOutcome>()
 
   constructor(
     readonly reads: Reads,
     readonly kept: Import,
   ) {
     this.about = JSON.parse(kept.about) as About
-    // To look for news means to read all parts: not for each look at the progress, nor when all went as planned.
+    // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
     const isUnderWay = kept.state === 'applying' || kept.state === 'undoing'
     if (isUnderWay || (kept.taken === kept.made && kept.refused + kept.kept === 0)) return
     for (const text of reads.imports.news(kept.uid)) this.#learn(JSON.parse(text) as ImportNews)
@@ -58,13 +58,13 @@ export class ImportView {
     }
   }
 
-  /** In the order of the file. @param result null: all */
+  /** Yields rows in file order. @param result only rows with this result; null for all */
   *rows(afterId: number, result: RowResult | null): Generator<NumberedRow> {
     const { counts } = this.about
     for (let part = Math.floor(afterId / PART_ROWS); part < counts.length; part++) {
       if (result !== null && !this.#mayHave(part, result)) continue
       const found = this.reads.imports.part(this.kept.uid, part)
-      // It is still being sent, or was deleted meanwhile.
+      // The part has not been written yet, or the import has been deleted.
       if (found === null) return
       for (const [at, planned] of unpackRows(found.rows).entries()) {
         const id = part * PART_ROWS + at + 1
@@ -79,7 +79,7 @@ export class ImportView {
     return news === undefined ? {} : { result: news.result, reason: news.reason }
   }
 
-  /** Most parts have no refused row, and need not be unpacked for one. */
+  /** Avoids unpacking parts that cannot match. For example, most parts have no refused rows. */
   #mayHave(part: number, result: RowResult): boolean {
     if ((this.about.counts[part]?.[results.indexOf(result)] ?? 0) > 0) return true
     if (this.#news.size === 0) return false

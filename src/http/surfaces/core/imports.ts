@@ -1,5 +1,5 @@
-// /api/v1/imports: a file is read and planned, looked at, applied by the leader, and taken back. Nothing is changed before somebody
-// has seen the plan.
+// /api/v1/imports: upload a file, review the plan, have the leader apply it, and undo it. Uploading changes no data,
+// so the plan can be reviewed first.
 import { randomBytes } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
@@ -32,7 +32,7 @@ import { type About, ImportView, type NumberedRow } from './imports-view.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
-/** Each takes a thread, and memory of its own. */
+/** Maximum number of files parsed at once. Each needs its own thread and memory. */
 const READING_MAX = 2
 const SLICE_ROWS = 500
 
@@ -73,7 +73,7 @@ const listImports = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const { reads } = call.app.store
-    const own = reads.imports.newest().filter(one => isFor(call, one.userId))
+    const own = reads.imports.newest().filter(one => isVisible(call, one.userId))
     const shown = own.map(one => writeImport(new ImportView(reads, one).present()))
     return { status: 200, body: `[${shown.join(',')}]` }
   },
@@ -191,7 +191,7 @@ async function whileReading(app: App, work: () => Promise<string>): Promise<stri
   }
 }
 
-/** Other requests are served in between. @returns the id of the import */
+/** Yields to other requests while planning. @returns the id of the import */
 async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<string> {
   const { name, bytes, choices, options } = await readUpload(call, query)
   const { rows, ...reading } = await readInThread(bytes, choices)
@@ -205,8 +205,8 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   return uid
 }
 
-/** Without a sign-in only imports made without one are seen. */
-function isFor({ caller }: Call, userId: number | null): boolean {
+/** Anonymous callers see only imports that were created anonymously. */
+function isVisible({ caller }: Call, userId: number | null): boolean {
   return userId === (caller?.user.id ?? null) || caller?.user.role === 'admin'
 }
 
@@ -214,7 +214,7 @@ function isFor({ caller }: Call, userId: number | null): boolean {
 function find(call: Call, uid = call.param('id')): ImportView {
   const { reads } = call.app.store
   const found = reads.imports.import(uid)
-  if (found !== null && isFor(call, found.userId)) return new ImportView(reads, found)
+  if (found !== null && isVisible(call, found.userId)) return new ImportView(reads, found)
   throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) }, [])
 }
 

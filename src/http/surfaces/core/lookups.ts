@@ -21,7 +21,7 @@ export function networkText({ app }: Call, network: Network): string {
   return views.Network.text(network, vrf?.name ?? spell.vrf(network.vrfId))
 }
 
-/** Networks with exactly that CIDR, one a VRF at most. @throws ApiError 400, 404 */
+/** Networks with exactly this CIDR, at most one per VRF. @throws ApiError 400, 404 */
 export async function networksWithCidr(
   call: Call,
   text: string,
@@ -36,7 +36,10 @@ export async function networksWithCidr(
   })
 }
 
-/** Live allocations that have the address, one a VRF at most; runs and blocks around it too. @throws ApiError 400, 404 */
+/**
+ * Active allocations covering the address, including ranges and blocks; at most one per VRF.
+ * @throws ApiError 400, 404
+ */
 export async function allocationsAt(
   call: Call,
   text: string,
@@ -62,11 +65,11 @@ async function inVrfs<Found>(
 ): Promise<readonly Found[]> {
   const { reads } = call.app.store
   const found: Found[] = []
-  const look = (vrf: Vrf) => {
+  const visit = (vrf: Vrf) => {
     const one = find(vrf)
     if (one !== null) found.push(one)
   }
-  if (name === undefined) await visitInSlices(call, reads.vrfs(), look)
-  else look(reads.vrfNamed(name) ?? notFound('VRF', name))
+  if (name === undefined) await visitInSlices(call, reads.vrfs(), visit)
+  else visit(reads.vrfNamed(name) ?? notFound('VRF', name))
   return found
 }

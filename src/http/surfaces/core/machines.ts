@@ -1,20 +1,20 @@
-// Clock and disk of each member, if it answers soon.
+// Collects the clock offset and disk usage of each member that responds in time.
 import { Type } from '@sinclair/typebox'
 import type { NodeFacts } from '../../../gateway/index.js'
 import type { ViewFields } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
 const ANSWER_MS = 500
-/** First command version that answers. */
-const KNOWN_SINCE = 7
-/** Members silent for longer are not asked. */
+/** First command version that supports this query. */
+const FACTS_VERSION = 7
+/** Members that have been silent for longer are not queried. */
 const HEARD_WITHIN_MS = 3_000
 
 type Machine = {
-  /** Undefined: it has not answered. */
+  /** undefined if the node did not respond. */
   readonly facts: NodeFacts | undefined
   readonly heardMs: number | null
-  /** Of the clocks of all nodes. */
+  /** Median clock offset across the nodes. */
   readonly medianMs: number
 }
 
@@ -52,7 +52,7 @@ export async function machinesOf({ app }: Call, nodeIds: readonly number[]): Pro
   const heardMs = (nodeId: number) => (nodeId === cluster.nodeId ? 0 : cluster.heardMs(nodeId))
   const asked = nodeIds.filter(nodeId => {
     if (nodeId === cluster.nodeId) return true
-    const isNew = (cluster.programOf(nodeId)?.commandVersion ?? 0) >= KNOWN_SINCE
+    const isNew = (cluster.programOf(nodeId)?.commandVersion ?? 0) >= FACTS_VERSION
     return isNew && (heardMs(nodeId) ?? Number.POSITIVE_INFINITY) <= HEARD_WITHIN_MS
   })
   const facts = await gateway.memberFacts(asked, ANSWER_MS)
@@ -60,7 +60,7 @@ export async function machinesOf({ app }: Call, nodeIds: readonly number[]): Pro
   return { of: nodeId => ({ facts: facts.get(nodeId), heardMs: heardMs(nodeId), medianMs }) }
 }
 
-/** The median clock, so that a wrong one stands out. */
+/** Offsets are relative to the median, so that a single wrong clock stands out. */
 function median(facts: readonly NodeFacts[]): number {
   const sorted = facts.map(({ clockAheadMs }) => clockAheadMs).sort((a, b) => a - b)
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? 0

@@ -1,4 +1,4 @@
-// What requests about members of the cluster say.
+// Request bodies for cluster membership changes.
 import { Type } from '@sinclair/typebox'
 import { strict } from '../../answer/schema-parts.js'
 

@@ -1,4 +1,4 @@
-// The change of the cluster's members that is under way, as far as it has come.
+// Reports the progress of the pending membership change.
 import { Type } from '@sinclair/typebox'
 import type { LeaderView } from '../../../gateway/index.js'
 import type { ChangeAction, Member } from '../../../ledger/index.js'
@@ -8,20 +8,20 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
 const REQUESTS: readonly ChangeAction[] = ['member.added', 'member.leaving']
-/** The status must answer even if history cannot be searched. */
+/** Timeout, so that the status endpoint responds even if history search is unavailable. */
 const SEARCH_MS = 500
 const REQUESTS_LOOKED_AT = 20
 
-type Found = {
+type PendingChange = {
   readonly member: Member
-  /** Undefined: a member is removed, and none joins. */
+  /** undefined if a member is being removed without a replacement. */
   readonly newcomer: Member | undefined
   readonly peer: LeaderView['progress'][number] | undefined
   readonly request: ChangeRow | null
   readonly leader: LeaderView | null
 }
 
-export const MemberChange = view<Found>(
+export const MemberChange = view<PendingChange>(
   'MemberChange',
   {
     kind: [Type.String({ enum: ['add', 'replace', 'remove'] }), kindOf],
@@ -50,7 +50,7 @@ export const MemberChange = view<Found>(
   { nullable: true, description: 'Under way now; null when there is none.' },
 )
 
-function kindOf({ newcomer }: Found): 'add' | 'replace' | 'remove' {
+function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {
   if (newcomer === undefined) return 'remove'
   return newcomer.replaces === undefined ? 'add' : 'replace'
 }
@@ -67,7 +67,7 @@ export async function memberChange(call: Call, leader: LeaderView | null) {
   return MemberChange.show({ member, newcomer, peer, request, leader })
 }
 
-/** null when not found soon. */
+/** The history entry that started the change, or null if it is not found in time. */
 async function requestFor(call: Call, { nodeId }: Member): Promise<ChangeRow | null> {
   const nothing = { userId: null, entities: null, address: null, fromMs: null, beforeMs: null }
   const query = { ...nothing, actions: REQUESTS, skip: 0, limit: REQUESTS_LOOKED_AT }

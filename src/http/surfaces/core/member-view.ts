@@ -1,4 +1,4 @@
-// One node in the status of the cluster.
+// A member's entry in the cluster status.
 import { Type } from '@sinclair/typebox'
 import type { LeaderView } from '../../../gateway/index.js'
 import { view } from '../../answer/view.js'
@@ -10,12 +10,12 @@ import { type Machines, machineFields } from './machines.js'
 export type Cluster = {
   readonly app: App
   readonly raft: RaftStatusView
-  /** null when the leader does not answer soon. */
+  /** null if the leader did not respond in time. */
   readonly leader: LeaderView | null
   readonly machines: Machines
 }
 
-/** What is known of one node, from Raft, the address book, the leader and its machine. */
+/** Gathers a node's details from Raft, the address book, the leader and the node itself. */
 function lookUp({ app, raft, leader, machines }: Cluster, nodeId: number) {
   const book = app.store.reads.cluster()?.members ?? []
   return {
@@ -31,9 +31,9 @@ function lookUp({ app, raft, leader, machines }: Cluster, nodeId: number) {
   }
 }
 
-type Known = ReturnType<typeof lookUp>
+type NodeInfo = ReturnType<typeof lookUp>
 
-const Member = view<Known>('Member', {
+const Member = view<NodeInfo>('Member', {
   node_id: [Type.Integer(), ({ nodeId }) => nodeId],
   addr: [
     Type.String({ description: "host:port of the node's Raft link; empty when unknown." }),
@@ -106,7 +106,7 @@ const Member = view<Known>('Member', {
 
 export const memberSchema = Member.schema
 
-/** All members, also those joining or leaving. */
+/** All members, including those joining or leaving. */
 export function membersOf(cluster: Cluster): readonly object[] {
   return memberIds(cluster.app, cluster.raft).map(nodeId => Member.show(lookUp(cluster, nodeId)))
 }
@@ -118,7 +118,7 @@ export function memberIds({ store }: App, { membership }: RaftStatusView): numbe
   return [...ids].sort((left, right) => left - right)
 }
 
-function roleOf({ nodeId, raft }: Known): 'leader' | 'follower' | 'learner' {
+function roleOf({ nodeId, raft }: NodeInfo): 'leader' | 'follower' | 'learner' {
   if (nodeId === raft.leaderId) return 'leader'
   const { voters, votersOutgoing, learners, learnersNext } = raft.membership
   const isLearning = [...learners, ...learnersNext].includes(nodeId)

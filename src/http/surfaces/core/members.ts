@@ -1,5 +1,5 @@
-// Changes the cluster's members: writes to the address book, and the leader carries it out. Any node takes the
-// request.
+// Membership routes. Any node accepts a request and records it in the replicated address book; the leader then
+// carries out the change.
 import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
 import { describeRisk, GatewayError, type LeaderView, riskWithout } from '../../../gateway/index.js'
@@ -13,7 +13,7 @@ import { Kept, NewMember, Replacement, Transfer } from './member-bodies.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Cluster'
-const LOOK_MS = 20
+const POLL_MS = 20
 /** How long a new leader may need to hear from its followers. */
 const HEARD_WITHIN_MS = 1_000
 
@@ -141,7 +141,7 @@ const transferLeadership = defineRoute({
   handle: async (call, { body }) => {
     requireCluster(call)
     const { raft } = call.app
-    const view = await viewWithHeard(call, body.node_id ?? null)
+    const view = await viewAfterContact(call, body.node_id ?? null)
     const target = body.node_id ?? mostCaughtUp(view)
     if (target === view.leaderId) return { status: 204, body: null }
     requireMember(call, target)
@@ -150,7 +150,7 @@ const transferLeadership = defineRoute({
     let askedTerm = raft.status().term
     await until(call, `node ${target} does not lead yet`, () => {
       const { leaderId, term } = raft.status()
-      // Another node was elected meanwhile, so the new leader is asked again.
+      // A different node won the election, so ask the new leader to transfer.
       if (leaderId !== 0 && leaderId !== target && term !== askedTerm) {
         askedTerm = term
         raft.transferLeadership(target)
@@ -161,8 +161,8 @@ const transferLeadership = defineRoute({
   },
 })
 
-/** Waits, for a short time, until the leader has heard the target, or any voter if none is named. */
-async function viewWithHeard(call: Call, target: number | null): Promise<LeaderView> {
+/** Waits briefly until the leader has heard from the target, or from any other voter if there is no target. */
+async function viewAfterContact(call: Call, target: number | null): Promise<LeaderView> {
   const { clock } = call.app
   const untilMs = clock.monotonicMs() + Math.min(HEARD_WITHIN_MS, call.timeoutMs)
   for (;;) {
@@ -172,7 +172,7 @@ async function viewWithHeard(call: Call, target: number | null): Promise<LeaderV
     const isHeard = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
     const isEnough = awaited.some(isHeard) || !awaited.some(id => voters.includes(id))
     if (isEnough || clock.monotonicMs() >= untilMs) return view
-    await new Promise<void>(resolve => clock.after(LOOK_MS, resolve))
+    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
   }
 }
 
@@ -188,7 +188,7 @@ function isVersionGate(error: unknown): boolean {
   return error instanceof GatewayError && error.code === 'version-gate'
 }
 
-/** Waiting does not help: the program of the lost node stays unknown. */
+/** Reported as a conflict because retrying cannot help: the lost node's version will never be known. */
 function needsOtherAddress({ raftAddress, replaces }: AddMemberCommand): ApiError {
   return new ApiError(
     409,
@@ -234,7 +234,7 @@ function requireLiveQuorum({ voters, progress }: LeaderView, gone: number): void
   )
 }
 
-/** @throws ApiError 409 when there is nobody else. */
+/** @throws ApiError 409 if no other voter is reachable */
 function mostCaughtUp({ leaderId, voters, progress }: LeaderView): number {
   const best = progress
     .filter(({ nodeId, active }) => nodeId !== leaderId && active && voters.includes(nodeId))
@@ -243,7 +243,7 @@ function mostCaughtUp({ leaderId, voters, progress }: LeaderView): number {
   throw new ApiError(409, 'not-electable', 'No other voter answers the leader.')
 }
 
-/** @throws ApiError 503 when it is not so within the request's time. */
+/** Polls until `isDone` returns true. @throws ApiError 503 if the request times out first */
 async function until(call: Call, what: string, isDone: () => boolean): Promise<void> {
   const { clock } = call.app
   while (!isDone()) {
@@ -255,7 +255,7 @@ async function until(call: Call, what: string, isDone: () => boolean): Promise<v
         { outcome: 'unknown' },
         ['Retry-After', '1'],
       )
-    await new Promise<void>(resolve => clock.after(LOOK_MS, resolve))
+    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
   }
 }
 

@@ -81,7 +81,7 @@ export const networkAddresses = defineRoute({
   },
 })
 
-/** The next taken address. */
+/** The first occupied address at or after `from`, or null if there is none. */
 function nextTaken(reads: Reads, network: Network, from: bigint): string | null {
   if (from > lastAddress(network)) return null
   const [free] = reads.freeRanges(network.id, from, 1)

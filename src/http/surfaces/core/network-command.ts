@@ -1,4 +1,4 @@
-// What a client asks to be a network, as the ledger's command.
+// Converts network requests to ledger commands.
 import {
   type Command,
   DEFAULT_VRF_NAME,
@@ -9,13 +9,13 @@ import { invalid } from '../../answer/api-error.js'
 import { idOrStep } from '../../request/ids.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
-/** In a transaction an earlier step may stand for the CIDR or the parent; elsewhere Ref is never. */
+/** In a transaction, `cidr` and `parent` may refer to an earlier step. Elsewhere `Ref` is `never`. */
 type NewNetworkIn<Ref> = Omit<NewNetwork, 'cidr' | 'parent'> & {
   cidr?: string | Ref
   parent?: string | Ref
 }
 
-/** @param prefix what stands before field names in errors: 'steps[3].create_network.' @throws ApiError 400, 404 */
+/** @param prefix prepended to field names in errors, e.g. 'steps[3].create_network.' @throws ApiError 400, 404 */
 export function networkCommand<Ref extends StepReference>(body: NewNetworkIn<Ref>, prefix: string) {
   return {
     type: 'network.create' as const,
@@ -50,14 +50,14 @@ function placeInParent<Ref>(body: NewNetworkIn<Ref>, prefix: string) {
 
 type ChangeOfNetwork = Extract<Command, { type: 'network.update' | 'subnet.update' }>
 
-/** Gateway, VLAN and location are set by a command of their own. */
+/** Uses `subnet.update` if the patch sets the gateway, VLAN or location, and `network.update` otherwise. */
 export function changeCommand(
   id: number,
   ifRevision: number | null,
   body: NetworkPatch,
 ): ChangeOfNetwork {
   const { description, tags, hold_hours: holdHours, gateway, vlan_id: vlanId, location } = body
-  const said = {
+  const common = {
     ...(description === undefined ? {} : { description }),
     ...(tags === undefined ? {} : { tags: tags ?? [] }),
     ...(holdHours === undefined ? {} : { holdHours }),
@@ -72,6 +72,6 @@ export function changeCommand(
     type: isPlain ? 'network.update' : 'subnet.update',
     id,
     ifRevision,
-    set: { ...said, ...facts },
+    set: { ...common, ...facts },
   }
 }

@@ -1,4 +1,4 @@
-// GET /api/v1/networks/forecast: when networks are full if they go on filling as they did.
+// GET /api/v1/networks/forecast: predicts when networks will be full at their recent growth rate.
 import { Type } from '@sinclair/typebox'
 import type { DayCount } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'

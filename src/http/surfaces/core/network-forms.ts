@@ -1,4 +1,4 @@
-// /api/v1/networks/{id}/resize, split, merge and move: a network in use becomes another, and what lies in it stays with whoever has it.
+// /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
 import { type RefitCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
 import { line, listOf, strict } from '../../answer/schema-parts.js'
@@ -14,7 +14,7 @@ const tag = 'Networks'
 const refused =
   "Refused, and nothing is done, when an address that somebody has would be nobody's afterwards, or lie on an edge that no host may use."
 
-type Said = { readonly id: number; readonly ifRevision: number | null }
+type Target = { readonly id: number; readonly ifRevision: number | null }
 
 function bodyOf<Fields extends TProperties>(title: string, fields: Fields): TObject<Fields> {
   return Type.Object(fields, { title, ...strict })
@@ -33,7 +33,7 @@ const resizeNetwork = defineRoute({
   body: bodyOf('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
   answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
   handle: (call, { body }) =>
-    changed(call, body, said => ({ type: 'network.resize', ...said, cidr: body.cidr })),
+    changed(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
 })
 
 const splitNetwork = defineRoute({
@@ -52,7 +52,7 @@ const splitNetwork = defineRoute({
   },
   handle: async (call, { body }) => {
     const command = { type: 'network.split', prefixLength: body.prefix_length } as const
-    const { result, headers } = await submit(call, { ...command, ...(await saidOf(call)) }, body)
+    const { result, headers } = await submit(call, { ...command, ...(await targetOf(call)) }, body)
     const networks = resultOf(result, 'transaction').results.map(expectNetwork)
     const shown = networks.map(network => networkText(call, network))
     return { status: 200, body: `[${shown.join(',')}]`, headers }
@@ -78,7 +78,7 @@ const mergeNetworks = defineRoute({
   answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
   handle: (call, { body }) => {
     const others = body.with.map(text => requireId('Network', text))
-    return changed(call, body, said => ({ type: 'network.merge', ...said, others }))
+    return changed(call, body, target => ({ type: 'network.merge', ...target, others }))
   },
 })
 
@@ -96,17 +96,17 @@ const moveNetwork = defineRoute({
   body: bodyOf('Move', { vrf: Type.String({ ...line(1, 100), examples: ['guest'] }) }),
   answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
   handle: (call, { body }) =>
-    changed(call, body, said => ({ type: 'network.move', ...said, vrf: body.vrf })),
+    changed(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
 })
 
-async function changed(call: Call, body: object, commandOf: (said: Said) => RefitCommand) {
-  const { result, headers } = await submit(call, commandOf(await saidOf(call)), body)
+async function changed(call: Call, body: object, commandOf: (target: Target) => RefitCommand) {
+  const { result, headers } = await submit(call, commandOf(await targetOf(call)), body)
   const network = expectNetwork(result)
   headers.push('ETag', `"${network.revision}"`)
   return { status: 200, body: networkText(call, network), headers }
 }
 
-async function saidOf(call: Call): Promise<Said> {
+async function targetOf(call: Call): Promise<Target> {
   return { id: requireId('Network', call.param('id')), ifRevision: await ifMatchNetwork(call) }
 }
 

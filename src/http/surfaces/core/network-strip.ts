@@ -2,13 +2,13 @@
 import { type AddressRange, lastAddress, type Network, usableRange } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
 
-/** Parts of equal size. */
+/** The network is divided into this many equal parts. */
 const PARTS = 32n
 /** 0 = free, f = full. */
 const LEVEL_MAX = 15n
-/** With fewer free ranges all of them are read at once, as in each /24; they are asked for thousands of networks. */
+/** Below this many free ranges (true of any /24), one read gets them all. A request may cover thousands of networks. */
 const RANGES_MAX = 256
-/** Else so many are read for each part, and the rest is estimated. */
+/** Otherwise, this many ranges are read per part and the rest is extrapolated. */
 const RANGES_OF_PART_MAX = 16
 
 /** 32 digits, fewer for small networks. */
@@ -40,7 +40,7 @@ export function stripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): str
   return strip
 }
 
-/** @param free those that have an address of the part */
+/** @param free the free ranges that overlap the part */
 function levelOf(free: readonly AddressRange[], { first, last }: AddressRange): string {
   const size = last - first + 1n
   const taken = free.reduce(

@@ -1,4 +1,4 @@
-// GET /api/v1/networks/tree: all networks with how full they are, for the console.
+// GET /api/v1/networks/tree: all networks with their utilization, for the console.
 import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network } from '../../../ledger/index.js'
 import type { Figures, Reads } from '../../../store/index.js'

@@ -179,14 +179,14 @@ function tagOf(call: Call, network: Network): string {
   return shownRevision > revision ? `${revision}-${shownRevision}` : String(revision)
 }
 
-/** As `ifMatchRevision`, and checks the VRF's revision in the tag. @throws ApiError 400, 412 */
+/** Like `ifMatchRevision`, but also checks the VRF revision in the ETag. @throws ApiError 400, 412 */
 export async function ifMatchNetwork(call: Call): Promise<number | null> {
   const revision = ifMatchRevision(call)
   const tags = ifMatchTags(call) ?? []
   if (!tags.some(tag => tag.includes('-'))) return revision
   await call.awaitNewest()
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
-  // An earlier try of this request may have changed the network. Let the ledger replay or refuse it.
+  // An earlier attempt at this request may have changed the network. Let the ledger replay or refuse it.
   if (network === null || !revisionsOf(tags).includes(network.revision)) return revision
   const [tag, plain] = [tagOf(call, network), String(network.revision)]
   if (tags.includes(`"${tag}"`) || tags.includes(`"${plain}"`)) return network.revision

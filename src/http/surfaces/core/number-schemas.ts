@@ -1,4 +1,4 @@
-// Number pools of every kind, and the numbers that they hand out; where the pools surface has the same thing, it has the same name.
+// Schemas for number pools of all kinds and their allocations. Field names match the pools surface where they overlap.
 import { Type } from '@sinclair/typebox'
 import {
   type NumberClaim as Claim,
@@ -35,7 +35,7 @@ const lastChange = Type.Integer({ description: 'Log index of its last change; it
 const formatOrNull = { ...formatType, nullable: true }
 const adminOrNull = { ...adminValue, nullable: true }
 
-/** `next`: the next number; where it is left out, nothing is said of it. */
+/** `next` is the next free number. If it is absent, the response omits `next_free`. */
 type Figures = NumberFigures & { readonly next?: number | null }
 
 export const NumberPool = view<Pool, Figures>('NumberPool', {

@@ -1,9 +1,9 @@
-// Which revision a release insists on: the body's or If-Match's.
+// Reads the expected revision of a release from the body or If-Match.
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request-headers.js'
 
-/** @returns null = none @throws ApiError 400 when both are given and differ */
+/** @returns null if neither is given @throws ApiError 400 when both are given and differ */
 export function releaseRevision(call: Call, revision: number | undefined): number | null {
   const matched = ifMatchRevision(call)
   const isNamed = revisionsOf(ifMatchTags(call) ?? []).includes(revision ?? 0)

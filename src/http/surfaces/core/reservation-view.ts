@@ -1,4 +1,4 @@
-// A reservation as this surface shows it, and the steps that make and end one.
+// The core surface's reservation view, and the reserve and unreserve steps.
 import { randomUUID } from 'node:crypto'
 import { type Static, Type } from '@sinclair/typebox'
 import {
@@ -71,7 +71,7 @@ type ReserveIn<Ref> = Omit<Static<typeof ReserveStep>, 'network_id'> & {
   readonly network_id: string | Ref
 }
 
-/** @param prefix what stands before field names in errors: 'steps[3].reserve.' @throws ApiError 400, 404 */
+/** @param prefix prepended to field names in errors, e.g. 'steps[3].reserve.' @throws ApiError 400, 404 */
 export function reserveCommand<Ref extends StepReference>(
   { network_id: networkId, ip, reason, until }: ReserveIn<Ref>,
   { nowMs, prefix }: { readonly nowMs: number; readonly prefix: string },

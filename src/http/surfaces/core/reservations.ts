@@ -1,4 +1,4 @@
-// /api/v1/reservations: what is kept for somebody now. Steps of a bulk or transaction make and end them, too.
+// /api/v1/reservations: active reservations. Bulk and transaction steps can also create and cancel them.
 import { randomUUID } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'

@@ -1,4 +1,4 @@
-// What somebody types into a search, and which networks are meant.
+// Parses search input and matches networks against it.
 import { Type } from '@sinclair/typebox'
 import {
   type Address,
@@ -17,7 +17,7 @@ const CIDR = /^\s*[\da-f.:]+\/\d+\s*$/i
 
 export const isCidr = (text: string): boolean => CIDR.test(text)
 
-/** Accepts a scheme, port, path or brackets around the address. @returns null when it is none, or a CIDR */
+/** Accepts a scheme, port, path or brackets around the address. @returns null for a CIDR or any other non-address */
 export function addressIn(text: string): Address | null {
   if (isCidr(text)) return null
   const [, bare = ''] = /^(?:\w+:\/\/)?([^/\s]+)/.exec(text.trim()) ?? []
@@ -26,14 +26,14 @@ export function addressIn(text: string): Address | null {
   return parseAddress(withoutPort)
 }
 
-/** @returns whether a network contains the address that is meant, or has all words */
+/** If the text is an address, matches networks that contain it; otherwise, networks that match every word. */
 export function networkMatcher(text: string): (network: Network, vrf: Vrf) => boolean {
   const address = addressIn(text)
   if (address !== null) return network => holds(network, address)
   const words = fold(text).split(/\s+/).filter(Boolean)
   return (network, vrf) => {
-    const said = textOf(network, vrf)
-    return words.every(word => said.includes(word))
+    const haystack = textOf(network, vrf)
+    return words.every(word => haystack.includes(word))
   }
 }
 

@@ -73,24 +73,24 @@ const search = defineRoute({
     const address = addressIn(query.q)
     const networks = await networksWith(call, query.q)
     if (isCidr(query.q) && networks.length > 0) return answer([], networks, limit)
-    const found = address === null ? [] : await standingAt(call, address)
+    const found = address === null ? [] : await exactMatches(call, address)
     const text = address === null ? query.q : formatAddress(address.family, address.value)
-    // Whoever has typed .10 may be on the way to .100.
+    // Also match by prefix: a user who typed .10 may be about to type .100.
     if (found.length === 0 || text === query.q.trim().toLowerCase())
       found.push(...(await addressesWith(call, { text, networkId: null, limit }, address)))
     return answer(found, networks, limit)
   },
 })
 
-/** Neither kind keeps the other out. */
+/** Shares the limit between addresses and networks, so that neither crowds out the other. */
 function answer(addresses: readonly string[], networks: readonly string[], limit: number) {
   const part = Math.max(Math.ceil(limit / 2), limit - networks.length)
   const found = [...addresses.slice(0, part), ...networks]
   return { status: 200, body: `[${found.slice(0, limit).join(',')}]` }
 }
 
-/** What has the address, in each VRF. */
-async function standingAt(call: Call, address: Address): Promise<string[]> {
+/** Looks up the address and its occupant in each VRF. */
+async function exactMatches(call: Call, address: Address): Promise<string[]> {
   const { reads } = call.app.store
   const found: string[] = []
   await visitInSlices(call, reads.vrfs(), vrf => {
@@ -104,7 +104,7 @@ async function standingAt(call: Call, address: Address): Promise<string[]> {
   return found
 }
 
-/** @param known what has this address is left out */
+/** @param known an address already in the results; occupants that cover it are skipped */
 async function addressesWith(
   call: Call,
   query: ElsewhereQuery,
@@ -123,7 +123,7 @@ async function addressesWith(
   })
 }
 
-/** Those of the default VRF first. A gateway has the words of its network, which is found itself. */
+/** Default VRF first. Skips gateways: they match on their network's text, and the network is already a result. */
 async function occupantsWith(
   { finder, reads }: App['store'],
   query: ElsewhereQuery,
@@ -146,13 +146,13 @@ async function occupantsWith(
   return [...rows, ...(await finder.elsewhere({ ...query, limit: limit - rows.length }, signal))]
 }
 
-/** Networks that contain the address, or all words. */
+/** Networks that contain the address or match every word. */
 async function networksWith(call: Call, text: string): Promise<string[]> {
   const { reads } = call.app.store
-  const isMeant = networkMatcher(text)
+  const matches = networkMatcher(text)
   const found: string[] = []
   await visitInSlices(call, networksOf(reads, reads.vrfs()), ([vrf, network]) => {
-    if (found.length >= LIMIT_MAX || !isMeant(network, vrf)) return
+    if (found.length >= LIMIT_MAX || !matches(network, vrf)) return
     const free = reads.figures(network.id)?.available ?? 0n
     found.push(write({ kind: 'network', ...placeOf(network, vrf), free }))
   })
@@ -161,8 +161,8 @@ async function networksWith(call: Call, text: string): Promise<string[]> {
 
 function placeOf(network: Network, vrf: Vrf) {
   const { id, description, subnet } = network
-  const said = { description, location: subnet?.location ?? null }
-  return { network_id: spell.network(id), cidr: formatCidr(network), vrf: vrf.name, ...said }
+  const details = { description, location: subnet?.location ?? null }
+  return { network_id: spell.network(id), cidr: formatCidr(network), vrf: vrf.name, ...details }
 }
 
 function networkIdOf(occupant: Occupant): number {

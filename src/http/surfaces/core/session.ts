@@ -1,4 +1,4 @@
-// /api/v1/session: signing in from a browser, for pages of this server. Programs use tokens.
+// /api/v1/session: browser sign-in for this server's own pages. API clients use tokens.
 import { type Static, Type } from '@sinclair/typebox'
 import { rolePermissions, type User } from '../../../ledger/index.js'
 import { sessionCaller } from '../../access/authorize.js'

@@ -11,7 +11,7 @@ import { AuditEntry, auditEntry } from './history.js'
 const tag = 'System'
 
 type Condition = Pick<Starting, 'mode' | 'version' | 'uptimeMs'> & {
-  /** Why it is not ready; null: it is. */
+  /** Why the node is not ready, or null if it is ready. */
   readonly reason: string | null
 }
 
@@ -58,7 +58,7 @@ const health = defineRoute({
 
 const AUDIT_LIMIT = 100
 const AUDIT_LIMIT_MAX = 10_000
-/** Changes read in one go; the event loop turns between two. */
+/** Changes read per batch, yielding to the event loop between batches. */
 const AUDIT_SLICE = 250
 
 const audit = defineRoute({

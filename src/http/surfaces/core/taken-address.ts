@@ -1,4 +1,4 @@
-// Holder of an address or range, in short.
+// A short summary of what occupies an address or range.
 import { Type } from '@sinclair/typebox'
 import { formatAddress, type Network } from '../../../ledger/index.js'
 import { type Occupant, rangeOfOccupant } from '../../../store/index.js'
@@ -41,8 +41,8 @@ export function presentTaken(occupant: Occupant) {
       return { ...place(occupant.network.family), state: 'gateway' }
     case 'reservation': {
       const { family, reason, holder, expiresMs } = occupant.reservation
-      const said = { description: reason, owner: holder, ends_at: timeOrNull(expiresMs) }
-      return { ...place(family), state: 'reserved', ...said }
+      const fields = { description: reason, owner: holder, ends_at: timeOrNull(expiresMs) }
+      return { ...place(family), state: 'reserved', ...fields }
     }
     case 'hold': {
       const { family, heldUntilMs } = occupant.allocation

@@ -1,4 +1,4 @@
-// Steps of a transaction: the bodies of their own endpoints, and where a step may be named instead of what it made.
+// Transaction step schemas: the bodies of the standalone endpoints, extended with references to earlier steps.
 import { type Static, type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
 import { idText, numberText, poolName, revision, strict } from '../../answer/schema-parts.js'
@@ -26,7 +26,7 @@ const StepReference = Type.Object(
   },
 )
 
-/** @param says what the value is, with its article: "a network's id" */
+/** @param says describes the value in error messages, including the article, e.g. "a network's id" */
 const orStep = <Value extends TSchema>(value: Value, says: string) =>
   Type.Union([value, StepReference], {
     [SAYS]: `it must be ${says}, or {"step": n} for what an earlier step made`,

@@ -1,4 +1,4 @@
-// From a step of a transaction to the ledger's, and what a token must allow for it.
+// Maps each transaction step to its ledger command and the permission it requires.
 import type { Permission, StepReference, TransactionStep } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { allocateNumber, createNumberPool } from '../../commands/number-commands.js'
@@ -17,7 +17,7 @@ import type { StepBody, StepKind } from './transaction-schemas.js'
 
 type StepRule<Kind extends StepKind> = {
   readonly permission: Permission
-  /** @param place what stands before field names in errors: 'steps[3].allocate.' @throws ApiError 400, 404 */
+  /** @param place prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
   command(body: StepBody<Kind>, place: string, nowMs: number): TransactionStep
 }
 
@@ -93,7 +93,7 @@ function createPoolStep(body: StepBody<'create_pool'>, place: string): Transacti
 
 export type PlannedStep = { readonly permission: Permission; readonly command: TransactionStep }
 
-/** @param step validated: exactly one kind @throws ApiError 400, 404 */
+/** @param step already validated to have exactly one key @throws ApiError 400, 404 */
 export function planStep(
   step: { readonly [kind: string]: unknown },
   index: number,

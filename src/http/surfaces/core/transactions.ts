@@ -1,4 +1,4 @@
-// POST /api/v1/transactions: many steps of any kind, all or none, in one entry of the log.
+// POST /api/v1/transactions: applies steps of any kind atomically, in one log entry.
 import type { Result } from '../../../ledger/index.js'
 import { demand } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -48,7 +48,7 @@ const transact = defineRoute({
   },
 })
 
-/** @throws ApiError 400, 404, with the step's number as the ledger's refusals have it */
+/** @throws ApiError 400, 404, with the index in `step`, as in ledger refusals */
 function planNumbered(
   step: { readonly [kind: string]: unknown },
   index: number,
@@ -63,7 +63,7 @@ function planNumbered(
   }
 }
 
-/** As its own endpoint would answer. */
+/** Renders a step's result the way its standalone endpoint would. */
 export function presentResult(call: Call, result: Result): string {
   switch (result.type) {
     case 'network':

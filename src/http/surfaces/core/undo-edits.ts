@@ -28,23 +28,23 @@ const hostFields: Names = {
 }
 const networkFields: Names = { description: 'description', tags: 'tags', hold_hours: 'holdHours' }
 const subnetFields: Names = { gateway: 'gateway', vlan_id: 'vlanId', location: 'location' }
-/** Fields that follow from any edit. */
-const FOLLOWS: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
+/** Fields that change as a side effect of any edit. */
+const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
 
 export function allocationEdits(
   { id, revision, before, after }: Deed,
   nowMs: number,
 ): readonly TransactionStep[] {
-  const host = changedBack(before, after, hostFields)
+  const host = oldValues(before, after, hostFields)
   const set = {
-    ...changedBack(before, after, allocationFields),
+    ...oldValues(before, after, allocationFields),
     ...customFieldsBack(before, after),
     ...(Object.keys(host).length === 0 ? {} : { host }),
   } as EditOf<'allocation.update'>['set']
   const edits: TransactionStep[] = []
   const next = () => ({ id, ifRevision: edits.length === 0 ? revision : null })
   if (Object.keys(set).length > 0) edits.push({ type: 'allocation.update', ...next(), set })
-  // Setting the MAC twice ends the conflict with the other one.
+  // Changing the MAC flags a conflict; setting it a second time clears the conflict.
   const { mac } = set
   if (mac && after?.mac_address) edits.push({ type: 'allocation.update', ...next(), set: { mac } })
   if (before?.expires_at !== after?.expires_at) {
@@ -55,14 +55,14 @@ export function allocationEdits(
   return edits
 }
 
-/** @returns the steps, or why it is impossible, as a clause */
+/** @returns the undo steps, or a clause explaining why the edit cannot be undone */
 export function networkEdits(deed: Deed): readonly TransactionStep[] | string {
   const { id, revision, before, after } = deed
   const known = { ...networkFields, ...subnetFields, custom_fields: 'customFields' }
-  const other = differing(before, after).find(field => !(field in known) && !FOLLOWS.has(field))
+  const other = differing(before, after).find(field => !(field in known) && !DERIVED.has(field))
   if (other !== undefined) return `its ${other.split('_')[0]} was changed, too`
-  const set: EditOf<'network.update'>['set'] = changedBack(before, after, networkFields)
-  const facts = { ...changedBack(before, after, subnetFields), ...customFieldsBack(before, after) }
+  const set: EditOf<'network.update'>['set'] = oldValues(before, after, networkFields)
+  const facts = { ...oldValues(before, after, subnetFields), ...customFieldsBack(before, after) }
   const target = { id, ifRevision: revision }
   return Object.keys(facts).length === 0
     ? [{ type: 'network.update', ...target, set }]
@@ -76,8 +76,8 @@ function differing(before: Image | null, after: Image | null): string[] {
   )
 }
 
-/** Old values under the ledger's names; null = was not set. */
-function changedBack(before: Image | null, after: Image | null, names: Names): object {
+/** Previous values of the changed fields, keyed by ledger name; null if a field was unset. */
+function oldValues(before: Image | null, after: Image | null, names: Names): object {
   const fields = differing(before, after).filter(field => field in names)
   return Object.fromEntries(fields.map(field => [names[field], before?.[field] ?? null]))
 }

@@ -1,14 +1,14 @@
-// Steps that undo a change. Each names the revision that it undoes, so that later changes are kept.
+// Builds the steps that undo a change. Most are conditional on its revision, so later changes are not overwritten.
 import { randomUUID } from 'node:crypto'
 import type { Change, Image, Permission, TransactionStep } from '../../../ledger/index.js'
 import { allocationEdits, networkEdits } from './undo-edits.js'
 
-/** All that one entry of the log did to one thing. */
+/** The net effect of one log entry on one entity. */
 export type Deed = {
   readonly entity: Change['entity']
   readonly id: number
   readonly revision: number
-  /** null = it did not exist. */
+  /** null if the entity did not exist. */
   readonly before: Image | null
   readonly after: Image | null
 }
@@ -20,15 +20,15 @@ export type UndoStep = {
   readonly frees: boolean
 }
 
-/** `userId` null: nobody has signed in. */
+/** `userId` is null for an anonymous caller. */
 export type Asker = {
   readonly userId: number | null
   readonly nowMs: number
-  /** Made by the asker a short time ago. */
+  /** Whether the same caller made the change within the last few minutes. */
   readonly isFresh: boolean
 }
 
-/** @returns the steps, or why it is impossible, as a clause */
+/** @returns the undo steps, or a clause explaining why the change cannot be undone */
 export function undoStepsOf(deed: Deed, asker: Asker): readonly UndoStep[] | string {
   switch (deed.entity) {
     case 'allocation':
@@ -66,7 +66,7 @@ function undoAllocation(deed: Deed, { nowMs, isFresh }: Asker): readonly UndoSte
     return [{ permission: 'release', command, frees: true }]
   }
   if (!isLive(before)) return 'nobody had it before or after'
-  // Without a revision: the hold may have ended meanwhile.
+  // No revision check, as the hold may have expired since.
   const command = { type: 'allocation.restore', id, ifRevision: null } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
@@ -86,8 +86,8 @@ function undoReservation({ before, after }: Deed, asker: Asker): readonly UndoSt
   if (!isOwn) return `only ${holder} can reserve it again`
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
   if (expiresMs !== null && expiresMs <= asker.nowMs) return 'its time is over'
-  const said = { uid: randomUUID(), reason: typeof reason === 'string' ? reason : null, expiresMs }
-  const command = { type: 'reservation.add', ...place, ...said } as const
+  const fields = { uid: randomUUID(), reason: typeof reason === 'string' ? reason : null, expiresMs }
+  const command = { type: 'reservation.add', ...place, ...fields } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
 
@@ -98,8 +98,8 @@ function undoNumber({ revision, after }: Deed): readonly UndoStep[] {
     return [{ permission: 'release', command, frees: true }]
   }
   const text = (field: string) => (typeof after?.[field] === 'string' ? after[field] : null)
-  const said = { description: text('description'), owner: text('owner') }
-  const command = { type: 'number.allocate', pool, value, ...said } as const
+  const fields = { description: text('description'), owner: text('owner') }
+  const command = { type: 'number.allocate', pool, value, ...fields } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
 

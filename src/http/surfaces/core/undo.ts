@@ -1,4 +1,4 @@
-// POST /api/v1/changes/{revision}/undo: all that one request did is taken back, or nothing of it.
+// POST /api/v1/changes/{revision}/undo: atomically undoes everything that one request did.
 import { Type } from '@sinclair/typebox'
 import type { Change } from '../../../ledger/index.js'
 import { demand } from '../../access/authorize.js'
@@ -13,9 +13,9 @@ import { TransactionResult } from './transaction-schemas.js'
 import { presentResult } from './transactions.js'
 import { type Deed, type UndoStep, undoStepsOf } from './undo-steps.js'
 
-/** The ledger allows ten minutes; the request needs some of them. */
+/** The ledger lets a release skip the hold for ten minutes; this leaves a margin for the request itself. */
 const FRESH_MS = 9 * 60_000
-/** More than one command may write. */
+/** Upper bound on the number of changes that a single command can write. */
 const CHANGES_MAX = 4096
 
 const undo = defineRoute({
@@ -79,7 +79,7 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
-/** Latest first. */
+/** Collapses the changes to one per entity, latest first. */
 function deedsOf(changes: readonly Change[]): Deed[] {
   const deeds = new Map<string, Deed>()
   for (const { entity, entityId: id, revision, before, after } of changes) {
@@ -90,7 +90,7 @@ function deedsOf(changes: readonly Change[]): Deed[] {
   return [...deeds.values()].reverse()
 }
 
-/** @throws ApiError 409, or the error as it is */
+/** @throws ApiError 409 if the entity has changed since; otherwise rethrows the error */
 function changedSince(error: unknown, revision: number): Decided {
   if (!(error instanceof Refused)) throw error
   const { refusal } = error

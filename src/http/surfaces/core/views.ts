@@ -37,12 +37,12 @@ export const networkVrf = Type.String({ description: 'Name of its address space.
 const addressOrNull = (family: Family, address: bigint | null) =>
   address === null ? null : formatAddress(family, address)
 
-/** @returns undefined when nothing of the kind was ever set */
+/** @returns undefined if the network has never had subnet fields set */
 export function gatewayOf({ family, subnet }: NetworkRow): string | null | undefined {
   return subnet === null ? undefined : addressOrNull(family, subnet.gateway)
 }
 
-/** With the name of its VRF. */
+/** The second argument is the name of the network's VRF. */
 export const Network = view<NetworkRow, string>('Network', {
   id: [networkId, ({ id }) => spell.network(id)],
   cidr: [networkCidr, formatCidr],
@@ -85,7 +85,7 @@ export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', 
   ],
 })
 
-/** Facts of an address that are a line of text. */
+/** An address's single-line text fields. */
 const lines: ViewFields<AllocationRow> = Object.fromEntries(
   Object.entries(factNames).map(([name, fact]) => [
     name,

@@ -126,7 +126,7 @@ const deleteVrf = defineRoute({
   },
 })
 
-/** By binary search. */
+/** Binary search; `vrfs` must be sorted by id. */
 function pageAfter(vrfs: readonly Vrf[], afterId: number, limit: number): readonly Vrf[] {
   let [from, to] = [0, vrfs.length]
   while (from < to) {
