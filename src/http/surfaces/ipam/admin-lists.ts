@@ -1,4 +1,4 @@
-// Lists of a user's own things. Admins can list everybody's, page by page.
+// Lists a user's own resources. Admins can list those of all users, paginated.
 import { Type } from '@sinclair/typebox'
 import { demand } from '../../access/authorize.js'
 import { invalid } from '../../answer/api-error.js'
@@ -13,28 +13,28 @@ export const ownOrAll = Type.Object({
   ...pageQuery,
 })
 
-/** Of the answer, beside its list. */
+/** Response field that accompanies the list when `all=true`. */
 export const pagedIfAll = { pagination: Type.Optional(Pagination) }
 
 type Asked = PageAsked & { readonly all?: boolean }
-type Made = { readonly id: number; readonly createdMs: number }
-type Found<Thing> = {
-  readonly things: readonly Thing[]
+type Created = { readonly id: number; readonly createdMs: number }
+type Found<Item> = {
+  readonly things: readonly Item[]
   readonly page: { readonly pagination?: ReturnType<typeof paginationOf> }
 }
 
-/** @param of one user's things, newest first @throws ApiError 400; 403 for non-admins */
-export async function listOwnOrAll<Thing extends Made>(
+/** @param of returns one user's resources, newest first @throws ApiError 400; 403 for non-admins */
+export async function listOwnOrAll<Item extends Created>(
   call: Call,
   asked: Asked,
-  of: (userId: number) => readonly Thing[],
-): Promise<Found<Thing>> {
+  of: (userId: number) => readonly Item[],
+): Promise<Found<Item>> {
   if (asked.all === true) await demand(call, 'admin')
   else refusePages(asked)
   await call.awaitRead()
   if (asked.all !== true) return { things: of(callerIdOf(call)), page: {} }
   const { skip, limit } = windowOf(asked)
-  const newest = new TopK<Thing>(
+  const newest = new TopK<Item>(
     skip + limit,
     newestFirst(({ createdMs }) => createdMs),
   )
@@ -44,17 +44,17 @@ export async function listOwnOrAll<Thing extends Made>(
   return { things: newest.take(skip), page: { pagination: paginationOf(asked, newest.count) } }
 }
 
-/** Without `all`, lists have no pages. @throws ApiError 400 */
+/** Pagination is only supported with `all=true`. @throws ApiError 400 */
 function refusePages({ page, page_size: size }: Asked): void {
   if (page !== undefined) throw invalid('page', page, 'it goes with all=true only')
   if (size !== undefined) throw invalid('page_size', size, 'it goes with all=true only')
 }
 
-/** Yields null between users, so that slices work with empty users. */
-function* ofAll<Thing>(
+/** Yields null for each user, so that time slicing still works across users who own nothing. */
+function* ofAll<Item>(
   { app }: Call,
-  of: (userId: number) => readonly Thing[],
-): Generator<Thing | null> {
+  of: (userId: number) => readonly Item[],
+): Generator<Item | null> {
   for (const { id } of app.store.reads.identities().users()) {
     yield null
     yield* of(id)

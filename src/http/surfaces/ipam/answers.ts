@@ -1,11 +1,11 @@
-// Shared answers: pages, entities with ETag.
+// Shared response helpers for pages and for entities with an ETag.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { strict } from '../../answer/schema-parts.js'
 import type { Decided } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { Pagination } from './pages.js'
 
-/** @param title of the component */
+/** @param title the OpenAPI component name */
 export const pageOf = <Item extends TSchema>(item: Item, title: string) =>
   Type.Object({ results: Type.Array(item), pagination: Pagination }, { title, ...strict })
 
@@ -15,7 +15,7 @@ export function etag({ revision }: Revised): [string, string] {
   return ['ETag', `"${revision}"`]
 }
 
-/** An entity as it is after a command. @param location of a new one */
+/** The response to a write. @param location the path of a newly created entity; makes the status 201 */
 export function changed(
   { headers }: Decided,
   entity: Revised,

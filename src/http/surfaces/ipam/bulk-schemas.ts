@@ -1,4 +1,4 @@
-// Tags for many resources at once, as the ipam surface writes them.
+// Request and response schemas for bulk tagging.
 import { Type } from '@sinclair/typebox'
 import {
   TAGGED_AT_ONCE_MAX,

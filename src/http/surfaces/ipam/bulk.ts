@@ -1,4 +1,4 @@
-// /ipam/bulk: tags for many regions or hosts, at once or as a job.
+// /ipam/bulk: tags many regions or hosts, synchronously or as a background job.
 import { type Static, Type } from '@sinclair/typebox'
 import { TAGGED_AT_ONCE_MAX, type TagItem, type TagWork } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
@@ -66,17 +66,20 @@ type Body = Static<typeof schemas.NewBulkTags>
 
 const checkTags = compileCheck(Type.Object({ tags: tagMap }), 'body')
 
-/** Only new tags must be valid: other endpoints allow more characters. @throws ApiError 400 */
+/**
+ * Validates only new tags, as existing ones may come from endpoints that allow more characters.
+ * @throws ApiError 400
+ */
 function checkNewTags(call: Call, body: Body, items: readonly TagItem[]): void {
   try {
     checkTags({ tags: body.tags })
   } catch (error) {
     const { reads } = call.app.store
     const isRegion = body.resource_type === 'region'
-    const borne = new Set(
+    const existing = new Set(
       items.flatMap(({ id }) => (isRegion ? reads.network(id) : reads.allocation(id))?.tags ?? []),
     )
-    const tags = tagMapOf(tagListOf(body.tags).filter(tag => !borne.has(tag)))
+    const tags = tagMapOf(tagListOf(body.tags).filter(tag => !existing.has(tag)))
     if (Object.keys(tags).length === Object.keys(body.tags).length) throw error
     checkTags({ tags })
   }
@@ -86,7 +89,7 @@ function workOf({ resource_type: resourceType, operation, tags }: Body): TagWork
   return { resourceType, operation, tags: tagListOf(tags) }
 }
 
-/** One resource under two spellings would be counted twice. @throws ApiError 400 */
+/** Rejects two spellings of the same id, which would count the resource twice. @throws ApiError 400 */
 function itemsOf(call: Call, body: Body): TagItem[] {
   const seen = new Set<number>()
   return body.resource_ids.map(key => {

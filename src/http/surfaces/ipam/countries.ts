@@ -159,14 +159,14 @@ const deleteCountry = defineRoute({
   },
 })
 
-/** An unknown name is left to the ledger. */
+/** Resolves the country in the path to its code. An unknown name is passed through for the ledger to handle. */
 async function codeOf(call: Call): Promise<string> {
   await call.awaitNewest()
   const named = call.param('country')
   return countryNamed(call, named)?.code ?? named
 }
 
-/** The ledger's field names → ours. */
+/** Maps ledger field names to this surface's. */
 const fieldNames: { readonly [field: string]: string } = {
   name: 'country',
   x_first: 'x_start',

@@ -1,4 +1,4 @@
-// Countries as they are taken and shown.
+// Request and response schemas for countries.
 import { Type } from '@sinclair/typebox'
 import type { Country as CountryRow, RegionTotals } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'

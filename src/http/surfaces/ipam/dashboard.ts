@@ -1,4 +1,4 @@
-// Figures of the dashboard.
+// Computes the dashboard statistics.
 import { HOSTS_OF_REGION, type RegionTotals } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -15,7 +15,7 @@ const X_MAX = 255
 
 const writeDashboard = jsonWriter(schemas.Dashboard)
 
-/** As JSON text. Call `awaitRead` first. */
+/** Returns JSON. Call `awaitRead` first. */
 export async function dashboardText(call: Call): Promise<string> {
   const { app } = call
   const nowMs = app.nowMs()

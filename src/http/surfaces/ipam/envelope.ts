@@ -1,4 +1,4 @@
-// Errors as the ipam surface writes them: a word for programs, a sentence, and details where there are any.
+// The ipam surface's error format: a machine-readable code, a message and optional details.
 import { Type } from '@sinclair/typebox'
 import type { ApiError, Clauses, ErrorFields } from '../../answer/api-error.js'
 import { strict } from '../../answer/schema-parts.js'
@@ -13,8 +13,8 @@ export const ErrorBody = Type.Object(
   { title: 'IpamError', ...strict },
 )
 
-/** Errors with a name of their own; others use the reason with underscores. */
-const words: { readonly [reason: string]: string } = {
+/** Error codes by reason. Other errors use the code for their status, or else the reason in snake case. */
+const codesByReason: { readonly [reason: string]: string } = {
   invalid: 'validation_error',
   'body-missing': 'validation_error',
   'malformed-json': 'validation_error',
@@ -23,7 +23,7 @@ const words: { readonly [reason: string]: string } = {
   'not-permitted': 'forbidden',
   internal: 'internal_error',
 }
-const wordsOfStatuses: { readonly [status: number]: string } = {
+const codesByStatus: { readonly [status: number]: string } = {
   401: 'unauthorized',
   403: 'forbidden',
   404: 'not_found',
@@ -32,9 +32,9 @@ const wordsOfStatuses: { readonly [status: number]: string } = {
 
 export function envelope(error: ApiError): string {
   const { status, reason, message } = error
-  const word = words[reason] ?? wordsOfStatuses[status] ?? reason.replaceAll('-', '_')
+  const code = codesByReason[reason] ?? codesByStatus[status] ?? reason.replaceAll('-', '_')
   const details = detailsOf(error)
-  const bare = { success: false, error: word, message }
+  const bare = { success: false, error: code, message }
   return JSON.stringify(Object.keys(details).length === 0 ? bare : { ...bare, details })
 }
 
@@ -45,7 +45,7 @@ function detailsOf({ clause, clauses, fields }: ApiError): ErrorFields {
   return permission === undefined ? fields : { ...fields, permission: `ipam:${permission}` }
 }
 
-/** As the documents write them: `Must be between 0 and 255`. */
+/** Formats clauses in the style of the API spec, e.g. `Must be between 0 and 255`. */
 function sentences(clauses: Clauses): Clauses {
   const sentence = (clause: string) => {
     const bare = clause.replace(/^it (?=must )/, '')

@@ -1,4 +1,4 @@
-// /ipam/preferences/filters: searches that a user keeps for himself. With one too many the oldest goes.
+// /ipam/preferences/filters: a user's saved searches. The oldest is dropped when the limit is exceeded.
 import { type TSchema, Type } from '@sinclair/typebox'
 import {
   CRITERIA_BYTES_MAX,

@@ -1,9 +1,9 @@
-// Fields of a host, from this surface to the ledger.
+// Converts this surface's host fields to ledger fields.
 import type { AllocationFacts, HostFacts } from '../../../ledger/index.js'
 import { deviceTypes } from './host-schemas.js'
 import { type TagMap, tagListOf } from './tag-map.js'
 
-/** What only this surface says of a host, each a text: its names, and the ledger's. */
+/** Text fields specific to this surface, mapped to their ledger names. */
 const hostTexts = {
   os_type: 'osType',
   application: 'application',
@@ -21,19 +21,18 @@ export type HostSaid = { readonly [Name in HostText]?: string | null } & {
   readonly tags?: TagMap
 }
 
-/** Only what is said; an empty text says that there is none. */
+/** Includes only the fields present in the body. An empty string clears a field. */
 export function hostFacts(body: HostSaid): AllocationFacts {
   const { device_type, owner } = body
-  const said = hostTextNames.filter(name => body[name] !== undefined)
-  const host = Object.fromEntries(said.map(name => [hostTexts[name], body[name] || null]))
+  const present = hostTextNames.filter(name => body[name] !== undefined)
+  const host = Object.fromEntries(present.map(name => [hostTexts[name], body[name] || null]))
   return {
     ...(device_type === undefined ? {} : { deviceType: deviceTypeOf(device_type) }),
     ...(owner === undefined ? {} : { owner: owner || null }),
-    ...(said.length === 0 ? {} : { host }),
+    ...(present.length === 0 ? {} : { host }),
   }
 }
 
-/** Of a new host. */
 export function newHost(body: HostSaid) {
   return {
     description: body.description || null,
@@ -42,7 +41,7 @@ export function newHost(body: HostSaid) {
   }
 }
 
-/** Validated already; finds the spelling of the list. */
+/** Returns the canonical capitalization of an already validated device type. */
 function deviceTypeOf(text: string | null): string | null {
   return deviceTypes.find(type => type.toLowerCase() === text?.toLowerCase()) ?? null
 }

@@ -1,4 +1,4 @@
-// Hosts as they are taken and shown.
+// Request and response schemas for hosts.
 import { Type } from '@sinclair/typebox'
 import { line, strict } from '../../answer/schema-parts.js'
 import { SAYS } from '../../request/validation.js'
@@ -56,12 +56,12 @@ export const Listed = Type.Object({
 
 export const deviceTypes = ['VM', 'Container', 'Physical', 'Network', 'Storage', 'Other']
 
-/** As a pattern: schemas have no flag for it. */
+/** Builds a case-insensitive pattern, as JSON Schema has no `i` flag. */
 function inAnyCase(word: string): string {
   return word.replace(/[a-z]/gi, letter => `[${letter.toLowerCase()}${letter.toUpperCase()}]`)
 }
 
-/** What may be said of a host besides its name. */
+/** A host's writable fields other than its name. */
 export const hostSaid = {
   device_type: Type.Optional(
     Type.String({

@@ -1,4 +1,4 @@
-// Hosts as this surface shows them: allocations of an address or a run in a region, whoever made them.
+// Renders hosts. A host is any allocation of an address or range in a region, however it was created.
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress, type HostFacts } from '../../../ledger/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
@@ -81,7 +81,7 @@ export function presentHosts(call: Call, allocations: readonly Allocation[]) {
   })
 }
 
-/** As JSON. */
+/** Renders the host as JSON. */
 export function hostText(call: Call, host: Allocation): string {
   return HostView.text(host, { call, region: regionOf(call, host) })
 }

@@ -74,9 +74,9 @@ const listHosts = defineRoute({
       deviceType: query.device_type || null,
       owner: query.owner || null,
     }
-    // The total is known without counting.
-    const isAny = ranges.length === 0 && !asked.hostname && !asked.deviceType && !asked.owner
-    const hostCount = isAny ? sum(regionTotals(call).hosts) : null
+    // Without filters, the total is known and need not be counted.
+    const isUnfiltered = ranges.length === 0 && !asked.hostname && !asked.deviceType && !asked.owner
+    const hostCount = isUnfiltered ? sum(regionTotals(call).hosts) : null
     const isNone = status !== 'Active' || (regionId !== undefined && ranges.length === 0)
     const { rows, total, totalIsExact } = isNone
       ? { rows: [], total: 0, totalIsExact: true }

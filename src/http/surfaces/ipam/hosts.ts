@@ -1,5 +1,5 @@
-// /ipam/hosts: made, changed and released. A release names the id of the allocation, so that it cannot end a newer
-// one at the same address.
+// /ipam/hosts: create, update and release. A release targets the allocation id, so that it cannot release a newer
+// allocation of the same address.
 import {
   type Allocation,
   type Command,
@@ -51,7 +51,7 @@ const createHost = defineRoute({
   },
 })
 
-/** Of the digits behind a name: prefix-001. */
+/** Width of the numeric suffix, as in prefix-001. */
 const NUMBER_DIGITS = 3
 
 const createHosts = defineRoute({
@@ -70,15 +70,15 @@ const createHosts = defineRoute({
       { length: body.count },
       (_, n) => `${body.hostname_prefix}-${String(n + 1).padStart(NUMBER_DIGITS, '0')}`,
     )
-    const { result, headers } = await submitHosts(call, body, names).catch(ofPrefix)
+    const { result, headers } = await submitHosts(call, body, names).catch(blamePrefix)
     const { allocations } = resultOf(result, 'bulk')
     const hosts = allocations.map(host => presentHost(call, host))
     return { status: 201, body: writeMade({ hosts, count: hosts.length }), headers }
   },
 })
 
-/** An invalid name means an invalid prefix. @throws Refused, or the error */
-function ofPrefix(error: unknown): never {
+/** Rethrows the error, attributing an invalid hostname to `hostname_prefix`. */
+function blamePrefix(error: unknown): never {
   if (!(error instanceof Refused)) throw error
   const { refusal, headers } = error
   if (refusal.code !== 'invalid' || refusal.field !== 'hostname') throw error
@@ -176,15 +176,15 @@ const releaseHost = defineRoute({
   },
 })
 
-type Ending = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
+type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 
-/** Of the host in the path. @throws ApiError 404, Refused */
-async function release(call: Call, ending: Ending, body: object): Promise<Decided> {
+/** Releases the host named in the path. @throws ApiError 404, Refused */
+async function release(call: Call, options: ReleaseOptions, body: object): Promise<Decided> {
   const text = call.param('id')
   await call.awaitNewest()
   const { id } = everHost(call, text)
   return submitOrMissing(
-    submit(call, { type: 'allocation.release', id, ...ending }, body),
+    submit(call, { type: 'allocation.release', id, ...options }, body),
     notFound('host', text),
   )
 }
@@ -226,7 +226,7 @@ function refuseRepeated(call: Call, texts: readonly string[]): void {
   if (again !== undefined) throw invalid('host_ids', again, 'it must be there only once')
 }
 
-/** Released hosts are answered as missing. @param missing the error, or a function of the step */
+/** Reports released hosts as not found. @param missing the error, or a function from step index to error */
 async function submitOrMissing(
   submitted: Promise<Decided>,
   missing: ApiError | ((step: number) => ApiError),

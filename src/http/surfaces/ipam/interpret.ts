@@ -1,4 +1,4 @@
-// /ipam/interpret: where an address of 10.X.Y.Z stands, from continent to host.
+// /ipam/interpret: resolves a 10.X.Y.Z address to its continent, country, region and host.
 import { Type } from '@sinclair/typebox'
 import { type Address, type Country, formatAddress } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
@@ -54,7 +54,7 @@ const interpret = defineRoute({
   answers: { 200: { description: 'Those that exist.', schema: Interpretation } },
   handle: async (call, { body }) => {
     const address = addressOf('ip_address', body.ip_address)
-    if (!isOfTen(address))
+    if (!isInTenSlashEight(address))
       throw invalid('ip_address', body.ip_address, 'it must be an address of 10.0.0.0/8')
     await call.awaitRead()
     const { regions } = call.app.store.reads
@@ -74,7 +74,7 @@ const interpret = defineRoute({
   },
 })
 
-function isOfTen({ family, value }: Address): boolean {
+function isInTenSlashEight({ family, value }: Address): boolean {
   return family === 4 && value >> 24n === 10n
 }
 

@@ -1,5 +1,5 @@
-// Limits of `/ipam`: per minute for everything, per hour for each operation. The answer shows the one with the least
-// left.
+// Rate limits for `/ipam`: one per minute overall, and one per hour for each operation. Responses report the limit
+// with the fewest requests remaining.
 import { callerKey, type LimitRule } from '../../limits/rule.js'
 import type { LimitOptions } from '../../options.js'
 import type { Route } from '../../route.js'
@@ -8,9 +8,9 @@ import { IPAM_PATH } from './paths.js'
 const periods = { minute: 60_000, hour: 3_600_000 } as const
 type Period = keyof typeof periods
 
-/** As `quotas/me` shows it. */
+/** A rate limit as listed by `quotas/me`. */
 export type IpamLimit = {
-  /** As metrics call it, too. */
+  /** Also used in metrics. */
   readonly name: string
   readonly points: number
   readonly period: Period
@@ -64,7 +64,7 @@ function only(method: Route['method'], path: string) {
   return (route: Route) => route.method === method && route.paths[0] === `${IPAM_PATH}${path}`
 }
 
-/** Public links are asked by many users behind one address. */
+/** Excludes public links, which many users may open from behind one IP address. */
 function isQuery({ method, permission }: Route): boolean {
   return method === 'GET' && permission !== 'open'
 }

@@ -1,4 +1,4 @@
-// Finds what a path or body names. Ids of another kind or cluster name nothing.
+// Looks up the entities named in a path or body. Ids of another kind or cluster count as not found.
 
 import {
   type Address,
@@ -30,7 +30,7 @@ export function notFound(noun: Noun, text: string): ApiError {
   return new ApiError(404, `${noun}-not-found`, `${nouns[noun]} not found: ${shown}.`)
 }
 
-/** The ledger's number. @throws ApiError 404 */
+/** Converts a UUID to the ledger's numeric id. @throws ApiError 404 */
 export function requireId(call: Call, noun: Noun & UuidKind, text: string): number {
   const id = idOf(call, noun, text)
   if (id === null) throw notFound(noun, text)
@@ -44,21 +44,21 @@ export function findRegion(call: Call, text: string): Region {
   return network
 }
 
-/** A live allocation of an address or a run in a region. Call `awaitRead` first. @throws ApiError 404 */
+/** Finds an active address or range allocation in a region. Call `awaitRead` first. @throws ApiError 404 */
 export function findHost(call: Call, text: string): Allocation {
   const allocation = everHost(call, text)
   if (allocation.status !== 'allocated') throw notFound('host', text)
   return allocation
 }
 
-/** Also a released one: the ledger may know the request by its key. @throws ApiError 404 */
+/** Also finds released hosts, as the request may be a retry with an Idempotency-Key. @throws ApiError 404 */
 export function everHost(call: Call, text: string): Allocation {
   const allocation = call.app.store.reads.allocation(requireId(call, 'host', text))
   if (allocation === null || regionOf(call, allocation) === null) throw notFound('host', text)
   return allocation
 }
 
-/** Who has the address; null: no host. Call `awaitRead` first. */
+/** The host at the address, or null. Call `awaitRead` first. */
 export function hostAt(call: Call, address: Address): Allocation | null {
   const { reads } = call.app.store
   const { value } = address
@@ -68,7 +68,7 @@ export function hostAt(call: Call, address: Address): Allocation | null {
   return regionOf(call, occupant.allocation) === null ? null : occupant.allocation
 }
 
-/** null: not in a region, or a block. */
+/** @returns null if the allocation is a block or is not in a region */
 export function regionOf(call: Call, allocation: Allocation): Region | null {
   const { kind, vrfId, family, first: value } = allocation
   if (kind === 'block' || vrfId !== DEFAULT_VRF_ID) return null
@@ -76,7 +76,7 @@ export function regionOf(call: Call, allocation: Allocation): Region | null {
   return network !== null && isRegion(network) ? network : null
 }
 
-/** By code or name, in any case; null = unknown. */
+/** Looks up by code or name, case-insensitively. @returns null if unknown */
 export function countryNamed(call: Call, text: string): Country | null {
   const name = fold(text)
   const countries = call.app.store.reads.regions.countries()

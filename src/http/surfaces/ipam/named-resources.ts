@@ -1,4 +1,4 @@
-// Countries, regions and hosts as clients name them: a country by its code (or, when they ask, its name), the others by their UUIDs.
+// Client-facing resource ids: the code for a country (requests may also use its name), a UUID for a region or host.
 
 import { type TSchema, Type } from '@sinclair/typebox'
 import { type Country, type ResourceType, resourceTypes } from '../../../ledger/index.js'
@@ -19,10 +19,10 @@ export const resourceId = Type.String({
   examples: ['US'],
 })
 
-/** null: a deleted country. */
+/** null if the country has been deleted. */
 export const shownResourceId = Type.String({ nullable: true }) as TSchema
 
-/** Await a read before. @returns null when it names nothing */
+/** Call `awaitRead` first. @returns null if the text cannot be resolved */
 export function resourceIdOf(call: Call, type: ResourceType, text: string): number | null {
   return type === 'country' ? (countryNamed(call, text)?.id ?? null) : idOf(call, type, text)
 }

@@ -1,4 +1,4 @@
-// /ipam/notifications: what the rules of a user have reported.
+// /ipam/notifications: the notifications raised by a user's rules.
 import { Type } from '@sinclair/typebox'
 import { notificationSeverities, type Notification as Row } from '../../../ledger/index.js'
 import { nameIn, strict, stringOrNull, timestampOrNull } from '../../answer/schema-parts.js'

@@ -1,13 +1,13 @@
-// Shared by the routes for a user's own things: whose they are, and ids in paths.
+// Ownership checks and path id parsing for per-user resources.
 import { permits } from '../../../auth/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { idOf, type UuidKind } from './uuids.js'
 
-/** Must not be cached. */
+/** Headers for responses that must not be cached. */
 export const unstored = ['Cache-Control', 'no-store']
 
-/** Every route of this surface that is not open has a caller. */
+/** Only for authenticated routes, which always have a caller. */
 export function callerIdOf({ caller }: Call): number {
   if (caller === null) throw new Error('An answer to nobody was asked for on a route with a token.')
   return caller.user.id
@@ -15,7 +15,7 @@ export function callerIdOf({ caller }: Call): number {
 
 type Noun = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | 'Job'
 
-/** The id that the path names. @param text as the path has it @throws ApiError 404 when it names nothing of the kind */
+/** Parses the id in the path. @throws ApiError 404 if it is not an id of this kind */
 export function requireOwnId(call: Call, noun: Noun, text = call.param('id')): number {
   const id = idOf(call, noun.toLowerCase() as UuidKind, text)
   if (id === null) throw notFound(noun, text)
@@ -23,7 +23,7 @@ export function requireOwnId(call: Call, noun: Noun, text = call.param('id')): n
 }
 
 /**
- * The thing, if it is the caller's; an admin may see anybody's. Call `awaitRead` first.
+ * Returns the resource if the caller owns it or is an admin. Call `awaitRead` first.
  * @throws ApiError 404
  */
 export function requireOwn<Thing extends { readonly userId: number }>(

@@ -1,4 +1,4 @@
-// Pages as the ipam surface have them: numbered from 1, with all six figures everywhere.
+// Pagination on the ipam surface: pages are numbered from 1, and responses always have all six fields.
 import { Type } from '@sinclair/typebox'
 import type { Window } from '../../../store/index.js'
 import { strict } from '../../answer/schema-parts.js'
@@ -6,7 +6,7 @@ import { SAYS } from '../../request/validation.js'
 
 const PAGE_SIZE_DEFAULT = 50
 const PAGE_SIZE_MAX = 100
-/** Keeps positions exact. */
+/** Keeps row offsets within the safe integer range. */
 const PAGE_MAX = Math.floor(Number.MAX_SAFE_INTEGER / PAGE_SIZE_MAX)
 
 export const pageQuery = {

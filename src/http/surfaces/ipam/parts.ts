@@ -1,4 +1,4 @@
-// Pieces of schemas that the routes of countries, regions, hosts and reservations write alike.
+// Schema fragments shared by the country, region, host and reservation routes.
 import { Type } from '@sinclair/typebox'
 import { line } from '../../answer/schema-parts.js'
 import { SAYS } from '../../request/validation.js'
@@ -6,7 +6,7 @@ import { SAYS } from '../../request/validation.js'
 const REASON_CHARS_MAX = 500
 const COMMENT_CHARS_MAX = 2000
 const ID_CHARS_MAX = 64
-/** Of one bulk request. */
+/** Maximum number of items per bulk request. */
 export const BULK_MAX = 100
 
 export const between = (minimum: number, maximum: number) => ({
@@ -15,7 +15,7 @@ export const between = (minimum: number, maximum: number) => ({
   [SAYS]: `it must be between ${minimum} and ${maximum}`,
 })
 
-/** The second or third number of 10.X.Y.Z. */
+/** One octet of 10.X.Y.Z. */
 export const octet = Type.Integer(between(0, 255))
 
 export const id = Type.String({
@@ -26,11 +26,11 @@ export const id = Type.String({
 
 export const ids = Type.Array(id, { minItems: 1, maxItems: BULK_MAX })
 
-/** Optional text in one line: null and an empty text say that there is none. */
+/** Optional single-line text. Both null and an empty string mean no value. */
 export const lineOrNone = (maxLength: number) =>
   Type.Optional(Type.String({ ...line(0, maxLength), nullable: true }))
 
-/** Optional text, line feeds included. */
+/** Optional multi-line text. */
 export const textOrNone = (maxLength: number) => Type.Optional(text(0, maxLength, true))
 
 const text = (minLength: number, maxLength: number, nullable: boolean) =>
@@ -55,7 +55,7 @@ export const reason = Type.String(nameLine(REASON_CHARS_MAX))
 export const reasonOrNone = lineOrNone(REASON_CHARS_MAX)
 
 export const countryName = Type.String({ ...line(2, 100), examples: ['United States'] })
-/** In a filter or a body: what names a country. */
+/** A country code or name in a filter or request body. */
 export const countryNamed = Type.String({ minLength: 1, maxLength: 100, examples: ['US'] })
 export const regionName = Type.String({ ...nameLine(100), examples: ['Production Network'] })
 

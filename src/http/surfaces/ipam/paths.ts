@@ -3,7 +3,7 @@
 export const IPAM_PATH = '/ipam'
 const ALIAS = '/api/v1/ipam'
 
-/** @param path below the surface, as `/regions/:id` */
+/** @param path relative to the surface's prefix, e.g. `/regions/:id` */
 export function at(path: string): [string, string] {
   return [`${IPAM_PATH}${path}`, `${ALIAS}${path}`]
 }

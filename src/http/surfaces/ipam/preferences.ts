@@ -28,17 +28,17 @@ const defaults: JsonObject = {
   theme_preference: 'pacific-blue',
 }
 
-/** Whatever a client keeps there. */
+/** An object with arbitrary client-defined content. */
 const freeObject = (more: object) =>
   Type.Object({}, { additionalProperties: true, ...more }) as TSchema
-const own = {
+const knownFields = {
   dashboard_layout: freeObject({}),
   notification_settings: freeObject({}),
   theme_preference: Type.String({ maxLength: THEME_CHARS_MAX }),
 }
 
 const Preferences = Type.Object(
-  { saved_filters: Type.Array(SavedFilter.schema), ...own },
+  { saved_filters: Type.Array(SavedFilter.schema), ...knownFields },
   {
     title: 'Preferences',
     description: 'Further fields are as the client stored them.',
@@ -50,9 +50,9 @@ const PreferencesChange = Type.Object(
   {
     dashboard_layout: Type.Optional(freeObject({ nullable: true })),
     notification_settings: Type.Optional(freeObject({ nullable: true })),
-    theme_preference: Type.Optional({ ...own.theme_preference, nullable: true }),
+    theme_preference: Type.Optional({ ...knownFields.theme_preference, nullable: true }),
     saved_filters: Type.Optional(
-      // Only the unchanged value is accepted, and it was removed before this check.
+      // An unchanged value is stripped before validation, so anything left here is a change and is rejected.
       Type.Unsafe<never>({
         not: {},
         [SAYS]: `they are made and deleted at ${paths[0]}/filters`,

@@ -1,4 +1,4 @@
-// Ranks regions, so that their hosts can be sorted by them; equal regions share a rank.
+// Ranks regions, so that hosts can be sorted by their region. Ties share a rank.
 import type { HostQuery } from '../../../store/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -13,7 +13,7 @@ import {
 } from './search-order.js'
 
 /** Rank of each value among the distinct ones. */
-type Places = { readonly of: readonly number[]; readonly count: number }
+type Ranking = { readonly of: readonly number[]; readonly count: number }
 
 /** @throws ClientGone */
 export async function ranked(
@@ -23,12 +23,12 @@ export async function ranked(
 ): Promise<NonNullable<HostQuery['regions']>> {
   const [first, ...rest] = keys
   let ranks =
-    first === undefined ? { of: hits.map(() => 0), count: 1 } : await placesIn(call, hits, first)
+    first === undefined ? { of: hits.map(() => 0), count: 1 } : await rankByKey(call, hits, first)
   for (const key of rest) {
-    const { of, count } = await placesIn(call, hits, key)
+    const { of, count } = await rankByKey(call, hits, key)
     // Combines two ranks into one number.
     const both = ranks.of.map((rank, at) => rank * count + (of[at] ?? 0))
-    ranks = await placesOf(call, both, compareValues)
+    ranks = await rankValues(call, both, compareValues)
   }
   return {
     keys: Uint16Array.from(hits, ({ key }) => key),
@@ -36,26 +36,26 @@ export async function ranked(
   }
 }
 
-async function placesIn(
+async function rankByKey(
   call: Call,
   hits: readonly RegionHit[],
   { field, descending }: SortKey,
-): Promise<Places> {
+): Promise<Ranking> {
   const values: SortValue[] = []
   await visitInSlices(call, hits, hit => values.push(valueIn(hit, field)))
   const compare = (one: SortValue, other: SortValue) =>
     descending ? compareValues(other, one) : compareValues(one, other)
-  return placesOf(call, values, compare)
+  return rankValues(call, values, compare)
 }
 
-async function placesOf<Value extends SortValue>(
+async function rankValues<Value extends SortValue>(
   call: Call,
   values: readonly Value[],
   compare: (one: Value, other: Value) => number,
-): Promise<Places> {
-  const different = new Set<Value>()
-  await visitInSlices(call, values, value => different.add(value))
-  const sorted = await sortInSlices(call, [...different], compare)
+): Promise<Ranking> {
+  const distinct = new Set<Value>()
+  await visitInSlices(call, values, value => distinct.add(value))
+  const sorted = await sortInSlices(call, [...distinct], compare)
   const places = new Map<Value, number>()
   await visitInSlices(call, sorted, value => places.set(value, places.size))
   const of: number[] = []

@@ -1,4 +1,4 @@
-// Regions as they are taken and shown, and their comments.
+// Request and response schemas for regions and their comments.
 import { Type } from '@sinclair/typebox'
 import type { Comment as CommentRow } from '../../../ledger/index.js'
 import { strict, stringOrNull } from '../../answer/schema-parts.js'
@@ -39,14 +39,14 @@ export const Listed = Type.Object({
   ...pageQuery,
 })
 
-const said = {
+const common = {
   description: textOrNone(2000),
   owner: lineOrNone(100),
   tags: Type.Optional(tagMap),
 }
 
-/** Also for converted reservations. */
-export const regionSaid = { region_name: regionName, ...said }
+/** A region's writable fields; also used when converting a reservation. */
+export const regionSaid = { region_name: regionName, ...common }
 
 export const NewRegion = Type.Object(
   {
@@ -61,7 +61,7 @@ export const NewRegion = Type.Object(
 )
 
 export const RegionChange = Type.Object(
-  { region_name: Type.Optional(regionName), status: Type.Optional(regionStatus), ...said },
+  { region_name: Type.Optional(regionName), status: Type.Optional(regionStatus), ...common },
   { minProperties: 1, ...strict },
 )
 

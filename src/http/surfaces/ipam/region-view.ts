@@ -15,7 +15,7 @@ import { id, octet } from './parts.js'
 import { shownTags, tagMapOf } from './tag-map.js'
 import { uuidOf } from './uuids.js'
 
-/** Hosts that a region has room for. */
+/** Maximum number of hosts in a region. */
 export const CAPACITY = 254
 
 export const regionStatus = nameIn(regionStatuses, {
@@ -23,13 +23,13 @@ export const regionStatus = nameIn(regionStatuses, {
 })
 export const percentUsed = Type.Number({ description: 'Addresses in use of 254, in percent.' })
 
-type Around = {
+type RegionContext = {
   readonly call: Call
   readonly country: Country | null
   readonly figures: RegionFigures
 }
 
-const RegionView = view<Region, Around>('IpamRegion', {
+const RegionView = view<Region, RegionContext>('IpamRegion', {
   region_id: [id, ({ id }, { call }) => uuidOf(call, 'region', id)],
   region_name: [Type.String({ examples: ['Production Network'] }), ({ region }) => region.name],
   country: [stringOrNull, (_, { country }) => country?.name ?? null],
@@ -60,14 +60,14 @@ const RegionView = view<Region, Around>('IpamRegion', {
 export const { schema: regionSchema } = RegionView
 
 export function presentRegion(call: Call, network: Region) {
-  return RegionView.show(network, aroundOf(call, network))
+  return RegionView.show(network, contextOf(call, network))
 }
 
 export function regionText(call: Call, network: Region): string {
-  return RegionView.text(network, aroundOf(call, network))
+  return RegionView.text(network, contextOf(call, network))
 }
 
-function aroundOf(call: Call, network: Region): Around {
+function contextOf(call: Call, network: Region): RegionContext {
   const country = call.app.store.reads.regions.countryOfX(octetsOf(network).x)
   return { call, country, figures: figuresOf(call, network.id) }
 }
@@ -81,7 +81,7 @@ export function figuresOf({ app }: Call, id: number): RegionFigures {
   return app.store.reads.regions.regionFigures(id) ?? { hosts: 0, allocated: 0, available: 0 }
 }
 
-/** Of an address of 10.X.Y.Z. */
+/** Splits a 10.X.Y.Z address into X, Y and Z. */
 export function octetsOf({ first }: { readonly first: bigint }) {
   const address = Number(first)
   return { x: (address >>> 16) & 0xff, y: (address >>> 8) & 0xff, z: address & 0xff }

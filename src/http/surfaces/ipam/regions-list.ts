@@ -17,19 +17,19 @@ export type AskedRegions = PageAsked & {
   readonly region_name?: string
 }
 
-/** Call `awaitRead` first. @returns those of the page, the newest first */
+/** Call `awaitRead` first. @returns the requested page, newest first */
 export async function findRegions(
   call: Call,
   asked: AskedRegions,
 ): Promise<{ readonly page: readonly Region[]; readonly total: number }> {
   const { skip, limit } = windowOf(asked)
-  const isAsked = filterOf(call, asked)
+  const matches = filterOf(call, asked)
   const newest = new TopK<Region>(
     skip + limit,
     newestFirst(({ region }) => region.createdMs),
   )
   await visitInSlices(call, call.app.store.reads.regions.regions(), network => {
-    if (!isRegion(network) || !isAsked(network)) return
+    if (!isRegion(network) || !matches(network)) return
     newest.add(network)
   })
   return { page: newest.take(skip), total: newest.count }
@@ -40,7 +40,7 @@ function filterOf(call: Call, asked: AskedRegions): (network: Region) => boolean
   const [name, owner] = [fold(asked.region_name ?? ''), fold(asked.owner ?? '')]
   const named = [country, country_code].filter(text => text !== undefined)
   const countries = named.map(text => countryNamed(call, text))
-  const isThere = (network: Network) => {
+  const isInCountry = (network: Network) => {
     const { x } = octetsOf(network)
     return countries.every(one => one !== null && one.xFirst <= x && x <= one.xLast)
   }
@@ -48,5 +48,5 @@ function filterOf(call: Call, asked: AskedRegions): (network: Region) => boolean
     (status === undefined || network.region.status === status) &&
     fold(network.region.name).includes(name) &&
     (owner === '' || fold(network.region.owner ?? '') === owner) &&
-    (countries.length === 0 || isThere(network))
+    (countries.length === 0 || isInCountry(network))
 }

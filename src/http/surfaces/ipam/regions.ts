@@ -99,12 +99,12 @@ function placeOf(body: PlaceAsked): Command<'region.create'>['place'] {
   const places = [country, cidr, octets].filter(place => place !== undefined)
   if (places.length !== 1)
     throw invalid('country', country ?? null, 'it, cidr or both octets say where, one of them')
-  if (country !== undefined) return { country: codeOr(country) }
+  if (country !== undefined) return { country: normalizeCountry(country) }
   return cidr === undefined ? { cidr: octets ?? '' } : { cidr: canonical(cidr) }
 }
 
-/** Codes are written in capital letters. */
-function codeOr(country: string): string {
+/** Uppercases a two-letter country code and leaves a name unchanged. */
+function normalizeCountry(country: string): string {
   return country.length === 2 ? country.toUpperCase() : country
 }
 
@@ -264,7 +264,7 @@ const retireRegion = defineRoute({
     const id = requireId(call, 'region', call.param('id'))
     const ifRevision = ifMatchRevision(call)
     const command = { type: 'region.retire', id, ifRevision, cascade, reason } as const
-    const { result, headers } = await submit(call, command, query).catch(withWayOut)
+    const { result, headers } = await submit(call, command, query).catch(rethrowWithHint)
     const { hosts } = resultOf(result, 'region-retired')
     const body = writeRetired({
       status: 'success',
@@ -277,8 +277,8 @@ const retireRegion = defineRoute({
   },
 })
 
-/** Adds what to do about a region in use. @throws ApiError 409, or the error */
-function withWayOut(error: unknown): never {
+/** Rethrows the error, adding advice if the region is still in use. @throws ApiError 409, or the original error */
+function rethrowWithHint(error: unknown): never {
   if (!(error instanceof Refused) || error.refusal.code !== 'network-in-use') throw error
   const { allocations, reservations = 0 } = error.refusal
   const message = `The region is in use (allocations: ${allocations}, reservations: ${reservations}); release them first, or say cascade=true.`

@@ -18,7 +18,7 @@ type ConversionBody = HostSaid & { readonly region_name?: string; readonly hostn
 /** Fields that regions and hosts share. */
 const sharedFields = ['description', 'owner', 'tags']
 
-/** @throws ApiError 400 for fields of the other kind */
+/** @throws ApiError 400 if host fields are given for a region, or vice versa */
 export function targetOf(
   reservation: Reservation,
   body: ConversionBody,

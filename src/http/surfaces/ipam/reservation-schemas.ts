@@ -1,4 +1,4 @@
-// Reservations as the ipam surface takes and shows them.
+// Request and response schemas for reservations.
 import { Type } from '@sinclair/typebox'
 import { formatAddress, formatCidr, type Reservation as Row } from '../../../ledger/index.js'
 import { strict, stringOrNull } from '../../answer/schema-parts.js'

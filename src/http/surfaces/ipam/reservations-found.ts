@@ -5,27 +5,31 @@ import type { Call } from '../../call.js'
 import { notFound } from './lookup.js'
 
 const REGION_BITS = 24
-/** Of 10.0.0.0/8. */
+/** First octet of 10.0.0.0/8. */
 const TEN = 10n
 const TEN_SHIFT = 24n
 
-/** One's own, or anybody's for an admin; neither cancelled nor hidden. Call `awaitRead` first. @throws ApiError 404 */
+/**
+ * Finds a reservation that is neither cancelled nor hidden, if the caller owns it or is an admin. Call `awaitRead`
+ * first.
+ * @throws ApiError 404
+ */
 export function findReservation(call: Call, uid: string): Reservation {
   const reservation = everReservation(call, uid)
   if (reservation.isHidden || reservation.status === 'cancelled') throw notFound('reservation', uid)
   return reservation
 }
 
-/** Also one that is gone. @throws ApiError 404 */
+/** Also finds cancelled and hidden reservations. @throws ApiError 404 */
 export function everReservation(call: Call, uid: string): Reservation {
   const reservation = call.app.store.reads.regions.reservationByUid(uid.toLowerCase())
-  if (reservation === null || !isOfDocument(reservation)) throw notFound('reservation', uid)
+  if (reservation === null || !isRegionOrHost(reservation)) throw notFound('reservation', uid)
   const { id, role } = callerOf(call)
   if (reservation.holderId !== id && !permits(role, 'admin')) throw notFound('reservation', uid)
   return reservation
 }
 
-/** On this surface everybody has signed in. */
+/** Only for authenticated routes, which always have a caller. */
 export function callerOf({ caller }: Call): User {
   if (caller === null) throw new Error('A route without a token asked whose it is.')
   return caller.user
@@ -35,7 +39,7 @@ export function isRegionSized({ prefixLength }: Reservation): boolean {
   return prefixLength === REGION_BITS
 }
 
-function isOfDocument(reservation: Reservation): boolean {
+function isRegionOrHost(reservation: Reservation): boolean {
   const { family, first, prefixLength } = reservation
   if (family !== 4 || first >> TEN_SHIFT !== TEN) return false
   return isRegionSized(reservation) || prefixLength === IPV4_BITS

@@ -1,4 +1,4 @@
-// /ipam/reservations: regions and addresses kept for whoever asked, until he converts or cancels them.
+// /ipam/reservations: regions and addresses reserved for the caller until converted or cancelled.
 import { randomUUID } from 'node:crypto'
 import { type Command, DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import type { ReservationFilter } from '../../../store/index.js'
@@ -64,7 +64,7 @@ type PlaceAsked = {
   readonly z_octet?: number | null
 }
 
-/** First and last number of a host in its region. */
+/** Valid range of a host's last octet. */
 const Z_FIRST = 1
 const Z_LAST = 254
 
@@ -164,7 +164,7 @@ const deleteReservation = defineRoute({
   handle: async (call): Promise<Answer> => {
     const ifRevision = ifMatchRevision(call)
     await call.awaitNewest()
-    // With a key, a cancelled one is sent to the ledger too: it may be a retry.
+    // With an Idempotency-Key this may be a retry, so submit it even if the reservation is already cancelled.
     const retried = call.header('idempotency-key') !== undefined
     const find = retried ? everReservation : findReservation
     const { id, status } = find(call, call.param('id'))

@@ -1,4 +1,4 @@
-// Notification rules as the ipam surface writes them.
+// Request and response schemas for notification rules.
 import { type TSchema, Type } from '@sinclair/typebox'
 import {
   channels,

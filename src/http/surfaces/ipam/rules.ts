@@ -118,7 +118,7 @@ function commandOf(call: Call, body: Static<typeof schemas.NewRule>): Command<'r
   }
 }
 
-/** @param rule null when the caller has none of that id; the ledger refuses then */
+/** @param rule null if the caller has no rule with that id, in which case the ledger refuses the command */
 function changeOf(
   call: Call,
   body: Static<typeof schemas.RuleChange>,
@@ -142,7 +142,7 @@ type Narrowing = Pick<
   'resource_type' | 'resource_ids'
 >
 
-/** Existing ids do not fit another resource type. @throws ApiError 400, 404 */
+/** Changing the resource type requires new ids if the rule has any. @throws ApiError 400, 404 */
 function narrowedBy(call: Call, given: Narrowing, rule: NotificationRule | null) {
   const { resource_type: type, resource_ids: ids } = given
   const resourceType = type === undefined ? (rule?.resourceType ?? null) : type

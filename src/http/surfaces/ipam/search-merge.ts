@@ -1,12 +1,12 @@
 // Merges a page from two sorted lists: regions in memory, hosts from the search index.
 
-/** `pieceOf`: as many rows as there are, at most `limit`. */
+/** Returns up to `limit` hosts, starting at offset `skip`. */
 export type HostList<Host> = (skip: number, limit: number) => Promise<readonly Host[]>
 export type Merging<Region, Host> = {
   /** All regions, or enough for the page. */
   readonly regions: readonly Region[]
   readonly hostsAt: HostList<Host>
-  /** Below 0: the region comes first. No two are equal. */
+  /** Negative if the region comes first. Never zero. */
   readonly compare: (region: Region, host: Host) => number
 }
 
@@ -31,7 +31,7 @@ export async function mergedPage<Region, Host>(
   return page
 }
 
-/** Regions among the first `skip` rows. */
+/** Counts the regions among the first `skip` merged rows, by binary search. */
 async function regionsBefore<Region, Host>(
   { regions, hostsAt, compare }: Merging<Region, Host>,
   skip: number,

@@ -24,7 +24,7 @@ export type SearchOrder = {
   readonly column: SortKey | null
 }
 
-/** `key`: X · 256 + Y of the region. */
+/** The values that a search result can be sorted by. */
 export type Sortable = {
   readonly type: 'region' | 'host'
   readonly relevance: number
@@ -45,7 +45,7 @@ const WITHIN = 0.8
 /** Relevance of a region when only the end of an address was searched. */
 const AROUND = 0.7
 
-/** How well the text matches. @param word lower case, part of the text */
+/** Scores how well the text matches. @param word a lowercase substring of the text */
 export function fit(text: string, word: string): number {
   const letters = fold(text)
   if (letters === word) return EQUAL
@@ -56,10 +56,10 @@ export function regionRelevance(name: string, query: SearchQuery): number {
   if (query.regionName !== null) return fit(name, query.regionName)
   if (query.address === null) return EQUAL
   if (query.address.startsWith('.')) return AROUND
-  return isWhole(query.address) ? WITHIN : BEGINS
+  return isFullAddress(query.address) ? WITHIN : BEGINS
 }
 
-/** By its name, or a little less by its region's name, or by its address. */
+/** Scores by hostname, else by region name (slightly lower), else by address. */
 export function hostRelevance(
   {
     hostname,
@@ -74,7 +74,7 @@ export function hostRelevance(
   return address.startsWith(query.address) ? BEGINS : WITHIN
 }
 
-function isWhole(address: string): boolean {
+function isFullAddress(address: string): boolean {
   return /^\d+\.\d+\.\d+\.\d+$/.test(address)
 }
 
@@ -89,7 +89,7 @@ export function readOrder(text: string | undefined, query: SearchQuery): SearchO
     keys.length === 0 ? [{ field: 'relevance', descending: true }] : keys
   const first = asked[0]?.field === 'type' ? asked[0] : null
   const rest = first === null ? asked : asked.slice(1)
-  const column = rest.findIndex(({ field }) => isOfHosts(field, query))
+  const column = rest.findIndex(({ field }) => variesByHost(field, query))
   checkRelevance(rest, query, text)
   return {
     first: first === null ? null : first.descending ? 'region' : 'host',
@@ -99,8 +99,8 @@ export function readOrder(text: string | undefined, query: SearchQuery): SearchO
 }
 
 function readKey(part: string, text: string | undefined): SortKey {
-  const [said = '', given, ...more] = part.split(':')
-  const name = said === 'relevance_score' ? 'relevance' : said
+  const [written = '', given, ...more] = part.split(':')
+  const name = written === 'relevance_score' ? 'relevance' : written
   const direction = given ?? (name === 'relevance' ? 'desc' : 'asc')
   const field = fields.find(known => known === name)
   if (field === undefined || more.length > 0)
@@ -110,8 +110,8 @@ function readKey(part: string, text: string | undefined): SortKey {
   return { field, descending: direction === 'desc' }
 }
 
-/** Whether hosts of one region may differ in it. */
-function isOfHosts(field: SortField, { hostname }: SearchQuery): boolean {
+/** Whether the field can differ between hosts in the same region. */
+function variesByHost(field: SortField, { hostname }: SearchQuery): boolean {
   if (field === 'relevance') return hostname !== null
   return field === 'hostname' || field === 'ip_address' || field === 'created_at'
 }
@@ -121,7 +121,7 @@ function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: stri
   if (at === -1) return
   if (keys[at]?.descending === false)
     throw invalid('sort_by', text, 'relevance has only one direction, desc')
-  if (at > 0 && isOfHosts('relevance', query))
+  if (at > 0 && variesByHost('relevance', query))
     throw invalid(
       'sort_by',
       text,
@@ -129,7 +129,7 @@ function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: stri
     )
 }
 
-/** By what hosts have of their region. */
+/** Compares by the sort keys that hosts inherit from their region. */
 export function compareKeys(one: Sortable, other: Sortable, { keys }: SearchOrder): number {
   for (const { field, descending } of keys) {
     const compared = compareIn(one, other, field)
@@ -138,7 +138,7 @@ export function compareKeys(one: Sortable, other: Sortable, { keys }: SearchOrde
   return 0
 }
 
-/** The same order as the finder's where both are hosts. */
+/** For two hosts, this matches the order used by the store's finder. */
 export function compareHits(one: Sortable, other: Sortable, order: SearchOrder): number {
   const byKeys = compareKeys(one, other, order)
   if (byKeys !== 0) return byKeys

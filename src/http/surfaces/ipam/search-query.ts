@@ -1,4 +1,4 @@
-// Reads the conditions of a search; all must hold.
+// Parses the search conditions, which are ANDed together.
 
 import {
   type AddressRange,
@@ -17,11 +17,11 @@ import type { AskedSearch } from './search-schemas.js'
 import { readTagQuery, type TagQuery } from './tag-query.js'
 
 export type SearchQuery = {
-  /** An address, or how it begins. */
+  /** A full or partial address. */
   readonly address: string | null
   /** null: any address. */
   readonly range: AddressRange | null
-  /** Lower case, like the following. */
+  /** Lowercased, as is `regionName`. */
   readonly hostname: string | null
   readonly regionName: string | null
   /** `hostname` and `regionName` come from one word: either may match. */
@@ -62,7 +62,7 @@ export function readSearch(call: Call, asked: AskedSearch): SearchQuery {
   }
 }
 
-/** null: nothing was said. */
+/** Trims and case-folds the text. @returns null if it is missing or blank */
 function wordOf(text: string | undefined): string | null {
   const word = fold(text?.trim() ?? '')
   return word === '' ? null : word

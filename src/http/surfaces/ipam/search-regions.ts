@@ -22,21 +22,21 @@ import { TopK } from './top-k.js'
 
 /** A region is 2^8 addresses. */
 const REGION_BITS = 8n
-/** With fewer candidates, only these are looked at. */
+/** Ranges of up to this many /24s are looked up directly instead of scanning all regions. */
 const CANDIDATES_MAX = 512n
 
-/** `hostRegions` null: hosts of all regions, in no order of these. */
+/** `hostRegions` is null if hosts are neither filtered nor sorted by region. */
 export type SearchedRegions = {
   /** Sorted; enough for the page. */
   readonly shown: readonly RegionHit[]
-  /** How many regions are hits. */
+  /** Total number of matching regions. */
   readonly shownCount: number
   readonly hostRegions: NonNullable<HostQuery['regions']> | null
-  /** Only their hosts can match; null = all. */
+  /** Only hosts in these regions can match; null means any region. */
   readonly around: readonly RegionHit[] | null
 }
 
-/** Call `awaitRead` first. @param rows of the search that are wanted, from its first on. @throws ClientGone */
+/** Call `awaitRead` first. @param rows how many results are needed, counted from the first @throws ClientGone */
 export async function searchRegions(
   call: Call,
   { query, order }: { readonly query: SearchQuery; readonly order: SearchOrder },
@@ -69,7 +69,7 @@ function ordersHosts({ hostname, regionName }: SearchQuery, { keys }: SearchOrde
   return keys.some(({ field }) => field !== 'type' && (field !== 'relevance' || isOfRegions))
 }
 
-/** All regions, or those of the few places where there can be any. */
+/** The regions in the queried address range if it is small; otherwise all regions. */
 function candidates(call: Call, query: SearchQuery): Iterable<Network> {
   const { regions } = call.app.store.reads
   const asked = query.range ?? addressRange(query.address)
@@ -84,7 +84,7 @@ function candidates(call: Call, query: SearchQuery): Iterable<Network> {
   return found
 }
 
-/** null for the beginning of an address. */
+/** @returns null unless the text is a complete address */
 function addressRange(text: string | null): AddressRange | null {
   const address = text === null ? null : parseAddress(text)
   return address === null ? null : { first: address.value, last: address.value }
@@ -115,8 +115,8 @@ function isShown(network: Region, query: SearchQuery): boolean {
   if (fromMs !== null && createdMs < fromMs) return false
   if (beforeMs !== null && createdMs >= beforeMs) return false
   if (range !== null && !overlap(range, networkRange(network))) return false
-  const bears = (tag: string) => network.tags.some(own => own === tag || own.startsWith(`${tag}=`))
-  if (tags.tags.length > 0 && !(tags.any ? tags.tags.some(bears) : tags.tags.every(bears)))
+  const hasTag = (tag: string) => network.tags.some(own => own === tag || own.startsWith(`${tag}=`))
+  if (tags.tags.length > 0 && !(tags.any ? tags.tags.some(hasTag) : tags.tags.every(hasTag)))
     return false
   return query.address === null || hasAddress(network, query.address)
 }
@@ -138,7 +138,7 @@ function hasAddress(region: Region, address: string): boolean {
   return `10.${x}.${y}.0`.startsWith(address)
 }
 
-/** null when the region is gone. */
+/** @returns null if the region has been deleted */
 export function regionHitAt(call: Call, address: bigint, query: SearchQuery): RegionHit | null {
   const network = call.app.store.reads.regions.regionAt({ family: 4, value: address })
   if (network?.vrfId !== DEFAULT_VRF_ID || !isRegion(network)) return null

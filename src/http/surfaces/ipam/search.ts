@@ -49,7 +49,7 @@ type Search = {
   readonly query: SearchQuery
   readonly order: SearchOrder
   readonly regions: SearchedRegions
-  /** null: must be counted. */
+  /** null if the finder has to count the hosts. */
   readonly hostCount: number | null
 }
 
@@ -147,7 +147,7 @@ function hostQuery({ query, order, regions, hostCount }: Search, window: Window)
   }
 }
 
-/** Only conditions on regions. */
+/** The number of matching hosts if the query filters only on regions; otherwise null. */
 async function knownHosts(
   call: Call,
   { address, range, hostname, owner, tags, fromMs, beforeMs, type }: SearchQuery,
@@ -164,7 +164,7 @@ async function knownHosts(
   return count
 }
 
-/** Empty when host or region is gone. */
+/** Empty if the host's region has been deleted. */
 function hostHit({ call, query }: Search, host: Allocation): HostHit[] {
   const region = regionHitAt(call, host.first, query)
   if (region === null) return []

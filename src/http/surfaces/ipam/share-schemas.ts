@@ -1,4 +1,4 @@
-// Shares as the ipam surface writes them.
+// Request and response schemas for shares.
 import { Type } from '@sinclair/typebox'
 import { SHARE_TTL_MS_MAX, type Share as ShareRow } from '../../../ledger/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'
@@ -67,7 +67,7 @@ export const Shares = Type.Object(
   { title: 'Shares', ...strict },
 )
 
-/** With what the link shows. */
+/** The second argument is the resource data that the link exposes. */
 export const SharedResource = view<ShareRow, object>('SharedResource', {
   resource_type: [resourceType, share => share.resourceType],
   resource_data: [SharedData, (_, data) => data],

@@ -1,15 +1,15 @@
-// Counts views of shares. Views that arrive while a command is under way go into the next one, so popular links cost
-// little.
+// Counts share views. Views that arrive while a command is in flight are batched into the next one, so popular links
+// stay cheap.
 import { VIEWS_OF_COMMAND_MAX } from '../../../ledger/index.js'
 import { type Deferred, deferred } from '../../../lib/index.js'
 import type { App } from '../../app.js'
 
-/** Views of further shares are not counted. */
+/** Once this many shares are queued, views of other shares are dropped. */
 const SHARES_WAITING_MAX = 10_000
 const COMMAND_TIMEOUT_MS = 5000
 
 type Waiting = { count: number; readonly done: Deferred<void> }
-const OWN_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
+const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
 
 export class ShareViews {
   readonly #waiting = new Map<number, Waiting>()
@@ -17,7 +17,7 @@ export class ShareViews {
 
   constructor(readonly app: Pick<App, 'gateway' | 'log'>) {}
 
-  /** Resolves when the view is counted, or cannot be. */
+  /** Resolves once the view has been counted or dropped. */
   count(shareId: number): Promise<void> {
     const known = this.#waiting.get(shareId)
     if (known !== undefined) {
@@ -43,7 +43,7 @@ export class ShareViews {
 
   async #send(batch: readonly (readonly [number, Waiting])[]): Promise<void> {
     const views = batch.map(([id, { count }]) => ({ id, count }))
-    const context = { origin: OWN_ORIGIN, principal: null, idempotency: null }
+    const context = { origin: SYSTEM_ORIGIN, principal: null, idempotency: null }
     try {
       await this.app.gateway.submit(
         { type: 'shares.viewed', views },
@@ -56,12 +56,12 @@ export class ShareViews {
   }
 }
 
-const ofServers = new WeakMap<App, ShareViews>()
+const byApp = new WeakMap<App, ShareViews>()
 
 export function shareViewsOf(app: App): ShareViews {
-  const known = ofServers.get(app)
+  const known = byApp.get(app)
   if (known !== undefined) return known
   const made = new ShareViews(app)
-  ofServers.set(app, made)
+  byApp.set(app, made)
   return made
 }

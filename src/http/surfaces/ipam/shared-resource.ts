@@ -8,7 +8,7 @@ import { countryOfId } from './named-resources.js'
 import { shownTags, tagMapOf } from './tag-map.js'
 import { regionTotals } from './totals.js'
 
-/** Addresses of a region that can be a host's. */
+/** Usable host addresses per region. */
 const HOSTS_OF_REGION = 254n
 
 const text = Type.String()
@@ -38,7 +38,7 @@ export const SharedData = Type.Object(
   { title: 'SharedData', additionalProperties: false },
 )
 
-/** @returns null when it is gone. Call `awaitRead` first. */
+/** Call `awaitRead` first. @returns null if the resource no longer exists */
 export function presentShared(call: Call, { resourceType, resourceId }: Share): object | null {
   switch (resourceType) {
     case 'country':

@@ -20,7 +20,7 @@ const tag = 'Shares'
 const TOKEN_ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
 /** 134 random bits. */
 const TOKEN_CHARS = 26
-/** How long an answer waits for its view to be counted. */
+/** How long a response waits for its view to be counted. */
 const COUNTED_WITHIN_MS = 1000
 
 const createShare = defineRoute({
@@ -49,7 +49,7 @@ const createShare = defineRoute({
       },
       body,
     )
-    // From the state, as an earlier try with the same Idempotency-Key may have made it.
+    // Read the share from the state, as an earlier attempt with the same Idempotency-Key may have created it.
     const { id } = resultOf(result, 'share').share
     const share = call.app.store.reads.personal.share(id)
     if (share === null) throw notFound('Share', uuidOf(call, 'share', id))
@@ -82,7 +82,7 @@ const listShares = defineRoute({
 
 const openShare = defineRoute({
   method: 'GET',
-  // DELETE has the share's id here, GET its token.
+  // `:share` is the token for GET, but the id for DELETE.
   paths: at('/shares/:share'),
   id: 'openShare',
   tag,
@@ -124,7 +124,7 @@ const revokeShare = defineRoute({
   },
 })
 
-/** Its user must still be active. */
+/** Finds an unexpired share whose owner is still active. */
 function findShared({ app }: Call, token: string): Share | null {
   const share = app.store.reads.personal.shareByToken(token)
   if (share === null || share.expiresMs <= app.nowMs()) return null

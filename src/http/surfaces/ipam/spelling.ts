@@ -1,4 +1,4 @@
-// UUIDs of regions and hosts in error messages; other things as the core surface writes them.
+// Formats ids in error messages: UUIDs for this surface's entities, the core surface's format for the rest.
 import type { Call } from '../../call.js'
 import type { IdSpelling } from '../../refusals/refusal-table.js'
 import { spell } from '../../request/ids.js'

@@ -1,4 +1,4 @@
-// Statistics as the ipam surface shows them.
+// Request and response schemas for statistics.
 
 import { Type } from '@sinclair/typebox'
 import { resourceTypes } from '../../../ledger/index.js'

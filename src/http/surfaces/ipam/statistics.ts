@@ -75,7 +75,7 @@ const readForecast = defineRoute({
   },
 })
 
-/** Capacity and usage, and where its history is; null for a host. */
+/** A resource's capacity and usage. `place` selects its history, and is null for a host. */
 type Measured = {
   readonly place: {
     readonly regionId: number | null

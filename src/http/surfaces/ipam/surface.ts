@@ -45,7 +45,7 @@ export const ipamSurface: Surface = {
   signIn: 'always',
   limits: ipamLimits,
   speaksLanguages: false,
-  // Only conversions answer this.
+  // Only reservation conversions return this error.
   statuses: { 'address-in-no-network': 409 },
   errorSchema: ErrorBody,
   envelope,

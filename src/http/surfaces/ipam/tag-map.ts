@@ -1,4 +1,4 @@
-// Tags as the ipam surface writes them: a map of key and value. The ledger keeps `key` and `key=value`.
+// The ipam surface represents tags as a key-value map. The ledger stores them as `key` or `key=value`.
 import { Type } from '@sinclair/typebox'
 import { SAYS } from '../../request/validation.js'
 
@@ -6,7 +6,7 @@ const TAGS_MAX = 50
 
 export type TagMap = { readonly [key: string]: string }
 
-/** In requests. */
+/** Tags in requests. */
 export const tagMap = Type.Unsafe<TagMap>(
   Type.Object(
     {},
@@ -26,12 +26,12 @@ export const tagMap = Type.Unsafe<TagMap>(
   ),
 )
 
-/** For removal: other surfaces allow any characters. */
+/** Tags to remove. Unrestricted, as other surfaces allow any characters. */
 export const anyTagMap = Type.Unsafe<TagMap>(
   Type.Object({}, { maxProperties: TAGS_MAX, additionalProperties: Type.String() }),
 )
 
-/** In answers: other surfaces allow any characters. */
+/** Tags in responses. Unrestricted, as other surfaces allow any characters. */
 export const shownTags = Type.Unsafe<TagMap>(
   Type.Object({}, { additionalProperties: Type.String(), description: 'Key and value.' }),
 )

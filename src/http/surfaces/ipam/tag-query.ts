@@ -1,10 +1,10 @@
-// The `tags` of a search: JSON with repeated keys, of which JSON.parse would keep the last.
+// Parses the `tags` search parameter. Its JSON may repeat keys, and JSON.parse would keep only the last.
 import { invalid } from '../../answer/api-error.js'
 
 export type TagQuery = {
-  /** As the ledger keeps them: `key=value`, or `key` for whatever value. */
+  /** In ledger format: `key=value`, or just `key` to match any value. */
   readonly tags: readonly string[]
-  /** Any of them, instead of all. */
+  /** Match any of the tags instead of all of them. */
   readonly any: boolean
 }
 
@@ -12,11 +12,11 @@ const TAGS_MAX = 50
 const DEPTH_MAX = 8
 const TOKEN = /\s*([{}[\]:,]|"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*|true|false|null)/y
 
-/** Objects are lists of pairs, so that none is lost. */
+/** Objects are stored as lists of pairs to preserve duplicate keys. */
 type Value = string | number | boolean | null | readonly Value[] | Pairs
 type Pairs = { readonly pairs: readonly (readonly [string, Value])[] }
 
-/** `{"logic":"AND","tags":{…}}`; a value may be a list, too. Without logic: AND. @throws ApiError 400 */
+/** Parses `{"logic":"AND","tags":{…}}`. A value may be a list; `logic` defaults to AND. @throws ApiError 400 */
 export function readTagQuery(text: string): TagQuery {
   const refuse = (why: string) => invalid('tags', text, why)
   const value = new Reader(text).read()

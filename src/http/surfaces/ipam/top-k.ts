@@ -1,18 +1,18 @@
 // Finds the best of many items without sorting them all.
 
-/** Below 0: the first one is better. */
+/** Negative if the first item is better. */
 export type Compare<Item> = (one: Item, other: Item) => number
 
-/** By id when times are equal. */
+/** Breaks ties by id. */
 export function newestFirst<Item extends { readonly id: number }>(
   timeOf: (item: Item) => number,
 ): Compare<Item> {
   return (one, other) => timeOf(other) - timeOf(one) || other.id - one.id
 }
 
-/** Keeps the best `limit` of what it is given. */
+/** Keeps the best `limit` items added to it. */
 export class TopK<Item> {
-  /** A heap: no item is better than those at 2n + 1 and 2n + 2. */
+  /** A binary heap with the worst item at the root. */
   readonly #heap: Item[] = []
   readonly #compare: Compare<Item>
   #count = 0
@@ -24,12 +24,12 @@ export class TopK<Item> {
     this.#compare = compare
   }
 
-  /** How many it was given. */
+  /** Number of items added, including discarded ones. */
   get count(): number {
     return this.#count
   }
 
-  /** In no order. */
+  /** Unordered. */
   get kept(): readonly Item[] {
     return this.#heap
   }
@@ -46,7 +46,7 @@ export class TopK<Item> {
     }
   }
 
-  /** @returns best first, without the first `skip`; nothing is kept afterwards */
+  /** Empties the heap. @returns the items, best first, without the first `skip` */
   take(skip: number): Item[] {
     const taken: Item[] = []
     while (this.#heap.length > skip) taken.push(this.#worst())

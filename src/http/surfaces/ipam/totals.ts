@@ -1,18 +1,18 @@
-// Sums over regions, worked out once for each state.
+// Region totals, cached per applied index.
 import type { RegionTotals } from '../../../ledger/index.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 
-type Kept = { readonly appliedIndex: number; readonly totals: RegionTotals }
+type CacheEntry = { readonly appliedIndex: number; readonly totals: RegionTotals }
 
-const kept = new WeakMap<App, Kept>()
+const cache = new WeakMap<App, CacheEntry>()
 
 /** Call `awaitRead` first. */
 export function regionTotals({ app }: Call): RegionTotals {
   const appliedIndex = app.store.appliedIndex()
-  const known = kept.get(app)
+  const known = cache.get(app)
   if (known?.appliedIndex === appliedIndex) return known.totals
   const totals = app.store.reads.regions.regionTotals()
-  kept.set(app, { appliedIndex, totals })
+  cache.set(app, { appliedIndex, totals })
   return totals
 }

@@ -20,7 +20,7 @@ const MONDAY = 4
 const WEEK = 7
 
 export type TrendsAsked = Static<typeof schemas.AskedTrends>
-/** Days since 1970-01-01, both included. */
+/** An inclusive range of days since 1970-01-01. */
 export type Period = { readonly from: number; readonly to: number }
 type XRange = { readonly xFirst: number; readonly xLast: number }
 
@@ -38,7 +38,7 @@ export function periodOf({ start_date: start, end_date: end }: TrendsAsked, toda
   return { from, to: last }
 }
 
-/** As JSON text. Call `awaitRead` first. @throws ApiError 404 */
+/** Returns JSON. Call `awaitRead` first. @throws ApiError 404 */
 export async function trendsText(call: Call, asked: TrendsAsked, period: Period): Promise<string> {
   const series = seriesOf(period, asked.group_by ?? 'day')
   const counted = countedBy(asked.resource_type)
@@ -99,7 +99,7 @@ function joined(countries: readonly Country[]): XRange[] {
   return ranges
 }
 
-/** Buckets by first day, empty ones included. */
+/** Buckets keyed by their first day, including empty ones. */
 function seriesOf({ from, to }: Period, unit: string) {
   const bucketOf = (day: number) => firstDay(day, unit)
   const byDay = new Map<number, { allocations: number; releases: number }>()

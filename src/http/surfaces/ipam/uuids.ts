@@ -1,4 +1,4 @@
-// The ids of the ipam surface, made for a call: UUIDs that stand for the ledger's numbers (src/lib/uuids.ts).
+// Converts between the ipam surface's UUIDs and the ledger's numeric ids (see src/lib/uuids.ts).
 import type { HistoryPosition } from '../../../ledger/index.js'
 import { deliveryUuid, idIn, type UuidKind, uuidIn } from '../../../lib/index.js'
 import type { Call } from '../../call.js'
@@ -10,12 +10,12 @@ export function uuidOf(call: Call, kind: UuidKind, id: number): string {
   return uuidIn(idSpaceOf(call), kind, id)
 }
 
-/** @returns null when it is no UUID of that kind of this cluster */
+/** @returns null unless the text is a UUID of this kind from this cluster */
 export function idOf(call: Call, kind: UuidKind, text: string): number | null {
   return idIn(idSpaceOf(call), kind, text)
 }
 
-/** Of all attempts to send one event to one webhook. */
+/** The delivery id shared by all attempts to send one event to one webhook. */
 export function deliveryOf(call: Call, webhookId: number, position: HistoryPosition): string {
   return deliveryUuid(idSpaceOf(call), webhookId, position)
 }
@@ -25,7 +25,6 @@ function idSpaceOf({ app }: Call): string {
   return cluster?.idSpace ?? cluster?.clusterUuid ?? ''
 }
 
-/** As this surface writes them. */
 export function userIdText(userId: number | null): string | null {
   return userId === null ? null : `user_${userId}`
 }

@@ -1,4 +1,4 @@
-// Webhooks and their deliveries as the ipam surface writes them.
+// Request and response schemas for webhooks and their deliveries.
 import { Type } from '@sinclair/typebox'
 import {
   type DeliveryAttempt,

@@ -165,7 +165,7 @@ const deleteWebhook = defineRoute({
   },
 })
 
-/** The address is checked when something is sent. @throws ApiError 400 */
+/** Checks only the syntax and scheme; the destination address is checked at delivery time. @throws ApiError 400 */
 function requireUrl(text: string): void {
   const url = URL.canParse(text) ? new URL(text) : null
   if (url === null || !/^https?:$/.test(url.protocol))
@@ -177,7 +177,7 @@ function newSecret(random: RandomBytes): string {
 }
 
 /**
- * From the state, as an earlier try with the same Idempotency-Key may have made it.
+ * Reads the secret from the state, as an earlier attempt with the same Idempotency-Key may have created the webhook.
  * @throws ApiError 409 when it cannot be decrypted any more
  */
 function secretOf({ app }: Call, id: number): string {
