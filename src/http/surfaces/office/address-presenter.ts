@@ -11,11 +11,11 @@ import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { linesOf } from '../../commands/address-facts.js'
 import type { Status } from './ips-schemas.js'
 
-/** Times of revisions, while history has them. */
+/** Looks up a revision's time, as long as it is still in history. */
 type Times = Pick<Reads, 'revisionTimeMs'>
 
 /** Defaults for fields that a presenter does not set. */
-const nothing = {
+const defaults = {
   id: null as number | null,
   ip_address: '',
   subnet_id: 0 as number | null,
@@ -34,7 +34,7 @@ const nothing = {
 export function presentFree(network: Network, address: bigint) {
   const madeAt = timestamp(network.createdMs)
   return {
-    ...nothing,
+    ...defaults,
     ip_address: formatAddress(network.family, address),
     subnet_id: network.id,
     status: 'available' as Status,
@@ -43,7 +43,7 @@ export function presentFree(network: Network, address: bigint) {
   }
 }
 
-/** An occupant as one entry. */
+/** Renders an occupant as a single entry, even if it covers a range. */
 export function presentOccupant(reads: Times, occupant: Occupant) {
   switch (occupant.kind) {
     case 'allocation': {
@@ -85,7 +85,7 @@ export function statusOf(occupant: Occupant): Exclude<Status, 'available'> {
   }
 }
 
-/** Its ETag. */
+/** The revision used as the occupant's ETag. */
 export function revisionOf(occupant: Occupant): number {
   if (occupant.kind === 'gateway') return occupant.network.revision
   return occupant.kind === 'reservation'
@@ -121,11 +121,11 @@ function presentClaim(reads: Times, allocation: Allocation, address: bigint) {
   }
 }
 
-/** Released, and held back. */
+/** An address that has been released but is still in its hold period. */
 function presentHold(allocation: Allocation, address: bigint) {
   const { family, networkId, allocatedMs, releasedMs, heldUntilMs } = allocation
   return {
-    ...nothing,
+    ...defaults,
     ip_address: formatAddress(family, address),
     subnet_id: networkId,
     status: 'reserved' as Status,
@@ -141,11 +141,11 @@ function presentReserved(reads: Times, reservation: Reservation, { first, last }
   return { ...shown, end_ip_address: formatAddress(reservation.family, last) }
 }
 
-/** @param address one of the reservation */
+/** @param address an address within the reservation */
 export function presentReservation(reads: Times, reservation: Reservation, address: bigint) {
   const { family, networkId, reason, holder, createdMs, expiresMs, revision } = reservation
   return {
-    ...nothing,
+    ...defaults,
     ip_address: formatAddress(family, address),
     subnet_id: networkId,
     status: 'reserved' as Status,
@@ -160,7 +160,7 @@ export function presentReservation(reads: Times, reservation: Reservation, addre
 function presentGateway(network: Network, address: bigint) {
   const { family, id, createdMs, updatedMs } = network
   return {
-    ...nothing,
+    ...defaults,
     ip_address: formatAddress(family, address),
     subnet_id: id,
     status: 'allocated' as Status,
@@ -170,7 +170,7 @@ function presentGateway(network: Network, address: bigint) {
   }
 }
 
-/** Free, or held back for a while. */
+/** A released address shows as available, or as reserved during its hold period. */
 export function presentReleased(allocation: Allocation) {
   const { family, first, networkId, allocatedMs, releasedMs, heldUntilMs } = allocation
   if (heldUntilMs !== null) return presentHold(allocation, first)
@@ -188,7 +188,7 @@ function presentFreed(
   endedMs: number | null,
 ) {
   return {
-    ...nothing,
+    ...defaults,
     ip_address: ip,
     subnet_id: subnetId,
     status: 'available' as Status,

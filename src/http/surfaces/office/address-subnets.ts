@@ -12,7 +12,7 @@ export function findSubnet(call: Call, id: number): Network {
 }
 
 /**
- * @returns null when even the newest state has no such network: the ledger may still know the request by its key
+ * @returns null if the network is missing even from the latest state; the request may still be an idempotent retry
  * @throws ApiError 404 for a network of another VRF
  */
 export async function subnetToChange(call: Call, id: number): Promise<Network | null> {
@@ -21,7 +21,7 @@ export async function subnetToChange(call: Call, id: number): Promise<Network | 
   return reads.network(id) === null ? null : findSubnet(call, id)
 }
 
-/** The most specific one that contains the address. Call `awaitRead` first. @throws ApiError 404 */
+/** The most specific subnet that contains the address. Call `awaitRead` first. @throws ApiError 404 */
 export function subnetAt(call: Call, address: Address): Network {
   const network = call.app.store.reads.networkAt(DEFAULT_VRF_ID, address)
   if (network === null) throw inNoSubnet(address)

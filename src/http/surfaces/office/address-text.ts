@@ -6,7 +6,7 @@ import type { Call } from '../../call.js'
 /** Longer than any IPv6 address. */
 export const ADDRESS_CHARS_MAX = 64
 
-/** @param field as errors name it @throws ApiError 422 */
+/** @param field the field name to use in errors @throws ApiError 422 */
 export function readAddress(field: string, text: string): Address {
   const address = parseAddress(text)
   if (address !== null) return address
@@ -21,12 +21,12 @@ export function readAddress(field: string, text: string): Address {
   )
 }
 
-/** Of the path. @throws ApiError 422 */
+/** Parses the address in the path. @throws ApiError 422 */
 export function addressOf(call: Call): Address {
   return readAddress('ip_address', call.param('ip_address'))
 }
 
-/** Normalised; null = none given. @throws ApiError 422 */
+/** The address in canonical form, or null if none is given. @throws ApiError 422 */
 export function canonicalOrNull(field: string, text: string | null | undefined): string | null {
   if (text === undefined || text === null || text === '') return null
   return spelled(readAddress(field, text))

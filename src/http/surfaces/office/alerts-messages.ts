@@ -1,4 +1,4 @@
-// What an alert says to people, in the language of whoever reads it.
+// Localized alert messages.
 import type { Alert } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Language } from '../../request/language.js'

@@ -1,4 +1,4 @@
-// GET /api/reports/alerts: what somebody should look at.
+// GET /api/reports/alerts: utilization, expiry and conflict alerts.
 import { type Static, Type } from '@sinclair/typebox'
 import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
@@ -11,7 +11,6 @@ import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
 import { numberedPage, pageFields, paginationOf, windowOf } from './numbered-pages.js'
 
-/** Read in one go. */
 const ROWS_AT_ONCE = 200
 
 const severity = nameIn(severities)
@@ -92,12 +91,12 @@ async function pageOf(call: Call, query: Filters) {
   const { skip, limit } = windowOf(query)
   const known = query.severity === undefined ? countOf(reads, query) : null
   const alerts: Alert[] = []
-  let met = 0
-  await visitInSlices(call, asked(reads, query, known === null ? null : skip + limit), alert => {
-    met += 1
-    if (met > skip && alerts.length < limit) alerts.push(alert)
+  let seen = 0
+  await visitInSlices(call, matching(reads, query, known === null ? null : skip + limit), alert => {
+    seen += 1
+    if (seen > skip && alerts.length < limit) alerts.push(alert)
   })
-  return { alerts, total: known ?? met }
+  return { alerts, total: known ?? seen }
 }
 
 function countOf(reads: Reads, { status = 'open' }: Filters): number {
@@ -107,12 +106,12 @@ function countOf(reads: Reads, { status = 'open' }: Filters): number {
   return status === 'all' ? all : all - open
 }
 
-/** @param most no more than that; null: all of them */
-function* asked(reads: Reads, query: Filters, most: number | null): Generator<Alert, void, void> {
+/** @param max maximum number of alerts to yield; null for no limit */
+function* matching(reads: Reads, query: Filters, max: number | null): Generator<Alert, void, void> {
   let given = 0
   for (const alert of newestFirst(reads, (query.status ?? 'open') === 'open')) {
-    if (!isAsked(alert, query)) continue
-    if (most !== null && given === most) return
+    if (!matches(alert, query)) continue
+    if (max !== null && given === max) return
     yield alert
     given += 1
   }
@@ -129,7 +128,7 @@ function* newestFirst(reads: Reads, open: boolean): Generator<Alert, void, void>
   }
 }
 
-function isAsked(alert: Alert, { status = 'open', severity: wanted }: Filters): boolean {
+function matches(alert: Alert, { status = 'open', severity: wanted }: Filters): boolean {
   if (wanted !== undefined && alert.severity !== wanted) return false
   return status === 'all' || (status === 'open') === (alert.resolvedMs === null)
 }

@@ -1,4 +1,4 @@
-// What the handlers of the office surface have in common: its messages, tagged users, and users named by a path.
+// Helpers shared by the office surface's handlers: messages, responses with an ETag, and user lookup.
 import type { User } from '../../../ledger/index.js'
 import type { Caller } from '../../access/caller.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -9,7 +9,7 @@ import type { Wording } from '../../request/language.js'
 import { isNotModified } from '../../request/request-headers.js'
 import type { Answer } from '../../route.js'
 
-/** Answers with a token must not be cached (RFC 6749, 5.1). */
+/** Responses that contain a token must not be cached (RFC 6749, 5.1). */
 export const unstored = ['Cache-Control', 'no-store']
 
 export function messageAnswer(call: Call, wording: Wording, headers: readonly string[]): Answer {
@@ -25,13 +25,13 @@ export function readAnswer(call: Call, { revision }: Revised, shown: object): An
   return { status: 200, body: JSON.stringify(shown), headers }
 }
 
-/** A user as he is after a command. */
+/** The response to a command that created or changed a user. */
 export function changedUserAnswer(decided: Decided, view: View<User>, status = 200): Answer {
   const { user } = resultOf(decided.result, 'user')
   return changedAnswer(decided, user, view.show(user), status)
 }
 
-/** An entity as it is after a command. */
+/** The response to a write, with the entity's new ETag. */
 export function changedAnswer(
   { headers }: Decided,
   { revision }: Revised,
@@ -48,7 +48,7 @@ export function callerOf({ caller }: Call): Caller {
   return caller
 }
 
-/** The caller as the state has him now. Call `awaitRead` first. */
+/** The caller's current user record. Call `awaitRead` first. */
 export function callerNow(call: Call): User {
   return findUser(call, callerOf(call).user.id)
 }
@@ -65,7 +65,7 @@ export function userIdOf(call: Call): number {
   return idOf(call, noSuchUser)
 }
 
-/** @param notFound makes the error for a text that is no id @throws ApiError 404 */
+/** @param notFound builds the error for a malformed id @throws ApiError 404 */
 export function idOf(call: Call, notFound: (text: string) => ApiError): number {
   const text = call.param('id')
   if (!/^[1-9]\d{0,14}$/.test(text)) throw notFound(text.slice(0, 100))

@@ -1,4 +1,4 @@
-// A line of history as the office surface's audit log shows it: who did what from where, and what it was before and after.
+// Renders a change as an audit log entry: who did what from where, with the old and new values.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
@@ -9,7 +9,7 @@ import { mayBeUndone } from '../core/undo-steps.js'
 import { actionWords, entityWords } from './audit-logs-words.js'
 import { changeId } from './change-id.js'
 
-/** Field names that differ from history's. */
+/** Maps history field names to this surface's, where they differ. */
 const names: { readonly [field: string]: string } = {
   cidr: 'network',
   ip: 'ip_address',
@@ -60,7 +60,7 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
   ],
 })
 
-/** A reservation is known by its uid. */
+/** Reservations are identified by their uid. */
 function entityIdOf({ entity, entityId, before, after }: Change): number | string {
   const uid = entity === 'reservation' ? (after ?? before)?.uid : undefined
   return typeof uid === 'string' ? uid : entityId

@@ -1,4 +1,4 @@
-// Actions and entities of history as the office surface's audit log calls them, and what its words stand for.
+// Maps the audit log's action and entity names back to those used in history.
 import type { ChangeAction, EntityKind } from '../../../ledger/index.js'
 import { actions, officeEntities } from '../../history/actions.js'
 
@@ -7,16 +7,16 @@ export const actionWords: readonly string[] = [
 ]
 export const entityWords: readonly string[] = [...new Set(Object.values(officeEntities))]
 
-/** @returns all actions with that name, in any case; empty = unknown */
+/** @returns all actions with this name (case-insensitive); empty if it is unknown */
 export function actionsCalled(word: string): ChangeAction[] {
   const asked = word.toUpperCase()
-  return [asked, ...(particular[asked] ?? [])].flatMap(each =>
+  return [asked, ...(alsoMatches[asked] ?? [])].flatMap(each =>
     (Object.keys(actions) as ChangeAction[]).filter(name => actions[name].office === each),
   )
 }
 
-/** CREATE and DELETE also find addresses, whose actions have names of their own. */
-const particular: { readonly [word: string]: readonly string[] } = {
+/** Filtering by CREATE or DELETE also matches these more specific actions. */
+const alsoMatches: { readonly [word: string]: readonly string[] } = {
   CREATE: ['ALLOCATE', 'RESERVE'],
   DELETE: ['RELEASE', 'REVOKE'],
 }

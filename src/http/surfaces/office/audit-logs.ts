@@ -65,7 +65,7 @@ const listAuditLogs = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    const asked = questionOf(query)
+    const asked = changeQueryOf(query)
     await call.awaitRead()
     const place = inVrf(call, query.vrf)
     const found = await withSignal(call, signal =>
@@ -80,7 +80,7 @@ const listAuditLogs = defineRoute({
 })
 
 /** @throws ApiError 400 */
-function questionOf(query: Static<typeof filters>): ChangeQuery {
+function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
   const { user_id = null, action, entity_type, network, start_date, end_date } = query
   return {
     userId: user_id,
@@ -90,7 +90,7 @@ function questionOf(query: Static<typeof filters>): ChangeQuery {
         ? null
         : known('entity_type', entity_type, entitiesCalled, entityWords),
     address: null,
-    ...(network === undefined ? {} : { within: knownCidr(network) }),
+    ...(network === undefined ? {} : { within: requireCidr(network) }),
     fromMs: start_date === undefined ? null : beginOf('start_date', start_date),
     beforeMs: end_date === undefined ? null : endOf('end_date', end_date),
     ...windowOf(query),
@@ -98,7 +98,7 @@ function questionOf(query: Static<typeof filters>): ChangeQuery {
 }
 
 /** @throws ApiError 400 */
-function knownCidr(text: string): Cidr {
+function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
   if ('reason' in cidr) throw invalid('network', text, cidr.reason)
   return cidr

@@ -73,7 +73,7 @@ const refresh = defineRoute({
   },
 })
 
-/** A permanent token may be bound to addresses, so it cannot get an access token. @throws ApiError 403 */
+/** A permanent token may be IP-restricted, so it cannot be exchanged for an access token. @throws ApiError 403 */
 export function requireAccessToken(kind: 'access' | 'api'): void {
   if (kind === 'access') return
   throw new ApiError(

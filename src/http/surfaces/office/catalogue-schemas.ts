@@ -1,4 +1,4 @@
-// What the office surface takes and gives of tags, custom fields and the settings.
+// Request and response schemas for tags, custom fields and settings.
 import { Type } from '@sinclair/typebox'
 import {
   type CustomField as CustomFieldRow,
@@ -26,7 +26,7 @@ const PASSWORD_CHARS_MAX = 512
 const PORT_MAX = 65_535
 const DAYS_MAX = 3650
 
-/** Stands where a password is; sent back it changes nothing. */
+/** Shown in place of a password. Sending it back leaves the password unchanged. */
 export const PASSWORD_MASK = '********'
 
 const time = Type.String(timestamp)

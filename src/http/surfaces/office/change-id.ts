@@ -1,7 +1,7 @@
 // This surface identifies a change by one number, made from its revision and position.
 import type { Change } from '../../../ledger/index.js'
 
-/** More than a log entry can write; revisions below 2^41 stay exact. */
+/** Upper bound on changes per log entry. Ids are safe integers for revisions below 2^41. */
 const CHANGES_OF_ENTRY_MAX = 4096
 
 /** Unique; later changes have higher numbers. */

@@ -1,8 +1,8 @@
-// Chinese translations of the clauses about wrong fields.
+// Chinese translations of field validation messages.
 
-const ANYTHING = '格式不正确'
+const FALLBACK = '格式不正确'
 
-/** The first match counts. */
+/** The first match wins. */
 const clauses: readonly (readonly [english: RegExp, chinese: string])[] = [
   [/^it is missing$/, '缺少该字段'],
   [/^it is not known here$/, '未知字段'],
@@ -75,7 +75,7 @@ const clauses: readonly (readonly [english: RegExp, chinese: string])[] = [
 
 export function chineseClause(english: string): string {
   const found = clauses.find(([pattern]) => pattern.test(english))
-  if (found === undefined) return ANYTHING
+  if (found === undefined) return FALLBACK
   const [pattern, chinese] = found
   return chinese.includes('$1') ? english.replace(pattern, chinese) : chinese
 }

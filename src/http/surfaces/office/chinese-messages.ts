@@ -1,4 +1,4 @@
-// Chinese error messages. Exhaustive for all errors of ledger and gateway.
+// Chinese error messages, covering every ledger and gateway error.
 import { tokenErrors } from '../../access/token-errors.js'
 import { gatewayErrors } from '../../answer/gateway-errors.js'
 import { refusals } from '../../refusals/refusals.js'

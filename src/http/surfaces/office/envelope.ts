@@ -1,10 +1,10 @@
-// Errors as the office surface writes them: a code for programs, a message in the reader's language, details.
+// The office surface's error format: a machine-readable code, a localized message and details.
 import type { ApiError } from '../../answer/api-error.js'
 import type { Language } from '../../request/language.js'
 import { chineseClause } from './chinese-clauses.js'
 import { chineseMessage } from './chinese-messages.js'
 
-/** The document's own codes; every other one is the reason in capitals. */
+/** Codes from the API spec. Any other error uses its reason in upper case. */
 const codes: { readonly [reason: string]: string } = {
   invalid: 'INVALID_REQUEST',
   'body-missing': 'INVALID_REQUEST',

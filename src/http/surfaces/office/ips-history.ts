@@ -1,4 +1,4 @@
-// What became of an address, line by line, in the office surface's words.
+// Renders an address's history using the office surface's field names.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
@@ -7,7 +7,7 @@ import { factNames } from '../../commands/address-facts.js'
 import { actions } from '../../history/actions.js'
 import { changeId } from './change-id.js'
 
-/** History's fields → the names here; others are not shown. */
+/** Maps history field names to this surface's. Unlisted fields are omitted. */
 const names: { readonly [field: string]: string } = {
   ip: 'ip_address',
   end_ip: 'end_ip_address',
@@ -31,7 +31,7 @@ const names: { readonly [field: string]: string } = {
   gateway: 'gateway',
 }
 
-/** Times that history keeps to the millisecond. */
+/** Timestamps that history stores with millisecond precision. */
 const times: ReadonlySet<string> = new Set(['allocated_at', 'expires_at'])
 
 type Values = { readonly [field: string]: Image[string] }
@@ -57,14 +57,14 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   created_at: time(({ timeMs }) => timeMs),
 })
 
-/** Shown fields of an image. */
+/** The fields of a before/after image that this surface exposes. */
 export function valuesOf({ entity }: Pick<Change, 'entity'>, image: Image | null): Values {
   if (image === null) return {}
   const ends = entity === 'reservation' ? 'reserved_until' : 'expires_at'
   const values: { [field: string]: Image[string] } = {}
   for (const [field, value] of Object.entries(image)) {
     const name = field === 'expires_at' ? ends : names[field]
-    if (name === undefined || isNothing(value)) continue
+    if (name === undefined || isEmpty(value)) continue
     if (field === 'status') values[name] = statusOf(image)
     else values[name] = times.has(field) ? wholeSeconds(String(value)) : value
   }
@@ -84,7 +84,7 @@ function statusOf({ status, held_until, former_macs }: Image): string {
   }
 }
 
-function isNothing(value: Image[string] | undefined): boolean {
+function isEmpty(value: Image[string] | undefined): boolean {
   if (value === null || value === undefined) return true
   return typeof value === 'object' && Object.keys(value).length === 0
 }

@@ -28,13 +28,13 @@ import type { Status } from './ips-schemas.js'
 import type { Window } from './numbered-pages.js'
 
 export type AskedAddresses = Window & {
-  /** null: of all subnets. */
+  /** null means all subnets. */
   readonly subnet: Network | null
   readonly status: Status | null
   readonly text: string | null
-  /** Name of the parameter `text` in errors. */
+  /** The parameter name to report for `text` in errors. */
   readonly textName: string
-  /** Empty: all. */
+  /** The fields to search; empty means all. */
   readonly fields: readonly SearchField[]
   readonly tags: readonly string[]
   readonly order: AddressOrder
@@ -47,7 +47,7 @@ export type FoundAddresses = {
   readonly totalIsExact: boolean
 }
 
-/** More are not counted. */
+/** Counting stops at this many conflicts. */
 const CONFLICTS_MAX = 10_000
 const CONFLICTS_PAGE = 500
 
@@ -85,7 +85,7 @@ async function taken(
   return { shown: rows.map(row => presentOccupant(store.reads, row)), ...totals }
 }
 
-/** Free addresses have none of the fields, so they come last. */
+/** Free addresses have no value for the sort field, so they come last. */
 async function takenThenFree(
   call: Call,
   subnet: Network,
@@ -109,7 +109,7 @@ async function takenThenFree(
 function all({ app }: Call, subnet: Network, asked: AskedAddresses): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.total ?? 0n
-  const { skip, limit } = directed(asked, total)
+  const { skip, limit } = ascendingWindow(asked, total)
   const shown = reads
     .ownAddresses(subnet.id, skip, limit)
     .flatMap(range => presentRange(reads, subnet, range))
@@ -132,7 +132,7 @@ function presentRange(reads: Reads, subnet: Network, range: AddressRange): Shown
 function freeOf({ app }: Call, subnet: Network, asked: AskedAddresses): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.available ?? 0n
-  const { skip, limit } = directed(asked, total)
+  const { skip, limit } = ascendingWindow(asked, total)
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, limit))
   const shown = free.map(address => presentFree(subnet, address))
   return { shown: asked.descending ? shown.reverse() : shown, total, totalIsExact: true }
@@ -192,8 +192,8 @@ function inAddressOrder(left: Allocation, right: Allocation): number {
   return left.first < right.first ? -1 : 1
 }
 
-/** The page's start, counted from the first address. */
-function directed({ skip, limit, descending }: AskedAddresses, total: bigint) {
+/** Converts the page window to an offset from the lowest address, whatever the sort direction. */
+function ascendingWindow({ skip, limit, descending }: AskedAddresses, total: bigint) {
   if (!descending) return { skip: BigInt(skip), limit }
   const end = total - BigInt(skip)
   const begin = end - BigInt(limit)

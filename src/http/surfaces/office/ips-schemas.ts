@@ -1,4 +1,4 @@
-// What the office surface takes and gives of addresses.
+// Request and response schemas for IP addresses.
 import { type Static, Type } from '@sinclair/typebox'
 import { type AddressOrder, addressOrders } from '../../../store/index.js'
 import {
@@ -91,7 +91,7 @@ const order = Type.Unsafe<'asc' | 'desc'>(
   Type.String({ enum: ['asc', 'desc'], description: 'Default: asc.' }),
 )
 
-/** Of the addresses of one subnet. */
+/** Query parameters for listing the addresses of one subnet. */
 export const listedInSubnet = {
   ...numberedPage,
   status: Type.Optional(status),

@@ -1,5 +1,5 @@
-// /api/ips: allocate, reserve, release. What has the address is read linearizably first. A release names the id of
-// that allocation, so that it cannot end a newer one.
+// /api/ips: allocate, reserve, release. A release first finds the address's occupant with a linearizable read, then
+// targets it by id, so that it cannot release a newer allocation.
 import { randomUUID } from 'node:crypto'
 import {
   type Address,
@@ -64,7 +64,7 @@ const allocateIp = defineRoute({
     const occupant = { kind: 'allocation', allocation } as const
     const shown = presentOccupant(call.app.store.reads, occupant)
     decided.headers.push('Location', `${IPS_PATH}/${shown.ip_address}`)
-    const message = say(call, 'The IP address was allocated.', 'IP地址分配成功')
+    const message = localize(call, 'The IP address was allocated.', 'IP地址分配成功')
     return changedAnswer(decided, allocation, { ...shown, message })
   },
 })
@@ -102,7 +102,7 @@ const reserveIp = defineRoute({
     const decided = await submit(call, command, body)
     const { reservation } = resultOf(decided.result, 'reservation')
     const shown = presentReservation(call.app.store.reads, reservation, reservation.first)
-    const message = say(call, 'The IP address was reserved.', 'IP地址保留成功')
+    const message = localize(call, 'The IP address was reserved.', 'IP地址保留成功')
     return changedAnswer(decided, reservation, { ...shown, message })
   },
 })
@@ -128,14 +128,14 @@ const releaseIp = defineRoute({
       result.type === 'reservation'
         ? presentUnreserved(result.reservation)
         : presentReleased(expectAllocation(result))
-    const message = say(call, 'The IP address was released.', 'IP地址释放成功')
+    const message = localize(call, 'The IP address was released.', 'IP地址释放成功')
     return { status: 200, body: JSON.stringify({ ...shown, message }), headers }
   },
 })
 
 type ReleaseBody = { readonly reason?: string | null }
 
-const NOBODY = 0
+const DUMMY_ID = 0
 
 /** @throws Refused, ApiError 404, 422 */
 async function release(
@@ -148,23 +148,23 @@ async function release(
   await call.awaitNewest()
   const found = releaseOf(call, address, ifRevision, body.reason || null)
   if (found instanceof ApiError && !retried) throw found
-  // Sent to the ledger all the same: it may have answered this Idempotency-Key before.
-  const command = found instanceof ApiError ? releaseOfNobody : found
+  // Submit a dummy release anyway: the ledger may have a stored result for this Idempotency-Key.
+  const command = found instanceof ApiError ? dummyRelease : found
   try {
     return await submit(call, command, body)
   } catch (error) {
-    if (!(error instanceof Refused && isNobody(error))) throw error
+    if (!(error instanceof Refused && isDummyRefusal(error))) throw error
     throw found instanceof ApiError ? found : notAllocated(address)
   }
 }
 
-const releaseOfNobody = { type: 'allocation.release', id: NOBODY, ifRevision: null } as const
+const dummyRelease = { type: 'allocation.release', id: DUMMY_ID, ifRevision: null } as const
 
-function isNobody({ refusal }: Refused): boolean {
-  return refusal.code === 'allocation-not-found' && refusal.id === NOBODY
+function isDummyRefusal({ refusal }: Refused): boolean {
+  return refusal.code === 'allocation-not-found' && refusal.id === DUMMY_ID
 }
 
-/** @returns the error where there is nothing that could be released. */
+/** @returns the release command, or an error if there is nothing to release */
 function releaseOf(
   call: Call,
   address: Address,
@@ -194,7 +194,7 @@ function releaseOf(
   }
 }
 
-/** undefined: it is free. */
+/** @returns undefined if the address is free */
 function occupantAt(call: Call, address: Address): Occupant | ApiError | undefined {
   const { reads } = call.app.store
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
@@ -222,7 +222,7 @@ function refused(address: Address, reason: string, why: string, fields = {}): Ap
   return new ApiError(422, reason, `Address ${spelled(address)} is not released: ${why}.`, fields)
 }
 
-function say({ language }: Call, en: string, zh: string): string {
+function localize({ language }: Call, en: string, zh: string): string {
   return language === 'zh' ? zh : en
 }
 

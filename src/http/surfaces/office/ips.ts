@@ -1,4 +1,4 @@
-// /api/ips: addresses listed, searched, read one by one, and their history.
+// /api/ips: list, search and read addresses and their history.
 
 import { Type } from '@sinclair/typebox'
 import { type Network, usableRange } from '../../../ledger/index.js'
@@ -47,7 +47,7 @@ const listIps = defineRoute({
   },
 })
 
-/** @param subnet null: of all */
+/** @param subnet null for all subnets */
 export function listAnswer(
   call: Call,
   query: Omit<schemas.ListedQuery, 'subnet_id'>,
@@ -118,7 +118,7 @@ function fieldsOf(text: string | undefined): SearchField[] {
   })
 }
 
-/** null: there is no word in it. */
+/** @returns null if the text is missing or blank */
 export function wordsOf(text: string | undefined): string | null {
   const words = (text ?? '').trim()
   return words === '' ? null : words

@@ -1,4 +1,4 @@
-// The office surface's limits. That of failed logins is counted on all nodes, by sign-in; these by each node alone.
+// The office surface's rate limits, counted per node. Failed logins are limited cluster-wide by the sign-in code.
 import { callerKey, type LimitRule } from '../../limits/rule.js'
 import type { LimitOptions } from '../../options.js'
 

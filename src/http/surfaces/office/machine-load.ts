@@ -1,4 +1,4 @@
-// How busy the machine is, as the office surface's health shows it.
+// CPU and memory usage for the office surface's health endpoint.
 import { cpus, freemem, totalmem } from 'node:os'
 
 type Ticks = { readonly busy: number; readonly all: number }
@@ -6,7 +6,7 @@ type Ticks = { readonly busy: number; readonly all: number }
 export class MachineLoad {
   #before = ticks()
 
-  /** `cpu_usage`: since it was last asked for; one decimal. */
+  /** Rounded to one decimal. `cpu_usage` covers the time since the previous call. */
   percents(): { readonly memory_usage: number; readonly cpu_usage: number } {
     const now = ticks()
     const all = now.all - this.#before.all
@@ -19,7 +19,7 @@ export class MachineLoad {
   }
 }
 
-/** Of all processors together, since the machine was started. */
+/** CPU time since boot, summed over all cores. */
 function ticks(): Ticks {
   let busy = 0
   let all = 0

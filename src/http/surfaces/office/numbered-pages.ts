@@ -1,10 +1,10 @@
-// Pages as the office surface has them: numbered from 1, with how many rows and pages there are.
+// Pagination on the office surface: pages are numbered from 1, and responses include row and page totals.
 import { Type } from '@sinclair/typebox'
 import { strict } from '../../answer/schema-parts.js'
 
 const SIZE_DEFAULT = 50
 const SIZE_MAX = 1000
-/** Keeps positions exact. */
+/** Keeps row offsets within the safe integer range. */
 const PAGE_MAX = Math.floor(Number.MAX_SAFE_INTEGER / SIZE_MAX)
 
 export const numberedPage = {
@@ -19,14 +19,13 @@ export const numberedPage = {
 }
 
 export type PageAsked = { readonly page?: number; readonly size?: number }
-/** Rows to leave out, and rows to show. */
 export type Window = { readonly skip: number; readonly limit: number }
 
 export function windowOf({ page = 1, size = SIZE_DEFAULT }: PageAsked): Window {
   return { skip: (page - 1) * size, limit: size }
 }
 
-/** What a page has beside its rows. */
+/** Pagination fields of a list response. */
 export const pageFields = {
   pagination: Type.Object(
     {

@@ -121,7 +121,7 @@ async function findToken(call: Call, text: string): Promise<number> {
   return token.id
 }
 
-/** A single address is allowed. @throws ApiError 422 */
+/** Also accepts a single address, as a /32 or /128. @throws ApiError 422 */
 function requireCidr(text: string): string {
   const address = parseAddress(text)
   const spelled = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
@@ -130,7 +130,7 @@ function requireCidr(text: string): string {
   throw invalid('ip_restrictions', text, 'it must be an address or a CIDR')
 }
 
-/** Older members count the end from the log entry's time. @throws ApiError 422 */
+/** Older nodes support only a TTL, counted from the log entry's time. @throws ApiError 422 */
 function endOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
   if (text === undefined || text === null) return { ttlMs: null }
   const nowMs = app.nowMs()
@@ -140,7 +140,7 @@ function endOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentTo
   return version < EXACT_END_VERSION ? { ttlMs } : { ttlMs, expiresMs }
 }
 
-/** The token was only in the first answer. */
+/** The error for a retried request: only the first response contained the token. */
 function shownBefore(tokenId: string): ApiError {
   return new ApiError(
     409,

@@ -1,4 +1,4 @@
-// /api/auth/profile and /api/auth/password: what everybody may see and change of himself.
+// /api/auth/profile and /api/auth/password: users view and change their own account.
 import { explainPassword, passwordSentences } from '../../../auth/index.js'
 import type { User } from '../../../ledger/index.js'
 import { checkPassword, issueToken } from '../../access/sign-in.js'
@@ -81,7 +81,7 @@ const changePassword = defineRoute({
   },
 })
 
-/** That it may be a new password of that user. @throws ApiError 422 */
+/** Checks a new password against the password policy. @throws ApiError 422 */
 export function requireFitting(field: string, password: string, username: User['username']): void {
   const reason = explainPassword(password, username)
   if (reason !== null) throw invalidSecret(field, passwordSentences[reason])

@@ -1,4 +1,4 @@
-// A report in the format asked for, sent while it is read.
+// Streams a report in the requested format.
 import { formatCidr } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
@@ -40,7 +40,7 @@ const types: { readonly [F in Format]: string } = {
   pdf: 'application/pdf',
 }
 
-/** `saved`: as a download. */
+/** If `saved` is true, the report is sent as an attachment. */
 export type Sending = { readonly format: Format; readonly saved: boolean }
 type Pieces = AsyncIterable<string | Uint8Array>
 
@@ -69,7 +69,7 @@ function utilizationPieces(call: Call, report: Utilization, format: Format): Pie
   }
 }
 
-/** Counts all rows, also those left out. */
+/** Collects the rows first, as the summary's totals accumulate while they are read. */
 async function utilizationPages(call: Call, report: Utilization) {
   const slices = report.rows()
   const { rows, cutAt } = await gather(call, slices, { cells: utilizationCells })
@@ -78,7 +78,7 @@ async function utilizationPages(call: Call, report: Utilization) {
 
 /** @throws ApiError 404 */
 export function sendInventory(call: Call, asked: InventoryAsked, sending: Sending): Promise<null> {
-  // Fails before the answer has begun.
+  // Throw for an unknown subnet before the response starts.
   subnetsOf(call, asked.subnetId)
   return sendReport(call, 'inventory', sending, signal => {
     const turns = new Turns(call.app.clock, signal)
@@ -136,7 +136,7 @@ async function sendReport(
 ): Promise<null> {
   const day = timestamp(call.app.nowMs()).slice(0, 'YYYY-MM-DD'.length)
   const way = saved ? 'attachment' : 'inline'
-  // All of it is letters a token may have; nothing is to be encoded (RFC 6266, 4.3).
+  // The file name has only token characters, so it needs no encoding (RFC 6266, 4.3).
   const named = ['Content-Disposition', `${way}; filename="ipam-${name}-${day}.${format}"`]
   await stream(call, pieces, saved || format !== 'json' ? named : [], types[format])
   return null

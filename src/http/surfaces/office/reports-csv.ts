@@ -4,29 +4,29 @@ import type { Language } from '../../request/language.js'
 
 type Slices<Row> = () => AsyncIterable<readonly Row[]>
 type CsvForm<Row> = {
-  /** Of a row, in their order. */
+  /** A row's cells, in column order. */
   readonly cells: (row: Row) => readonly CsvCell[]
   readonly language: Language
-  /** Only numbers and networks, so no check is needed. */
+  /** Skips the non-ASCII scan, for rows that contain only numbers and CIDRs. */
   readonly onlyAscii?: boolean
 }
 
-/** @param slices read twice if all is ASCII */
+/** @param slices may be called twice: to scan for non-ASCII text, then to write the rows */
 export async function* csvOf<Row>(
   slices: Slices<Row>,
   columns: readonly string[],
   { cells, language, onlyAscii = false }: CsvForm<Row>,
 ): AsyncGenerator<string, void, void> {
-  const marked = language === 'zh' || (!onlyAscii && (await holdsMoreThanAscii(slices, cells)))
-  yield (marked ? BYTE_ORDER_MARK : '') + csvText([columns])
+  const needsBom = language === 'zh' || (!onlyAscii && (await hasNonAscii(slices, cells)))
+  yield (needsBom ? BYTE_ORDER_MARK : '') + csvText([columns])
   for await (const rows of slices()) if (rows.length > 0) yield csvText(rows.map(cells))
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: ASCII begins with them.
 const ASCII = /^[\x00-\x7f]*$/
 
-/** A byte order mark must come first, so the text is checked before. */
-async function holdsMoreThanAscii<Row>(
+/** The byte order mark has to be written first, so the rows are scanned in advance. */
+async function hasNonAscii<Row>(
   slices: Slices<Row>,
   cells: CsvForm<Row>['cells'],
 ): Promise<boolean> {

@@ -1,4 +1,4 @@
-// The dashboard: sums, the fullest subnets, and what happened last. From memory, and worked out once for each state.
+// The dashboard: totals, the fullest subnets and recent activity. Computed from memory, once per applied index.
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import type { ChangePosition, ChangeRow, Reads } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
@@ -9,28 +9,28 @@ import { Activity, Dashboard, SubnetUtilization, Summary } from './reports-schem
 
 const FULLEST_SHOWN = 10
 const ACTIVITIES_SHOWN = 10
-/** Changes read at once, and looked at in all. */
+/** Batch size and overall limit when scanning history for recent activity. */
 const CHANGES_AT_ONCE = 100
 const CHANGES_MAX = 1000
-/** Between two clock checks. */
-const SUBNETS_UNWATCHED = 64
+/** Subnets between checks of whether to yield to other requests. */
+const SUBNETS_PER_CHECK = 64
 
 const writeDashboard = jsonWriter(Dashboard)
 
-type Kept = { readonly revision: number; readonly text: Promise<string> }
-const kept = new WeakMap<App, Kept>()
+type CacheEntry = { readonly revision: number; readonly text: Promise<string> }
+const cache = new WeakMap<App, CacheEntry>()
 
-/** JSON, shared by all who ask about the same state. */
+/** Returns JSON. Requests at the same applied index share one result. */
 export function dashboardText(app: App): Promise<string> {
   const revision = app.store.appliedIndex()
-  const known = kept.get(app)
+  const known = cache.get(app)
   if (known !== undefined && known.revision === revision) return known.text
   const text = dashboardOf(app)
   const made = { revision, text }
-  kept.set(app, made)
-  // Do not remember a failure.
+  cache.set(app, made)
+  // Do not cache failures.
   text.catch(() => {
-    if (kept.get(app) === made) kept.delete(app)
+    if (cache.get(app) === made) cache.delete(app)
   })
   return text
 }
@@ -56,7 +56,7 @@ async function subnetsIn(reads: Reads, turns: Turns) {
       fullest.add(network, figures)
     }
     visited += 1
-    const over = visited % SUBNETS_UNWATCHED === 0 ? turns.over() : null
+    const over = visited % SUBNETS_PER_CHECK === 0 ? turns.over() : null
     if (over !== null) await over
   }
   return { sums, fullest }

@@ -1,4 +1,4 @@
-// Reports as pages: which words, figures and columns stand where.
+// Layout of the PDF reports: labels, summaries, charts and columns.
 import { formatCidr } from '../../../ledger/index.js'
 import {
   type Bar,
@@ -21,7 +21,7 @@ export type Pages = {
   readonly madeMs: number
   /** null: all subnets. */
   readonly subnet: string | null
-  /** Rows were left out. */
+  /** The row count at which the table was truncated; null if it is complete. */
   readonly cutAt: number | null
 }
 
@@ -105,7 +105,7 @@ export function utilizationCells({ network, figures, moved }: DetailRow): Row {
   ]
 }
 
-/** Of the rows that are shown. */
+/** Counts only the rows included in the PDF. */
 export type InventoryCounts = { allocated: number; reserved: number; conflict: number }
 
 export function inventoryDocument(

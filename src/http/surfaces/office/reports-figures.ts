@@ -1,4 +1,4 @@
-// Figures of subnets and their sums.
+// Subnet usage totals and rankings for reports.
 import { DEFAULT_VRF_ID, isLink, type Network } from '../../../ledger/index.js'
 import type { Figures } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -60,7 +60,7 @@ function isFuller(one: FullSubnet, other: FullSubnet): boolean {
   return isLink(one.network) === isOtherLink ? one.percent > other.percent : isOtherLink
 }
 
-/** One by its id, or all of the default VRF; those that go meanwhile are left out. @throws ApiError 404 */
+/** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */
 export function subnetsOf(call: Call, subnetId: number | null): Iterable<Network> {
   const { reads } = call.app.store
   if (subnetId === null) return reads.networksInTreeOrder(DEFAULT_VRF_ID)

@@ -14,10 +14,10 @@ import type { Turns } from '../../lists/turns.js'
 import { subnetsOf } from './reports-figures.js'
 import type { InventoryStatus } from './reports-schemas.js'
 
-/** Read in one go: half a millisecond. */
+/** Reading one batch takes about half a millisecond. */
 const ROWS_AT_ONCE = 64
-/** Between two clock checks, where there is nothing to show. */
-const SUBNETS_UNWATCHED = 64
+/** Subnets between checks of whether to yield to other requests, even if they produce no rows. */
+const SUBNETS_PER_CHECK = 64
 
 export type InventoryAsked = {
   readonly subnetId: number | null
@@ -25,14 +25,14 @@ export type InventoryAsked = {
 }
 
 export type Entry = ReturnType<typeof presentEntry>
-/** An entry, how a person writes its addresses, and whose they are. */
+/** An entry with its formatted address range and its network. */
 export type InventoryRow = {
   readonly entry: Entry
   readonly range: string
   readonly network: Network
 }
 
-/** In slices. @throws ApiError 404 */
+/** Yields rows in batches. @throws ApiError 404 */
 export async function* inventoryRows(
   call: Call,
   asked: InventoryAsked,
@@ -52,13 +52,13 @@ export async function* inventoryRows(
       if (over !== null) await over
     }
     visited += 1
-    const over = visited % SUBNETS_UNWATCHED === 0 ? turns.over() : null
+    const over = visited % SUBNETS_PER_CHECK === 0 ? turns.over() : null
     if (over !== null) await over
   }
   yield rows
 }
 
-/** A page at a time, each as the state is then. */
+/** Yields one page at a time. Each page reflects the state at the time it is read. */
 function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant[], void, void> {
   const { reads } = call.app.store
   if (isEmpty(reads, network)) return
@@ -74,7 +74,7 @@ function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant
   }
 }
 
-/** By counts alone. With children or a pool a count of 0 is not enough. */
+/** Uses the counters only. Zero counts are not conclusive for a network with children or a pool. */
 function isEmpty(reads: Reads, network: Network): boolean {
   const figures = reads.figures(network.id)
   if (figures === null) return true
@@ -95,11 +95,11 @@ function presentEntry(network: Network, occupant: Occupant) {
     subnet_id: network.id,
     subnet_network: formatCidr(network),
     status: shownStatus(occupant),
-    ...saidOf(network, occupant),
+    ...detailsOf(network, occupant),
   }
 }
 
-const nothing = {
+const defaults = {
   mac_address: null as string | null,
   hostname: null as string | null,
   device_type: null as string | null,
@@ -112,7 +112,7 @@ const nothing = {
 }
 
 /** A held address has no owner. */
-function saidOf(network: Network, occupant: Occupant) {
+function detailsOf(network: Network, occupant: Occupant) {
   switch (occupant.kind) {
     case 'allocation': {
       const { hostname, owner, description, tags, details, allocatedMs } = occupant.allocation
@@ -130,14 +130,14 @@ function saidOf(network: Network, occupant: Occupant) {
       }
     }
     case 'hold':
-      return { ...nothing, created_at: timestamp(occupant.allocation.allocatedMs) }
+      return { ...defaults, created_at: timestamp(occupant.allocation.allocatedMs) }
     case 'reservation': {
       const { holder, reason, createdMs } = occupant.reservation
       const created_at = timestamp(createdMs)
-      return { ...nothing, assigned_to: holder, description: reason, created_at }
+      return { ...defaults, assigned_to: holder, description: reason, created_at }
     }
     case 'gateway':
-      return { ...nothing, device_type: 'gateway', created_at: timestamp(network.createdMs) }
+      return { ...defaults, device_type: 'gateway', created_at: timestamp(network.createdMs) }
   }
 }
 
@@ -180,7 +180,7 @@ export function inventoryCells({ entry, range }: InventoryRow): (string | null)[
   return inventoryColumns.map(column => (column === 'ip_address' ? range : entry[column]))
 }
 
-/** The count comes last: it is known then. */
+/** The count is written last, as it is only known after all rows have been read. */
 export async function* inventoryJson(
   slices: AsyncIterable<readonly InventoryRow[]>,
 ): AsyncGenerator<string, void, void> {

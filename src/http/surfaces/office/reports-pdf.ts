@@ -10,7 +10,7 @@ const underWay = new WeakMap<App, number>()
 
 export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
 
-/** @param read sees every row shown */
+/** @param read called for every row included in the PDF */
 export async function gather<Item>(
   call: Call,
   slices: AsyncIterable<readonly Item[]>,
@@ -28,7 +28,7 @@ export async function gather<Item>(
   return { rows, cutAt: null }
 }
 
-/** @throws ApiError 503 when too many are being made */
+/** @throws ApiError 503 if too many PDFs are being generated */
 export async function* pdfOf(
   call: Call,
   make: () => Promise<{ document: ReportDocument; rows: readonly Row[] }>,

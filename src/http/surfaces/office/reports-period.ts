@@ -13,7 +13,7 @@ const DAYS_MAX = 3653
 /** Rows between checks of whether to yield to other requests. */
 const ROWS_PER_CHECK = 256
 
-/** Days since 1970-01-01, both included. */
+/** An inclusive range of days since 1970-01-01. */
 export type Period = { readonly fromDay: number; readonly toDay: number }
 type Asked = { readonly start_date?: string; readonly end_date?: string }
 

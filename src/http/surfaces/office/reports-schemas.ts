@@ -1,4 +1,4 @@
-// What reports take and give.
+// Request and response schemas for reports.
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
 import type { ChangeRow } from '../../../store/index.js'

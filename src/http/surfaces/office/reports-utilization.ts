@@ -1,4 +1,4 @@
-// The utilization report: how full each subnet is, and what began and ended in a period. One pass over the subnets.
+// The utilization report: each subnet's usage, and its allocations and releases in a period. Built in one pass.
 import type { Network } from '../../../ledger/index.js'
 import type { Figures } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
@@ -11,7 +11,7 @@ import { type Counts, type Movements, movementsOf, type Period } from './reports
 import { SubnetDetail, Summary, Trend, UtilizationSummary } from './reports-schemas.js'
 
 const FULLEST_SHOWN = 15
-/** Handed on in one piece. */
+/** Maximum rows per batch. */
 const ROWS_MAX = 200
 
 const writeSummary = jsonWriter(UtilizationSummary)
@@ -24,7 +24,7 @@ export type DetailRow = {
   readonly moved: Counts
 }
 
-/** Sums are known after all rows were read. */
+/** `sums` is complete only after all rows have been read. */
 export class Utilization {
   readonly sums = new Sums()
   readonly fullest = new Fullest(FULLEST_SHOWN)
@@ -50,7 +50,7 @@ export class Utilization {
     return this.#movements
   }
 
-  /** In slices. */
+  /** Yields rows in batches. */
   async *rows(): AsyncGenerator<readonly DetailRow[], void, void> {
     const { reads } = this.call.app.store
     let rows: DetailRow[] = []
@@ -77,7 +77,7 @@ export function rateOf({ allocated, total }: Figures): number {
   return percentHundredths(allocated, total)
 }
 
-/** The details come first, since the sums are known when they are written. */
+/** Writes the details before the summary, as the totals accumulate along the way. */
 export async function* utilizationJson(report: Utilization): AsyncGenerator<string, void, void> {
   let before = '{"subnet_details":['
   for await (const rows of report.rows()) {

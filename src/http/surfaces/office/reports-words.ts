@@ -1,4 +1,4 @@
-// Words of PDF reports in each language. CSV columns are the same in all, as programs read them.
+// Localized text for PDF reports. CSV headers are not translated, as programs read them.
 import type { Language } from '../../request/language.js'
 
 const english = {

@@ -1,4 +1,4 @@
-// /api/reports: the dashboard, how full subnets are, who has which address, and both as files.
+// /api/reports: the dashboard, and the utilization and inventory reports with their file exports.
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
 import { invalid } from '../../answer/api-error.js'
@@ -103,7 +103,7 @@ const exportReport = defineRoute({
 
 type Filters = NonNullable<Static<typeof schemas.ExportOrder>['filters']>
 
-/** Unknown filters are refused, as they would seem to work. @throws ApiError 400 */
+/** Rejects filters that this report does not support, rather than silently ignoring them. @throws ApiError 400 */
 function refuseOthers(filters: Filters, known: { readonly [name: string]: unknown }): void {
   for (const [name, value] of Object.entries(filters))
     if (!Object.hasOwn(known, name)) throw invalid(`filters.${name}`, value, 'it is not known here')

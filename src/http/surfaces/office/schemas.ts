@@ -1,4 +1,4 @@
-// What the office surface takes and gives of users and tokens.
+// Request and response schemas for users and tokens.
 import { Type } from '@sinclair/typebox'
 import type { IssuedToken } from '../../../auth/index.js'
 import { type ApiToken, roles, themes, type User as UserRow } from '../../../ledger/index.js'
@@ -15,7 +15,7 @@ const RESTRICTIONS_MAX = 32
 const email = Type.String({ maxLength: EMAIL_CHARS_MAX, examples: ['admin@example.com'] })
 const role = nameIn(roles)
 const theme = nameIn(themes)
-/** Never shown back, never part of what an Idempotency-Key keeps. */
+/** Never echoed in responses, and never stored with an Idempotency-Key. */
 const password = Type.String({ maxLength: PASSWORD_CHARS_MAX, writeOnly: true })
 const userId = Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })
 

@@ -11,10 +11,10 @@ type FoundSubnets = { readonly page: readonly Network[]; readonly total: number 
 
 /** Call `awaitRead` first. */
 export async function findSubnets(call: Call, query: ListedQuery): Promise<FoundSubnets> {
-  const isAsked = filterOf(query)
+  const matches = filterOf(query)
   const found: Network[] = []
   await visitInSlices(call, call.app.store.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
-    if (isAsked(network)) found.push(network)
+    if (matches(network)) found.push(network)
   })
   if (query.sort === 'id') found.sort((one, other) => one.id - other.id)
   if (query.order === 'desc') found.reverse()
@@ -36,7 +36,7 @@ function hasWords(network: Network, words: readonly string[]): boolean {
   const texts = [network.description, network.subnet?.location, ...network.tags].map(text =>
     fold(text ?? ''),
   )
-  const isOf = (word: string) =>
+  const matchesCidr = (word: string) =>
     word.startsWith('.') ? cidr.includes(word) : cidr.startsWith(word)
-  return words.every(word => isOf(word) || texts.some(text => text.includes(word)))
+  return words.every(word => matchesCidr(word) || texts.some(text => text.includes(word)))
 }

@@ -1,4 +1,4 @@
-// What the office surface takes and gives of subnets.
+// Request and response schemas for subnets.
 import { type Static, Type } from '@sinclair/typebox'
 import {
   addressBits,
@@ -84,7 +84,7 @@ export const SubnetPage = Type.Object(
   { title: 'Subnets', ...strict },
 )
 
-const said = {
+const common = {
   gateway: Type.Optional(gateway),
   description: Type.Optional(description),
   vlan_id: Type.Optional(vlanId),
@@ -93,7 +93,7 @@ const said = {
   custom_fields: Type.Optional(customFields),
 }
 
-export const NewSubnet = Type.Object({ network, ...said }, { title: 'NewSubnet', ...strict })
+export const NewSubnet = Type.Object({ network, ...common }, { title: 'NewSubnet', ...strict })
 
 export const SubnetChange = Type.Object(
   {
@@ -101,7 +101,7 @@ export const SubnetChange = Type.Object(
       ...network,
       description: 'Must stay the same: the range of a subnet is fixed.',
     }),
-    ...said,
+    ...common,
   },
   { title: 'SubnetChange', minProperties: 1, ...strict },
 )

@@ -1,4 +1,4 @@
-// POST /api/subnets/validate: whether a subnet could be made of a text, and what lies around it.
+// POST /api/subnets/validate: checks whether a CIDR can become a subnet, and lists overlapping networks.
 import { DEFAULT_VRF_ID, formatCidr, type Network, parseCidr } from '../../../ledger/index.js'
 import type { Surroundings } from '../../../store/index.js'
 import type { Call } from '../../call.js'
@@ -27,8 +27,8 @@ export const validateSubnet = defineRoute({
     const around = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, INSIDE_MAX)
     const { exact } = around
     if (exact === null) return verdict(call, true, fine, overlapping(around))
-    const isThere = exact.subnet !== null
-    return verdict(call, !isThere, isThere ? taken : known, overlapping(around))
+    const exists = exact.subnet !== null
+    return verdict(call, !exists, exists ? taken : known, overlapping(around))
   },
 })
 

@@ -1,4 +1,4 @@
-// /api/subnets: the networks of the default VRF, as an office network team has them.
+// /api/subnets: the networks of the default VRF, presented as office subnets.
 import { Type } from '@sinclair/typebox'
 import {
   type Command,
@@ -48,7 +48,7 @@ const listSubnets = defineRoute({
     await call.awaitRead()
     const { page, total } = await findSubnets(call, query)
     const { reads } = call.app.store
-    // One that was deleted since it was found has no figures.
+    // Skip subnets deleted since the scan, which have no statistics.
     const data = page.flatMap(network => {
       const figures = reads.statistics(network.id)
       return figures === null ? [] : [schemas.Subnet.show(network, figures)]
@@ -125,14 +125,14 @@ const updateSubnet = defineRoute({
     const [id, ifRevision] = [idOf(call, noSuchSubnet), ifMatchRevision(call)]
     const set = setOf(body)
     const network = await subnetToChange(call, id)
-    if (body.network !== undefined && network !== null) refuseOther(network, body.network)
+    if (body.network !== undefined && network !== null) requireSameCidr(network, body.network)
     const decided = await submit(call, { type: 'subnet.update', id, ifRevision, set }, body)
     return changedSubnet(call, decided, 200)
   },
 })
 
 /** @throws ApiError 422 */
-function refuseOther(network: Network, text: string): void {
+function requireSameCidr(network: Network, text: string): void {
   const cidr = parseCidr(text)
   if ('reason' in cidr) throw invalid('network', text, cidr.reason)
   if (formatCidr(cidr) !== formatCidr(network))
@@ -186,7 +186,6 @@ const listSubnetIps = defineRoute({
   },
 })
 
-/** As a command has left it. */
 function changedSubnet(call: Call, { result, headers }: Decided, status: number): Answer {
   return subnetAnswer(call, expectNetwork(result), status, headers)
 }
@@ -197,13 +196,13 @@ function subnetAnswer(call: Call, network: Network, status: number, headers: str
   return { status, body: schemas.Subnet.text(network, figures), headers }
 }
 
-/** For a repeated answer about a subnet that was deleted meanwhile. */
+/** Used when replaying a response for a subnet that has since been deleted. */
 function noFigures(networkId: number): NetworkStatistics {
   const counts = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
   return { networkId, ...counts, firstAvailable: null, lastAllocated: null }
 }
 
-/** Names in a path before what could be an id. */
+/** Fixed paths come before those with an id. */
 export const subnetRoutes: readonly Route[] = [
   listSubnets,
   validateSubnet,

@@ -22,7 +22,7 @@ import { userRoutes } from './users.js'
 
 export const officeSurface: Surface = {
   name: 'office',
-  // All of /api that no longer prefix takes.
+  // Handles every path under /api that is not matched by a longer prefix.
   prefixes: ['/api'],
   tags: [],
   routes: [
@@ -46,7 +46,7 @@ export const officeSurface: Surface = {
   signIn: 'always',
   limits: officeLimits,
   speaksLanguages: true,
-  // Existing things are 422 here, not 409.
+  // This surface reports "already exists" errors as 422, not 409.
   statuses: {
     invalid: 422,
     'user-exists': 422,

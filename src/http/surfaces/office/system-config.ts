@@ -89,7 +89,7 @@ function setOf(body: Change): Settings {
   )
 }
 
-/** Encrypted first, as commands are in logs and backups. */
+/** Encrypts the SMTP password, as commands end up in logs and backups. */
 function sealed(set: Settings, { app }: Call): Settings {
   const { smtpPassword } = set
   if (typeof smtpPassword !== 'string') return set

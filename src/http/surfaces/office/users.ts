@@ -1,4 +1,4 @@
-// /api/users: who may do what. For admins; everybody may look at himself.
+// /api/users: user management. Admins only, except that users may read their own record.
 import { Type } from '@sinclair/typebox'
 import { type OfficeFunction, officePermissions, permits } from '../../../auth/index.js'
 import { type Command, rolePermissions, type User } from '../../../ledger/index.js'
@@ -179,7 +179,7 @@ const readPermissions = defineRoute({
   },
 })
 
-/** The user of the path, at the read level asked for. @throws ApiError 404; as `demand` */
+/** Reads the user in the path at the requested consistency level. @throws ApiError 404, or whatever `demand` throws */
 async function readAsAdminOrSelf(call: Call): Promise<User> {
   const id = userIdOf(call)
   if (id !== callerOf(call).user.id) await demand(call, 'admin')
@@ -207,7 +207,7 @@ function refuseSelf(call: Call, id: number): void {
   throw new ApiError(409, 'own-account', 'Nobody can delete or deactivate himself.')
 }
 
-/** 'view IPs' as JSON names it: view_ips. */
+/** Converts a name to its JSON field, e.g. 'view IPs' to view_ips. */
 function fieldOf(name: OfficeFunction): string {
   return name.toLowerCase().replaceAll(' ', '_')
 }
