@@ -1,4 +1,4 @@
-// The pool of addresses that a path names, and its blocks as a list.
+// Looks up the IP pool named in the path, and lists its blocks.
 import type { Allocation, Network } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import type { InnerListSource } from '../../lists/lists.js'
@@ -22,7 +22,7 @@ export function blocksOf(call: Call, network: Network): Omit<InnerListSource<All
     count: () => reads.blockCount(network.id),
     page: page => reads.blockPage(network.id, page),
     scan: signal => scans.blocks(network.id, signal),
-    // Every block of a pool has one.
+    // Blocks in a pool always have a `blockId`.
     idOf: block => block.blockId ?? 0,
     render: block => Block.text(block, network),
   }

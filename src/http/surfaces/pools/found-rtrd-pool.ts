@@ -1,4 +1,4 @@
-// The pool of route targets or distinguishers that a path names, and its values as a list.
+// Looks up the RT/RD pool named in the path, and lists its values.
 import type { NumberClaim, NumberKind, NumberPool } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import type { InnerListSource } from '../../lists/lists.js'
@@ -19,7 +19,7 @@ export function findRtrdPool(call: Call): NumberPool {
 }
 
 /**
- * The pool's name for a write. An unknown one is left to the ledger, which may know the request by its Idempotency-Key.
+ * The pool name for a write. An unknown name is passed on to the ledger, as the request may be an idempotent retry.
  * @throws Refused when the pool is of another kind
  */
 export async function rtrdNameToWrite(call: Call): Promise<string> {

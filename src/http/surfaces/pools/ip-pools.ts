@@ -73,7 +73,7 @@ const readIpPool = defineRoute({
     const figures = call.app.store.reads.poolFigures(network.id)
     if (figures === null) throw poolNotFound('ip', call.param('name'))
     const head = withAllocations(schemas.IpPool.text(network, figures))
-    // For If-Match only: allocations come and go without a new revision of their pool, so nothing is ever "not modified".
+    // For If-Match only. Allocations do not change the pool's revision, so this route never returns 304.
     const headers = ['ETag', `"${network.revision}"`]
     return answerInnerList(call, {}, { ...blocksOf(call, network), head: () => head }, headers)
   },

@@ -1,4 +1,4 @@
-// The nouns of the pools surface's pools of addresses, and the blocks that they hand out.
+// Request and response schemas for IP pools and their blocks.
 import { type Static, Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -30,7 +30,7 @@ import { timestamp as timeText } from '../../answer/timestamps.js'
 import { time, view } from '../../answer/view.js'
 import { allocationsOf } from './schemas.js'
 
-/** Addresses of a block that are listed one by one. */
+/** Largest block whose addresses are listed individually. */
 export const ADDRESSES_LISTED_MAX = 1024
 
 export const strategy = nameIn(strategies, {
@@ -43,7 +43,7 @@ const nullForIpv6 = Type.String({ nullable: true, description: 'Null for IPv6.' 
 const exactCount = Type.Integer({ description: 'Exact, also beyond 2^53.' })
 const cidrText = Type.String({ minLength: 1, maxLength: 64, examples: ['10.100.0.0/24'] })
 
-/** The pool of a network that has one. */
+/** The network must have a pool. */
 export function facetOf(network: Network): PoolFacet {
   assert(network.pool !== null, `network ${network.id} has a pool`)
   return network.pool
@@ -80,7 +80,7 @@ function strategyIfNotFirst(network: Network): PlacementStrategy | undefined {
   return strategy === 'first' ? undefined : strategy
 }
 
-/** Of an allocation that is a pool's, with the pool's network. */
+/** A block allocated from a pool. The second argument is the pool's network. */
 export const Block = view<Allocation, Network>(
   'Block',
   {

@@ -1,4 +1,4 @@
-// The nouns of the pools surface's pools of route targets and distinguishers, and the values that they hand out.
+// Request and response schemas for route target and route distinguisher pools and their values.
 import { Type } from '@sinclair/typebox'
 import {
   formatNumber,

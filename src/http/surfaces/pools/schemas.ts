@@ -1,4 +1,4 @@
-// What the pools surface's pools of both kinds answer alike.
+// Response schemas and helpers shared by IP pools and RT/RD pools.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { errorFields, strict } from '../../answer/schema-parts.js'
 

@@ -1,4 +1,4 @@
-// GET / for a browser: where to go from here. No script, and nothing from elsewhere.
+// The HTML page of links for GET /. Uses no scripts or external resources.
 import { escaped } from '../../answer/html.js'
 
 const style =

@@ -1,4 +1,4 @@
-// GET / and GET /health: the service in a line, a page for browsers, and the truth about the database.
+// GET / and GET /health: a service summary, a page for browsers, and database health.
 import { Type } from '@sinclair/typebox'
 import { linkedPage } from '../../answer/public-path.js'
 import { strict } from '../../answer/schema-parts.js'
@@ -89,9 +89,9 @@ const health = defineRoute({
     const checks = app.readiness()
     const failed = checks.find(check => check.why !== null)
     const why = failed === undefined ? null : `${failed.name}: ${failed.why}`
-    const isRead = checks.every(check => check.name !== DATABASE_CHECK || check.why === null)
+    const isReadable = checks.every(check => check.name !== DATABASE_CHECK || check.why === null)
     const { status, ...more } = healthOf(why)
-    const database = isRead ? 'connected' : 'disconnected'
+    const database = isReadable ? 'connected' : 'disconnected'
     const body = JSON.stringify({ status, database, ...more })
     return { status: why === null ? 200 : 503, body, headers: retryAfter(why) }
   },

@@ -1,4 +1,4 @@
-// A pool with its allocations as GET shows it, for changes that send it back whole.
+// Rebuilds a pool's GET response, including allocations, for updates that send the whole object back.
 import type { TSchema } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
 import { type InnerListSource, listedText } from '../../lists/lists.js'
@@ -20,7 +20,7 @@ export function shownWithAllocations<Item>(
     read: async (call, { allocations: sent }) => {
       const { pool, allocations } = await find(call)
       if (!Array.isArray(sent)) return JSON.parse(pool)
-      // One more than was sent tells whether the list is complete.
+      // Fetch one more than the client sent, to detect an incomplete list.
       const page = allocations.page({ afterId: 0, limit: sent.length + 1 })
       return JSON.parse(`${withAllocations(pool)}${listedText(page, allocations)}]}`)
     },

@@ -25,7 +25,7 @@ export const poolsSurface: Surface = {
     ...rtrdPoolRoutes,
     ...serviceRoutes,
   ],
-  // Its document knows pools by integers; networks and allocations it leaves to the core surface.
+  // This API's spec uses integer pool ids. Network and allocation ids use the core surface's format.
   spell: { ...spell, pool: (_kind, id) => id },
   signIn: 'as-configured',
   speaksLanguages: false,
