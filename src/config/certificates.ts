@@ -11,12 +11,12 @@ export type CertificatePaths = {
   readonly ca: string | null
 }
 
-/** The texts of those files. */
+/** Contents of the PEM files. */
 export type Certificates = {
   readonly cert: string
   readonly key: string
   readonly ca: string | null
-  /** When the certificate ends, ms. */
+  /** Expiry time of the certificate, in ms since 1970. */
   readonly endsMs: number
 }
 

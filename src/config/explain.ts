@@ -1,4 +1,4 @@
-// The options in force as YAML, for `ipam serve --check`.
+// Prints the effective options as YAML, for `ipam serve --check`.
 import { stringify } from 'yaml'
 import type { OptionValues } from './load.js'
 import { type OptionSpec, optionTable } from './option-table.js'
@@ -10,7 +10,7 @@ import {
   type NodeSpec,
 } from './values.js'
 
-/** The effective configuration as YAML that could be loaded again. Files with secrets are named, never read out. */
+/** The effective configuration as loadable YAML. Secret files appear by path only, never by content. */
 export function describeEffective(values: OptionValues): string {
   const document: Record<string, unknown> = {}
   for (const spec of optionTable as readonly OptionSpec[]) {

@@ -1,4 +1,4 @@
-// The options: from the file, the environment and the command line, checked.
+// Loads and validates options from the file, the environment and the command line.
 export type { CertificatePaths, Certificates } from './certificates.js'
 export { readCertificates } from './certificates.js'
 export { describeEffective } from './explain.js'

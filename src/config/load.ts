@@ -1,4 +1,4 @@
-// From file, environment and flags, in that order, to one checked Config. Every refusal names the option and its source.
+// Merges file, environment and flags (later wins) into a validated Config. Errors name the option and its source.
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import type { CertificatePaths } from './certificates.js'
@@ -35,7 +35,7 @@ export type Config = {
   readonly peerListen: readonly HostPort[]
   readonly join: boolean
   readonly authCore: 'open' | 'required'
-  /** Path; null = none. Read only where there is no user yet. */
+  /** null if not set. The file is used only while no user exists. */
   readonly adminPasswordFile: string | null
   readonly accessTtlMs: number
   readonly keyRotationMs: number
@@ -60,7 +60,7 @@ export type Config = {
   readonly hosts: readonly string[]
   /** Addresses and CIDRs. */
   readonly trustedProxies: readonly string[]
-  /** Without a slash at its end; null = as requests are addressed. */
+  /** Has no trailing slash. If null, the URL is derived from each request. */
   readonly publicUrl: string | null
   readonly reportFontPath: string | null
   readonly limitsEnabled: boolean
@@ -77,12 +77,12 @@ export type Config = {
   readonly queriesPerHour: number
   readonly compareEveryMs: number
   readonly reviewAlertsEveryMs: number
-  /** Before the password of the mail server is sent. */
+  /** Whether TLS is required before the SMTP password is sent. */
   readonly mailTls: 'auto' | 'offered' | 'required'
   readonly alertsLocale: 'en' | 'zh'
   readonly reviewRulesEveryMs: number
   readonly webhooks: {
-    /** Addresses and CIDRs, as `allow`. */
+    /** `deny` and `allow` both hold addresses and CIDRs. */
     readonly deny: readonly string[]
     readonly allow: readonly string[]
     readonly timeoutMs: number
@@ -94,10 +94,9 @@ export type Config = {
   readonly historyRowsMax: number
   readonly idempotencyRetentionMs: number
   readonly idempotencyKeysMax: number
-  /** Contents of the PEM files; null = no TLS. */
-  /** null: clients are served without encryption. */
+  /** null if client connections are unencrypted. */
   readonly httpTls: CertificatePaths | null
-  /** null: so are the other nodes. */
+  /** null if peer connections are unencrypted. */
   readonly peerTls: CertificatePaths | null
 }
 
@@ -111,7 +110,7 @@ export type ConfigSources = {
 /** Checked values by key, before they become a Config; also what `--check` prints. */
 export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
-/** Five health checks of deploy/haproxy.cfg. */
+/** Long enough for five health checks at the interval in deploy/haproxy.cfg. */
 const DRAIN_MS = 500
 const STANDARD_PORT = 8080
 
@@ -131,11 +130,11 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
   }
   const complete = values as OptionValues
   const config = assemble(complete, portOf(sources.environment.PORT))
-  return { config, values: inForce(complete, config) }
+  return { config, values: withDerivedValues(complete, config) }
 }
 
-/** Fills in what follows from other options. */
-function inForce(values: OptionValues, config: Config): OptionValues {
+/** Fills in the values that are derived from other options. */
+function withDerivedValues(values: OptionValues, config: Config): OptionValues {
   const { listen, peerListen, authCore, drainMs } = config
   const peer_listen = peerListen.length === 0 ? null : peerListen
   return { ...values, listen, peer_listen, 'auth.core': authCore, 'http.drain': drainMs }
@@ -213,17 +212,17 @@ function checked(spec: OptionSpec, value: unknown, source: string): unknown {
       if (value === false || value === 'false' || value === '0') return false
       return refuse('true or false')
     case 'addresses':
-      return listed(value).map(text => parseHostPort(text) ?? refuse('HOST:PORT'))
+      return toList(value).map(text => parseHostPort(text) ?? refuse('HOST:PORT'))
     case 'origins':
-      return listed(value).map(
+      return toList(value).map(
         text => parseOrigin(text) ?? refuse('origins such as https://ipam.example.com, or *'),
       )
     case 'names':
-      return listed(value).map(
+      return toList(value).map(
         text => parseHostName(text) ?? refuse('host names such as ipam.example.com'),
       )
     case 'ranges':
-      return listed(value).map(
+      return toList(value).map(
         text => parseRange(text) ?? refuse('addresses or CIDRs such as 10.0.0.5 or 10.0.0.0/24'),
       )
     case 'nodes':
@@ -237,31 +236,34 @@ function checked(spec: OptionSpec, value: unknown, source: string): unknown {
   }
 }
 
-/** A list in the file, or texts with commas between them. */
-function listed(value: unknown): string[] {
+/** Accepts a YAML list or a comma-separated string. */
+function toList(value: unknown): string[] {
   return Array.isArray(value) ? value.map(String) : String(value).split(',')
 }
 
 function within(spec: OptionSpec, value: number, refuse: (wanted: string) => never): number {
   if (spec.min !== undefined && value < spec.min)
-    return refuse(`at least ${written(spec, spec.min)}`)
+    return refuse(`at least ${formatValue(spec, spec.min)}`)
   if (spec.max !== undefined && value > spec.max)
-    return refuse(`at most ${written(spec, spec.max)}`)
+    return refuse(`at most ${formatValue(spec, spec.max)}`)
   return value
 }
 
-/** As it would stand in the file. */
-function written({ type }: OptionSpec, value: number): string {
+/** Formats a value in the syntax of the configuration file. */
+function formatValue({ type }: OptionSpec, value: number): string {
   if (type === 'duration') return formatDuration(value)
   return type === 'bytes' ? formatSize(value) : String(value)
 }
 
-/** PORT is set by hosting platforms; every option of ours comes before it. */
+/** PORT is set by hosting platforms; our own options take precedence over it. */
 function portOf(variable: string | undefined): number {
   return variable === undefined || variable === '' ? STANDARD_PORT : readPort(variable, 'PORT')
 }
 
-/** @param name what the text was given as. @throws ConfigError when it is no port */
+/**
+ * @param name the flag or variable to name in the error
+ * @throws ConfigError if the text is not a valid port
+ */
 export function readPort(text: string, name: string): number {
   const port = parseHostPort(`127.0.0.1:${text}`)?.port
   if (port !== undefined) return port

@@ -1,6 +1,6 @@
-// The nearest known word to a mistyped one, for errors that help.
+// Finds the closest known word to a mistyped one, for "did you mean" hints.
 
-/** @returns the candidate with the least edit distance, or null when none is near (a third of its length). */
+/** @returns the closest candidate, or null if its edit distance exceeds both 2 and a third of its length */
 export function nearest(word: string, candidates: readonly string[]): string | null {
   let best: string | null = null
   let bestDistance = Number.POSITIVE_INFINITY

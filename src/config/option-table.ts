@@ -18,14 +18,14 @@ export type OptionType =
 export type OptionSpec = {
   readonly key: string
   readonly type: OptionType
-  /** As it would stand in the file; null = not set. */
+  /** In the syntax of the configuration file; null if there is no default. */
   readonly default: string | number | boolean | null
-  /** What holds when it is not set, in words. */
+  /** Describes what applies when the option is not set. */
   readonly unset?: string
   readonly oneOf?: readonly string[]
   readonly min?: number
   readonly max?: number
-  /** What it is for, as cluster.example.yaml says it. */
+  /** The description shown in cluster.example.yaml. */
   readonly help: string
 }
 

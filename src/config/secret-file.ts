@@ -4,7 +4,10 @@ import { ConfigError } from './values.js'
 
 const SECRET_CHARACTERS_MIN = 16
 
-/** @param needed whether the node has peers. @throws ConfigError when it then lacks one, or has a weak one */
+/**
+ * @param needed whether the node has peers
+ * @throws ConfigError if the secret is needed but missing, or is unreadable or too short
+ */
 export function readSecret(path: string | null, needed: boolean): string | null {
   if (path === null) {
     if (!needed) return null

@@ -26,7 +26,7 @@ function pathsOf(values: OptionValues, keys: readonly OptionKey[]): (string | nu
   return keys.map(key => values[key] as string | null)
 }
 
-/** @throws ConfigError when a node could not start with them */
+/** @throws ConfigError if the files are unreadable or invalid */
 function usable(paths: CertificatePaths): CertificatePaths {
   readCertificates(paths)
   return paths

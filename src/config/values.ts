@@ -1,4 +1,4 @@
-// How option values are written: durations, sizes, addresses, the list of nodes. Each parser says what it wanted.
+// Parses and formats option values: durations, sizes, addresses and the list of nodes.
 import { isIP } from 'node:net'
 
 export type HostPort = { readonly host: string; readonly port: number }
@@ -8,7 +8,7 @@ export type NodeSpec = {
   readonly apiAddress: string
 }
 
-/** A value that cannot be used: which option, where it came from, what is wrong and what would be right. */
+/** An invalid value. The message names the option, its source, the problem and what was expected. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError'
 }
@@ -74,7 +74,7 @@ export function formatHostPort({ host, port }: HostPort): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
-/** `https://ipam.example.com`, as browsers write it in Origin; `*` = every one. */
+/** An origin as browsers send it, such as `https://ipam.example.com`, or `*` for any origin. */
 export function parseOrigin(text: string): string | null {
   const origin = text.trim()
   if (origin === '*') return origin
@@ -83,13 +83,13 @@ export function parseOrigin(text: string): string | null {
     : null
 }
 
-/** In lower case; null: it is no name, as with a port or a scheme. */
+/** Returns the name in lower case, or null if it is not a bare host name (it has a port or scheme, say). */
 export function parseHostName(text: string): string | null {
   const name = text.trim().toLowerCase()
   return /^[a-z0-9_-]+(?:\.[a-z0-9_-]+)*$/.test(name) ? name : null
 }
 
-/** An address or CIDR of either family, without a zone. @returns null when it is none */
+/** Parses an IPv4 or IPv6 address or CIDR without a zone. Returns null if it is invalid. */
 export function parseRange(text: string): string | null {
   const range = text.trim()
   const [, address = '', length] = /^([^/%]+)(?:\/(\d{1,3}))?$/.exec(range) ?? []

@@ -1,5 +1,5 @@
-// Reviews alerts on the leader: it says where to look, and the ledger decides. In slices with pauses, as there may be
-// a million rows; a new leader starts over.
+// Reviews alerts on the leader: the job proposes candidates and the ledger decides. It scans in batches with pauses, as
+// there may be a million rows. A new leader starts over.
 import type { GatewayView } from '../gateway/index.js'
 import { type Command, ENDS_SOON_MS, REVIEW_SUBJECTS_MAX } from '../ledger/index.js'
 import { type AlertReads, type AlertSubject, subjectsToReview } from './alert-subjects.js'
@@ -17,9 +17,9 @@ export const alertJobDefaults = { lookMs: 1_000 } as const
 
 export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
   readonly gateway: Pick<GatewayView, 'submit'>
-  /** Called each time, as a snapshot may have replaced them. */
+  /** Do not cache: installing a snapshot may replace this object. */
   readonly reads: AlertReads & {
-    /** @param filter open: only those, else all */
+    /** Counts only open alerts if `filter.open` is set, otherwise all alerts. */
     alertCount(filter: { readonly open: boolean }): number
   }
   readonly entryTimeMs: () => number
@@ -30,11 +30,11 @@ const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 /** How long a resolved alert is kept. */
 const KEPT_MS = 90 * DAY_MS
-/** Resolved alerts that one review deletes at most. */
-const FORGOTTEN_AT_ONCE = 100
+/** Maximum number of resolved alerts that one review deletes. */
+const DELETE_BATCH_MAX = 100
 /**
- * Each review checks leases that have come close to their end since the last one. Once an hour it checks all, for
- * those that were changed to end sooner.
+ * A review normally checks only leases that have come close to expiry since the last one. Once an hour it checks all
+ * expiring leases, to catch those that were shortened.
  */
 const ALL_ENDINGS_EVERY_MS = HOUR_MS
 
@@ -63,20 +63,20 @@ export class AlertJob {
     this.#options = options
     this.#dependencies = dependencies
     const { lookMs: everyMs } = options
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#look())
+    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#poll())
   }
 
   close(): void {
     this.#work.close()
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { isLeader, clock } = this.#dependencies
     if (!isLeader()) this.#plan = newPlan()
     if (!this.#work.goesOn || clock.monotonicMs() < this.#plan.reviewAtMs) return
     this.#plan.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
     await this.#review()
-    await this.#forget()
+    await this.#deleteOldAlerts()
   }
 
   async #review(): Promise<void> {
@@ -96,7 +96,7 @@ export class AlertJob {
   }
 
   /** Deletes old alerts once a day, for clusters in which no review finds anything. */
-  async #forget(): Promise<void> {
+  async #deleteOldAlerts(): Promise<void> {
     const { gateway, reads, clock } = this.#dependencies
     const plan = this.#plan
     if (clock.monotonicMs() < plan.forgetAtMs) return
@@ -107,7 +107,7 @@ export class AlertJob {
     while (more && this.#work.goesOn) {
       await submitStep(gateway, reviewOf([], this.#forgetBeforeMs()))
       const left = countResolved()
-      more = resolved - left >= FORGOTTEN_AT_ONCE
+      more = resolved - left >= DELETE_BATCH_MAX
       resolved = left
     }
   }

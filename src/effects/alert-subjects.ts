@@ -18,7 +18,7 @@ export type AlertSubject = { readonly kind: 'network' | 'allocation'; readonly i
 
 type Page = { readonly afterId: number; readonly limit: number }
 
-/** The part of a node's reads that alerts are about. */
+/** The state queries that the alert review needs. */
 export type AlertReads = {
   cluster(): Pick<ClusterIdentity, 'commandVersion'> | null
   network(id: number): Network | null
@@ -38,15 +38,15 @@ export type AlertReads = {
 export type AlertMoment = {
   /** Time stamp that the next entry would get. */
   readonly nowMs: number
-  /** The last review checked leases that end up to here; null: there was none. */
+  /** The last review covered leases expiring up to this time; null to check all of them. */
   readonly endingsSeenToMs: number | null
 }
 
 const PAGE_ROWS = 200
 
 /**
- * Yields once per row checked, so that the caller can pause: null when nothing is to be done. Reads one page at a
- * time. A subject may come more than once.
+ * Yields once per row checked so that the caller can pause; null means the row needs no action. Reads one page at a
+ * time, and may yield a subject more than once.
  */
 export function* subjectsToReview(
   reads: AlertReads,
@@ -57,7 +57,7 @@ export function* subjectsToReview(
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
     yield open.lacks(useOf(reads, network, null))
   for (const claim of endingClaims(reads, moment))
-    yield isRenewedForShort(reads, claim)
+    yield isShortRenewal(reads, claim)
       ? null
       : open.lacks(conditionsOfClaim(claim, moment.nowMs))
   for (const claim of pagesOf(page => reads.conflictPage(page)))
@@ -76,7 +76,7 @@ class OpenAlerts {
     this.#ids[alert.kind].add(subjectOf(alert).id)
   }
 
-  /** Returned if one of these has no alert yet. Out-of-date alerts are found with the open ones. */
+  /** Returns the subject of the first condition without an open alert. `withAlerts` finds the outdated alerts. */
   lacks(conditions: readonly AlertCondition[]): AlertSubject | null {
     const missing = conditions.find(
       condition => !this.#ids[condition.kind].has(subjectOf(condition).id),
@@ -109,8 +109,8 @@ function conditionsAbout(
     return network === null ? [] : useOf(reads, network, alert)
   }
   const claim = reads.allocation(allocationId)
-  const isThere = claim !== null && reads.network(claim.networkId) !== null
-  return isThere ? conditionsOfClaim(claim, nowMs) : []
+  const exists = claim !== null && reads.network(claim.networkId) !== null
+  return exists ? conditionsOfClaim(claim, nowMs) : []
 }
 
 function useOf(
@@ -139,10 +139,10 @@ function* endingClaims(
 }
 
 /**
- * A lease of an hour that is renewed every hour looks long after a week, and always about to end. Its last write was
- * its last renewal. Leases edited in their last week are skipped as well.
+ * Detects short leases that keep being renewed: after a week, an hourly lease looks like a long one about to expire.
+ * The last write counts as the last renewal, so leases edited in their final week are skipped too.
  */
-function isRenewedForShort(reads: AlertReads, { expiresMs, revision }: Allocation): boolean {
+function isShortRenewal(reads: AlertReads, { expiresMs, revision }: Allocation): boolean {
   const writtenMs = reads.revisionTimeMs(revision)
   return writtenMs !== null && expiresMs !== null && expiresMs - writtenMs <= ENDS_SOON_MS
 }

@@ -1,5 +1,5 @@
-// Time, on the leader: records that the whole cluster was off, sets the time to the voters' clocks when they stay far
-// from it, and moves all open ends along.
+// Maintains cluster time on the leader. It records whole-cluster downtime, steps the time to the voters' clocks when
+// they stay far from it, and shifts all pending expiry times to match.
 import type { GatewayView } from '../gateway/index.js'
 import { type ClusterTime, type Command, releaseMs, STANDSTILL_WAIT_MS } from '../ledger/index.js'
 import { deferred, roughDuration } from '../lib/index.js'
@@ -8,18 +8,18 @@ import { attempt, submitStep } from './step.js'
 export type ClockJobOptions = {
   /** Smaller differences are corrected without this job. */
   readonly stepMs: number
-  /** How often it checks, ms. */
+  /** Polling interval, ms. */
   readonly everyMs: number
-  /** How long the clocks must agree before the time is set. */
+  /** How long the clock difference must be stable before the time is stepped. */
   readonly steadyMs: number
 }
 
 export const clockJobDefaults = { everyMs: 1_000, steadyMs: 60_000 } as const
 
-/** The clocks agree while their difference changes by no more than this. */
-const SAME_MS = 30_000
+/** The difference counts as stable while it varies by no more than this. */
+const TOLERANCE_MS = 30_000
 const HISTORY_REST_MS = 7 * 86_400_000
-/** Ends moved by one command, so that apply stays short. */
+/** Expiry times shifted per command, to keep each apply short. */
 const SLICE_ROWS_MAX = 250
 
 /** What the leader knows about time (src/raft/ledger-clock.ts). */
@@ -33,7 +33,7 @@ export type ClockJobDependencies = {
   readonly gateway: Pick<GatewayView, 'submit'>
   /** The term in which this node leads; null while it does not. */
   readonly leadingTerm: () => number | null
-  /** Called after this node began to lead, and possibly at other times. Returns a function that unsubscribes. */
+  /** The listener fires when this node becomes leader, and possibly at other times. Returns an unsubscribe function. */
   readonly onStatus: (listener: () => void) => () => void
   readonly reading: () => ClockReading | null
   /** null before the cluster's first command. */
@@ -50,7 +50,7 @@ export type ClockJobDependencies = {
   readonly log: { warn(fields: object, message: string): void }
 }
 
-/** What this leader has found out since it began to lead. */
+/** State kept for one term of leadership. */
 type Lead = {
   readonly term: number
   readonly sinceMs: number
@@ -58,7 +58,7 @@ type Lead = {
   hasJudged: boolean
   hasToldGate: boolean
   seen: { readonly differenceMs: number; readonly sinceMs: number } | null
-  /** Ends moved since the last `clock.set`, and by how much. */
+  /** How many expiry times were shifted since the last `clock.set`, and by how much. */
   moved: { count: number; readonly byMs: number } | null
 }
 
@@ -87,19 +87,19 @@ export class ClockJob {
     this.#unsubscribe()
   }
 
-  /** Resolves once this node has led and checked the time: later writes have the right one. */
+  /** Resolves once this node has checked the time as leader, so that later writes get a correct timestamp. */
   get begun(): Promise<void> {
     return this.#begun.promise
   }
 
-  /** Whether nothing may end now: ends are being moved, or the state does not know yet that the cluster was off. */
+  /** Whether expiry is suspended because expiry times are being shifted or downtime has not been recorded yet. */
   get holdsEnds(): boolean {
     const { reading, time, clock } = this.#dependencies
     if ((time()?.movingMs ?? 0) !== 0) return true
     const lead = this.#leadNow()
     if (lead === null || lead.hasToldStandstill || (reading()?.standstillMs ?? 0) === 0)
       return false
-    // Some member's program is too old for the command, so this leader waits without it.
+    // If a member is too old for `clock.set`, the leader enforces the waiting period locally.
     return clock.monotonicMs() - lead.sinceMs < STANDSTILL_WAIT_MS
   }
 
@@ -108,9 +108,9 @@ export class ClockJob {
     this.#busy = true
     this.#cancel()
     const { clock, log } = this.#dependencies
-    await attempt(() => this.#look(), log, 'the care for the time was given up and is tried again')
+    await attempt(() => this.#poll(), log, 'the care for the time was given up and is tried again')
     this.#busy = false
-    // Also after a failure: a wrong date is no reason to refuse all requests.
+    // Resolve even after a failure: a wrong date is no reason to refuse all requests.
     if (this.#lead !== null) this.#begun.resolve()
     if (!this.#closed) this.#cancel = clock.after(this.#options.everyMs, () => void this.#run())
   }
@@ -126,18 +126,18 @@ export class ClockJob {
     return this.#lead
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { reading, time } = this.#dependencies
     const lead = this.#leadNow()
     const [read, known] = [reading(), time()]
     if (lead === null || read === null || known === null) return
     if (known.movingMs !== 0) await this.#move(lead)
     else if (read.standstillMs > 0 && !lead.hasToldStandstill)
-      await this.#tellStandstill(lead, known, read.standstillMs)
+      await this.#recordDowntime(lead, known, read.standstillMs)
     else await this.#compare(lead, known, read)
   }
 
-  async #tellStandstill(lead: Lead, { corrections }: ClusterTime, byMs: number): Promise<void> {
+  async #recordDowntime(lead: Lead, { corrections }: ClusterTime, byMs: number): Promise<void> {
     await this.#set(lead, { type: 'clock.set', how: 'standstill', byMs, corrections })
     lead.hasToldStandstill = true
     const { endedCount, timeMs, effectsOff, log } = this.#dependencies
@@ -169,12 +169,12 @@ export class ClockJob {
   #isSteady(lead: Lead, differenceMs: number): boolean {
     const { clock, timeMs, log } = this.#dependencies
     const nowMs = clock.monotonicMs()
-    if (lead.seen === null || Math.abs(differenceMs - lead.seen.differenceMs) > SAME_MS) {
+    if (lead.seen === null || Math.abs(differenceMs - lead.seen.differenceMs) > TOLERANCE_MS) {
       lead.seen = { differenceMs, sinceMs: nowMs }
-      const says = new Date(timeMs() + differenceMs).toISOString().replace(/\.\d+/, '')
+      const clockTime = new Date(timeMs() + differenceMs).toISOString().replace(/\.\d+/, '')
       log.warn(
         { differenceMs: Math.round(differenceMs) },
-        `the clocks say ${says}, ${roughDuration(differenceMs)} ${differenceMs > 0 ? 'ahead of' : 'behind'} this cluster; it follows if that lasts ${roughDuration(this.#options.steadyMs)}, and leases keep the time they have left`,
+        `the clocks say ${clockTime}, ${roughDuration(differenceMs)} ${differenceMs > 0 ? 'ahead of' : 'behind'} this cluster; it follows if that lasts ${roughDuration(this.#options.steadyMs)}, and leases keep the time they have left`,
       )
     }
     return nowMs - lead.seen.sinceMs >= this.#options.steadyMs
@@ -189,7 +189,7 @@ export class ClockJob {
     await this.#move(lead)
   }
 
-  /** Continues until all ends have moved; nothing ends before. */
+  /** Runs until all expiry times are shifted. Nothing expires in the meantime. */
   async #move(lead: Lead): Promise<void> {
     const { gateway, leadingTerm, log } = this.#dependencies
     let more = true
@@ -209,7 +209,7 @@ export class ClockJob {
     )
   }
 
-  /** Ends what was due while the cluster was off, once the clocks have been right for long enough. */
+  /** Lets whatever fell due during downtime expire, once the clocks have been right for long enough. */
   async #settle(time: ClusterTime): Promise<void> {
     const { gateway, effectsOff, timeMs } = this.#dependencies
     const dueMs = releaseMs(time)
@@ -241,7 +241,7 @@ function endsOf(count: number): string {
   return count === 1 ? '1 lease or reservation' : `${count} leases and reservations`
 }
 
-/** For a week after ends were moved, history is limited by its number of rows only: the clocks may have been wrong. */
+/** For a week after expiry times were shifted, history is pruned by row count only, in case the clocks were wrong. */
 export function mayForgetByAge(time: ClusterTime | null, timeMs: number): boolean {
   if (time === null || time.movedMs === null) return true
   return timeMs - time.addedMs - time.movedMs >= HISTORY_REST_MS

@@ -1,5 +1,5 @@
-// Creates the first admin, on the leader. The state shows whose proposal won, so a made-up password is printed once,
-// by one node, even if the answer was lost.
+// Creates the first admin, on the leader. The state shows whose proposal won, so exactly one node prints a generated
+// password, once, even if the response was lost.
 import type { Command, IdentityView } from '../ledger/index.js'
 
 const USERNAME = 'admin'
@@ -7,10 +7,10 @@ const USERNAME = 'admin'
 const EMAIL = 'admin@localhost'
 
 export type FirstAdminDependencies = {
-  /** @throws when the given text cannot be a password; the message says where it came from, not what it is */
+  /** @throws if the configured password is invalid; the message names its source but never its value */
   readonly firstPassword: () => {
     readonly password: string
-    /** It was made up, so nobody knows it yet. */
+    /** The password was generated, so nobody knows it yet. */
     readonly generated: boolean
     /** A full sentence for the log. */
     readonly warning: string | null
@@ -27,7 +27,7 @@ export type FirstAdminDependencies = {
 }
 
 type Proposal = {
-  /** null when somebody knows it already. */
+  /** The generated password; null if the operator supplied one. */
   readonly secret: string | null
   /** Salted, so every proposal is different. */
   readonly hash: string
@@ -38,18 +38,21 @@ export class FirstAdminMaker {
   /** Kept until the state has a user, as the outcome may be unknown for a while. */
   #proposal: Proposal | null = null
   /** What was last logged about an unusable password. */
-  #told = ''
+  #lastLogged = ''
 
   constructor(dependencies: FirstAdminDependencies) {
     this.#dependencies = dependencies
   }
 
-  /** A proposal is out, and its outcome is unknown. */
+  /** Whether a proposal is still awaiting its outcome. */
   get waits(): boolean {
     return this.#proposal !== null
   }
 
-  /** Without a usable password it only logs that, once. @throws what `submit` throws */
+  /**
+   * If there is no usable password, logs that once and does nothing else.
+   * @throws whatever `submit` throws
+   */
   async make(): Promise<void> {
     this.#proposal ??= await this.#propose()
     if (this.#proposal === null) return
@@ -71,21 +74,21 @@ export class FirstAdminMaker {
 
   async #propose(): Promise<Proposal | null> {
     const { hash, log } = this.#dependencies
-    const given = this.#given()
+    const given = this.#readPassword()
     if (given === null) return null
     const { password, generated, warning } = given
     if (warning !== null) log.warn({}, warning)
     return { secret: generated ? password : null, hash: await hash(password) }
   }
 
-  #given(): ReturnType<FirstAdminDependencies['firstPassword']> | null {
+  #readPassword(): ReturnType<FirstAdminDependencies['firstPassword']> | null {
     try {
       return this.#dependencies.firstPassword()
     } catch (error) {
       const reason = (error as Error).message
-      if (reason !== this.#told)
+      if (reason !== this.#lastLogged)
         this.#dependencies.log.error({ reason }, 'nobody can sign in: there is no first admin yet')
-      this.#told = reason
+      this.#lastLogged = reason
       return null
     }
   }

@@ -1,5 +1,5 @@
-// On the leader: makes and replaces the keys that sign logins, makes the first admin, and forgets what has expired.
-// It runs with effects off too: people must be able to sign in to switch them on.
+// On the leader: creates and rotates token signing keys, creates the first admin, and deletes expired records. It also
+// runs with effects off, because someone must be able to sign in to turn them on.
 import type { GatewayView } from '../gateway/index.js'
 import type { Command, IdentityView, Outcome, SigningKey } from '../ledger/index.js'
 import { type FirstAdminDependencies, FirstAdminMaker } from './first-admin-maker.js'
@@ -8,13 +8,13 @@ import { attempt, STEP_TIMEOUT_MS, submitStep } from './step.js'
 export type IdentityJobOptions = {
   /** Polling interval, ms. */
   readonly everyMs: number
-  /** The same while the cluster's first command is awaited, ms. */
+  /** Polling interval while waiting for the cluster's first command, ms. */
   readonly foundingMs: number
-  /** How long a key signs, ms. */
+  /** How long a key is used for signing, ms. */
   readonly rotationMs: number
-  /** How long it verifies after that, ms: longer than a token lives. */
+  /** How long a retired key still verifies tokens, ms. Must exceed the token lifetime. */
   readonly keepMs: number
-  /** Older failed logins are forgotten, ms: longer than they count or lock a name. */
+  /** How long failed logins are kept, ms. Must exceed both the counting window and the lockout. */
   readonly failuresKeptMs: number
 }
 
@@ -24,7 +24,9 @@ export type IdentityJobDependencies = Omit<FirstAdminDependencies, 'submit'> & {
   readonly gateway: Pick<GatewayView, 'submit' | 'read'>
   readonly raft: {
     isLeader(): boolean
-    /** Called after this node began to lead, and possibly at other times. Returns a function that unsubscribes. */
+    /**
+     * The listener fires when this node becomes leader, and possibly at other times. Returns an unsubscribe function.
+     */
     onStatus(listener: () => void): () => void
   }
   /** null before the cluster's first command. */
@@ -34,17 +36,16 @@ export type IdentityJobDependencies = Omit<FirstAdminDependencies, 'submit'> & {
   readonly keys: {
     /** Encrypted if there is a secret. */
     make(): Pick<SigningKey, 'id' | 'secret'>
-    /** Whether nodes with this node's secret can use it. */
+    /** Whether this node's secret can decrypt the key. */
     canOpen(key: SigningKey): boolean
-    /** It is not encrypted, although there is a secret. */
+    /** Whether the key is unencrypted even though a secret is available. */
     isBare(key: SigningKey): boolean
   }
-  /** A value to encrypt again, with the current secret; null: none, or not yet. */
+  /** The next value to re-encrypt with the current secret; null if there is none or it is not possible yet. */
   readonly secretToSeal: () => Command<'secret.seal'> | null
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
 }
 
-/** A task, and how to see that it is due. */
 type Chore = {
   isDue(state: IdentityView): boolean
   do(state: IdentityView): Promise<unknown>
@@ -62,8 +63,8 @@ export class IdentityJob {
   readonly #unsubscribe: () => void
   #cancel: () => void = () => {}
   #busy = false
-  /** It began to lead while a check was running, which may have seen a follower's state. */
-  #isAskedAgain = false
+  /** This node became leader during a check, which may have seen stale follower state. */
+  #needsRecheck = false
   #closed = false
 
   constructor(options: IdentityJobOptions, dependencies: IdentityJobDependencies) {
@@ -74,15 +75,15 @@ export class IdentityJob {
     this.#chores = [
       { isDue: state => this.#keyIsMissing(state), do: state => this.#rotate(state) },
       { isDue: state => state.userCount === 0, do: () => this.#firstAdmin.make() },
-      { isDue: state => state.hasOver(this.#over()), do: () => this.#tidy() },
-      // Last, as it waits while some member's program cannot use encrypted keys.
+      { isDue: state => state.hasOver(this.#cutoffs()), do: () => this.#tidy() },
+      // Runs after the tasks above, because it is blocked while any member is too old for encrypted keys.
       { isDue: state => this.#keyIsDue(state), do: state => this.#rotate(state) },
       { isDue: () => dependencies.secretToSeal() !== null, do: () => this.#seal() },
     ]
     this.#unsubscribe = dependencies.raft.onStatus(() => {
-      if (dependencies.raft.isLeader()) void this.#look()
+      if (dependencies.raft.isLeader()) void this.#poll()
     })
-    void this.#look()
+    void this.#poll()
   }
 
   close(): void {
@@ -91,32 +92,32 @@ export class IdentityJob {
     this.#unsubscribe()
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     if (this.#busy) {
-      this.#isAskedAgain = true
+      this.#needsRecheck = true
       return
     }
     this.#busy = true
-    this.#isAskedAgain = false
+    this.#needsRecheck = false
     this.#cancel()
     const warning = 'a job of identity was given up and is tried again'
     await attempt(() => this.#doWhatIsDue(), this.#dependencies.log, warning)
     this.#busy = false
-    if (!this.#closed) this.#cancel = this.#later()
+    if (!this.#closed) this.#cancel = this.#schedule()
   }
 
-  #later(): () => void {
+  #schedule(): () => void {
     const { raft, state, clock } = this.#dependencies
     const { everyMs, foundingMs } = this.#options
     const isFounding = raft.isLeader() && state() === null
-    const delayMs = this.#isAskedAgain ? 0 : isFounding ? foundingMs : everyMs
-    return clock.after(delayMs, () => void this.#look())
+    const delayMs = this.#needsRecheck ? 0 : isFounding ? foundingMs : everyMs
+    return clock.after(delayMs, () => void this.#poll())
   }
 
-  /** Checks the state here, and again once everything decided so far is applied: a new leader may be behind. */
+  /** Checks local state first, then again after a linearizable read, since a new leader may be behind. */
   async #doWhatIsDue(): Promise<void> {
     const { gateway, raft, state } = this.#dependencies
-    // A leader's state can be read; a node whose state failed does not lead.
+    // The state is safe to read on a leader, since a node whose store has failed does not lead.
     if (!raft.isLeader() && !this.#firstAdmin.waits) return
     const known = state()
     if (known === null) return
@@ -164,15 +165,15 @@ export class IdentityJob {
       await submitStep(gateway, next)
   }
 
-  #over(): { readonly timeMs: number; readonly failuresBeforeMs: number } {
+  #cutoffs(): { readonly timeMs: number; readonly failuresBeforeMs: number } {
     const timeMs = this.#dependencies.entryTimeMs()
     return { timeMs, failuresBeforeMs: Math.max(0, timeMs - this.#options.failuresKeptMs) }
   }
 
-  /** One slice; the next check finds the rest. */
+  /** Deletes one batch; the next check picks up the rest. */
   #tidy(): Promise<Outcome> {
     const { gateway } = this.#dependencies
-    const { failuresBeforeMs } = this.#over()
+    const { failuresBeforeMs } = this.#cutoffs()
     return submitStep(gateway, { type: 'identity.tidy', failuresBeforeMs, rowsMax: TIDY_ROWS_MAX })
   }
 }

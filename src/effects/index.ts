@@ -1,4 +1,4 @@
-// The leader's own jobs: leases, alerts, mail, webhooks, members, time.
+// Background jobs of the leader: leases, alerts, mail, webhooks, membership and time.
 export type { AlertJobDependencies, AlertJobOptions } from './alert-job.js'
 export { AlertJob, alertJobDefaults } from './alert-job.js'
 export type { AlertReads } from './alert-subjects.js'

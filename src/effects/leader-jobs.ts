@@ -1,6 +1,6 @@
-// Ends due leases and holds, continues with deleted pools and tag jobs, prunes history and idempotency keys, and
-// deletes old personal data. Each job first reads a row or two, so the log gets no command that does nothing. If two
-// leaders run a job, the second finds nothing to do.
+// Expires leases and holds, cleans up deleted pools, advances tag jobs, prunes history and idempotency keys, and
+// deletes old personal data. Each job reads a row or two first, to avoid proposing no-ops. If two leaders run the same
+// job, the second finds nothing to do.
 import type { GatewayView } from '../gateway/index.js'
 import {
   type Command,
@@ -36,22 +36,22 @@ export const leaderJobsDefaults = {
 } as const
 
 const DAY_MS = 86_400_000
-/** How long each is kept; shares and jobs from their end on. */
+/** Retention periods. For shares and jobs they start when the share or job ends. */
 const KEPT_MS = {
   notifications: 90 * DAY_MS,
   shares: 30 * DAY_MS,
   deliveries: 30 * DAY_MS,
   jobs: 7 * DAY_MS,
 } as const
-/** Tag jobs that take turns. */
+/** Maximum number of tag jobs served round-robin. */
 const JOBS_IN_TURN = 20
-/** Rows of one command, so that apply stays short. */
+/** Rows per command, to keep each apply short. */
 const SLICE_ROWS_MAX = 250
 
 export type LeaderJobsDependencies = {
   readonly gateway: GatewayView
   readonly isLeader: () => boolean
-  /** True after a restore, until `ipam effects on`: nothing that follows from time is done. */
+  /** True after a restore, until `ipam effects on`. Time-driven work is suspended meanwhile. */
   readonly effectsOff: () => boolean
   /** When the next lease or hold ends, ms since 1970; null when none will. */
   readonly nextDueMs: () => number | null
@@ -70,24 +70,24 @@ export type LeaderJobsDependencies = {
     /** Lets other work run. */
     readonly pause: () => Promise<void>
   }
-  /** How much of each this node's state has. */
+  /** How much history and how many idempotency keys this node currently stores. */
   readonly kept: () => { readonly changes: Kept; readonly idempotency: Kept }
-  /** Absent: it may. After the time was set, history is kept for a while, whatever its dates. */
+  /** Defaults to true. False for a while after the time was stepped, so that history is not pruned by age. */
   readonly mayForgetByAge?: () => boolean
-  /** The time by which things end: the cluster's, without what does not count yet. */
+  /** The time used for expiry: cluster time minus any downtime that has not been counted yet. */
   readonly entryTimeMs: () => number
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }
 }
 
 /** How often all ended allocations are checked, instead of the new ones only. */
-const FORGET_WHOLE_MS = 3_600_000
+const FULL_SCAN_EVERY_MS = 3_600_000
 /** Rows checked per turn, a microsecond or two each. */
-const LOOKED_AT_MAX = 1_000
+const SCAN_ROWS_MAX = 1_000
 
 type TidyBefore = Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>
 
-/** Each job fills in its own half. */
+/** A no-op prune command. Each job overrides only its own fields. */
 const PRUNE_NOTHING = {
   type: 'prune',
   changesBeforeMs: 0,
@@ -101,7 +101,7 @@ export class LeaderJobs {
   readonly #dependencies: LeaderJobsDependencies
   readonly #cancel = new Map<string, () => void>()
   #closed = false
-  /** Below `revision` nothing is left to delete; all were last checked at `wholeMs`. */
+  /** Nothing is left to delete below `revision`. `wholeMs` is the time of the last full scan. */
   #forgotten = { revision: 0, wholeMs: 0 }
 
   constructor(options: LeaderJobsOptions, dependencies: LeaderJobsDependencies) {
@@ -111,7 +111,7 @@ export class LeaderJobs {
     this.#repeat('tag jobs', options.tagEveryMs, () => this.#tag())
     this.#repeat('own things', options.tidyEveryMs, () => this.#tidy())
     this.#repeat('history', options.pruneEveryMs, () => this.#prune('changes', options.history))
-    // Separate, so that a long history does not keep the keys waiting.
+    // A separate job, so that pruning a long history does not delay pruning the keys.
     this.#repeat('idempotency', options.pruneEveryMs, () =>
       this.#prune('idempotency', options.idempotency),
     )
@@ -152,7 +152,7 @@ export class LeaderJobs {
     }
   }
 
-  /** Also with effects off: a person deleted the pool, and its numbers would stay taken. */
+  /** Runs even with effects off: a user deleted the pool, and its numbers would otherwise stay allocated. */
   async #sweep(): Promise<void> {
     if (!this.#dependencies.deletionsWait()) return
     await this.#slices({ type: 'sweep', rowsMax: SLICE_ROWS_MAX })
@@ -179,12 +179,12 @@ export class LeaderJobs {
     const beforeRevision = past.oldestRevision()
     if (effectsOff() || !past.canForget() || beforeRevision <= this.#forgotten.revision) return
     const nowMs = entryTimeMs()
-    // Pools that prefer blocks unused for longest keep some rows; checks now and then whether they still need them.
-    if (nowMs - this.#forgotten.wholeMs > FORGET_WHOLE_MS)
+    // Pools that reuse the least recently used block retain some rows, so rescan everything now and then.
+    if (nowMs - this.#forgotten.wholeMs > FULL_SCAN_EVERY_MS)
       this.#forgotten = { revision: 0, wholeMs: nowMs }
     let range = { fromRevision: this.#forgotten.revision, fromId: 0, beforeRevision }
-    for (let isOver = false; !isOver && this.#goesOn(); ) {
-      const found = past.search(range, LOOKED_AT_MAX)
+    for (let isOver = false; !isOver && this.#isActive(); ) {
+      const found = past.search(range, SCAN_ROWS_MAX)
       range = found.range
       if (found.state === 'under-way') await past.pause()
       else {
@@ -195,15 +195,15 @@ export class LeaderJobs {
         isOver = found.state === 'end' && !(result.type === 'slice' && result.more)
       }
     }
-    if (this.#goesOn()) this.#forgotten = { ...this.#forgotten, revision: beforeRevision }
+    if (this.#isActive()) this.#forgotten = { ...this.#forgotten, revision: beforeRevision }
   }
 
-  /** A slice of each in turn, so that a short one does not wait for a long one. */
+  /** Advances jobs round-robin, one batch each, so that a short job does not wait behind a long one. */
   async #tag(): Promise<void> {
     const { effectsOff, openJobs, gateway } = this.#dependencies
     for (let jobs = openJobs(JOBS_IN_TURN); jobs.length > 0; jobs = openJobs(JOBS_IN_TURN)) {
       for (const { id, outcomes } of jobs) {
-        if (!this.#goesOn() || effectsOff()) return
+        if (!this.#isActive() || effectsOff()) return
         const count = TAGGED_AT_ONCE_MAX
         await submitStep(gateway, { type: 'job.advance', id, from: outcomes.length, count })
       }
@@ -225,14 +225,14 @@ export class LeaderJobs {
     await this.#slices({ type: 'personal.tidy', ...before, rowsMax: SLICE_ROWS_MAX })
   }
 
-  #goesOn(): boolean {
+  #isActive(): boolean {
     return this.#dependencies.isLeader() && !this.#closed
   }
 
   async #slices(command: Command): Promise<void> {
     const { gateway } = this.#dependencies
     let more = true
-    while (more && this.#goesOn()) {
+    while (more && this.#isActive()) {
       const outcome = await gateway.submit(command, stepContext)
       more = outcome.ok && outcome.result.type === 'slice' && outcome.result.more
     }

@@ -1,22 +1,22 @@
-// What jobs share that look for work again and again while this node leads: in slices, between which others have their turn.
+// Shared polling loop for leader jobs. It scans in batches and yields to the event loop between them.
 import { Rounds } from './rounds.js'
 
 export type LeaderWorkDependencies = {
   readonly isLeader: () => boolean
-  /** True after a restore, until `ipam effects on`. Absent: the work does not depend on it. */
+  /** True after a restore, until `ipam effects on`. Omit it for work that runs regardless. */
   readonly effectsOff?: () => boolean
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }
 }
 
 type Options = {
-  /** From the end of one look to the next, ms. */
+  /** Delay between the end of one poll and the start of the next, ms. */
   readonly everyMs: number
-  /** Logged when a look failed; the next one tries again. */
+  /** Logged when a poll fails; the next poll retries. */
   readonly warning: string
 }
 
-/** Rows looked at without a pause: a millisecond or two. */
+/** Rows scanned between pauses, about 1 to 2 ms of work. */
 const SLICE_ROWS = 200
 const PAUSE_MS = 5
 
@@ -24,13 +24,13 @@ export class LeaderWork {
   readonly #dependencies: LeaderWorkDependencies
   readonly #rounds: Rounds
 
-  constructor(options: Options, dependencies: LeaderWorkDependencies, look: () => Promise<void>) {
+  constructor(options: Options, dependencies: LeaderWorkDependencies, poll: () => Promise<void>) {
     this.#dependencies = dependencies
     const { everyMs: pauseMs, warning } = options
-    this.#rounds = new Rounds(dependencies, { pauseMs, warning, work: look })
+    this.#rounds = new Rounds(dependencies, { pauseMs, warning, work: poll })
   }
 
-  /** What is under way ends at its next pause. */
+  /** Work in progress stops at its next pause. */
   close(): void {
     void this.#rounds.close()
   }
@@ -41,16 +41,16 @@ export class LeaderWork {
   }
 
   /**
-   * Submits what is found, at most `max` at once.
-   * @param found null: a row that was looked at in vain
-   * @returns how many; null when it did not come to the end
+   * Submits the items found, in batches of at most `max`.
+   * @param found yields null for each scanned row that needs no action
+   * @returns the number submitted, or null if the scan was interrupted
    */
-  async submitFound<One>(
-    found: Iterable<One | null>,
+  async submitFound<Item>(
+    found: Iterable<Item | null>,
     max: number,
-    submit: (batch: readonly One[]) => Promise<unknown>,
+    submit: (batch: readonly Item[]) => Promise<unknown>,
   ): Promise<number | null> {
-    let batch: One[] = []
+    let batch: Item[] = []
     let [rows, submitted] = [0, 0]
     const submitBatch = async () => {
       submitted += batch.length

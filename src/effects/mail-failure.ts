@@ -1,11 +1,14 @@
-// Whether a failed mail is the server's fault or its own.
+// Classifies a mail failure as a problem with the server or with the message.
 
-/** `refused`: this mail for good, others may go; `server`: it takes nothing now, or is unreachable. */
+/**
+ * `refused`: this mail was rejected permanently, but others may succeed. `server`: the server is unreachable or accepts
+ * no mail right now.
+ */
 export type MailFailure = {
   readonly kind: 'refused' | 'server'
-  /** nodemailer's, such as ECONNECTION or EENVELOPE. */
+  /** nodemailer's error code, such as ECONNECTION or EENVELOPE. */
   readonly code: string
-  /** The server's status; null when it sent none. */
+  /** The SMTP reply code; null if there was no reply. */
   readonly responseCode: number | null
   /** For the log: short and without secrets. */
   readonly reason: string
@@ -17,11 +20,11 @@ const ABOUT_THE_MAIL: readonly string[] = ['EENVELOPE', 'EMESSAGE']
 /** Errors about the login; the server's text may repeat the password. */
 const ABOUT_THE_LOGIN: readonly string[] = ['EAUTH', 'ENOAUTH']
 
-/** @param error what nodemailer rejects with. Status 4yz may be tried again, 5yz not (RFC 5321, 4.2.1) */
+/** Classifies a nodemailer error. 4yz replies are transient and 5yz replies permanent (RFC 5321, 4.2.1). */
 export function failureOf(error: unknown): MailFailure {
-  const { code: thrown, responseCode: said, message = '' } = (error ?? {}) as Partial<SmtpError>
+  const { code: thrown, responseCode: reply, message = '' } = (error ?? {}) as Partial<SmtpError>
   const code = typeof thrown === 'string' ? thrown : 'EUNKNOWN'
-  const responseCode = typeof said === 'number' ? said : null
+  const responseCode = typeof reply === 'number' ? reply : null
   const isTransient = responseCode !== null && responseCode < 500
   const kind = ABOUT_THE_MAIL.includes(code) && !isTransient ? 'refused' : 'server'
   return { kind, code, responseCode, reason: reasonOf(code, message) }

@@ -1,5 +1,5 @@
-// Sends mails about alerts, on the leader, oldest first and one at a time, until a server has taken each and the log
-// says so. If the leader dies in between, the next one sends the mail again with the same Message-ID.
+// Sends alert mails on the leader, oldest first and one at a time, retrying until the server accepts each and that is
+// recorded in the log. If the leader dies in between, the next one resends the mail with the same Message-ID.
 import type { GatewayView } from '../gateway/index.js'
 import type { Alert, Settings } from '../ledger/index.js'
 import { failureOf, type MailFailure } from './mail-failure.js'
@@ -33,9 +33,9 @@ export type MailJobDependencies = {
   /** Decrypts the mail password; null = it was encrypted with another cluster secret. */
   readonly openPassword: (sealed: string) => string | null
   readonly clusterUuid: () => string
-  /** Alerts whose mail waits, oldest first. */
+  /** Alerts with unsent mail, oldest first. */
   readonly alertsToMail: (limit: number) => readonly Alert[]
-  /** As in this node's state; null = it was deleted. */
+  /** Reads from local state; null if the alert was deleted. */
   readonly alert: (id: number) => Alert | null
   readonly openMailer: (server: MailServer) => Mailer
   /** Time stamp that the next entry would get. */
@@ -53,7 +53,7 @@ export type MailJobDependencies = {
   readonly metrics: { sent(): void; failed(): void }
 }
 
-/** A mail that a server has taken. */
+/** A mail that the server has accepted. */
 type Sent = { readonly id: number; readonly number: number }
 
 const UNUSABLE_PASSWORD =
@@ -63,28 +63,28 @@ export class MailJob {
   readonly #options: MailJobOptions
   readonly #dependencies: MailJobDependencies
   readonly #rounds: Rounds
-  readonly #patience: MailPatience
+  readonly #backoff: MailPatience
   readonly #lead: SettledLead
   readonly #abort = new AbortController()
   #mailer: { readonly key: string; readonly mailer: Mailer } | null = null
-  /** Taken by a server, not yet recorded. No other mail is sent before it is. */
+  /** Accepted by the server but not yet recorded. No other mail is sent until it is. */
   #unrecorded: Sent | null = null
-  /** What was last logged about the server; empty = it takes mail. */
-  #told = ''
+  /** The server problem that was last logged; empty while the server accepts mail. */
+  #lastLogged = ''
 
   constructor(options: MailJobOptions, dependencies: MailJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#patience = new MailPatience(dependencies.random)
+    this.#backoff = new MailPatience(dependencies.random)
     this.#lead = new SettledLead(options.settleMs, dependencies)
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
-      work: () => this.#sendWhatWaits(),
+      work: () => this.#sendPending(),
       warning: 'mail about alerts was given up and is tried again',
     })
   }
 
-  /** Starts nothing more; waits for the current mail and its record, up to `stopMs`. */
+  /** Stops sending, and waits up to `stopMs` for the current mail to be sent and recorded. */
   async close(): Promise<void> {
     const underWay = this.#rounds.close()
     const { clock } = this.#dependencies
@@ -94,7 +94,7 @@ export class MailJob {
     this.#mailer?.mailer.close()
   }
 
-  async #sendWhatWaits(): Promise<void> {
+  async #sendPending(): Promise<void> {
     await this.#record()
     if (!(await this.#lead.begins())) return
     for (let next = this.#next(); next !== null; next = this.#next()) {
@@ -109,25 +109,25 @@ export class MailJob {
     if (this.#rounds.isClosed || effectsOff() || this.#lead.term === null) return null
     const route = routeOf(settings(), openPassword)
     if (route === 'unusable-password') {
-      this.#heedRoute(null)
-      this.#tell(route, () => log.warn({}, UNUSABLE_PASSWORD))
+      this.#resetIfChanged(null)
+      this.#logOnce(route, () => log.warn({}, UNUSABLE_PASSWORD))
       return null
     }
-    this.#heedRoute(route)
+    this.#resetIfChanged(route)
     if (route === null) return null
-    // One more than may be skipped.
-    const waiting = alertsToMail(this.#patience.refusedCount + 1)
-    const alert = this.#patience.choose(waiting, clock.monotonicMs())
+    // Fetch one more than the number of mails that may be in backoff.
+    const waiting = alertsToMail(this.#backoff.refusedCount + 1)
+    const alert = this.#backoff.choose(waiting, clock.monotonicMs())
     return alert === null ? null : { alert, route }
   }
 
-  /** The settings changed: forget what was learnt about the old server. */
-  #heedRoute(route: MailRoute | null): void {
+  /** Resets the connection and the backoff if the settings have changed. */
+  #resetIfChanged(route: MailRoute | null): void {
     if (this.#mailer === null || this.#mailer.key === route?.key) return
     this.#mailer.mailer.close()
     this.#mailer = null
-    this.#patience.forget()
-    this.#told = ''
+    this.#backoff.forget()
+    this.#lastLogged = ''
   }
 
   async #send(alert: Alert, route: MailRoute): Promise<void> {
@@ -144,8 +144,8 @@ export class MailJob {
     }
     metrics.sent()
     this.#unrecorded = { id: alert.id, number: alert.mails }
-    this.#patience.taken(alert)
-    this.#tell('', () =>
+    this.#backoff.taken(alert)
+    this.#logOnce('', () =>
       this.#dependencies.log.info(shown(route), 'the mail server takes mail again'),
     )
   }
@@ -163,25 +163,28 @@ export class MailJob {
     const { clock, log } = this.#dependencies
     const { kind, ...why } = failure
     if (kind === 'refused') {
-      const isNew = this.#patience.refused(alert, clock.monotonicMs())
+      const isNew = this.#backoff.refused(alert, clock.monotonicMs())
       const fields = { ...shown(route), alert: alert.id, ...why }
       if (isNew) log.warn(fields, 'the mail server refuses a mail; it is tried again now and then')
       return
     }
-    this.#patience.serverFailed(clock.monotonicMs())
-    this.#tell(`${why.code} ${why.responseCode}`, () =>
+    this.#backoff.serverFailed(clock.monotonicMs())
+    this.#logOnce(`${why.code} ${why.responseCode}`, () =>
       log.warn({ ...shown(route), ...why }, 'the mail server takes no mail; it is tried again'),
     )
   }
 
   /** Logs a change of the server's state, once. */
-  #tell(state: string, say: () => void): void {
-    if (this.#told === state) return
-    this.#told = state
+  #logOnce(state: string, say: () => void): void {
+    if (this.#lastLogged === state) return
+    this.#lastLogged = state
     say()
   }
 
-  /** Also without leading: any node may report what a mail server has taken. @throws GatewayError */
+  /**
+   * Records an accepted mail. Any node may do this, so it works after losing leadership.
+   * @throws GatewayError
+   */
   async #record(): Promise<void> {
     const { gateway, alert } = this.#dependencies
     if (this.#unrecorded === null) return
@@ -189,7 +192,7 @@ export class MailJob {
     const known = alert(id)
     if (known !== null && known.mailed < number)
       await gateway.submit({ type: 'alert.mailed', id, number }, stepContext)
-    // Refused: the alert was deleted.
+    // A refusal only means that the alert was deleted.
     this.#unrecorded = null
   }
 }

@@ -3,11 +3,11 @@ import type { Alert } from '../ledger/index.js'
 
 const SERVER_WAIT_MS = { first: 1_000, max: 5 * 60_000 } as const
 const REFUSED_WAIT_MS = { first: 60_000, max: 24 * 3_600_000 } as const
-/** Half of each wait is random, so that many clusters do not come to one server at once. */
+/** Half of each delay is random, so that clusters sharing a server do not all retry at once. */
 const JITTER = 0.5
 /** After this many refusals in a row the server is to blame, not the mails. */
 const REFUSED_IN_A_ROW_MAX = 10
-/** Refused mails remembered; beyond it the oldest count as new. */
+/** Maximum number of refused mails tracked. The oldest are evicted and then treated as new. */
 const REFUSED_KEPT_MAX = 500
 
 type Wait = { readonly waits: number; readonly untilMs: number }
@@ -66,8 +66,8 @@ export class MailPatience {
   }
 
   /**
-   * Others may still go, unless the server refuses one after another. @returns whether this mail was refused for the
-   * first time
+   * Backs off this mail only, unless the server has refused many in a row.
+   * @returns whether this was the mail's first refusal
    */
   refused(alert: Alert, nowMs: number): boolean {
     const key = keyOf(alert)
@@ -91,7 +91,7 @@ export class MailPatience {
   }
 }
 
-/** When the severity rises, that is another mail. */
+/** Includes the mail number, because each rise in severity triggers a new mail. */
 function keyOf({ id, mails }: Alert): string {
   return `${id}-${mails}`
 }

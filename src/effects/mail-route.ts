@@ -1,4 +1,4 @@
-// Where alert mails go, by the cluster's settings.
+// Derives the server and recipient of alert mails from the cluster's settings.
 import type { Settings } from '../ledger/index.js'
 import type { MailSettings } from './mail-text.js'
 import type { MailServer } from './mail-transport.js'
@@ -30,7 +30,7 @@ export function routeOf(
   }
 }
 
-/** For the log. */
+/** The fields of a route that are safe to log. */
 export function shown({ server: { host, port } }: MailRoute): object {
   return { host, port }
 }

@@ -3,7 +3,6 @@ import type { Alert, AlertKind, AlertSeverity, Settings } from '../ledger/index.
 
 export type MailLocale = 'en' | 'zh'
 
-/** A message for a mail server. */
 export type Mail = {
   readonly from: string
   readonly to: string
@@ -79,7 +78,7 @@ const chinese: Words = {
 
 const words: Readonly<Record<MailLocale, Words>> = { en: english, zh: chinese }
 
-/** The newest mail of the alert, as it is now; earlier ones that still wait are not sent. */
+/** Composes the alert's latest mail from its current state. Earlier unsent mails are superseded. */
 export function composeMail(alert: Alert, context: MailContext): Mail {
   const { settings, clusterUuid, locale, nowMs } = context
   const { id, kind, severity, mails } = alert

@@ -11,34 +11,37 @@ export type MailServer = {
 }
 
 export interface Mailer {
-  /** Resolves when the server has taken it. @throws what nodemailer throws, see failureOf */
+  /**
+   * Resolves when the server has accepted the mail.
+   * @throws nodemailer's errors; see `failureOf`
+   */
   send(mail: Mail, signal: AbortSignal): Promise<void>
   close(): void
 }
 
-/** TLS from the first byte (RFC 8314); on other ports it begins with STARTTLS, where the server offers that. */
+/** The port for implicit TLS (RFC 8314). Other ports use STARTTLS if the server offers it. */
 const IMPLICIT_TLS_PORT = 465
-/** For the name, the connection, the greeting, and each silence after that. */
+/** Applies separately to the DNS lookup, connecting, the greeting and socket inactivity. */
 const TIMEOUT_MS = 10_000
 /** Overall limit, for servers that answer a little at a time. */
 const MAIL_TIMEOUT_MS = 30_000
-/** Alerts come in bursts, so the connection is kept; shorter than servers wait. */
+/** Alerts come in bursts, so the connection is kept open, but for less than a server's idle timeout. */
 const IDLE_MS = 5_000
 
 export type PasswordPolicy = {
   /** Never send the password without TLS. */
   readonly needsTls: boolean
-  /** Called when it was sent without TLS. */
+  /** Called after the password was sent without TLS. */
   readonly onClear: () => void
 }
 
 /** Connects with the first mail, and keeps the connection between mails. */
 export function openMailer(server: MailServer, { needsTls, onClear }: PasswordPolicy): Mailer {
-  let insists = server.user !== null && server.port !== IMPLICIT_TLS_PORT
+  let requireTls = server.user !== null && server.port !== IMPLICIT_TLS_PORT
   let transport: Promise<Transporter> | null = null
   const close = () => void transport?.then(open => open.close())
   const send = async (mail: Mail, signal: AbortSignal): Promise<void> => {
-    transport ??= openTransport(server, insists)
+    transport ??= openTransport(server, requireTls)
     const open = await transport
     await withDeadline(signal, within => open.sendMail(messageOf(mail, within)))
   }
@@ -47,11 +50,11 @@ export function openMailer(server: MailServer, { needsTls, onClear }: PasswordPo
       try {
         await send(mail, signal)
       } catch (error) {
-        if (!insists || signal.aborted || !isWithoutTls(error)) throw error
+        if (!requireTls || signal.aborted || !isWithoutTls(error)) throw error
         if (needsTls) throw Object.assign(new Error(NEEDS_TLS), { code: 'ETLS' })
         close()
         transport = null
-        insists = false
+        requireTls = false
         await send(mail, signal)
         onClear()
       }
@@ -62,7 +65,7 @@ export function openMailer(server: MailServer, { needsTls, onClear }: PasswordPo
 
 const NEEDS_TLS = 'it offers no TLS, and alerts.smtp_tls lets no password go out without'
 
-/** Connected, but without encryption. */
+/** Whether the server was reached but TLS could not be negotiated. */
 function isWithoutTls(error: unknown): boolean {
   const { code, syscall } = (error ?? {}) as { readonly code?: string; readonly syscall?: string }
   return code === 'ETLS' || (code === 'ESOCKET' && syscall === undefined)
@@ -77,7 +80,7 @@ function messageOf({ dateMs, from, to, ...rest }: Mail, signal: AbortSignal): Se
   }
 }
 
-/** Not `AbortSignal.any` with `AbortSignal.timeout`: in Node 20 nothing holds such a timeout. */
+/** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
 async function withDeadline(
   signal: AbortSignal,
   send: (within: AbortSignal) => Promise<unknown>,
@@ -96,7 +99,7 @@ async function withDeadline(
   }
 }
 
-/** @param requireTLS without TLS neither login nor mail is sent */
+/** @param requireTLS if true, neither credentials nor mail are sent without TLS */
 async function openTransport(
   { host, port, user, password }: MailServer,
   requireTLS: boolean,
@@ -105,11 +108,11 @@ async function openTransport(
   const secure = port === IMPLICIT_TLS_PORT
   return createTransport({
     ...{ host, port, secure, requireTLS, pool: true, maxConnections: 1, idleTimeout: IDLE_MS },
-    // The job repeats mails itself, as it knows what was recorded.
+    // The job does its own retries, since it knows what was recorded.
     maxRequeues: 0,
     ...(user === null ? {} : { auth: { user, pass: password ?? '' } }),
-    // Without a password, TLS with any certificate still keeps listeners out, as between mail servers (RFC 7435).
-    // With one it must be the right server.
+    // Without a password, opportunistic TLS with any certificate still stops passive eavesdropping (RFC 7435). With a
+    // password, the server's certificate must be verified.
     tls: { rejectUnauthorized: secure || user !== null },
     ...{ connectionTimeout: TIMEOUT_MS, greetingTimeout: TIMEOUT_MS },
     ...{ dnsTimeout: TIMEOUT_MS, socketTimeout: TIMEOUT_MS },

@@ -1,4 +1,4 @@
-// Compares address book and Raft's configuration, on the leader, and takes the next step.
+// Reconciles the Raft configuration with the address book, one step at a time, on the leader.
 import { describeRisk, type GatewayView } from '../gateway/index.js'
 import type { Member, MemberCommand, Origin } from '../ledger/index.js'
 import { type MemberChange, type MemberStep, type MetNode, nextMemberStep } from './member-steps.js'
@@ -6,9 +6,9 @@ import { type MemberChange, type MemberStep, type MetNode, nextMemberStep } from
 export type MemberJobOptions = {
   /** Polling interval, ms. */
   readonly everyMs: number
-  /** A learner votes once it was close behind at every check for this long, ms. */
+  /** A learner is promoted once it has stayed caught up for this long, ms. */
   readonly stableMs: number
-  /** Entries behind the leader that count as close. */
+  /** Maximum lag, in entries, at which a learner counts as caught up. */
   readonly lagMax: number
 }
 
@@ -65,18 +65,18 @@ const noContext = new Uint8Array(0)
 export class MemberJob {
   readonly #options: MemberJobOptions
   readonly #dependencies: MemberJobDependencies
-  /** Since when each learner has been close behind, monotonic ms. */
-  readonly #closeSince = new Map<number, number>()
+  /** Since when each learner has been caught up, in monotonic ms. */
+  readonly #caughtUpSince = new Map<number, number>()
   #transfersTried = 0
-  /** What was last logged about a step that has to wait. */
-  #heldTold = ''
+  /** The reason last logged for a blocked removal. */
+  #lastLoggedHold = ''
   #cancel: () => void
   #closed = false
 
   constructor(options: MemberJobOptions, dependencies: MemberJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#cancel = this.#later()
+    this.#cancel = this.#schedule()
   }
 
   close(): void {
@@ -84,12 +84,12 @@ export class MemberJob {
     this.#cancel()
   }
 
-  #later(): () => void {
+  #schedule(): () => void {
     const { clock } = this.#dependencies
-    return clock.after(this.#options.everyMs, () => void this.#look())
+    return clock.after(this.#options.everyMs, () => void this.#poll())
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     try {
       const step = this.#next()
       if (step !== null) await this.#take(step)
@@ -97,14 +97,14 @@ export class MemberJob {
       const fields = { error: String(error) }
       this.#dependencies.log.warn(fields, 'a change of members did not succeed and is tried again')
     }
-    if (!this.#closed) this.#cancel = this.#later()
+    if (!this.#closed) this.#cancel = this.#schedule()
   }
 
   #next(): MemberStep | null {
     const { raft, book, met } = this.#dependencies
     const status = raft.status()
     if (status.role !== 'leader') {
-      this.#closeSince.clear()
+      this.#caughtUpSince.clear()
       this.#transfersTried = 0
       return null
     }
@@ -133,11 +133,11 @@ export class MemberJob {
     for (const { nodeId, match, active } of progress) {
       const close = active && match > 0 && lastIndex - match <= lagMax
       if (!close || !membership.learners.includes(nodeId)) {
-        this.#closeSince.delete(nodeId)
+        this.#caughtUpSince.delete(nodeId)
         continue
       }
-      const sinceMs = this.#closeSince.get(nodeId) ?? nowMs
-      this.#closeSince.set(nodeId, sinceMs)
+      const sinceMs = this.#caughtUpSince.get(nodeId) ?? nowMs
+      this.#caughtUpSince.set(nodeId, sinceMs)
       if (nowMs - sinceMs >= stableMs) ready.add(nodeId)
     }
     return ready
@@ -145,7 +145,7 @@ export class MemberJob {
 
   async #take(step: MemberStep): Promise<void> {
     const { raft, clock, log } = this.#dependencies
-    if (step.type !== 'hold') this.#heldTold = ''
+    if (step.type !== 'hold') this.#lastLoggedHold = ''
     switch (step.type) {
       case 'update':
         return this.#submit({ type: 'member.update', nodeId: step.nodeId, set: step.set })
@@ -157,22 +157,22 @@ export class MemberJob {
         return raft.changeMembership(change, clock.monotonicMs() + STEP_TIMEOUT_MS)
       }
       case 'hold':
-        return this.#tellHeld(step.nodeId, describeRisk(step.risk))
+        return this.#logHold(step.nodeId, describeRisk(step.risk))
       case 'transfer': {
         const [target] = step.to.slice(this.#transfersTried % step.to.length)
         this.#transfersTried += 1
         log.info({ target }, 'this node is to leave, and hands leadership over first')
         if (target !== undefined) raft.transferLeadership(target)
-        // How long one transfer is tried.
+        // Give the transfer time to complete before trying again.
         await new Promise<void>(resolve => clock.after(TRANSFER_MS, resolve))
       }
     }
   }
 
-  #tellHeld(nodeId: number, reason: string): void {
-    const told = `${nodeId}: ${reason}`
-    if (told === this.#heldTold) return
-    this.#heldTold = told
+  #logHold(nodeId: number, reason: string): void {
+    const key = `${nodeId}: ${reason}`
+    if (key === this.#lastLoggedHold) return
+    this.#lastLoggedHold = key
     this.#dependencies.log.warn({ nodeId, reason }, 'a removal is held; it can be taken back')
   }
 

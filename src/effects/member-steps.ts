@@ -1,15 +1,15 @@
-// The next step that brings Raft's configuration nearer to the address book, which says what the administrator wants. It
-// depends only on what is applied, so a new leader continues where the old one stopped.
+// Picks the next step that moves the Raft configuration toward the address book, which holds the desired membership. It
+// relies on applied state, so a new leader continues where the old one stopped.
 import { type QuorumRisk, quorumRisk, riskWithout } from '../gateway/index.js'
 import type { Member } from '../ledger/index.js'
 
-/** A node that this one has a link with, as it describes itself. */
+/** A connected node, as it describes itself. */
 export type MetNode = {
   readonly nodeId: number
   readonly dataUuid: string
   readonly raftAddress: string
   readonly apiAddress: string
-  /** Its own configuration has these addresses; otherwise they are only what it listens on. */
+  /** True if the addresses come from its own `nodes` list, false if they are just its listen addresses. */
   readonly named: boolean
 }
 
@@ -22,7 +22,7 @@ export type MembersView = {
   readonly learners: readonly number[]
   /** Heard from within about an election timeout; the leader is among them. */
   readonly active: ReadonlySet<number>
-  /** Learners that have been close behind the leader for long enough. */
+  /** Learners that have been caught up for long enough. */
   readonly ready: ReadonlySet<number>
   readonly met: readonly MetNode[]
   /** How many leadership transfers the leader has tried before removing itself. */
@@ -57,7 +57,7 @@ export function nextMemberStep(view: MembersView): MemberStep | null {
   return forgotten(view) ?? newcomer(view) ?? promotion(view) ?? removal(view)
 }
 
-/** Binds an id to the first data directory met under it; takes over addresses from the node's configuration. */
+/** Binds a node id to the first data directory seen with it, and adopts the addresses the node is configured with. */
 function bookUpdate({ book, met }: MembersView): MemberStep | null {
   for (const node of met) {
     const member = book.find(({ nodeId }) => nodeId === node.nodeId)
@@ -114,14 +114,14 @@ function promotion(view: MembersView): MemberStep | null {
     if (leaving === true || !learners.includes(nodeId)) continue
     const present = met.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
     if (!present || !active.has(nodeId) || !ready.has(nodeId)) continue
-    const goes = [...voters, ...learners].find(id => id === replaces)
-    const after = [...voters.filter(id => id !== goes), nodeId]
+    const removedId = [...voters, ...learners].find(id => id === replaces)
+    const after = [...voters.filter(id => id !== removedId), nodeId]
     if (quorumRisk(after, id => active.has(id)) !== null) continue
     const promoted: MemberChange = { type: 'voter', nodeId }
-    if (goes === undefined) return { type: 'change', changes: [promoted] }
-    const handOver = goes === view.nodeId ? transfer(view) : null
+    if (removedId === undefined) return { type: 'change', changes: [promoted] }
+    const handOver = removedId === view.nodeId ? transfer(view) : null
     if (handOver !== null) return handOver
-    return { type: 'change', changes: [promoted, { type: 'remove', nodeId: goes }] }
+    return { type: 'change', changes: [promoted, { type: 'remove', nodeId: removedId }] }
   }
   return null
 }
@@ -135,14 +135,14 @@ function removal(view: MembersView): MemberStep | null {
   )
   // A node can be in Raft but not in the book if a leader added it before applying the cancellation.
   const stray = [...voters, ...learners].find(id => !book.some(({ nodeId }) => nodeId === id))
-  const goes = leaving?.nodeId ?? stray
-  if (goes === undefined || book.length === 0) return null
-  if (voters.every(id => id === goes)) return null
+  const removedId = leaving?.nodeId ?? stray
+  if (removedId === undefined || book.length === 0) return null
+  if (voters.every(id => id === removedId)) return null
   // Voters may have failed since the removal was requested.
-  const risk = leaving?.forced === true ? null : riskWithout(goes, voters, id => active.has(id))
-  if (risk !== null) return { type: 'hold', nodeId: goes, risk }
-  const handOver = goes === self ? transfer(view) : null
-  return handOver ?? { type: 'change', changes: [{ type: 'remove', nodeId: goes }] }
+  const risk = leaving?.forced === true ? null : riskWithout(removedId, voters, id => active.has(id))
+  if (risk !== null) return { type: 'hold', nodeId: removedId, risk }
+  const handOver = removedId === self ? transfer(view) : null
+  return handOver ?? { type: 'change', changes: [{ type: 'remove', nodeId: removedId }] }
 }
 
 function transfer({ nodeId: self, book, voters, active, transfersTried }: MembersView) {

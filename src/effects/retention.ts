@@ -1,23 +1,23 @@
-// How much history and how many idempotency keys are kept: when pruning begins, and where it stops.
+// Retention of history and idempotency keys: the thresholds at which pruning starts and stops.
 
-/** At most so many, and none that is older. */
+/** Maximum age and maximum row count. */
 export type Retention = { readonly keptMs: number; readonly rowsMax: number }
 
-/** What there is. `oldestMs`: entry time of the oldest; null when there is none. */
+/** What is currently stored. `oldestMs` is the entry time of the oldest row, or null if there are no rows. */
 export type Kept = { readonly count: number; readonly oldestMs: number | null }
 
-/** Pruning begins 1/100 above where it stops, so that it does not accompany every write. */
+/** Pruning starts 1% above the level at which it stops, so that it does not run after every write. */
 const SLACK_PARTS = 100
 const SLACK_MS_MAX = 3_600_000
 
-/** Nothing goes before its time, and the limit is exceeded at most until the next check. */
+/** Whether pruning is due. Rows never age out early, and the row limit is exceeded only until the next check. */
 export function isOver({ count, oldestMs }: Kept, retention: Retention, nowMs: number): boolean {
   const { keptMs, rowsMax } = retention
   const slackMs = Math.min(SLACK_MS_MAX, keptMs / SLACK_PARTS)
   return count > rowsMax || (oldestMs !== null && oldestMs < nowMs - keptMs - slackMs)
 }
 
-/** Everything older than `beforeMs` goes, and at most `rowsMax` of the rest stay. */
+/** The pruning target: delete everything older than `beforeMs` and keep at most `rowsMax` of the rest. */
 export function prunedTo(
   { keptMs, rowsMax }: Retention,
   nowMs: number,

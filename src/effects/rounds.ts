@@ -1,50 +1,50 @@
-// Work that is done again and again, with a pause from the end of one round to the start of the next.
+// Runs a task repeatedly, with a fixed delay between the end of one round and the start of the next.
 import { attempt } from './step.js'
 
-type Surroundings = {
+type Dependencies = {
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }
 }
 
 export type RoundsOptions = {
   readonly pauseMs: number
-  /** What fails is tried again in the next round. */
+  /** If it fails, the next round retries. */
   readonly work: () => Promise<unknown>
-  /** Logged then. */
+  /** Logged when `work` fails. */
   readonly warning: string
 }
 
 export class Rounds {
-  readonly #surroundings: Surroundings
+  readonly #dependencies: Dependencies
   readonly #options: RoundsOptions
   #cancel: () => void = () => {}
   #underWay: Promise<void> = Promise.resolve()
   #isClosed = false
 
-  constructor(surroundings: Surroundings, options: RoundsOptions) {
-    this.#surroundings = surroundings
+  constructor(dependencies: Dependencies, options: RoundsOptions) {
+    this.#dependencies = dependencies
     this.#options = options
-    this.#later()
+    this.#schedule()
   }
 
-  /** Long work looks here now and then. */
+  /** Long-running work should check this periodically. */
   get isClosed(): boolean {
     return this.#isClosed
   }
 
-  /** Begins no further round. @returns when the current one has ended */
+  /** Stops scheduling rounds. Resolves when the current round has ended. */
   close(): Promise<void> {
     this.#isClosed = true
     this.#cancel()
     return this.#underWay
   }
 
-  #later(): void {
+  #schedule(): void {
     if (this.#isClosed) return
-    const { clock, log } = this.#surroundings
+    const { clock, log } = this.#dependencies
     const { pauseMs, work, warning } = this.#options
     this.#cancel = clock.after(pauseMs, () => {
-      this.#underWay = attempt(work, log, warning).finally(() => this.#later())
+      this.#underWay = attempt(work, log, warning).finally(() => this.#schedule())
     })
   }
 }

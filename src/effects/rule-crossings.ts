@@ -1,5 +1,5 @@
-// Finds notification rules whose threshold was reached or left. The ledger decides by the same functions, so a quiet
-// cluster writes nothing to its log.
+// Finds notification rules whose threshold was crossed in either direction. It uses the same functions as the ledger,
+// so an idle cluster writes nothing to its log.
 import {
   type Country,
   type Crossing,
@@ -10,7 +10,7 @@ import {
   watches,
 } from '../ledger/index.js'
 
-/** The part of a node's reads that rules are about. */
+/** The state queries that the rule review needs. */
 export type RuleReads = {
   readonly personal: {
     activeRules(page: {
@@ -28,7 +28,7 @@ export type RuleReads = {
 }
 
 type Kind = Crossing['resourceType']
-/** A rule, and the resources it has reported that were not checked yet. */
+/** A rule, and the resources it has already fired for that this scan has not visited yet. */
 type Watching = {
   readonly rule: NotificationRule
   readonly told: Readonly<Record<Kind, Set<number>>>
@@ -39,8 +39,9 @@ const PAGE_ROWS = 200
 const WHOLE = 10_000
 
 /**
- * Yields once per row checked, so that the caller can pause: null when nothing is to be done. Goes over the regions
- * once, not once per rule. @param hasUser whether a rule's user still exists
+ * Yields once per row checked so that the caller can pause; null means the row needs no action. Scans the regions once
+ * in total, not once per rule.
+ * @param hasUser whether a rule's user still exists
  */
 export function* crossingsToReview(
   reads: RuleReads,
@@ -51,8 +52,8 @@ export function* crossingsToReview(
     if (hasUser(rule.userId)) watching.push(watchingOf(rule, reads))
     yield null
   }
-  yield* look(watching, 'country', countryUse(reads, watching))
-  yield* look(watching, 'region', regionUse(reads, watching))
+  yield* scan(watching, 'country', countryUse(reads, watching))
+  yield* scan(watching, 'region', regionUse(reads, watching))
   for (const { rule, told } of watching) {
     for (const id of told.country) yield crossingOf(rule, 'country', id)
     for (const id of told.region) yield crossingOf(rule, 'region', id)
@@ -75,8 +76,8 @@ function watchingOf(rule: NotificationRule, { personal }: RuleReads): Watching {
   return { rule, told }
 }
 
-/** Removes what a rule still watches from what it has reported; the rest is gone or no longer watched. */
-function* look(
+/** Removes each visited resource from `told`. Whatever remains was deleted or is no longer watched. */
+function* scan(
   watching: readonly Watching[],
   kind: Kind,
   uses: Iterable<Use>,
@@ -86,8 +87,8 @@ function* look(
     let found = false
     for (const { rule, told } of ofKind) {
       if (!watches(rule, kind, id)) continue
-      const wasTold = told[kind].delete(id)
-      if (isCrossed(rule, utilization) === wasTold) continue
+      const wasNotified = told[kind].delete(id)
+      if (isCrossed(rule, utilization) === wasNotified) continue
       found = true
       yield crossingOf(rule, kind, id)
     }
@@ -107,7 +108,7 @@ function* countryUse({ regions }: RuleReads, watching: readonly Watching[]): Gen
   }
 }
 
-/** Of all regions, or of those that rules name where every one names some. */
+/** Utilization of all regions, or only of the listed ones if every rule lists its regions. */
 function* regionUse({ regions }: RuleReads, watching: readonly Watching[]): Generator<Use, void> {
   const rules = watching.map(({ rule }) => rule).filter(rule => wantsKind(rule, 'region'))
   if (rules.length === 0) return
@@ -123,7 +124,7 @@ function* idsOf(networks: Iterable<Network>): Generator<number, void> {
   for (const { id } of networks) yield id
 }
 
-/** In hundredths of a percent, rounded down, as the ledger has it. */
+/** In hundredths of a percent, rounded down as in the ledger. */
 function utilizationOf(allocated: number, regions: number): number {
   return regions === 0 ? 0 : Math.floor((WHOLE * allocated) / (HOSTS_OF_REGION * regions))
 }

@@ -1,4 +1,5 @@
-// Reviews notification rules on the leader: it says where to look, and the ledger decides. There may be tens of thousands of regions.
+// Reviews notification rules on the leader: the job proposes candidates and the ledger decides. There may be tens of
+// thousands of regions.
 import type { GatewayView } from '../gateway/index.js'
 import { CROSSINGS_OF_REVIEW_MAX } from '../ledger/index.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
@@ -13,7 +14,7 @@ export type RuleJobOptions = {
 export type RuleJobDependencies = Required<LeaderWorkDependencies> & {
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly appliedIndex: () => number
-  /** Called each time, as a snapshot may have replaced them. */
+  /** Do not cache: installing a snapshot may replace this object. */
   readonly reads: RuleReads
   readonly hasUser: (id: number) => boolean
 }

@@ -1,5 +1,5 @@
-// Whether a leader may send things out of the cluster: the one before it has had time to record what it sent, and
-// that is applied here.
+// Holds back a new leader's external deliveries until its predecessor has had time to record what it sent, and those
+// records are applied locally.
 import type { GatewayView } from '../gateway/index.js'
 import { STEP_TIMEOUT_MS } from './step.js'
 
@@ -21,7 +21,10 @@ export class SettledLead {
     this.#dependencies = dependencies
   }
 
-  /** Whether this node leads and may start; ask before each piece of work. @throws GatewayError */
+  /**
+   * Whether this node leads and may start sending. Call it before each unit of work.
+   * @throws GatewayError
+   */
   async begins(): Promise<boolean> {
     const { gateway, leadingTerm, clock } = this.#dependencies
     const term = leadingTerm()

@@ -1,5 +1,5 @@
-// Compares the nodes' states: the leader asks all for their hash at one index. A node that differs from a majority is
-// told; without a majority it is only logged.
+// Detects state divergence: the leader asks every node for its state hash at one index. A node that differs from the
+// majority is notified. If no majority agrees, the mismatch is only logged.
 import { Packr } from 'msgpackr'
 
 export type StateComparisonOptions = {
@@ -7,7 +7,7 @@ export type StateComparisonOptions = {
   /** Schema of the state file: hashes of different schemas cannot be compared. */
   readonly schema: number
   readonly everyMs: number
-  /** Nodes that answer later are left out this time. */
+  /** Response timeout. Slower nodes are left out of the round. */
   readonly answerMs: number
 }
 
@@ -42,7 +42,7 @@ export type StateComparisonDependencies = {
 }
 
 const packr = new Packr({ useRecords: false })
-/** Type of a frame; the gateway's count from 1. */
+/** Frame types. The gateway uses the lower numbers, starting at 1. */
 const ASK = 10
 const ANSWER = 11
 const VERDICT = 12
@@ -51,7 +51,7 @@ type Round = {
   readonly index: number
   readonly asked: readonly number[]
   readonly voters: number
-  /** Node id → schema and hash; null = it has none. */
+  /** Node id → `schema:hash`, or null if the node could not provide one. */
   readonly answers: Map<number, string | null>
   readonly end: () => void
 }
@@ -69,7 +69,7 @@ export class StateComparison {
     this.#cancel = this.#schedule()
   }
 
-  /** @returns false when the frame is something else */
+  /** @returns false if the frame is for another module */
   onFrame(from: number, bytes: Uint8Array): boolean {
     const frame = decode(bytes)
     if (frame === null) return false
@@ -94,8 +94,8 @@ export class StateComparison {
   }
 
   /**
-   * Asks for the end of the leader's log: links keep the order, so no node can have applied more when the question
-   * arrives.
+   * Requests hashes at the leader's last log index. Links preserve order, so no node can have applied past that index
+   * when the request arrives.
    */
   #begin(): void {
     const { raft, clock } = this.#dependencies
@@ -105,7 +105,7 @@ export class StateComparison {
     const asked = [...voters, ...learners]
     if (asked.length < 2) return
     const { answerMs, everyMs } = this.#options
-    // Lost questions and answers are made up for by the next round.
+    // Lost requests and responses are not retried; the next round covers them.
     const end = clock.after(Math.min(answerMs, everyMs), () => this.#judge())
     this.#round = { index, asked, voters: voters.length, answers: new Map(), end }
     const frame = packr.pack([ASK, index, null])
@@ -148,7 +148,7 @@ export class StateComparison {
     if (nodes.flat().length < 2) return
     const { index } = round
     const diverged = divergedFrom(groups, round.voters)
-    if (differ(groups)) this.#tell(index, groups, diverged)
+    if (differ(groups)) this.#logMismatch(index, groups, diverged)
     const { raft } = this.#dependencies
     const verdict = packr.pack([VERDICT, index, diverged])
     for (const nodeId of nodes.flat())
@@ -156,7 +156,7 @@ export class StateComparison {
     this.#onVerdict(this.#options.nodeId, index, diverged)
   }
 
-  #tell(index: number, groups: ReadonlyMap<string, readonly number[]>, diverged: number[]): void {
+  #logMismatch(index: number, groups: ReadonlyMap<string, readonly number[]>, diverged: number[]): void {
     const { log, metrics } = this.#dependencies
     metrics.mismatch()
     const hashes = Object.fromEntries(
@@ -193,7 +193,7 @@ function divergedFrom(groups: ReadonlyMap<string, readonly number[]>, voters: nu
   return others.flatMap(([, group]) => group)
 }
 
-/** During an upgrade the nodes have two schemas, which is no difference. */
+/** Compares hashes within each schema only, since nodes have different schemas during an upgrade. */
 function differ(groups: ReadonlyMap<string, readonly number[]>): boolean {
   return new Set([...groups.keys()].map(schemaOf)).size < groups.size
 }
@@ -202,7 +202,7 @@ function schemaOf(hash: string): string {
   return hash.slice(0, hash.indexOf(':'))
 }
 
-/** As a clause. */
+/** A clause for use inside a longer message. */
 export function divergedReason(index: number): string {
   return `the state of this node differs from that of the majority at entry ${index}`
 }

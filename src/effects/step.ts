@@ -1,4 +1,4 @@
-// Proposes one command for a job, and handles work that cannot continue now.
+// Helpers for jobs to propose a command and to handle failures.
 import { GatewayError, type GatewayView, type SubmitContext } from '../gateway/index.js'
 import type { Command, Origin, Outcome } from '../ledger/index.js'
 
@@ -19,7 +19,7 @@ export async function submitStep(
   throw new Error(`${command.type} was refused: ${JSON.stringify(outcome.refusal)}`)
 }
 
-/** Runs work; what fails is left for the next check. Logs `warning` unless the cluster was merely busy. */
+/** Runs `work`, leaving retries to the next check. Logs `warning` for any error except a GatewayError. */
 export async function attempt(
   work: () => Promise<unknown>,
   log: { warn(fields: object, message: string): void },
@@ -28,7 +28,7 @@ export async function attempt(
   try {
     await work()
   } catch (error) {
-    // No leader, or a member with an old program: nothing that a person must do.
+    // Typically there is no leader or a member runs an old version. Neither needs an operator.
     if (error instanceof GatewayError) return
     log.warn({ error: String(error) }, warning)
   }

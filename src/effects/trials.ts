@@ -1,4 +1,4 @@
-// What somebody sends to see whether it arrives: to a webhook, or as a mail. By the node that is asked, at once, and once.
+// Sends test webhooks and test mails. The node that gets the request sends them immediately, without retries.
 import type { Settings, Webhook } from '../ledger/index.js'
 import { programVersion } from '../lib/index.js'
 import { failureOf } from './mail-failure.js'
@@ -9,7 +9,7 @@ import { headersOf } from './webhooks/webhook-body.js'
 import type { WebhookTransport } from './webhooks/webhook-transport.js'
 
 export type TrialsDependencies = {
-  /** Of what is sealed; null = it was sealed with another cluster secret. */
+  /** Decrypts a sealed value; null if it was sealed with another cluster secret. */
   readonly openSecret: (sealed: string) => string | null
   readonly openPassword: (sealed: string) => string | null
   readonly openTransport: () => WebhookTransport
@@ -21,10 +21,10 @@ export type TrialsDependencies = {
 }
 
 export type TriedWebhook = {
-  /** null: there was no answer. */
+  /** null if there was no response. */
   readonly statusCode: number | null
   readonly responseMs: number | null
-  /** A clause; null = it was taken. */
+  /** The failure reason as a clause; null on success. */
   readonly error: string | null
 }
 
@@ -39,7 +39,10 @@ export class Trials {
     this.#dependencies = dependencies
   }
 
-  /** Signed as events are, under the name `test`. @throws only when `signal` was aborted */
+  /**
+   * Sends a `test` event, signed like a real one.
+   * @throws only if `signal` is aborted
+   */
   async webhook(
     { url, secret: sealed }: Pick<Webhook, 'url' | 'secret'>,
     signal: AbortSignal,
@@ -61,7 +64,10 @@ export class Trials {
     }
   }
 
-  /** To where alerts go. @returns why it did not go out, as a clause; null = the server has taken it */
+  /**
+   * Mails the alert recipient.
+   * @returns the failure reason as a clause, or null if the server accepted the mail
+   */
   async mail(signal: AbortSignal): Promise<string | null> {
     const { settings, openPassword, openMailer, timeMs, uuid } = this.#dependencies
     const route = routeOf(settings(), openPassword)

@@ -2,9 +2,9 @@
 // outcome by applying it.
 import { FRAME_LIST_MAX, isCount, isCounts, packr, unpackFrame } from './frame-fields.js'
 
-/** Commands in one frame, so that a burst after an election stays bounded. */
+/** Maximum commands per frame, to bound the burst after an election. */
 export const FORWARD_COMMANDS_MAX = FRAME_LIST_MAX
-/** Bytes of commands in one frame, far below the link's limit; a larger command travels alone. */
+/** Maximum command bytes per frame, far below the link's limit. A larger command gets its own frame. */
 export const FORWARD_BYTES_MAX = 1 << 20
 
 const FORWARD = 1
@@ -51,7 +51,7 @@ export function frameParts<C extends ForwardedCommand>(commands: readonly C[]): 
   return parts
 }
 
-/** `start` is the sender's session: an answer to an earlier start of it is ignored. */
+/** `start` identifies the forwarding node's session, so that it can ignore replies meant for an earlier run. */
 export function encodeForwardFrame(frame: ForwardFrame): Uint8Array {
   return frame.type === 'forward'
     ? packr.pack([
@@ -63,7 +63,7 @@ export function encodeForwardFrame(frame: ForwardFrame): Uint8Array {
     : packr.pack([REFUSED, frame.start, frame.reason, frame.sequences])
 }
 
-/** @returns null when the bytes are no such frame. */
+/** @returns null if the bytes are not a valid forward or refusal frame */
 export function decodeForwardFrame(bytes: Uint8Array): ForwardFrame | null {
   const fields = unpackFrame(bytes)
   if (fields === null) return null

@@ -4,10 +4,10 @@ import { Packr } from 'msgpackr'
 /** Plain arrays only: a frame never depends on the one before. */
 export const packr = new Packr({ useRecords: false })
 
-/** Items in a list of a frame. */
+/** Maximum length of a list in a frame. */
 export const FRAME_LIST_MAX = 1024
 
-/** The fields of a frame; null when the bytes are none. */
+/** Returns the frame's fields, or null if the bytes are not a valid frame. */
 export function unpackFrame(bytes: Uint8Array): readonly unknown[] | null {
   try {
     const value: unknown = packr.unpack(bytes)

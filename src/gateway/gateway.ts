@@ -1,5 +1,5 @@
-// The way in for commands and reads. A command is named by (session, sequence) and sent to whoever leads until this
-// node applies it; the ledger applies it once. So a client can read its own write here at any level.
+// Entry point for commands and reads. A command, identified by (session, sequence), is resent to the current leader
+// until this node applies it; the ledger deduplicates. So clients of this node read their own writes at any level.
 import type { Command, Outcome, Request } from '../ledger/index.js'
 import { COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
 import {
@@ -37,13 +37,13 @@ import {
 
 export type GatewayOptions = {
   readonly nodeId: NodeId
-  /** How often this node's daemon has started: the session of its commands. */
+  /** This node's start count, used as the session number of its commands. */
   readonly sessionStart: number
-  /** Commands waiting for an outcome; beyond it `overloaded`. */
+  /** Maximum pending commands; further ones fail with `overloaded`. */
   readonly pendingMax: number
   /** A command without an outcome is sent again after this long, then twice as long, and so on. */
   readonly resendMs: number
-  /** How often deadlines and repeats are checked. */
+  /** How often deadlines and resends are checked. */
   readonly sweepMs: number
 }
 
@@ -54,11 +54,11 @@ export type GatewayDependencies = Pick<MemberFactsDependencies, 'machine'> & {
   readonly store: StoreView
   readonly clock: Clock
   readonly log: Log
-  /** Highest version of a command that every member can apply, asked on the leader. Default: this program's. */
+  /** Highest command version that every member can apply. Called on the leader; defaults to this build's version. */
   readonly versionLimit?: () => number
   /**
-   * The log has a command of this node that this process did not send: its count of starts went back with its disk,
-   * and it would get old answers for new commands.
+   * Called if the log holds a command from this node that this process did not send. That means the start count was
+   * rolled back with the disk, so new commands would get the outcomes of old ones.
    */
   readonly onForgottenStart?: (start: number) => void
 }
@@ -73,7 +73,7 @@ export class Gateway implements GatewayView {
   readonly memberFacts: GatewayView['memberFacts']
   readonly #facts: MemberFacts
   readonly #unsubscribe: (() => void)[]
-  /** Commands that go to the leader in this turn's frame, if they still wait by then. */
+  /** Commands to forward to the leader at the end of this turn, if they are still pending. */
   readonly #outbox = new Set<PendingCommand>()
   #nextSequence = 1
   #availability: Availability = null
@@ -114,7 +114,7 @@ export class Gateway implements GatewayView {
     const deadlineMs = this.#dependencies.clock.monotonicMs() + context.timeoutMs
     const bytes = encodeRequest(request)
     const pending = this.#pending.add(sequence, { bytes, version, deadlineMs })
-    this.#hand(pending)
+    this.#dispatch(pending)
     return pending.answer.promise
   }
 
@@ -153,13 +153,11 @@ export class Gateway implements GatewayView {
     }
   }
 
-  /**
-   * null = takes requests. Requests already taken continue, except on a removed node, which gets no more of the log.
-   */
+  /** Pass null to accept requests. Pending ones continue unless the node was removed or has diverged. */
   setAvailability(availability: Availability): void {
     this.#availability = availability
     if (availability === 'removed' || availability === 'diverged')
-      this.#giveUp(availability, availabilityMessage[availability])
+      this.#rejectAll(availability, availabilityMessage[availability])
   }
 
   /** Commands waiting for an outcome. */
@@ -167,17 +165,17 @@ export class Gateway implements GatewayView {
     return this.#pending.size
   }
 
-  /** Answers everything that waits: unknown if it was ever sent. */
+  /** Rejects all pending commands. The outcome is `unknown` for any that may have reached a leader. */
   close(): void {
     this.#availability = 'stopping'
     this.#cancelSweep()
     this.#outbox.clear()
     this.#views.close()
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
-    this.#giveUp('stopping', availabilityMessage.stopping)
+    this.#rejectAll('stopping', availabilityMessage.stopping)
   }
 
-  #giveUp(code: 'stopping' | 'removed' | 'diverged', message: string): void {
+  #rejectAll(code: 'stopping' | 'removed' | 'diverged', message: string): void {
     for (const command of [...this.#pending.all()])
       this.#pending.reject(command, unanswered(code, command, message))
   }
@@ -188,8 +186,8 @@ export class Gateway implements GatewayView {
   }
 
   /**
-   * A follower applies only what is on its own disk, so while that hangs, requests are refused. A leader still takes
-   * them: it goes on leading only if no other node can, and may recover.
+   * A follower applies only what is on its own disk, so it refuses requests while the disk is stalled. A leader still
+   * accepts them: it keeps leading only if no other node can, and its disk may recover.
    */
   #assertApplies(): void {
     const { raft } = this.#dependencies
@@ -199,8 +197,8 @@ export class Gateway implements GatewayView {
   }
 
   /**
-   * The index that must be applied here before an answer. With `freshness`, a node that has heard of no leader since
-   * its start waits for one.
+   * The index that must be applied locally before the read is served. With `freshness`, a node that has not heard from
+   * a leader since startup waits for one.
    */
   async #indexOfLevel(context: ReadContext, deadlineMs: number): Promise<number> {
     const { level, freshnessMs } = context
@@ -216,8 +214,8 @@ export class Gateway implements GatewayView {
 
   #onApplied(requests: readonly AppliedRequest[]): void {
     const { nodeId, sessionStart } = this.#options
-    // Empty: a snapshot was installed, and the entries it covers did not pass here.
-    if (requests.length === 0) this.#lookAtSession()
+    // An empty list means a snapshot was installed, so the entries it covers were never seen here.
+    if (requests.length === 0) this.#checkSession()
     for (const { session, sequence, outcome } of requests) {
       if (session.nodeId !== nodeId || session.start < sessionStart) continue
       if (session.start > sessionStart || sequence >= this.#nextSequence) {
@@ -228,7 +226,7 @@ export class Gateway implements GatewayView {
     }
   }
 
-  #lookAtSession(): void {
+  #checkSession(): void {
     const { nodeId, sessionStart } = this.#options
     const session = this.#dependencies.store.session(nodeId)
     if (session === null || session.start < sessionStart) return
@@ -237,13 +235,13 @@ export class Gateway implements GatewayView {
     this.#dependencies.onForgottenStart?.(session.start)
   }
 
-  /** A new leader may never have seen what the old one was sent, so everything that waits is sent again. */
+  /** A new leader may not have what was sent to the old one, so resend all pending commands. */
   #onStatus(status: RoleStatus): void {
     if (status.leaderId === 0) return
-    for (const command of [...this.#pending.all()]) this.#hand(command)
+    for (const command of [...this.#pending.all()]) this.#dispatch(command)
   }
 
-  #hand(command: PendingCommand): void {
+  #dispatch(command: PendingCommand): void {
     const { raft, clock } = this.#dependencies
     const doublings = Math.min(command.handed, RESEND_DOUBLINGS_MAX)
     command.resendAtMs = clock.monotonicMs() + this.#options.resendMs * 2 ** doublings
@@ -262,13 +260,13 @@ export class Gateway implements GatewayView {
     if (this.#outbox.size === 1) this.#dependencies.clock.soon(() => this.#flush())
   }
 
-  /** Commands answered meanwhile, as their deadline passed, are not sent any more. */
+  /** Skips commands that are no longer pending, such as those that timed out. */
   #flush(): void {
     const { raft } = this.#dependencies
     const { role, leaderId } = raft.roleStatus()
     const commands = [...this.#outbox].filter(command => this.#pending.has(command))
     this.#outbox.clear()
-    if (role === 'leader') for (const command of commands) this.#hand(command)
+    if (role === 'leader') for (const command of commands) this.#dispatch(command)
     if (role === 'leader' || leaderId === 0) return
     const start = this.#options.sessionStart
     for (const part of frameParts(commands)) {
@@ -309,11 +307,11 @@ export class Gateway implements GatewayView {
   /** An entry that a member cannot apply stops that member. */
   #mayLog(version: number): boolean {
     const { versionLimit } = this.#dependencies
-    // Every program knows the first version, which nearly all commands have.
+    // Every release supports version 1, which nearly all commands use.
     return version === 1 || version <= (versionLimit?.() ?? COMMAND_VERSION)
   }
 
-  /** Sent once and refused: certainly in no log. Otherwise an earlier copy may still be applied. */
+  /** A command sent once and refused is in no log. If it was sent more often, an earlier copy may still be applied. */
   #onRefused(sequence: number, reason: RefusalReason): void {
     const command = this.#pending.get(sequence)
     if (command === undefined) return
@@ -338,7 +336,7 @@ export class Gateway implements GatewayView {
         const message = 'no outcome was known before the deadline'
         this.#pending.reject(command, unanswered('timeout', command, message))
       } else if (now >= command.resendAtMs) {
-        this.#hand(command)
+        this.#dispatch(command)
       }
     }
   }

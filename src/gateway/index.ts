@@ -1,4 +1,4 @@
-// The way in for every read and write, on whichever node it arrives.
+// Entry point for every read and write, whichever node receives it.
 export type { GatewayDependencies, GatewayOptions } from './gateway.js'
 export { Gateway, gatewayDefaults } from './gateway.js'
 export type { QuorumRisk } from './live-quorum.js'

@@ -1,4 +1,4 @@
-// Asks the leader what only it knows about the members, from any node.
+// Lets any node fetch the leader's view of the members.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Clock, NodeId, Raft } from '../raft/index.js'
 import { isCount, isCounts, packr, unpackFrame } from './frame-fields.js'
@@ -6,7 +6,7 @@ import { GatewayError, type LeaderView } from './types.js'
 
 export type LeaderViewsOptions = {
   readonly sessionStart: number
-  /** A question without an answer is repeated after this long. */
+  /** An unanswered request is resent after this long. */
   readonly resendMs: number
 }
 
@@ -37,7 +37,7 @@ export class LeaderViews {
 
   /** @throws GatewayError no-leader, overloaded, stopping */
   async ask(timeoutMs: number): Promise<LeaderView> {
-    const own = this.#own()
+    const own = this.#localView()
     if (own !== null) return own
     if (this.#questions.size >= QUESTIONS_MAX)
       throw new GatewayError('overloaded', 'known', 'too many questions are under way on this node')
@@ -49,13 +49,13 @@ export class LeaderViews {
     return question.promise
   }
 
-  /** @returns false when the frame is something else */
+  /** @returns false if the frame is for another module */
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
     const frame = decode(bytes)
     if (frame === null) return false
     const [type, start, id, body] = frame
     if (type === ASK) {
-      const own = this.#own()
+      const own = this.#localView()
       const fields = isCount(body) ? body : LEGACY_FIELDS
       const answer = own === null ? null : [ANSWER, start, id, write(own).slice(0, fields)]
       if (answer !== null) this.#dependencies.raft.sendApplication(from, packr.pack(answer))
@@ -72,7 +72,7 @@ export class LeaderViews {
 
   sweep(nowMs: number): void {
     for (const [id, question] of this.#questions) {
-      const own = this.#own()
+      const own = this.#localView()
       if (own !== null) {
         this.#questions.delete(id)
         question.resolve(own)
@@ -98,7 +98,7 @@ export class LeaderViews {
     raft.sendApplication(leaderId, packr.pack([ASK, this.#options.sessionStart, id, FIELDS]))
   }
 
-  #own(): LeaderView | null {
+  #localView(): LeaderView | null {
     const { raft } = this.#dependencies
     if (raft.roleStatus().role !== 'leader') return null
     const { nodeId, term, lastIndex, membership, progress, clocksAheadMs = null } = raft.status()
@@ -143,7 +143,7 @@ function write({
   return [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, clocksAheadMs]
 }
 
-/** null when it is not an answer. */
+/** Returns null if the body is malformed. */
 function read(body: unknown): LeaderView | null {
   if (!Array.isArray(body) || body.length < LEGACY_FIELDS) return null
   const [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, ahead] =

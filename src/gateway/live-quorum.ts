@@ -1,10 +1,10 @@
-// Whether these voters could decide anything, by whom the leader hears. Asked when a change of members is requested,
-// and again when it is carried out.
+// Checks whether a set of voters would have a live quorum, as seen by the leader. Used when a membership change is
+// requested, and again when it is carried out.
 
-/** Fewer voters are heard than a majority. */
+/** A set of voters of which no majority is live. */
 export type QuorumRisk = { readonly voters: readonly number[]; readonly live: readonly number[] }
 
-/** null = a majority of them is heard. */
+/** Returns null if a majority of the voters is live. */
 export function quorumRisk(
   voters: readonly number[],
   isActive: (nodeId: number) => boolean,
@@ -13,7 +13,7 @@ export function quorumRisk(
   return live.length > voters.length / 2 ? null : { voters, live }
 }
 
-/** What the cluster would risk without that node; null when nothing, or when it does not vote. */
+/** The quorum risk of removing a node; null if there is none or the node is not a voter. */
 export function riskWithout(
   gone: number,
   voters: readonly number[],

@@ -1,5 +1,4 @@
-// What only each node knows of its machine, for whoever asks on any node: a question to every one that is asked about, and
-// its answer, on the peer link.
+// Lets any node collect host information (name, disk usage, clock) from the others over the peer links.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Clock, NodeId, Raft } from '../raft/index.js'
 import { isCount, packr, unpackFrame } from './frame-fields.js'
@@ -16,11 +15,11 @@ type Question = {
 export type MemberFactsDependencies = {
   readonly raft: Pick<Raft, 'sendApplication'>
   readonly clock: Clock
-  /** Of this node's own machine. Default: nothing is known. */
+  /** Describes this node's own machine. If omitted, every field is unknown. */
   readonly machine?: () => Promise<MachineFacts>
 }
 
-/** LeaderViews and forwarded commands have the numbers below. */
+/** Frame types. Lower numbers belong to LeaderViews and forwarded commands. */
 const ASK = 5
 const ANSWER = 6
 const NAME_CHARACTERS_MAX = 255
@@ -40,7 +39,7 @@ export class MemberFacts {
     this.#dependencies = dependencies
   }
 
-  /** Of those that have answered by then; programs before command version 7 know no such question. */
+  /** Returns the facts of the nodes that answer in time. Releases before command version 7 do not answer. */
   async ask(nodeIds: readonly NodeId[], timeoutMs: number): Promise<Found> {
     const { nodeId, sessionStart } = this.#options
     const { raft, clock } = this.#dependencies
@@ -72,24 +71,24 @@ export class MemberFacts {
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
     const [type, start, id, body] = unpackFrame(bytes) ?? []
     if ((type !== ASK && type !== ANSWER) || !isCount(start) || !isCount(id)) return false
-    if (type === ASK) void this.#tell(from, start, id)
-    else if (start === this.#options.sessionStart) this.#take(from, id, body)
+    if (type === ASK) void this.#respond(from, start, id)
+    else if (start === this.#options.sessionStart) this.#onResponse(from, id, body)
     return true
   }
 
-  async #tell(from: NodeId, start: number, id: number): Promise<void> {
+  async #respond(from: NodeId, start: number, id: number): Promise<void> {
     const { raft, clock } = this.#dependencies
     const { name, diskUsedBytes, diskTotalBytes } = await this.#machine()
     const body = [clock.wallMs(), name, diskUsedBytes, diskTotalBytes]
     raft.sendApplication(from, packr.pack([ANSWER, start, id, body]))
   }
 
-  #take(from: NodeId, id: number, body: unknown): void {
+  #onResponse(from: NodeId, id: number, body: unknown): void {
     const question = this.#questions.get(id)
     if (question === undefined || !question.waitsFor.delete(from) || !Array.isArray(body)) return
     const [wallMs, name, used, total] = body as unknown[]
     if (!isCount(wallMs)) return
-    // It looked at its clock about halfway between the question and this answer.
+    // Assume the peer read its clock halfway through the round trip.
     const halfwayMs = (question.askedMs + this.#dependencies.clock.wallMs()) / 2
     question.found.set(from, {
       name: typeof name === 'string' ? name.slice(0, NAME_CHARACTERS_MAX) : null,
@@ -100,7 +99,7 @@ export class MemberFacts {
     if (question.waitsFor.size === 0) question.answer.resolve(question.found)
   }
 
-  /** What cannot be found out is not known. */
+  /** Reports every field as unknown if the lookup fails. */
   async #machine(): Promise<MachineFacts> {
     try {
       return (await this.#dependencies.machine?.()) ?? NOTHING

@@ -7,12 +7,12 @@ export type PendingCommand = {
   readonly bytes: Uint8Array
   /** Version of the command: older programs cannot apply it. */
   readonly version: number
-  /** Monotonic ms after which nobody waits any more. */
+  /** Monotonic time at which the caller stops waiting, ms. */
   readonly deadlineMs: number
   readonly answer: Deferred<Outcome>
-  /** How often it was sent to a leader; 0 = certainly in no log. */
+  /** Number of times it was sent to a leader. 0 guarantees that it is in no log. */
   handed: number
-  /** Monotonic ms at which it is sent again without an outcome. */
+  /** Monotonic time at which it is resent if still pending, ms. */
   resendAtMs: number
 }
 
@@ -23,7 +23,7 @@ export class PendingCommands {
     return this.#bySequence.size
   }
 
-  /** Lowest sequence that still waits, or `next` when none does. A Map keeps the order, and sequences only rise. */
+  /** The lowest pending sequence, or `next` if there is none. Relies on Map insertion order and rising sequences. */
   awaitedFrom(next: number): number {
     const first = this.#bySequence.keys().next()
     return first.done === true ? next : first.value

@@ -5,10 +5,10 @@ export type ReadLevel = 'linearizable' | 'weak' | 'none'
 
 export type SubmitContext = {
   readonly origin: Origin
-  /** Who is signed in; checked again where the command is decided. */
+  /** The signed-in caller, checked again when the command is applied. */
   readonly principal?: Principal | null
   readonly idempotency: IdempotencyKey | null
-  /** Lowest version to stamp it with; default: that in which the command came. */
+  /** Minimum command version for the request. Defaults to the version that introduced the command. */
   readonly version?: number
   /** How long the caller waits for an outcome, from now. */
   readonly timeoutMs: number
@@ -16,14 +16,17 @@ export type SubmitContext = {
 
 export type ReadContext = {
   readonly level: ReadLevel
-  /** Level none: refuse when this node last heard of a leader longer ago; null = any age. */
+  /** For level `none`: refuse if the last contact with a leader is older than this. null accepts any age. */
   readonly freshnessMs: number | null
   /** Wait until this revision is applied here; 0 = no wait. */
   readonly minRevision: number
   readonly timeoutMs: number
 }
 
-/** Why there is no outcome. `known`: nothing happened and nothing will. `unknown`: ask again with the same key. */
+/**
+ * A request failed without an outcome. `known` means it had no effect and never will. `unknown` means it may still be
+ * applied, so retry with the same idempotency key.
+ */
 export class GatewayError extends Error {
   override readonly name = 'GatewayError'
   constructor(
@@ -35,7 +38,7 @@ export class GatewayError extends Error {
       | 'not-understood'
       /** Some member's program may not know this command. */
       | 'version-gate'
-      /** This node's disk does not answer, while another node leads. */
+      /** This node's disk is stalled and it is not the leader. */
       | 'disk-stalled'
       | 'stopping'
       | 'too-stale'
@@ -49,7 +52,7 @@ export class GatewayError extends Error {
   }
 }
 
-/** Whether this node takes requests at all; null = yes. */
+/** Why this node refuses requests; null if it accepts them. */
 export type Availability = null | 'waiting' | 'removed' | 'diverged' | 'stopping'
 
 /** What the leader knows of the members and their clocks. */
@@ -73,15 +76,15 @@ export type LeaderView = {
   readonly clocksAheadMs: number | null
 }
 
-/** What a node knows of its own machine; null = it cannot tell. */
+/** Information about a node's machine. Unknown fields are null. */
 export type MachineFacts = {
   readonly name: string | null
-  /** Of the disk that its data are on. */
+  /** Usage of the disk that holds the data directory. */
   readonly diskUsedBytes: number | null
   readonly diskTotalBytes: number | null
 }
 
-/** `clockAheadMs`: its clock less that of the node that asked. */
+/** `clockAheadMs` is the node's clock minus the requesting node's clock. */
 export type NodeFacts = MachineFacts & { readonly clockAheadMs: number }
 
 /** What the API sees of the gateway. */
@@ -89,13 +92,17 @@ export interface GatewayView {
   /** @throws GatewayError */
   submit(command: Command, context: SubmitContext): Promise<Outcome>
   /**
-   * Resolves when this node's state may answer; read it before the next await. @returns the applied revision. @throws
-   * GatewayError
+   * Resolves when local state is fresh enough to serve the read. Read the state before the next await.
+   * @returns the applied revision
+   * @throws GatewayError
    */
   read(context: ReadContext): Promise<number>
-  /** As of now or a round trip ago. @throws GatewayError no-leader, overloaded, stopping */
+  /**
+   * The result is at most one round trip old.
+   * @throws GatewayError no-leader, overloaded, stopping
+   */
   leaderView(timeoutMs: number): Promise<LeaderView>
-  /** Of those nodes that answer within the time. Only of nodes with a program that applies command version 7. */
+  /** Returns the facts of the nodes that answer in time. Only nodes that support command version 7 answer. */
   memberFacts(
     nodeIds: readonly number[],
     timeoutMs: number,

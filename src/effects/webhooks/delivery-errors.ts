@@ -1,5 +1,4 @@
-// Why an attempt failed, as the list of deliveries shows it: a clause that helps whoever runs the receiver, without
-// secrets.
+// Error texts for the delivery list: short clauses that help the receiver's operator and contain no secrets.
 
 /** Longest error text, in code points. */
 const ERROR_LENGTH_MAX = 200
@@ -9,7 +8,7 @@ export class RefusedTargetError extends Error {
   override readonly name = 'RefusedTargetError'
 }
 
-/** The receiver's answer was not a complete one; the message says why. */
+/** The response was incomplete or invalid; the message says why. */
 export class NoAnswerError extends Error {
   override readonly name = 'NoAnswerError'
 }
@@ -32,7 +31,7 @@ const meanings: { readonly [code: string]: string } = {
   HPE_INVALID_CONSTANT: 'the answer is not HTTP',
 }
 
-/** @returns null when the status is one of success, 200 to 299 */
+/** @returns null for a 2xx status */
 export function describeAnswer(statusCode: number): string | null {
   if (statusCode >= 200 && statusCode < 300) return null
   const isRedirect = statusCode >= 300 && statusCode < 400
@@ -46,7 +45,7 @@ export function describeError(error: unknown): string {
   return recordable(text)
 }
 
-/** The text may come from the receiver, as from its certificate, and the ledger takes well-formed Unicode only. */
+/** The text may come from the receiver (its certificate, say), and the ledger accepts only well-formed Unicode. */
 function recordable(text: string): string {
   return Array.from(text.replace(/\p{Surrogate}/gu, '\uFFFD'))
     .slice(0, ERROR_LENGTH_MAX)

@@ -1,5 +1,5 @@
-// Records attempts in the log: gathered for a moment, one command at a time, repeated until the log has it. Any node
-// may do this.
+// Records delivery attempts in the Raft log. They are batched briefly, submitted one command at a time, and retried
+// until committed. Any node may do this.
 import { GatewayError, type GatewayView } from '../../gateway/index.js'
 import {
   type Command,
@@ -13,9 +13,9 @@ import { stepContext } from '../step.js'
 type Report = Command<'deliveries.record'>['reports'][number]
 
 export type DeliveryReportsOptions = {
-  /** How long the first attempt waits for others, ms. */
+  /** How long to collect attempts into a batch, ms. */
   readonly gatherMs: number
-  /** Wait before a failed command is repeated, ms. */
+  /** Delay before a failed command is retried, ms. */
   readonly againMs: number
 }
 
@@ -23,19 +23,19 @@ export type DeliveryReportsDependencies = {
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }
-  /** Called once they are applied here. */
+  /** Called once the reports are applied locally. */
   readonly recorded: (reports: readonly Report[]) => void
-  /** The ledger refuses this one, and always will. */
+  /** Called when the ledger permanently refuses a report. */
   readonly refused: (report: Report) => void
 }
 
-/** Webhooks in one command: as many as attempts, since each has at least one or only reports its place. */
+/** Webhooks per command. Each reports at most two attempts, so this stays within the ledger's limit. */
 const WEBHOOKS_OF_COMMAND_MAX = REPORTED_ATTEMPTS_MAX / 2
 
 export class DeliveryReports {
   readonly #options: DeliveryReportsOptions
   readonly #dependencies: DeliveryReportsDependencies
-  /** By webhook. At most two attempts of each, as no more start before these are recorded. */
+  /** Keyed by webhook id. Each has at most two attempts, since no more start until these are recorded. */
   readonly #waiting = new Map<number, Report>()
   #sending: Promise<void> | null = null
   #closed = false
@@ -45,7 +45,7 @@ export class DeliveryReports {
     this.#dependencies = dependencies
   }
 
-  /** @param attempt null: only its place in history */
+  /** @param attempt null to record only the webhook's history position */
   add(webhookId: number, seen: HistoryPosition, attempt: ReportedAttempt | null): void {
     const before = this.#waiting.get(webhookId)
     const attempts = [...(before?.attempts ?? []), ...(attempt === null ? [] : [attempt])]
@@ -57,12 +57,12 @@ export class DeliveryReports {
     this.#sending ??= this.#sendAll()
   }
 
-  /** Resolves when nothing waits; until `close`, never while the log takes nothing. */
+  /** Resolves when the queue is empty. If the log accepts no writes, it resolves only after `close`. */
   async ended(): Promise<void> {
     while (this.#sending !== null) await this.#sending
   }
 
-  /** What is not recorded by then is dropped. */
+  /** Drops any reports not yet recorded. */
   close(): void {
     this.#closed = true
   }
@@ -79,7 +79,7 @@ export class DeliveryReports {
     return reports
   }
 
-  /** Repeats the same command until it is taken: the ledger skips what it has already. */
+  /** Retries the same command until it succeeds. This is safe because the ledger skips duplicates. */
   async #send(reports: readonly Report[]): Promise<void> {
     const { log } = this.#dependencies
     const warning = 'deliveries of webhooks were not recorded; it is tried again'
@@ -93,7 +93,7 @@ export class DeliveryReports {
     }
   }
 
-  /** After a refusal each report goes alone, so that a bad one does not hold up the others. */
+  /** If a batch is refused, its reports are resubmitted singly, so that a bad one does not block the others. */
   async #submit(reports: readonly Report[]): Promise<void> {
     const { gateway, recorded, refused, log } = this.#dependencies
     const outcome = await gateway.submit({ type: 'deliveries.record', reports }, stepContext)

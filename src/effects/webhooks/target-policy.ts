@@ -1,5 +1,5 @@
-// Which addresses webhooks may go to: whoever creates one must not reach through this server what only the server can
-// reach. Loopback and private addresses are allowed, as most receivers are there.
+// Restricts webhook targets to prevent server-side request forgery. Loopback and private addresses are allowed, since
+// most receivers are there.
 import {
   type Address,
   type Cidr,
@@ -33,7 +33,7 @@ const EMBEDDING = [
   { within: cidrOf('::ffff:0:0/96'), bitsBehind: 0n },
   // NAT64 (RFC 6052, 2.1).
   { within: cidrOf('64:ff9b::/96'), bitsBehind: 0n },
-  // NAT64 with a prefix of one's own (RFC 8215), usually a /96.
+  // Local-use NAT64 (RFC 8215), usually deployed as a /96.
   { within: cidrOf('64:ff9b:1::/48'), bitsBehind: 0n },
   // IPv4-translated (RFC 2765, 2.1).
   { within: cidrOf('::ffff:0:0:0/96'), bitsBehind: 0n },
@@ -47,8 +47,9 @@ export class TargetPolicy {
   readonly #allowed: readonly Cidr[]
 
   /**
-   * Addresses and CIDRs, checked by the configuration. @param deny always wins @param allow exceptions from what is
-   * always refused
+   * Both lists hold addresses and CIDRs that the configuration has already validated.
+   * @param deny always takes precedence
+   * @param allow exceptions to the built-in blocklist
    */
   constructor({
     deny,
@@ -58,7 +59,7 @@ export class TargetPolicy {
     this.#allowed = allow.map(cidrOf)
   }
 
-  /** @param text an address without brackets @returns false also for anything else */
+  /** @param text an IP address without brackets; anything else is refused */
   allows(text: string): boolean {
     const [bare = ''] = text.split('%', 1)
     const address = parseAddress(bare)

@@ -4,7 +4,7 @@ import type { Change, ToldCapacity, ToldEvent, ToldHost, ToldRegion } from '../.
 import { programVersion, uuidIn } from '../../lib/index.js'
 
 export type TellingContext = {
-  /** Makes UUIDs of the ledger's numbers. */
+  /** Namespace for deriving UUIDs from the ledger's numeric ids. */
   readonly idSpace: string
   /** ISO code of the country that X belongs to; null: none. */
   readonly countryOfX: (x: number) => string | null
@@ -22,7 +22,7 @@ export function bodyOf(change: Change, told: ToldEvent, context: TellingContext)
   return Buffer.from(JSON.stringify(body))
 }
 
-/** @param secret the whole text that its owner was given */
+/** `about.secret` is the full secret, exactly as shown to the webhook's owner. */
 export function headersOf(
   body: Buffer,
   about: {

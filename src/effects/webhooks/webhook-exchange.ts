@@ -1,12 +1,12 @@
-// Sends one request and reads its answer. Settles whatever the receiver does: Node's client is silent about some
-// cases, and does not limit what comes before an answer.
+// Sends one request and reads the response. It always settles, whatever the receiver does: Node's client reports
+// nothing in some cases, and does not limit the bytes that precede a response.
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http'
 import type { LookupFunction, Socket } from 'node:net'
 import { NoAnswerError } from './delivery-errors.js'
 
-/** The answer is read and ignored, up to this length. */
+/** The response is read and discarded, up to this length. */
 const ANSWER_BYTES_MAX = 64 * 1024
-/** Node accepts any three digits; 1xx other than 101 is no answer yet (RFC 9110, 15). */
+/** Node accepts any three digits. A 1xx status other than 101 is only an interim response (RFC 9110, 15). */
 const STATUS_MIN = 100
 const HALF = 'the connection was closed before the end of the answer'
 const TOO_MUCH = 'more was sent than an answer may be long'
@@ -25,8 +25,9 @@ export type Sending = {
 }
 
 /**
- * The receiver may close a kept connection at this very moment: then a new one is tried. @returns the status, once
- * the answer is complete or as much of it as is read @throws also what `signal` was aborted with
+ * Retries on another connection if the receiver has just closed a keep-alive connection.
+ * @returns the status, once the response is complete or has reached the size limit
+ * @throws request errors, or the abort reason of `signal`
  */
 export async function exchange(way: Way, sending: Sending, signal: AbortSignal): Promise<number> {
   const { url, headers, lookup, body } = sending
@@ -38,13 +39,13 @@ export async function exchange(way: Way, sending: Sending, signal: AbortSignal):
     } catch (error) {
       if (!sent.reusedSocket || (error as { code?: string }).code !== 'ECONNRESET') throw error
     } finally {
-      // Has no effect if the agent has the connection back; otherwise it is useless now.
+      // A no-op if the socket is back in the agent's pool; otherwise the socket cannot be reused anyway.
       sent.destroy()
     }
   }
 }
 
-/** The first event settles it. */
+/** Settles on whichever event fires first. */
 function answerOf(sent: ClientRequest, body: Buffer, signal: AbortSignal): Promise<number> {
   return new Promise((done, fail) => {
     let status: number | null = null
@@ -69,7 +70,7 @@ function answerOf(sent: ClientRequest, body: Buffer, signal: AbortSignal): Promi
   })
 }
 
-/** Counts everything received during the request, also before the answer and between its parts. */
+/** Counts all bytes on the socket during the request, including interim responses and framing. */
 function boundBytes(sent: ClientRequest, exceeded: () => void): void {
   sent.on('socket', (socket: Socket) => {
     let bytes = 0

@@ -1,6 +1,6 @@
-// Sends events to webhooks, on the leader. History is the outbox: each webhook remembers its place in it. First attempts
-// go out in order, and failed ones are repeated. If the leader dies before an answer is recorded, the next one sends the
-// event again under the same delivery id.
+// Delivers events to webhooks, on the leader. History serves as the outbox, and each webhook has a cursor into it.
+// First attempts go out in order, and failures are retried. If the leader dies before recording a response, the next
+// leader resends the event with the same delivery id.
 import { setMaxListeners } from 'node:events'
 import type { GatewayView } from '../../gateway/index.js'
 import type {
@@ -31,16 +31,16 @@ export type WebhookJobOptions = {
   readonly syncMs: number
   /** How long a new leader waits for the one before it to record what it has just sent, ms. */
   readonly settleMs: number
-  /** How long finished attempts are gathered before they are recorded, and the wait after a failure, ms. */
+  /** How long finished attempts are batched before recording, ms. `recordAgainMs` is the retry delay. */
   readonly gatherMs: number
   readonly recordAgainMs: number
-  /** How long a stopping node waits for running attempts, and again for their record, ms. */
+  /** How long shutdown waits for running attempts, and then again for them to be recorded, ms. */
   readonly stopMs: number
   /** Wait before the second attempt, ms; twice that before the third. */
   readonly retryMs: number
-  /** Attempts at a time, over all webhooks. */
+  /** Maximum concurrent attempts across all webhooks. */
   readonly concurrency: number
-  /** Attempts of one webhook in any hour; others wait. */
+  /** Maximum attempts per webhook in any hour; further ones wait. */
   readonly perHour: number
 }
 
@@ -56,9 +56,9 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
   /** True after a restore, until `ipam effects on`: nothing is sent out of the cluster. */
   readonly effectsOff: () => boolean
   readonly appliedIndex: () => number
-  /** Called each time, as a snapshot may have replaced them. */
+  /** Do not cache: installing a snapshot may replace this object. */
   readonly reads: WebhookReadsOfJob
-  /** Called with the first event to send. */
+  /** Called lazily, when the first event is sent. */
   readonly openTransport: () => WebhookTransport
   /** Time stamp that the next entry would get. */
   readonly entryTimeMs: () => number
@@ -85,15 +85,15 @@ export type WebhookReadsOfJob = WebhookLineReads & {
 
 const GIVEN_UP = 'deliveries of webhooks were given up and are gone on with'
 const HOUR_MS = 3_600_000
-/** Pause for a webhook that has used its attempts of the hour. */
+/** Pause for a webhook that has used up its hourly quota. */
 const FULL_HOUR_WAIT_MS = 10_000
 /** Pause after an attempt that could not be recorded, before it is repeated. */
 const UNRECORDABLE_WAIT_MS = 60_000
 /** Receivers slower than this may use only half of the delivery slots. */
 const SLOW_MS = 1_000
-/** Pause between two pages of history, for other work. */
+/** Pause between pages of history, to let other work run. */
 const PAUSE_MS = 1
-/** A webhook's place in history is recorded with its attempts; without any, after this many revisions or ms. */
+/** A webhook's cursor is recorded with each attempt or, if it is idle, after this many revisions or ms. */
 const UNREPORTED_MAX = 10_000
 const UNREPORTED_MS_MAX = 30_000
 
@@ -136,12 +136,11 @@ export class WebhookJob {
     })
   }
 
-  /** Attempts under way. */
   get inFlight(): number {
     return this.#underWay.size
   }
 
-  /** Starts nothing more, waits for running attempts, breaks off the rest, and records what ended. */
+  /** Stops starting attempts, waits for running ones, aborts the rest, and records those that finished. */
   async close(): Promise<void> {
     void this.#rounds.close()
     await this.#waitBounded(Promise.all(this.#underWay))
@@ -169,7 +168,7 @@ export class WebhookJob {
     this.#reportSeen()
   }
 
-  /** null: nothing may start. */
+  /** The term in which this node may deliver; null if it may not. */
   get #term(): number | null {
     return this.#rounds.isClosed || this.#dependencies.effectsOff() ? null : this.#lead.term
   }
@@ -192,7 +191,7 @@ export class WebhookJob {
     }
   }
 
-  /** Starts attempts in turns. Failing or slow webhooks leave half of them to the others. */
+  /** Starts attempts round-robin. Failing or slow webhooks may use only half of the slots. */
   #startAttempts(): void {
     const term = this.#term
     if (term === null) return
@@ -204,7 +203,7 @@ export class WebhookJob {
     }
   }
 
-  /** @returns whether it may have more to start */
+  /** @returns whether the webhook may have more attempts to start */
   #beginNext(line: WebhookLine): boolean {
     const { clock, reads, entryTimeMs } = this.#dependencies
     const times = { entryMs: entryTimeMs(), monotonicMs: clock.monotonicMs() }
@@ -290,7 +289,7 @@ export class WebhookJob {
     this.#reports.add(line.id, seen, ended)
   }
 
-  /** Records the place of webhooks that had nothing to send for long. */
+  /** Records the cursors of webhooks that have long had nothing to send. */
   #reportSeen(): void {
     const term = this.#term
     if (term === null) return

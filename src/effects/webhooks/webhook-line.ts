@@ -11,7 +11,7 @@ import {
   type Webhook,
 } from '../../ledger/index.js'
 
-/** `attempt` 1: the first one. First attempts start one after another, in the order of history. */
+/** `attempt` counts from 1. First attempts run one at a time, in history order. */
 export type Delivery = { readonly position: HistoryPosition; readonly attempt: number }
 
 /** The current time, by two clocks. */
@@ -22,13 +22,13 @@ export type LineTimes = {
 }
 
 /** Maximum event positions to read ahead. Reading resumes when the queue is half empty. */
-const KNOWN_MAX = 200
+const QUEUE_MAX = 200
 
 export class WebhookLine {
   readonly id: number
-  /** The leader's term in which it was read from the state. */
+  /** The term in which the webhook was loaded from the state. */
   term = 0
-  /** No attempt before then, by the monotonic clock: the attempts of this hour are used up. */
+  /** No attempt starts before this monotonic time, for example because the hourly quota is used up. */
   waitsUntilMs = Number.NEGATIVE_INFINITY
   /** When `seen` was last recorded, by the monotonic clock; null: not yet. */
   reportedAtMs: number | null = null
@@ -39,7 +39,7 @@ export class WebhookLine {
   /** Turn in which history was last read for it. */
   readInTurn = 0
   #webhook: Webhook
-  /** History up to here was read; never before `seen`. */
+  /** History has been read up to here. Never behind `seen`. */
   #readTo: HistoryPosition
   #known: HistoryPosition[] = []
   #pending: readonly PendingDelivery[] = []
@@ -47,7 +47,7 @@ export class WebhookLine {
   #learntMs = new Map<string, number>()
   /** Skip events up to this revision, at which the owner was not allowed to sign in; null = skip none. */
   #skipsTo: number | null = null
-  /** At most one running attempt of each kind, until it is recorded. */
+  /** At most one first attempt and one retry are in flight. Each holds its slot until it is recorded. */
   #first: HistoryPosition | null = null
   #repeat: HistoryPosition | null = null
   /** Last event whose first attempt has ended, or that needs none. */
@@ -79,16 +79,16 @@ export class WebhookLine {
 
   get wantsMore(): boolean {
     if (this.#skipsTo !== null && this.#readTo.revision >= this.#skipsTo) return false
-    return this.#known.length <= KNOWN_MAX / 2
+    return this.#known.length <= QUEUE_MAX / 2
   }
 
-  /** The place that may be recorded: every event up to it was tried. */
+  /** The cursor that is safe to record: every event up to it has been attempted. */
   get seen(): HistoryPosition {
     const isAllTried = this.#known.length === 0 && this.#first === null
     return isAllTried ? this.#readTo : this.#triedTo
   }
 
-  /** How many revisions `seen` is ahead of the recorded place. */
+  /** How many revisions `seen` is ahead of the recorded cursor. */
   get unreported(): number {
     return this.seen.revision - this.#webhook.seen.revision
   }
@@ -107,7 +107,7 @@ export class WebhookLine {
     if (eventsChanged) this.readAllAtIndex = -1
   }
 
-  /** Starts again from the state, except for running attempts. */
+  /** Resets the queue from the replicated state, keeping running attempts. */
   restart(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
     this.#webhook = webhook
     this.#learn(pending, nowMs)
@@ -140,7 +140,7 @@ export class WebhookLine {
       return false
     }
     if (this.#skipsTo === null && eventHeard(events, this.#webhook.events) !== null) {
-      if (this.#known.length === KNOWN_MAX) return false
+      if (this.#known.length === QUEUE_MAX) return false
       this.#known.push(position)
     }
     this.#readTo = position
@@ -183,7 +183,10 @@ export class WebhookLine {
     this.#known.shift()
   }
 
-  /** An attempt has ended and will be recorded; the next one starts after that. @returns the place to record */
+  /**
+   * Marks an attempt as finished. The next one starts only after it is recorded.
+   * @returns the cursor to record
+   */
   end({ position, attempt }: Delivery): HistoryPosition {
     if (attempt === 1) {
       this.#triedTo = later(this.#triedTo, position)
@@ -198,7 +201,7 @@ export class WebhookLine {
     else this.#first = null
   }
 
-  /** Nothing has to be sent for this event. */
+  /** Drops the next event without sending it. */
   skip(): void {
     const [position] = this.#known
     if (position === undefined) return
@@ -207,7 +210,7 @@ export class WebhookLine {
   }
 }
 
-/** @param attempts failed ones @returns wait before the next one */
+/** The delay before the next attempt, after `attempts` failures. */
 export function waitMs(retryMs: number, attempts: number): number {
   return retryMs * 2 ** (attempts - 1)
 }

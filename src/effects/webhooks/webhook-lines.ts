@@ -1,4 +1,4 @@
-// All active webhooks. History is read once for all that are at the same place.
+// The queues of all active webhooks. Webhooks at the same position share one read of history.
 import {
   type Change,
   comparePositions,
@@ -9,7 +9,7 @@ import {
 } from '../../ledger/index.js'
 import { WebhookLine } from './webhook-line.js'
 
-/** The part of a node's reads that deliveries are made of. */
+/** The state queries that deliveries need. */
 export type WebhookLineReads = {
   changesAfter(position: HistoryPosition, limit: number): readonly Change[]
   readonly webhooks: {
@@ -20,7 +20,7 @@ export type WebhookLineReads = {
   }
 }
 
-/** Changes read without a pause: a millisecond or two. */
+/** Changes read between pauses, about 1 to 2 ms of work. */
 const PAGE_ROWS = 100
 
 export class WebhookLines {
@@ -37,7 +37,7 @@ export class WebhookLines {
     this.#nowMs = nowMs
   }
 
-  /** The webhooks of this term, starting behind the one that came first last time. */
+  /** This term's webhooks in round-robin order, starting after the one that was first last time. */
   inTurn(term: number): readonly WebhookLine[] {
     const lines = this.of(term)
     const at = lines.findIndex(({ id }) => id >= this.#nextId)
@@ -81,7 +81,7 @@ export class WebhookLines {
     const line = new WebhookLine(webhook, pending, this.#nowMs())
     line.term = term
     this.#lines.set(webhook.id, line)
-    // By id, which is the order of turns.
+    // Keep the map sorted by id, which is the round-robin order.
     const sorted = [...this.#lines].sort(([one], [other]) => one - other)
     this.#lines.clear()
     for (const [id, each] of sorted) this.#lines.set(id, each)
@@ -93,7 +93,7 @@ export class WebhookLines {
     this.#renew(id, 'refresh')
   }
 
-  /** Starts again from the state. */
+  /** Resets the webhook's queue from the replicated state. */
   restart(id: number): void {
     this.#renew(id, 'restart')
   }
@@ -106,7 +106,7 @@ export class WebhookLines {
     else this.drop(id)
   }
 
-  /** Starts nothing more for it; it goes once its attempts have ended. */
+  /** Starts no more attempts for the webhook, and removes it once its running attempts have ended. */
   drop(id: number): void {
     const line = this.#lines.get(id)
     if (line?.isBusy) line.term = 0
@@ -114,8 +114,9 @@ export class WebhookLines {
   }
 
   /**
-   * Reads one page of history for the webhook that has waited longest, and for all others at that place. @returns
-   * false when there was nothing to read
+   * Reads one page of history for the webhook that has waited longest, and shares it with those at or past its
+   * position.
+   * @returns false if there was nothing to read
    */
   readPage(term: number, appliedIndex: number): boolean {
     const waiting = this.of(term).filter(
@@ -138,7 +139,7 @@ export class WebhookLines {
   }
 }
 
-/** @returns those without room for all of it */
+/** @returns the queues that could not accept all the changes */
 function feed(lines: readonly WebhookLine[], changes: readonly Change[]): Set<WebhookLine> {
   const stopped = new Set<WebhookLine>()
   for (const change of changes) {

@@ -48,7 +48,7 @@ export function prepareDelivery(
 ): PreparedDelivery | null {
   const change = dependencies.changeAt(delivery.position)
   const events = change === null ? [] : webhookEventsOf(change)
-  // A repeat is sent even if the webhook now wants other events.
+  // A retry is sent even if the webhook no longer subscribes to the event.
   const told = eventHeard(events, webhook.events) ?? events.at(-1) ?? null
   if (change === null || told === null) return lostDelivery(webhook, delivery, dependencies)
   const secret = dependencies.openSecret(webhook.secret)
@@ -84,7 +84,10 @@ function postOf(
   return { url, body, headers: headersOf(body, { event: told.event, secret, deliveryId, attempt }) }
 }
 
-/** @param retryMs wait before the second attempt; twice that before the third @throws only when `signal` was aborted */
+/**
+ * @param retryMs wait before the second attempt; twice that before the third
+ * @throws only when `signal` was aborted
+ */
 export async function sendDelivery(
   { position, attempt }: Delivery,
   prepared: PreparedDelivery,

@@ -1,5 +1,5 @@
-// Sends one POST to a checked address, within one deadline from the name lookup to the end of the answer. Redirects
-// are not followed: nobody registered their target.
+// Sends one POST to a validated address, with a single deadline from DNS lookup to the end of the response. Redirects
+// are not followed, since nobody registered their target.
 import { lookup as resolve } from 'node:dns'
 import { isIP, type LookupFunction } from 'node:net'
 import {
@@ -16,24 +16,24 @@ export type WebhookPost = {
   readonly headers: Readonly<Record<string, string>>
   readonly body: Buffer
 }
-/** `statusCode` null: no complete answer. `error`: a clause; null on success. */
+/** `statusCode` is null without a complete response. `error` is a clause, or null on success. */
 export type WebhookAnswer = { readonly statusCode: number | null; readonly error: string | null }
 
 export interface WebhookTransport {
-  /** Always resolves. @throws only when `signal` was aborted before its end */
+  /** Reports failures in its result. Rejects only if `signal` is aborted. */
   post(post: WebhookPost, signal: AbortSignal): Promise<WebhookAnswer>
   close(): void
 }
 
 export type WebhookTransportOptions = {
-  /** For everything: name, connection, TLS, headers and body. */
+  /** Covers DNS lookup, connecting, TLS, headers and body together. */
   readonly timeoutMs: number
   readonly policy: TargetPolicy
 }
 
-/** Events come in bursts, so connections are kept; shorter than most servers wait. */
+/** Events come in bursts, so connections are kept alive, but for less than most servers' idle timeout. */
 const IDLE_MS = 4_000
-/** Kept connections to one receiver. */
+/** Maximum idle connections per receiver. */
 const IDLE_SOCKETS_MAX = 4
 
 /** Loads and opens nothing before the first post. */
@@ -79,7 +79,7 @@ function checkedUrl(text: string, policy: TargetPolicy): URL {
   const url = new URL(text)
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
     throw new RefusedTargetError('only http and https URLs are sent to')
-  // Addresses need no lookup, so they are checked here.
+  // IP literals bypass the DNS lookup, so they are checked here.
   const host = url.hostname.replace(/^\[|\]$/g, '')
   if (isIP(host) !== 0 && !policy.allows(host)) throw refused(host, [host])
   return url
@@ -111,7 +111,7 @@ function refused(host: string, addresses: readonly string[]): RefusedTargetError
   return new RefusedTargetError(`webhooks are not sent to ${named}`)
 }
 
-/** Not `AbortSignal.any` with `AbortSignal.timeout`: in Node 20 nothing holds such a timeout. */
+/** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
 async function withDeadline<Result>(
   signal: AbortSignal,
   timeoutMs: number,
