@@ -1,4 +1,4 @@
-// When the admin's password is lost: a file in the data directory of a running node sets a new one, and is deleted. Whoever
+// Resets a lost admin password from a file placed in a running node's data directory, and deletes the file. Anyone who
 // can write there could change the state anyway.
 import { rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ import type { Command, IdentityView } from '../ledger/index.js'
 import type { Clock, Log } from '../raft/index.js'
 
 export const RESET_FILE = 'admin-password'
-const LOOK_EVERY_MS = 2_000
+const POLL_MS = 2_000
 const TIMEOUT_MS = 10_000
 const EMAIL = 'admin@localhost'
 const origin = { actor: 'system', clientAddress: null, userAgent: null } as const
@@ -21,32 +21,32 @@ export type AdminResetDependencies = {
   readonly log: Pick<Log, 'warn' | 'error'>
 }
 
-/** Returns a function that stops looking. */
+/** Returns a function that stops watching. */
 export function watchForReset(directory: string, dependencies: AdminResetDependencies): () => void {
   const path = join(directory, RESET_FILE)
   const { clock, log } = dependencies
   let closed = false
   let cancel = (): void => {}
-  const look = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     try {
       if (isWritten(path)) await reset(path, dependencies)
     } catch (error) {
       const reason = (error as Error).message
       log.error({ path, reason }, "the admin's password was not set; put the file there again")
     }
-    if (!closed) later()
+    if (!closed) schedule()
   }
-  const later = (): void => {
-    cancel = clock.after(LOOK_EVERY_MS, () => void look())
+  const schedule = (): void => {
+    cancel = clock.after(POLL_MS, () => void poll())
   }
-  later()
+  schedule()
   return () => {
     closed = true
     cancel()
   }
 }
 
-/** An empty file was only just created; its content follows. */
+/** An empty file is assumed to be still being written. */
 function isWritten(path: string): boolean {
   return (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0
 }
@@ -71,7 +71,7 @@ async function reset(path: string, dependencies: AdminResetDependencies): Promis
   )
 }
 
-/** @throws FirstAdminError when it cannot be used as a password */
+/** @throws FirstAdminError if the file does not hold a valid password */
 function takePassword(path: string): string {
   try {
     return firstAdminPassword({ environment: {}, file: path }, systemRandom).password
@@ -80,7 +80,7 @@ function takePassword(path: string): string {
   }
 }
 
-/** Makes him active, unlocked and an admin, and creates him if he was deleted. */
+/** Also activates and unlocks the account and restores its admin role, or recreates it if it was deleted. */
 function resetCommand(identities: IdentityView, passwordHash: string): Command {
   const admin = identities.userNamed(FIRST_ADMIN_NAME)
   if (admin !== null) {

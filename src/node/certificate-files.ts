@@ -1,4 +1,4 @@
-// Reads certificates again when their files change, as certbot and Kubernetes replace them while the node runs.
+// Reloads certificates when their files change, since certbot and Kubernetes replace them while the node runs.
 import { statSync } from 'node:fs'
 import {
   type CertificatePaths,
@@ -9,7 +9,7 @@ import {
 import type { Clock, Log } from '../raft/index.js'
 
 /** How often the files are checked. */
-const LOOK_MS = 10_000
+const POLL_MS = 10_000
 const WARN_BEFORE_END_MS = 14 * 24 * 3_600_000
 
 type FilesClock = Pick<Clock, 'after' | 'wallMs'>
@@ -20,11 +20,11 @@ export class CertificateFiles {
   readonly #log: Log
   readonly #listeners: (() => void)[] = []
   #current: Certificates
-  /** Times and sizes of the files as they were last read. */
+  /** Inode, mtime and size of each file at the last read. */
   #seen: string
   /** Why the files could not be used when they were last read. */
   #refused: string | null = null
-  /** What was logged about the end of the current certificate. */
+  /** The expiry warning already logged for the current certificate. */
   #warnedOf: 'end' | 'nearing end' | null = null
   #cancel: () => void
 
@@ -36,10 +36,10 @@ export class CertificateFiles {
     this.#paths = paths
     this.#clock = clock
     this.#log = log
-    this.#seen = this.#marks()
+    this.#seen = this.#fingerprint()
     this.#current = readCertificates(paths)
-    this.#warnOfEnd()
-    this.#cancel = clock.after(LOOK_MS, () => this.#look())
+    this.#warnOfExpiry()
+    this.#cancel = clock.after(POLL_MS, () => this.#poll())
   }
 
   get cert(): string {
@@ -54,14 +54,14 @@ export class CertificateFiles {
     return this.#current.ca
   }
 
-  /** Called after other certificates came into use. */
+  /** The listener is called after new certificates take effect. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener)
   }
 
   /** Reads the files now. If they cannot be used, nothing changes and the log says why. */
   reload(): void {
-    this.#seen = this.#marks()
+    this.#seen = this.#fingerprint()
     let read: Certificates
     try {
       read = readCertificates(this.#paths)
@@ -78,7 +78,7 @@ export class CertificateFiles {
     this.#current = read
     this.#warnedOf = null
     this.#log.info({ file: this.#paths.cert, ends: ends(read) }, 'new certificate in use')
-    this.#warnOfEnd()
+    this.#warnOfExpiry()
     for (const listener of this.#listeners) listener()
   }
 
@@ -86,11 +86,11 @@ export class CertificateFiles {
     this.#cancel()
   }
 
-  #look(): void {
-    this.#cancel = this.#clock.after(LOOK_MS, () => this.#look())
-    this.#warnOfEnd()
-    // Refused files are read again each time: certificate and key are replaced one after the other.
-    if (this.#refused !== null || this.#marks() !== this.#seen) this.reload()
+  #poll(): void {
+    this.#cancel = this.#clock.after(POLL_MS, () => this.#poll())
+    this.#warnOfExpiry()
+    // Keep retrying rejected files, because the certificate and key are not replaced atomically.
+    if (this.#refused !== null || this.#fingerprint() !== this.#seen) this.reload()
   }
 
   #refuse(reason: string): void {
@@ -102,7 +102,7 @@ export class CertificateFiles {
     )
   }
 
-  #warnOfEnd(): void {
+  #warnOfExpiry(): void {
     const leftMs = this.#current.endsMs - this.#clock.wallMs()
     const finding = leftMs <= 0 ? 'end' : leftMs < WARN_BEFORE_END_MS ? 'nearing end' : null
     if (finding === this.#warnedOf) return
@@ -112,13 +112,13 @@ export class CertificateFiles {
     else if (finding !== null) this.#log.warn(fields, 'certificate ends soon')
   }
 
-  #marks(): string {
+  #fingerprint(): string {
     const { cert, key, ca } = this.#paths
-    return [cert, key, ...(ca === null ? [] : [ca])].map(markOf).join(' ')
+    return [cert, key, ...(ca === null ? [] : [ca])].map(fingerprintOf).join(' ')
   }
 }
 
-function markOf(path: string): string {
+function fingerprintOf(path: string): string {
   const stat = statSync(path, { throwIfNoEntry: false })
   return stat === undefined ? 'none' : `${stat.ino}:${stat.mtimeMs}:${stat.size}`
 }

@@ -7,7 +7,10 @@ import { extractBackup } from './extract-backup.js'
 
 export type BackupReport = { readonly header: BackupHeader; readonly state: CheckReport }
 
-/** Extracts the state beside the file, and deletes it again. @throws BackupDamagedError, or an error of the disk */
+/**
+ * Extracts the state to a temporary directory next to the file.
+ * @throws BackupDamagedError, or an I/O error
+ */
 export async function checkBackup(file: string): Promise<BackupReport> {
   const folder = await mkdtemp(join(dirname(resolve(file)), '.ipam-check-'))
   try {
@@ -19,7 +22,7 @@ export async function checkBackup(file: string): Promise<BackupReport> {
   }
 }
 
-/** Migrates a backup of an older program first, as a daemon would. */
+/** Migrates a backup from an older release first, as the daemon would. */
 export function checkExtracted(path: string): CheckReport {
   migrateStateFile(path)
   return checkStateFile(path)

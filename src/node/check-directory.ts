@@ -15,15 +15,15 @@ import { type CheckReport, checkState } from '../store/index.js'
 
 export type DirectoryReport = {
   readonly ok: boolean
-  /** What is wrong with the identity file, or between it, the log and the state; full sentences. */
+  /** Problems with the identity file, or inconsistencies between it, the log and the state, as full sentences. */
   readonly findings: readonly string[]
-  /** Remarks about a sound directory. */
+  /** Remarks that do not fail the check. */
   readonly notes: readonly string[]
   readonly log: LogReport
   readonly state: CheckReport
 }
 
-/** @throws a readable error when a daemon runs on the directory, or it holds nothing. */
+/** @throws a readable error if the directory is in use or holds no data */
 export async function checkDirectory(directory: string): Promise<DirectoryReport> {
   const lock = await DirectoryLock.take(directory)
   try {
@@ -59,7 +59,7 @@ function found(identity: Identity | null, log: LogReport, state: CheckReport): s
   return ['A recovery was begun here and not finished: ipam cluster recover goes on with it.']
 }
 
-/** Parts that are sound alone but do not fit: a log that lost its end, or parts of different directories. */
+/** Finds parts that are each valid but inconsistent, such as a truncated log or files from different directories. */
 function contradictions(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
   if (identity === null || log.state !== 'sound') return []
   if (log.dataUuid !== identity.dataUuid) {

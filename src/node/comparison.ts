@@ -1,5 +1,5 @@
-// Compares the states of all nodes. One that differs from the majority hands over, stops serving, and records it on
-// disk.
+// Sets up state comparison. A node that differs from the majority transfers leadership, stops serving, and records the
+// divergence on disk.
 import type { Config } from '../config/index.js'
 import {
   divergedReason,
@@ -24,9 +24,9 @@ export type ComparisonDependencies = {
 }
 
 export type Comparison = {
-  /** Takes a frame of another node; false when it is something else. */
+  /** Handles a peer's frame. Returns false if it is for another module. */
   onFrame(from: number, frame: Uint8Array): boolean
-  /** Why this node's state is wrong, as a clause; null when nothing is known against it. */
+  /** Why this node's state has diverged, as a clause; null if no divergence is known. */
   diverged(): string | null
   close(): void
 }
@@ -74,7 +74,7 @@ export function startComparison(config: Config, dependencies: ComparisonDependen
         reason = divergedReason(index)
         gateway.setAvailability('diverged')
         directory.recordDiverged(index).catch(fail)
-        // It must not pass its state on: from now on it only follows. Its log still counts.
+        // Stay a follower from now on, so that the bad state cannot spread. This node's log still counts.
         void handOver(config, { raft, clock: systemClock }).then(() => raft.retire())
       },
     },

@@ -1,11 +1,14 @@
-// Takes the state out of a backup file, once every byte is verified.
+// Extracts the state from a backup file, verifying every byte.
 import { createReadStream } from 'node:fs'
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { type BackupHeader, BackupReader } from '../backup/index.js'
 
 const READ_BYTES = 1 << 20
 
-/** @param to where the state is written; deleted after a throw. @throws BackupDamagedError, or an error of the disk */
+/**
+ * @param to the output path, which is deleted on failure
+ * @throws BackupDamagedError, or an I/O error
+ */
 export async function extractBackup(file: string, to: string): Promise<BackupHeader> {
   const reader = new BackupReader()
   const out = await open(to, 'wx', 0o600)

@@ -1,5 +1,5 @@
-// The cluster's first command: the first leader creates the cluster's identity. Sent again once every member has a
-// newer program, it only raises the version of the rules.
+// Proposes `genesis`, the first command, which creates the cluster's identity. It is proposed again once all members
+// are upgraded, and then only raises the command version.
 import { randomUUID } from 'node:crypto'
 import type { Gateway } from '../gateway/index.js'
 import { type ClusterMember, COMMAND_VERSION } from '../ledger/index.js'
@@ -8,9 +8,9 @@ import type { StoreView } from '../store/index.js'
 
 export type GenesisDependencies = {
   readonly clusterId: number
-  /** The members that the cluster begins with; null while unknown. */
+  /** The initial members; null while unknown. */
   readonly members: () => readonly ClusterMember[] | null
-  /** Highest version of a command that every member is known to apply. */
+  /** Highest command version that every member is known to support. */
   readonly versionLimit: () => number
   readonly raft: Raft
   readonly store: StoreView
@@ -20,15 +20,15 @@ export type GenesisDependencies = {
 }
 
 const TIMEOUT_MS = 10_000
-/** How often to check whether every member has a newer program. */
-const LOOK_AGAIN_MS = 2_000
+/** How often to check whether all members have been upgraded. */
+const POLL_MS = 2_000
 
-/** Every leader may try, as a second one changes nothing. Returns a function that stops trying. */
+/** Any leader may propose it, since a duplicate is a no-op. Returns a function that stops trying. */
 export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   const { members, versionLimit, raft, store, clock, log } = dependencies
   let busy = false
   const attempt = async (): Promise<void> => {
-    // A leader's state can be read; a node whose state failed does not lead.
+    // The state is safe to read on a leader, since a node whose store has failed does not lead.
     if (busy || raft.status().role !== 'leader') return
     const cluster = store.reads.cluster()
     const founders = cluster === null ? members() : []
@@ -49,15 +49,15 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
     }
   }
   let cancel = () => {}
-  const lookAgain = (): void => {
-    cancel = clock.after(LOOK_AGAIN_MS, () => {
+  const schedulePoll = (): void => {
+    cancel = clock.after(POLL_MS, () => {
       void attempt()
-      if ((store.reads.cluster()?.commandVersion ?? 1) < COMMAND_VERSION) lookAgain()
+      if ((store.reads.cluster()?.commandVersion ?? 1) < COMMAND_VERSION) schedulePoll()
     })
   }
   const unsubscribe = raft.onStatus(() => void attempt())
   void attempt()
-  lookAgain()
+  schedulePoll()
   return () => {
     unsubscribe()
     cancel()

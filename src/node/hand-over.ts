@@ -7,22 +7,22 @@ export type HandOverDependencies = {
 }
 
 /**
- * Hands over to the voter with most of the log, or to the next if that one does not take over. Clients then wait for
- * a round trip instead of an election. @param options.electionMs when to give up on one voter @returns once this node
- * no longer leads, or nobody takes over
+ * Transfers leadership to the most up-to-date voter, trying the next if that fails, so that clients wait for a round
+ * trip instead of an election. Resolves once this node no longer leads or all candidates were tried.
+ * @param options.electionMs how long to wait for each candidate
  */
 export async function handOver(
   options: { readonly electionMs: number },
   { raft, clock }: HandOverDependencies,
 ): Promise<void> {
-  for (const heir of heirs(raft.status())) {
-    raft.transferLeadership(heir)
+  for (const candidate of candidates(raft.status())) {
+    raft.transferLeadership(candidate)
     if (await isRelieved(options.electionMs, { raft, clock })) return
   }
 }
 
-/** Who could take over; empty unless this node leads. */
-function heirs({ role, nodeId, progress, membership }: RaftStatus): NodeId[] {
+/** Transfer candidates, most up to date first. Empty unless this node leads. */
+function candidates({ role, nodeId, progress, membership }: RaftStatus): NodeId[] {
   if (role !== 'leader') return []
   return progress
     .filter(
@@ -32,14 +32,14 @@ function heirs({ role, nodeId, progress, membership }: RaftStatus): NodeId[] {
     .map(peer => peer.nodeId)
 }
 
-/** Whether another node leads within that time. */
+/** Resolves to whether this node stopped leading within `withinMs`. */
 function isRelieved(withinMs: number, { raft, clock }: HandOverDependencies): Promise<boolean> {
   return new Promise(resolve => {
-    const look = ({ role, leaderId }: { role: string; leaderId: NodeId }): void => {
+    const check = ({ role, leaderId }: { role: string; leaderId: NodeId }): void => {
       if (role === 'leader' || leaderId === 0) return
       end(true)
     }
-    const unsubscribe = raft.onStatus(look)
+    const unsubscribe = raft.onStatus(check)
     const cancel = clock.after(withinMs, () => end(raft.roleStatus().role !== 'leader'))
     const end = (relieved: boolean): void => {
       cancel()

@@ -1,5 +1,4 @@
-// What happens to a node whose disk was put back to an older copy: it stops serving, records why, and says what to
-// do.
+// Handles a node whose disk was rolled back: it stops serving, records why, and tells the operator what to do.
 import type { Gateway } from '../gateway/index.js'
 import {
   type DataDirectory,
@@ -10,11 +9,11 @@ import {
 } from '../raft/index.js'
 import type { Store } from '../store/index.js'
 
-/** Programs that apply older commands only cannot read reports of histories. */
+/** The first command version whose nodes understand history reports. */
 const REPORTS_SINCE = 7
 
 export type HistoryConflicts = {
-  /** For the driver. */
+  /** Passed to the Raft driver. */
   readonly history: {
     readonly reports: (nodeId: number) => boolean
     readonly onConflict: (conflict: HistoryConflict) => void
@@ -27,7 +26,7 @@ export type HistoryConflictsDependencies = {
   readonly heard: () => ReadonlyMap<number, { readonly commandVersion: number }>
   readonly store: Pick<Store, 'applied' | 'reads'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged'>
-  /** Asked once there is a conflict. */
+  /** Called only when a conflict occurs. */
   readonly gateway: () => Pick<Gateway, 'setAvailability'>
   readonly log: Log
   readonly fail: (error: Error) => void
@@ -59,7 +58,7 @@ function freeId(membership: Membership, removed: readonly number[]): number {
   return Math.max(...memberIds(membership), ...removed) + 1
 }
 
-/** @param replace the command that replaces this node, without the new one's address */
+/** @param replace the CLI command that replaces this node, with a placeholder for the new address */
 export function describeConflict(conflict: HistoryConflict, replace: string): string {
   if (conflict.type === 'another-history') {
     const { applied, leaderId } = conflict

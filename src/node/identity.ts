@@ -1,4 +1,4 @@
-// Sign-in on this node: one hasher for all logins, recently verified tokens, and the first admin's password.
+// Sets up authentication: the shared password hasher, the cache of verified tokens and the first admin's password.
 import {
   FirstAdminError,
   type FirstAdminPassword,
@@ -32,7 +32,7 @@ export async function openIdentity({
   return { verified: new VerifiedTokens(), keys, sealer, hasher, random }
 }
 
-/** Read each time while there is no user, as the file may have been added meanwhile. */
+/** Rereads the password on every call, since the file may be added after startup. */
 export function firstPasswordOf(
   config: Pick<Config, 'adminPasswordFile'>,
   environment: Surroundings['environment'],
@@ -41,8 +41,9 @@ export function firstPasswordOf(
 }
 
 /**
- * Before anything is opened: an unusable password ends the start. A missing file does not, as it should be deleted
- * after use. @throws FirstAdminError
+ * Aborts startup on an invalid password, before anything is opened. A missing file is fine, since it should be deleted
+ * after use.
+ * @throws FirstAdminError
  */
 export function checkFirstPassword(password: () => FirstAdminPassword): void {
   try {

@@ -1,4 +1,4 @@
-// What the command line may use of this module.
+// This module's interface to the CLI.
 export type { BackupReport } from './check-backup.js'
 export { checkBackup } from './check-backup.js'
 export type { DirectoryReport } from './check-directory.js'

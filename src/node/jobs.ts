@@ -56,7 +56,7 @@ export function startJobs(opened: Opened, member: RunningMember): Promise<void> 
   closing.add('deliveries of webhooks', () => webhookJob.close())
   const memberJob = startMemberJob(opened, member)
   closing.add('care for the members', () => memberJob.close())
-  closing.add('word of removal', heedRemoval(opened, member))
+  closing.add('word of removal', watchRemoval(opened, member))
   return clockJob.begun
 }
 
@@ -95,8 +95,8 @@ function startClockJob(opened: Opened, { gateway, driver }: RunningMember): Cloc
   )
 }
 
-/** The time by which leases end: without the time for which the cluster was off, until that counts. */
-function overMs(opened: Opened, { driver }: RunningMember): number {
+/** The time used for expiry: cluster time minus any downtime that has not been counted yet. */
+function expiryTimeMs(opened: Opened, { driver }: RunningMember): number {
   return driver.entryTimeMs() - (timeOf(opened)?.waitingMs ?? 0)
 }
 
@@ -132,7 +132,7 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
         search: (range, limit) => store.reads.searchPast(range, limit),
         pause: () => setImmediate(),
       },
-      entryTimeMs: () => overMs(opened, member),
+      entryTimeMs: () => expiryTimeMs(opened, member),
       clock: systemClock,
       log,
     },
@@ -165,7 +165,7 @@ function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
         onStatus: listener => driver.onStatus(listener),
       },
       state: () => (store.reads.cluster() === null ? null : store.reads.identities()),
-      entryTimeMs: () => overMs(opened, member),
+      entryTimeMs: () => expiryTimeMs(opened, member),
       keys: identity.keys,
       secretToSeal: () => secretsToSeal.next(store.reads),
       firstPassword: firstPasswordOf(config, surroundings.environment),
@@ -303,22 +303,22 @@ function startMemberJob(
   })
 }
 
-/** A removed node stays silent, and says so when asked. Returns a function that stops listening. */
-function heedRemoval(
+/** Once this node is removed, retires it from Raft and fails requests as `removed`. Returns an unsubscribe function. */
+function watchRemoval(
   { state: { store }, joining, log }: Opened,
   { gateway, driver }: RunningMember,
 ): () => void {
-  let told = false
-  const look = (): void => {
+  let handled = false
+  const check = (): void => {
     const reason = joining.removed()
-    if (reason === null || told) return
-    told = true
+    if (reason === null || handled) return
+    handled = true
     log.warn({ reason }, 'this node is no member any more; it can be stopped and its data deleted')
     gateway.setAvailability('removed')
     driver.retire()
   }
-  const stop = [joining.beginning.onChange(look), store.onApplied(look)]
-  look()
+  const stop = [joining.beginning.onChange(check), store.onApplied(check)]
+  check()
   return () => {
     for (const unsubscribe of stop) unsubscribe()
   }

@@ -1,4 +1,4 @@
-// From an open log to membership: links to the other nodes, and the wait until the cluster has begun.
+// Connects to the peers and waits until the cluster is bootstrapped or this node is added to it.
 import { type Config, formatHostPort } from '../config/index.js'
 import type { MetNode } from '../effects/index.js'
 import { type ClusterIdentity, COMMAND_VERSION, type Member } from '../ledger/index.js'
@@ -23,11 +23,11 @@ export type Joining = {
   readonly beginning: ClusterBeginning
   /** Connected nodes and this one, as they describe themselves. */
   met(): readonly MetNode[]
-  /** Programs of all nodes met since this process started, and of this one, by node id. */
+  /** Software versions of this node and of every peer seen since startup, by node id. */
   heard(): ReadonlyMap<number, ProgramVersion>
-  /** Why this node is no member any more, as a sentence; null while it is, as far as it knows. */
+  /** Why this node is no longer a member, as a sentence; null if it knows of no removal. */
   removed(): string | null
-  /** From now on the state says where the members are. Returns a function that stops following it. */
+  /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
   useState(state: MembersState): () => void
 }
 
@@ -44,7 +44,7 @@ export function prepareJoining(
   dependencies: { readonly clock: Clock; readonly random: Random; readonly log: Log },
   certificates: CertificateFiles | null = null,
 ): Joining {
-  const self = ownLine(config)
+  const self = ownNodeSpec(config)
   const { dataUuid, bootstrap } = directory.identity
   const listed = config.join ? [] : config.nodes.length > 0 ? [...config.nodes] : [self]
   listed.sort((left, right) => left.nodeId - right.nodeId)
@@ -58,7 +58,7 @@ export function prepareJoining(
     },
     { record: members => directory.recordBootstrap(members), log: dependencies.log },
   )
-  // A copy, as links are answered until they are closed, when the state may be closed or have failed.
+  // Cached, because peer links may still need it after the store has closed or failed.
   let cluster: ClusterIdentity | null = null
   const program = { program: programVersion, commandVersion: COMMAND_VERSION }
   const policy = createPeerPolicy({ clusterId: config.clusterId, ...program }, beginning, {
@@ -85,7 +85,7 @@ export function prepareJoining(
   const setPeers = (): void =>
     transport.setPeers(
       peerAddresses(beginning.peers(), cluster, config.nodes).filter(
-        // The member that this node replaces at the same address: dialing it would reach this node itself.
+        // Skip a member that this node replaces at the same address, or this node would dial itself.
         ({ raftAddress }) => raftAddress !== self.raftAddress,
       ),
     )
@@ -116,23 +116,23 @@ export function prepareJoining(
       return refusal?.code === 'removed' ? refusal.message : null
     },
     useState(state) {
-      const look = (): void => {
+      const check = (): void => {
         const before = cluster
         cluster = state.reads.cluster()
         if (cluster === before) return
         setPeers()
-        // Checks all links again: a removed member is told so.
+        // Revalidates all links, so that a removed member learns of its removal.
         transport.announce()
       }
-      look()
-      return state.onApplied(look)
+      check()
+      return state.onApplied(check)
     },
   }
 }
 
 /**
- * Addresses of the peers: from the state's address book, else as configured or met. This node's own configuration is
- * tried as well: when many nodes moved at once, no leader can correct the book.
+ * Takes peer addresses from the address book, falling back to configured or discovered ones. Those are also tried as
+ * alternatives: if many nodes move at once, there is no leader to update the book.
  */
 function peerAddresses(
   listedOrMet: readonly PeerAddress[],
@@ -152,7 +152,7 @@ function peerAddresses(
   })
 }
 
-/** Members whose replacement was met at their own address: a lost disk, on the same machine. */
+/** Members whose replacement has connected from the same address, as after losing the disk of a machine. */
 function displaced(members: readonly Member[]): readonly number[] {
   const successors = members.filter(({ dataUuid }) => dataUuid !== null)
   return members
@@ -164,7 +164,7 @@ function displaced(members: readonly Member[]): readonly number[] {
     .map(({ nodeId }) => nodeId)
 }
 
-function ownLine(config: Config): { nodeId: number; raftAddress: string; apiAddress: string } {
+function ownNodeSpec(config: Config): { nodeId: number; raftAddress: string; apiAddress: string } {
   const listed = config.nodes.find(node => node.nodeId === config.nodeId)
   if (listed !== undefined) return listed
   const [peer] = config.peerListen
@@ -182,16 +182,16 @@ function ownLine(config: Config): { nodeId: number; raftAddress: string; apiAddr
  */
 export function refusedForGood(beginning: ClusterBeginning): Promise<never> {
   return new Promise((_, reject) => {
-    const look = (): void => {
+    const check = (): void => {
       const refusal = beginning.refusal()
       if (refusal !== null) reject(new Error(`This node is refused: ${refusal.message}`))
     }
-    beginning.onChange(look)
-    look()
+    beginning.onChange(check)
+    check()
   })
 }
 
-/** @throws when the operator ends the wait. */
+/** @throws if the operator aborts the wait */
 export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Promise<T> {
   const aborted = new Promise<never>((_, reject) => {
     const stop = (): void => reject(new Error('stopped before the cluster had begun'))
@@ -201,7 +201,10 @@ export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Pr
   return Promise.race([wait, aborted])
 }
 
-/** Why a node that listens cannot answer yet, as a clause. @param isRead its state */
+/**
+ * Why a listening node cannot serve requests yet, as a clause.
+ * @param isRead whether its state has been loaded
+ */
 export function describeWait(beginning: ClusterBeginning, isRead: boolean): string {
   const state = beginning.state()
   const refusal = beginning.refusal()
@@ -211,7 +214,7 @@ export function describeWait(beginning: ClusterBeginning, isRead: boolean): stri
   if (state.type === 'waiting') return `waiting: ${state.reason}`
   const [problem] = state.problems
   if (problem !== undefined) return `waiting: ${problem}`
-  // It has only just started, or all nodes have met and the first has not decided yet.
+  // Either this node has just started, or all nodes are connected and the lowest id has yet to bootstrap.
   if (state.missing.length === 0) return 'waiting for the cluster to begin'
   return `waiting for node ${state.missing.join(' and node ')} of the new cluster`
 }
@@ -225,7 +228,7 @@ function currentTls(certificates: CertificateFiles): PeerTls {
       return certificates.key
     },
     get ca() {
-      // Set together with the certificate.
+      // The configuration requires a CA whenever a peer certificate is set.
       return certificates.ca as string
     },
   }

@@ -1,4 +1,4 @@
-// The transport of a node that has no peers: a Raft of one sends nothing.
+// A no-op transport for a standalone node, which has no peers to send to.
 import type { Transport, TransportHandlers } from '../raft/index.js'
 
 export class LonelyTransport implements Transport {
@@ -11,7 +11,6 @@ export class LonelyTransport implements Transport {
   setPeers(): void {}
   send(): void {}
   sendApplication(): void {}
-  /** Nothing to tell without peers. */
   announce(): void {}
 
   start(): Promise<void> {

@@ -1,4 +1,4 @@
-// What a node tells the others of its machine: its name, and how full the disk of its data directory is.
+// The host information a node reports to its peers: its host name and the usage of its data disk.
 import { statfs } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import type { MachineFacts } from '../gateway/index.js'

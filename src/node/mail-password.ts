@@ -1,4 +1,4 @@
-// Whether the password of the mail server may go out without TLS.
+// Decides whether the SMTP password may be sent without TLS.
 import type { Config } from '../config/index.js'
 import type { Reads } from '../store/index.js'
 
@@ -7,7 +7,7 @@ export function passwordNeedsTls(
   { reads }: { readonly reads: Pick<Reads, 'cluster' | 'catalogue'> },
 ): boolean {
   if (mailTls !== 'auto') return mailTls === 'required'
-  // Passwords that an older program stored may still be sent as before.
+  // A password stored by an older release may still be sent without TLS, as it was before.
   const since = reads.cluster()?.mailTlsSince ?? Number.POSITIVE_INFINITY
   return (reads.catalogue().settings().smtpPasswordRevision ?? 0) >= since
 }

@@ -10,7 +10,7 @@ import {
 import type { Raft, RaftMetrics } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
 
-/** Counted row by row at each request for metrics. */
+/** Capped because the rows are counted one by one on every scrape. */
 const MAILS_COUNTED_MAX = 1000
 
 type Registry = ReturnType<typeof createRegistry>

@@ -1,20 +1,20 @@
-// Waits for the first moment in which /readyz says yes.
+// Waits until the /readyz checks pass for the first time.
 import type { ReadinessCheck } from '../http/index.js'
 import type { Clock } from '../raft/index.js'
 
-const LOOK_EVERY_MS = 50
+const POLL_MS = 50
 
-/** @param onReady is called once. @returns a function that stops looking */
+/** Calls `onReady` once. Returns a function that stops polling. */
 export function onceReady(
   checks: readonly ReadinessCheck[],
   clock: Clock,
   onReady: () => void,
 ): () => void {
   let cancel = (): void => {}
-  const look = (): void => {
+  const poll = (): void => {
     if (checks.every(({ check }) => check() === null)) onReady()
-    else cancel = clock.after(LOOK_EVERY_MS, look)
+    else cancel = clock.after(POLL_MS, poll)
   }
-  look()
+  poll()
   return () => cancel()
 }

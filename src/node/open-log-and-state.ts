@@ -1,4 +1,4 @@
-// Opens identity, log and state in the order in which each can check the ones before.
+// Opens the identity, the log and the state in that order, so that each can be checked against the earlier ones.
 import { join } from 'node:path'
 import type { Config } from '../config/index.js'
 import {
@@ -25,7 +25,10 @@ export type NodeLog = {
   readonly empty: boolean
 }
 
-/** The lock is taken first and released last. @throws sentences for the operator: in use, damaged, another node's */
+/**
+ * The directory lock is taken first and released last.
+ * @throws a readable error if the directory is in use, is damaged or belongs to another node
+ */
 export async function openLog(config: Config, log: Log, closing: Closing): Promise<NodeLog> {
   const directory = await DataDirectory.open(config.dataDirectory, { nodeId: config.nodeId })
   closing.add('data directory', () => directory.close())
@@ -50,7 +53,7 @@ export type NodeState = {
   readonly loaded: LoadedLog
 }
 
-/** @throws RefusalToVote when the log lacks what identity or state remember */
+/** @throws RefusalToVote if the log is behind the identity file or the state */
 export async function openState(
   config: Config,
   { directory, level, loaded }: NodeLog,

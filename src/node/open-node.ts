@@ -27,9 +27,9 @@ import { openTrials } from './ways-out.js'
 export type IpamNode = {
   /** The first HTTP address, with the port that the system chose. */
   readonly httpAddress: HostPort
-  /** Resolves when the node cannot continue: a broken disk or a bug. It acknowledges nothing any more by then. */
+  /** Resolves on a fatal error (a disk failure or a bug). By then the node has stopped acknowledging anything. */
   readonly failed: Promise<Error>
-  /** Resolves when /readyz says yes for the first time. */
+  /** Resolves when /readyz first succeeds. */
   readonly ready: Promise<void>
   /** Reads certificates again. */
   reload(): void
@@ -37,7 +37,7 @@ export type IpamNode = {
   close(reason: 'stopping' | 'failed'): Promise<void>
 }
 
-/** @throws one sentence for the operator. */
+/** @throws an error with a one-sentence message for the operator */
 export async function openNode(config: Config, surroundings: Surroundings): Promise<IpamNode> {
   checkFirstPassword(firstPasswordOf(config, surroundings.environment))
   const log = createLogger({ level: config.logLevel, nodeId: config.nodeId })
@@ -110,7 +110,7 @@ async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'relo
   const timeIsRight = startJobs(opened, member)
   let unavailable: string | null = null
   await unlessAborted(unlessFailed(founded(state.store), failed), surroundings.abort)
-  // A single node leads at once, and its first writes need the right date too.
+  // A single node becomes leader immediately, so wait for the time check before accepting writes.
   const { voters } = member.driver.status().membership
   if (voters.length === 1 && voters[0] === config.nodeId)
     await unlessAborted(unlessFailed(timeIsRight, failed), surroundings.abort)
@@ -118,7 +118,7 @@ async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'relo
   http.serve(dependencies)
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
-  // Finishes requests before closing what they use.
+  // Added last so that requests finish before the parts they use are closed.
   closing.add('http', () => http.close())
   return {
     failed,
@@ -129,14 +129,14 @@ async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'relo
       else {
         http.drain()
         const handedOver = handOver(config, { raft: member.driver, clock: systemClock })
-        await Promise.all([handedOver, passed(config.drainMs, failed)])
+        await Promise.all([handedOver, drainDelay(config.drainMs, failed)])
       }
       await closing.run(log)
     },
   }
 }
 
-/** @param unavailable why this node should get no more requests; null = it may */
+/** @param unavailable returns why this node should get no more requests, or null if it is available */
 function httpDependencies(
   opened: Opened,
   { driver, gateway, comparison, conflicts }: RunningMember,
@@ -180,16 +180,16 @@ function modeOf({ peerListen }: Config): 'standalone' | 'cluster' {
   return peerListen.length === 0 ? 'standalone' : 'cluster'
 }
 
-/** Resolves once the cluster's first command is applied here: before, there is nothing to read or change. */
+/** Resolves once the cluster's first command is applied locally. Until then there is nothing to read or change. */
 function founded(store: NodeState['store']): Promise<void> {
   return new Promise(resolve => {
-    const look = (): void => {
+    const check = (): void => {
       if (store.reads.cluster() === null) return
       unsubscribe()
       resolve()
     }
-    const unsubscribe = store.onApplied(look)
-    look()
+    const unsubscribe = store.onApplied(check)
+    check()
   })
 }
 
@@ -202,11 +202,8 @@ async function unlessFailed<T>(wait: Promise<T>, failed: Promise<Error>): Promis
   return Promise.race([wait, broken])
 }
 
-/**
- * Waits while load balancers notice that this node is not ready, and it still answers. After a failure there is no
- * wait.
- */
-function passed(delayMs: number, failed: Promise<Error>): Promise<unknown> {
+/** Waits out the drain period, so that load balancers notice this node is not ready. A failure ends the wait. */
+function drainDelay(delayMs: number, failed: Promise<Error>): Promise<unknown> {
   const delay = deferred<void>()
   const cancel = systemClock.after(delayMs, () => delay.resolve())
   return Promise.race([delay.promise, failed.then(cancel)])

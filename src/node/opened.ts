@@ -1,4 +1,4 @@
-// What is open when a node starts to take part.
+// Types for the resources a node has open when it starts participating in the cluster.
 import type { Config } from '../config/index.js'
 import type { Gateway } from '../gateway/index.js'
 import type { HttpServer, IdentityTools } from '../http/index.js'
@@ -12,10 +12,10 @@ import type { NodeLog, NodeState } from './open-log-and-state.js'
 
 /** What the caller provides. */
 export type Surroundings = {
-  /** Ends the wait for a cluster that has not begun. */
+  /** Aborts the wait for the cluster to bootstrap. */
   readonly abort: AbortSignal
   readonly environment: Readonly<Record<string, string | undefined>>
-  /** Standard output, for what a person must see but no log may keep. */
+  /** Writes to standard output, for text that the operator must see but that must not be logged. */
   readonly print: (text: string) => void
 }
 
@@ -29,10 +29,10 @@ export type Opened = {
   readonly members: readonly BootstrapMember[]
   readonly state: NodeState
   readonly identity: IdentityTools
-  /** Listens, and lets requests wait until it may serve them. */
+  /** Already listening; holds requests until the node can serve them. */
   readonly http: HttpServer
   readonly registry: ReturnType<typeof createRegistry>
-  /** Reports that the node cannot continue; the first call counts. */
+  /** Reports a fatal error. Only the first call has an effect. */
   readonly fail: (error: Error) => void
   readonly failed: Promise<Error>
 }

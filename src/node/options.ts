@@ -1,11 +1,11 @@
-// From the checked configuration to the options of each module.
+// Derives each module's options from the validated configuration.
 import type { Config } from '../config/index.js'
 import { type GatewayOptions, gatewayDefaults } from '../gateway/index.js'
 import { defaultHttpOptions, type HttpOptions, type LimitOptions } from '../http/index.js'
 import type { RaftNodeOptions } from '../raft/core/index.js'
 import type { RaftDriverOptions } from '../raft/index.js'
 
-/** Ticks per heartbeat: two give random election timeouts enough different values. */
+/** Two ticks per heartbeat give randomized election timeouts enough distinct values. */
 const TICKS_PER_HEARTBEAT = 2
 const APPEND_BYTES_MAX = 512 * 1024
 const INFLIGHT_MESSAGES_MAX = 256

@@ -1,4 +1,4 @@
-// A node without `secret_file` creates its own secret, so that no backup contains keys or passwords in clear.
+// A node without `secret_file` generates its own secret, so that backups never hold keys or passwords in plaintext.
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'

@@ -24,7 +24,7 @@ export function addPeerMetrics(registry: Registry, parts: PeerMetricsParts): voi
   addSnapshots(registry, parts)
 }
 
-/** Only a leader knows them; other nodes have no such series. */
+/** Replication progress. Only the leader exports these series. */
 function addProgress(registry: Registry, { raft }: PeerMetricsParts): void {
   type Progress = RaftStatus['progress'][number]
   const gauge = (name: string, help: string, read: (peer: Progress, lastIndex: number) => number) =>
@@ -104,7 +104,7 @@ function addLinks(registry: Registry, { traffic, clock }: PeerMetricsParts): voi
   )
 }
 
-/** Of peers only while a snapshot is being sent to them. */
+/** A peer has these series only while a snapshot is being sent to it. */
 function addSnapshots(registry: Registry, { raft }: PeerMetricsParts): void {
   const sending = (name: string, help: string, which: 'bytes' | 'bytesTotal') =>
     addLabelledGauge(registry, { name, help, labels: ['peer'] }, () =>

@@ -3,22 +3,22 @@ import type { ReadinessCheck } from '../http/index.js'
 import type { Clock, Raft, RaftStatus } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
 
-/** An election should not make load balancers drop all nodes: requests wait for its end. */
+/** Grace period, so that an election does not make load balancers drop every node. Requests wait for its result. */
 const LEADERLESS_MS_MAX = 10_000
-/** Entries that this node may lack of what the leader has committed. */
+/** Maximum lag behind the leader's commit index, in entries. */
 const LAG_ENTRIES_MAX = 10_000
 
 export type ReadinessDependencies = {
   readonly raft: Raft
   readonly store: StoreView
   readonly clock: Clock
-  /** Why this node takes no requests, as a clause; null = it does. */
+  /** Why this node refuses requests, as a clause; null if it accepts them. */
   readonly unavailable: () => string | null
 }
 
 export function readinessChecks(dependencies: ReadinessDependencies): ReadinessCheck[] {
   const { raft, store, clock, unavailable } = dependencies
-  /** When a leader was last known, this node included; at first, the start. */
+  /** When a leader (possibly this node) was last known. Initially the startup time. */
   let knownMs = clock.monotonicMs()
   let caughtUp = false
   return [
@@ -35,8 +35,8 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
         }
         const silentMs = Math.min(leaderHeardMs ?? Number.POSITIVE_INFINITY, nowMs - knownMs)
         if (caughtUp && silentMs <= LEADERLESS_MS_MAX) return null
-        const wayOut = silentMs > LEADERLESS_MS_MAX ? wayToLeader(status) : null
-        if (wayOut !== null) return `no leader: ${wayOut}`
+        const advice = silentMs > LEADERLESS_MS_MAX ? noLeaderAdvice(status) : null
+        if (advice !== null) return `no leader: ${advice}`
         return caughtUp ? `no leader for ${Math.round(silentMs / 1000)} s` : 'no leader yet'
       },
     },
@@ -63,7 +63,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
       name: 'database',
       check() {
         try {
-          // Reads from the database: values kept in memory would answer without it.
+          // Use a query that reaches the database, since cached values would hide a failure.
           store.reads.changesBefore(null, 1)
           return null
         } catch (error) {
@@ -74,8 +74,8 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
   ]
 }
 
-/** After disks were put back: why the nodes elect nobody, and what to do; null when that is not the cause. */
-function wayToLeader({ nodeId, missing, conflicts }: RaftStatus): string | null {
+/** Explains why rolled-back disks prevent an election, and what to do. Returns null if that is not the cause. */
+function noLeaderAdvice({ nodeId, missing, conflicts }: RaftStatus): string | null {
   if (missing !== null)
     return `entry ${missing.index} of term ${missing.term} was committed, and no node that is here has it. Start the one that has; if it is lost: ipam cluster recover`
   const nodes = [...(conflicts?.keys() ?? [])].sort((left, right) => left - right)

@@ -1,4 +1,4 @@
-// When the majority is lost for good: makes the data of one stopped node a cluster of its own.
+// Recovers from permanent loss of quorum by turning one stopped node's data into a new single-node cluster.
 import { randomUUID } from 'node:crypto'
 import { constants } from 'node:fs'
 import { copyFile } from 'node:fs/promises'
@@ -29,7 +29,7 @@ import {
 export type Recovered = {
   readonly nodeId: number
   readonly clusterUuid: string
-  /** Where the new cluster begins. */
+  /** The log index at which the new cluster starts. */
   readonly index: number
 }
 
@@ -38,8 +38,9 @@ const CACHE_BYTES = 16 << 20
 const SLICE_ENTRIES = 256
 
 /**
- * First marks the identity, so that no daemon starts here any more: entries applied next may never have been
- * committed. An interrupted recovery can be repeated. @throws a readable error
+ * Marks the identity file first so that no daemon can start here, since the entries applied next may never have been
+ * committed. An interrupted recovery can be rerun.
+ * @throws a readable error
  */
 export async function recoverDirectory(path: string): Promise<Recovered> {
   const directory = resolve(path)
@@ -55,7 +56,7 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
       const termAbove = await applyWholeLog(directory, identity, standing)
       await refound(directory, after, termAbove)
     }
-    const { applied } = await mustStand(directory)
+    const { applied } = await requireState(directory)
     const { recovering: _, diverged: __, ...settled } = after
     await refoundLog(directory, { ...settled, installing: null }, applied)
     return { nodeId, clusterUuid, index: applied.index }
@@ -70,7 +71,7 @@ export async function survivorIn(
 ): Promise<{ readonly identity: Identity; readonly standing: StandingState }> {
   const identity = await readIdentity(directory)
   if (identity === null) throw new Error(`${directory} holds no node.`)
-  const standing = await mustStand(directory)
+  const standing = await requireState(directory)
   const { cluster, membership } = standing
   const { nodeId, recovering } = identity
   if (cluster === null || membership === null)
@@ -86,14 +87,17 @@ export async function survivorIn(
   return { identity, standing }
 }
 
-async function mustStand(directory: string): Promise<StandingState> {
+async function requireState(directory: string): Promise<StandingState> {
   const standing = standingState(directory)
   if (standing === null)
     throw new Error(`${directory} holds no state: there is nothing to recover.`)
   return standing
 }
 
-/** @returns the highest term that the node has been in. @throws RefusalToVote, or what damage is found */
+/**
+ * @returns the highest term the node has seen
+ * @throws RefusalToVote, or an error describing the corruption found
+ */
 async function applyWholeLog(
   directory: string,
   identity: Identity,
@@ -123,7 +127,7 @@ async function applyWholeLog(
   }
 }
 
-/** @param membership stands for whatever the entries make of it: the members are set again afterwards */
+/** @param membership a placeholder for the result of membership entries; the members are overwritten afterwards */
 async function apply(
   store: Store,
   entries: readonly Entry[],
@@ -145,7 +149,7 @@ async function refound(
   { nodeId, dataUuid, clusterUuid }: Identity & { readonly clusterUuid: string },
   termAbove: number,
 ): Promise<void> {
-  const { databasePath, cluster } = await mustStand(directory)
+  const { databasePath, cluster } = await requireState(directory)
   const copy = join(directory, 'recovering.db')
   await copyFile(databasePath, copy, constants.COPYFILE_FICLONE)
   const members = cluster?.members ?? []

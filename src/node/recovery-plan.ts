@@ -1,4 +1,4 @@
-// What a recovery would begin with, without changing anything, so that operators can compare the remaining nodes.
+// A dry run of recovery. It reports what this node holds, so that operators can compare the surviving nodes.
 import { resolve } from 'node:path'
 import { checkDirectory } from './check-directory.js'
 import { survivorIn } from './recover-directory.js'
@@ -16,7 +16,7 @@ export type RecoveryPlan = {
   readonly committedIndex: number
   readonly lastIndex: number
   readonly lastTerm: number
-  /** A recovery was started here and not finished; only a recovery can continue. */
+  /** An earlier recovery was interrupted; the directory is unusable until it is rerun. */
   readonly unfinished: boolean
 }
 

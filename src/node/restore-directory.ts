@@ -1,4 +1,4 @@
-// Makes a backup the data directory of a new cluster's first member.
+// Restores a backup into the data directory of a new cluster's first member.
 import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, rm } from 'node:fs/promises'
@@ -19,18 +19,18 @@ export type Restored = {
   readonly header: BackupHeader
   readonly report: CheckReport
   readonly clusterUuid: string
-  /** Where the new cluster begins. */
+  /** The log index at which the new cluster starts. */
   readonly index: number
-  /** The secret of a single node was put there before. */
+  /** Whether the directory already held a standalone node's secret file. */
   readonly hasSecret: boolean
 }
 
 /** Names that an empty directory may contain. */
-const NOTHING = new Set(['lost+found', OWN_SECRET_FILE])
+const IGNORED_NAMES = new Set(['lost+found', OWN_SECRET_FILE])
 
 /**
- * Writes the identity last: until then no daemon starts on the directory. @throws a readable error; the directory is
- * empty then
+ * Writes the identity file last, so that no daemon can start on a partial restore.
+ * @throws a readable error, after deleting everything it wrote
  */
 export async function restoreDirectory(options: RestoreOptions): Promise<Restored> {
   const { file, nodeId } = options
@@ -68,7 +68,7 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
 
 async function refuseUsed(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true, mode: 0o700 })
-  const found = (await readdir(directory)).filter(name => !NOTHING.has(name))
+  const found = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
   if (found.length === 0) return
   throw new Error(
     `${directory} is not empty (${found.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or move away what is there.`,
@@ -77,7 +77,7 @@ async function refuseUsed(directory: string): Promise<void> {
 
 /** Everything here came from this command, as the directory was empty. */
 async function clear(directory: string): Promise<void> {
-  const names = (await readdir(directory)).filter(name => !NOTHING.has(name))
+  const names = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
   for (const name of names) await rm(join(directory, name), { recursive: true, force: true })
 }
 

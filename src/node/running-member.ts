@@ -30,7 +30,7 @@ export function startMember(opened: Opened): RunningMember {
     ...{ heard, store, directory, log, fail },
     gateway: () => gateway,
   })
-  // Frames arrive once the driver runs; by then all three are there.
+  // Frames arrive only after the driver starts, by which time `comparison` and `gateway` exist.
   const driver = createDriver(opened, registry, {
     history: conflicts.history,
     onApplication: (from, frame) => {
@@ -82,7 +82,7 @@ function createDriver(
   })
 }
 
-/** A single node exchanges no snapshots; its log is cut below what its state has on disk. */
+/** A standalone node exchanges no snapshots. Its log is compacted as far as its state is durable. */
 function snapshotPorts({ joining: { transport }, state, nodeLog }: Opened): {
   readonly snapshots?: SnapshotPorts
 } {
@@ -109,7 +109,7 @@ function createGateway(opened: Opened, driver: RaftDriver): Gateway {
   })
 }
 
-/** Highest version of a command that every member is known to apply. */
+/** Highest command version that every member is known to support. */
 function versionLimitOf({ state, joining, members }: Opened, driver: RaftDriver): number {
   const cluster = state.store.reads.cluster()
   const { nodeId, membership } = driver.status()

@@ -1,10 +1,10 @@
-// Finds values in the state that are not encrypted, or only with the secret this node had while it was alone.
+// Finds stored secrets that are unencrypted, or still encrypted with the secret this node used while standalone.
 
 import { type Sealer, SMTP_PASSWORD, signingKeyPurpose, WEBHOOK_SECRET } from '../auth/index.js'
 import type { Command } from '../ledger/index.js'
 import type { Reads } from '../store/index.js'
 
-/** First version that can encrypt them later. */
+/** The first command version that supports `secret.seal`. */
 const SEALING_VERSION = 7
 
 export class SecretsToSeal {
@@ -16,7 +16,7 @@ export class SecretsToSeal {
     this.#sealer = sealer
   }
 
-  /** The next one, encrypted with the current secret; null when there is none. */
+  /** Returns a command that re-encrypts the next such value with the current secret, or null if there is none. */
   next(reads: Reads): Command<'secret.seal'> | null {
     const isKnown = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
     if (!this.#sealer.hasSecret || !isKnown) return null

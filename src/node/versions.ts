@@ -1,16 +1,16 @@
-// Programs of different versions in one cluster: what every member can apply, as far as it is known.
+// Determines which command version all members of a mixed-version cluster are known to support.
 import { COMMAND_VERSION } from '../ledger/index.js'
 import type { Membership } from '../raft/index.js'
 
-/** What a node last said about its program. */
+/** The software version a node last reported. */
 export type ProgramVersion = { readonly program: string; readonly commandVersion: number }
 
-/** Assumed for programs that say nothing, and for members that were never met. */
+/** Assumed for members that report no version or have never connected. */
 const FIRST_VERSION = 1
 
 /**
- * The highest version of commands that may enter the log now. Once a version is in use, older programs cannot come
- * back. @param view.cluster the version in use
+ * The highest command version that may enter the log now. Once a version is in use, older releases cannot rejoin.
+ * @param view.cluster the version in use
  */
 export function versionLimit(view: {
   readonly nodeId: number
@@ -29,7 +29,7 @@ export function versionLimit(view: {
   return Math.max(cluster, Math.min(COMMAND_VERSION, ...known))
 }
 
-/** @throws one sentence for the operator */
+/** @throws an error with a one-sentence message for the operator */
 export function assertKnownVersion(cluster: number): void {
   if (cluster <= COMMAND_VERSION) return
   throw new Error(

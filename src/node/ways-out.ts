@@ -1,4 +1,4 @@
-// How this node reaches mail servers and webhooks: the same way for what the leader tells and for what somebody tries.
+// Factories for mail and webhook transports, shared by the leader's jobs and by test deliveries.
 import { randomUUID } from 'node:crypto'
 import { SMTP_PASSWORD, WEBHOOK_SECRET } from '../auth/index.js'
 import {

@@ -1,9 +1,9 @@
-// The process's log: one JSON line an event on standard error, a constant sentence and an object.
+// The process logger: one JSON line per event on standard error, with a constant message and structured fields.
 import { destination, type Logger, pino, stdSerializers, stdTimeFunctions } from 'pino'
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error'
 
-/** Never logged, whatever object carries them. */
+/** Fields that are redacted from the log. */
 const secretPaths = [
   'secret',
   'password',
@@ -24,7 +24,7 @@ export function createLogger(options: {
       base: { node: options.nodeId },
       timestamp: stdTimeFunctions.isoTime,
       formatters: { level: label => ({ level: label }) },
-      // An Error has no fields of its own: without this it would be logged as {}.
+      // An Error has no enumerable fields, so without this it would be logged as {}.
       serializers: { error: stdSerializers.err, second: stdSerializers.err },
       redact: { paths: secretPaths, censor: '[secret]' },
     },

@@ -1,4 +1,4 @@
-// The process's metrics: one prom-client registry with Node's own figures, to which every room adds its own.
+// The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
 import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from 'prom-client'
 import { type Tally, TallyHistogram } from '../lib/index.js'
 
@@ -36,7 +36,7 @@ export type Labelled = {
 }
 type LabelledOptions = { readonly name: string; readonly help: string; readonly labels: string[] }
 
-/** As `addGauge`, for as many series as `read` gives: one that it gives no more is gone. */
+/** Like `addGauge`, with one series per item from `read`. A series disappears once `read` stops returning it. */
 export function addLabelledGauge(
   registry: Registry,
   { labels, ...options }: LabelledOptions,
@@ -53,7 +53,7 @@ export function addLabelledGauge(
   })
 }
 
-/** The same for what only grows and is counted elsewhere. */
+/** Like `addLabelledGauge`, for counters whose totals are kept elsewhere. */
 export function addLabelledCounter(
   registry: Registry,
   { labels, ...options }: LabelledOptions,

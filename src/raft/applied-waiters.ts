@@ -1,4 +1,4 @@
-// Callers that wait until an index is applied here, in the order of the index.
+// Tracks callers waiting for an index to be applied locally.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Index } from './core/index.js'
 import { Deadlines } from './deadlines.js'
@@ -9,7 +9,7 @@ type Waiter = Deferred<void> & { readonly index: Index; readonly deadlineMs: num
 export class AppliedWaiters {
   readonly #waitersMax: number
   readonly #deadlines = new Deadlines()
-  /** Ascending by index; callers of one index in the order they came. */
+  /** Sorted by index, then by arrival. */
   #waiters: Waiter[] = []
   #applied: Index
 
@@ -29,15 +29,15 @@ export class AppliedWaiters {
       return Promise.reject(new RaftError('overloaded', 'too many reads wait to be applied'))
     const { promise, resolve, reject } = deferred<void>()
     const waiter = { promise, resolve, reject, index, deadlineMs }
-    this.#waiters.splice(this.#placeBehind(index), 0, waiter)
+    this.#waiters.splice(this.#upperBound(index), 0, waiter)
     this.#deadlines.note(deadlineMs)
     return waiter.promise
   }
 
-  /** Everything up to `index` is in the state. */
+  /** Resolves all waiters up to and including `index`. */
   advance(index: Index): void {
     this.#applied = index
-    const done = this.#waiters.splice(0, this.#placeBehind(index))
+    const done = this.#waiters.splice(0, this.#upperBound(index))
     for (const waiter of done) waiter.resolve()
   }
 
@@ -56,8 +56,8 @@ export class AppliedWaiters {
     for (const waiter of this.#waiters.splice(0)) waiter.reject(error)
   }
 
-  /** The place behind all waiters of this index or a lower one. Reads come with growing indices, so usually the end. */
-  #placeBehind(index: Index): number {
+  /** The position after all waiters at or below `index`. Read indexes grow, so this is usually the end. */
+  #upperBound(index: Index): number {
     let low = 0
     let high = this.#waiters.length
     while (low < high) {

@@ -1,10 +1,10 @@
-// Applies committed entries to the state machine, a slice per turn, so that the event loop is never held for long.
+// Applies committed entries to the state machine, one slice per turn, to avoid blocking the event loop.
 import { assert } from '../lib/index.js'
 import type { Entry, Index, RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { ApplyEntry, Clock, StateMachine } from './ports.js'
 
-/** Slices shrink when one takes longer: an entry may be one row, or hundreds. */
+/** Target duration of a slice. Slice size adapts, since an entry may touch one row or hundreds. */
 const SLICE_MS = 10
 
 export type ApplyLoopDependencies = {
@@ -62,7 +62,7 @@ export class ApplyLoop {
     if (!this.idle) clock.soon(() => guard(() => this.#applySlice()))
   }
 
-  /** Halves or doubles, as one slow moment or large entry says little about the next. */
+  /** Only halves or doubles the size, since one slow slice says little about the next. */
   #fitSlice(entryCount: number, tookMs: number): void {
     if (tookMs > SLICE_MS) this.#sliceEntries = Math.max(1, Math.floor(entryCount / 2))
     else if (entryCount === this.#sliceEntries && tookMs < SLICE_MS / 2) {
@@ -70,12 +70,12 @@ export class ApplyLoop {
     }
   }
 
-  /** The core takes over a new membership before the state machine stores it and before later entries are applied. */
+  /** The core adopts a new membership before the state machine stores it and before later entries are applied. */
   #withMembership(entry: Entry): ApplyEntry {
     const { index, term, kind, timeMs, data } = entry
     const { core } = this.#dependencies
     const membership = kind === 'membership' ? core.applyMembershipChange(entry) : null
-    // No spread: in Node 20, `{ ...entry, more }` gives every object a shape of its own, which slows all who read it.
+    // Avoid spread: in Node 20, `{ ...entry, more }` gives each object its own hidden class, which slows reads.
     return { index, term, kind, timeMs, data, membership }
   }
 }

@@ -1,4 +1,4 @@
-// When this node starts an election without waiting for the timeout: the link to its leader broke, or it votes alone.
+// Starts an election without waiting for the timeout if the link to the leader breaks or this is the only voter.
 import type { NodeId, RaftNode } from './core/index.js'
 import type { Clock, Random } from './ports.js'
 
@@ -25,7 +25,7 @@ export class Campaigns {
     this.#connected.add(nodeId)
   }
 
-  /** Starts a pre-vote within a heartbeat, at a random moment, as the other nodes have lost the leader too. */
+  /** Starts a pre-vote after a random delay of up to one heartbeat, since other nodes may have lost the leader too. */
   peerDisconnected(nodeId: NodeId): void {
     this.#connected.delete(nodeId)
     const { core, clock, random, guard } = this.#dependencies

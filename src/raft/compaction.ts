@@ -1,4 +1,4 @@
-// How far the log may be cut, and whether that is worth a write.
+// Decides how far the log can be compacted, and whether that is worth a write.
 import type { Index } from './core/index.js'
 
 export type CompactionFacts = {
@@ -6,23 +6,23 @@ export type CompactionFacts = {
   readonly applied: Index
   /** Highest applied index that survives a power cut here. */
   readonly durable: Index
-  /** What the log costs in memory. */
+  /** Memory used by the log. */
   readonly bytes: number
-  /** A follower on its way back needs the log from here on; null when there is none. */
+  /** A follower that is catching up needs the entries after this index; null if there is no such follower. */
   readonly held: Index | null
 }
 
 export type CompactionOptions = {
-  /** Fewer entries are not worth a write. */
+  /** Minimum number of entries worth compacting. */
   readonly compactEntries: number
-  /** Entries kept although they could be cut. */
+  /** Entries retained even though they could be compacted. */
   readonly tailEntries: number
 }
 
-/** Entries of imports and bulks are large: a log of them is cut long before it has the usual number. */
+/** Above this size the log is compacted early, since entries from imports and bulk operations are large. */
 const HEAVY_BYTES = 32 << 20
 
-/** Where to cut; null when it is not worth it yet. */
+/** Returns the index to compact up to, or null if it is not worthwhile yet. */
 export function compactionCut(facts: CompactionFacts, options: CompactionOptions): Index | null {
   const { firstIndex, applied, durable, held, bytes } = facts
   const entriesMax = bytes > HEAVY_BYTES ? Math.ceil((applied - firstIndex + 1) / 3) : Infinity

@@ -45,13 +45,13 @@ export type CoreLoopDependencies = {
   readonly random: Random
   readonly log: Log
   readonly metrics: RaftMetrics
-  /** Without them no snapshots are sent, and the log is cut only where every member has it. */
+  /** If omitted, no snapshots are sent and only entries that every member has are compacted. */
   readonly snapshots?: SnapshotPorts
 }
 
 /** Called inside a turn, where a throw is fatal. */
 export type CoreLoopEvents = {
-  /** After messages and ticks were handled; requests to the core still belong to this turn. */
+  /** Called after messages and ticks are processed. Requests made to the core here are handled in the same turn. */
   readonly onTurn: () => void
   readonly onTime: (nowMs: number) => void
   readonly onRole: (role: RoleStatus) => void
@@ -63,7 +63,7 @@ export type CoreLoopEvents = {
   readonly onFailed: (error: Error) => void
 }
 
-/** How often work is taken from the core in one turn; the rest waits for the next. */
+/** Maximum Ready batches per turn; the rest wait for the next turn. */
 const READY_ROUNDS_MAX = 8
 
 export class CoreLoop {
@@ -90,7 +90,7 @@ export class CoreLoop {
   #inbox: { readonly from: NodeId; readonly messages: readonly Message[] }[] = []
   #ticksDue = 0
   #compactionDue = false
-  /** From the last turn; null when the core has changed since. */
+  /** Cached core status; null if the core has changed since. */
   #status: ReturnType<RaftNode['status']> | null = null
 
   constructor(
@@ -166,7 +166,7 @@ export class CoreLoop {
     this.schedule()
   }
 
-  /** Nothing is sent, applied or started any more. @returns when the current call to the log store has ended */
+  /** Stops all sending and applying. Resolves when the current log store call has finished. */
   end(): Promise<void> {
     this.#running = false
     this.#ticker.stop()
@@ -178,8 +178,8 @@ export class CoreLoop {
   }
 
   /**
-   * Everything that changes the core goes through here: a failed assertion is fatal. @returns undefined when stopped
-   * or failed
+   * Wraps every change to the core, so that a failed assertion is fatal.
+   * @returns undefined if the loop has stopped or failed
    */
   guard<T>(work: () => T): T | undefined {
     const result = this.attempt(work)
@@ -187,7 +187,7 @@ export class CoreLoop {
     return result
   }
 
-  /** Like `guard`, for what does not change role, membership or commit index. */
+  /** Like `guard`, for work that does not change the role, membership or commit index. */
   attempt<T>(work: () => T): T | undefined {
     if (!this.#running) return undefined
     try {
@@ -198,7 +198,7 @@ export class CoreLoop {
     }
   }
 
-  /** Takes a turn as soon as messages that have already arrived are in. */
+  /** Schedules a turn to run after messages that have already arrived are queued. */
   schedule(): void {
     if (this.#turnAsked || !this.#running) return
     this.#turnAsked = true
@@ -232,7 +232,7 @@ export class CoreLoop {
     }
     const leaderHeardMs = this.contact.ageMs(this.#dependencies.clock.monotonicMs())
     const status = { ...core, leaderHeardMs, leaderCommit: this.contact.commit }
-    // A loop that has ended neither leads nor follows, whatever the core thought last.
+    // A stopped loop reports no leader, whatever the core's last state was.
     return this.#running ? status : { ...status, role: 'follower', leaderId: 0 }
   }
 
@@ -290,7 +290,7 @@ export class CoreLoop {
 
   #receive(message: Message): void {
     if (message.type === 'snapshot') {
-      // Only the announcement; the snapshot itself comes on a stream.
+      // A snapshot message is valid only on a stream, together with its data.
       const fields = { from: message.from, index: message.snapshot.index }
       this.#dependencies.log.warn(fields, 'a snapshot was announced without its bytes')
       return
@@ -313,7 +313,7 @@ export class CoreLoop {
     this.#events.onTime(this.#dependencies.clock.monotonicMs())
   }
 
-  /** Messages leave before the own write: the followers write at the same time (Ongaro's thesis, 10.2.1). */
+  /** Sends before writing locally, so that leader and followers write in parallel (Ongaro's thesis, 10.2.1). */
   #perform(ready: Ready): void {
     this.#outbox.add(this.#snapshots?.divert(ready.messages) ?? ready.messages)
     this.#outbox.send()
@@ -347,7 +347,7 @@ export class CoreLoop {
     this.#events.onEntry(entry)
   }
 
-  /** Once a tick, and only between two writes. */
+  /** Runs at most once per tick, and only while no write is in progress. */
   #compactIfWorthwhile(): void {
     if (!this.#compactionDue || this.#logWriter.busy) return
     this.#compactionDue = false
@@ -367,7 +367,7 @@ export class CoreLoop {
     this.#events.onApplied(mark.index)
   }
 
-  /** The last entry that every member has: the leader knows it, the others were told. */
+  /** The last index that every member has. The leader computes it; followers learn it from heartbeats. */
   #heldByAll(): Index {
     const { role, term, leaderId, progress } = this.#core.status()
     if (role !== 'leader') return this.contact.compactable(leaderId, term)

@@ -1,4 +1,4 @@
-// Callers that wait until a deadline. The earliest is remembered, so that most checks cost nothing.
+// Expires waiting callers. It caches the earliest deadline, so that most checks need no scan.
 
 export type Waiting = { readonly deadlineMs: number; readonly reject: (error: Error) => void }
 

@@ -1,4 +1,4 @@
-// Notices a disk that neither answers nor fails, by how long the current call to the log store takes.
+// Detects a hung disk by timing the current log store call.
 import type { RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { Log } from './ports.js'
@@ -16,14 +16,11 @@ export type DiskWatchDependencies = {
   readonly guard: (work: () => void) => void
 }
 
-/**
- * Counts the loop's ticks, not time: a process that stood still gets few ticks, so its own pause is not blamed on the
- * disk.
- */
+/** Counts ticks rather than time. A paused process gets few ticks, so its pause is not blamed on the disk. */
 export class DiskWatch {
   readonly #options: DiskWatchOptions
   readonly #dependencies: DiskWatchDependencies
-  /** Of the current call; null when there is none. */
+  /** Ticks since the current call began; null if no call is in progress. */
   #ticks: number | null = null
   #stalled = false
 

@@ -4,20 +4,17 @@ import type { SeenConflicts } from './history/history-watch.js'
 
 export type RaftDriverOptions = {
   readonly nodeId: NodeId
-  /** Length of one tick. Elapsed time is measured, not counted in timers. */
+  /** Length of one tick. Ticks are derived from elapsed time, not from counting timer callbacks. */
   readonly tickMs: number
-  /**
-   * A longer gap between two clock checks is a stall: messages that arrived meanwhile are handled before time
-   * passes.
-   */
+  /** A longer gap between clock checks is a stall. Queued messages are then handled before any ticks. */
   readonly stallTicksMax: number
   /** Entries applied at once, so that a turn stays below 10 ms. */
   readonly applyEntriesMax: number
-  /** The log is cut when it has this many entries more than needed. */
+  /** The log is compacted once this many entries can be dropped. */
   readonly compactEntries: number
-  /** Entries kept below the cut for slow followers. */
+  /** Entries retained after compaction for slow followers. */
   readonly tailEntries: number
-  /** Bytes. A larger log no longer waits for a follower that receives a snapshot. */
+  /** Above this log size, compaction no longer waits for followers that are receiving a snapshot. */
   readonly logBytesMax: number
   /** A longer call to the log store counts as a stalled disk, and a leader hands over if others can lead. */
   readonly diskStallMs: number
@@ -25,7 +22,7 @@ export type RaftDriverOptions = {
 
 export type RoleStatus = { readonly role: Role; readonly term: Term; readonly leaderId: NodeId }
 
-/** Why a read or a change got no answer. Nothing happened. */
+/** Why a read or membership change failed. A change that fails after being appended may still be applied. */
 export class RaftError extends Error {
   override readonly name = 'RaftError'
   constructor(
@@ -39,7 +36,7 @@ export class RaftError extends Error {
 export type RaftStatus = RaftNodeStatus & {
   /** Monotonic ms since this node last heard a leader (0 on the leader itself); null when never. */
   readonly leaderHeardMs: number | null
-  /** Highest commit index heard from the leader; the own one on the leader itself. */
+  /** Highest commit index heard from the leader; on the leader, its own commit index. */
   readonly leaderCommit: Index
   /** Difference between the fastest and slowest known clock of a voter; only on the leader. */
   readonly clockSkewMs?: number
@@ -47,32 +44,34 @@ export type RaftStatus = RaftNodeStatus & {
   readonly clocksAheadMs?: number | null
   /** Duration of the current call to the log store; 0 when there is none. */
   readonly diskWaitMs: number
-  /** That call takes longer than allowed. */
+  /** The current log store call has exceeded `diskStallMs`. */
   readonly diskStalled: boolean
-  /** Nodes, including this one, whose disk was put back to an older copy, or whose history differs. */
+  /** Nodes, possibly including this one, whose disk was rolled back or whose history differs. */
   readonly conflicts?: SeenConflicts
 }
 
 /** What the gateway sees of Raft. Implemented by RaftDriver. */
 export interface Raft {
   /**
-   * Appends the command at the leader. 'accepted' is no promise: the command is done when it is applied, and
-   * lost when a new leader overwrites it. The caller recognises its own command as it is applied, and proposes again.
+   * Appends the command on the leader. 'accepted' does not mean committed, since a new leader may overwrite it. The
+   * caller watches for its command to be applied, and proposes it again if needed.
    */
   propose(command: Uint8Array): 'accepted' | 'not-leader' | 'overloaded'
   /** Resolves when the change is applied here. @throws RaftError change-refused, no-leader, deadline */
   changeMembership(change: MembershipChange, deadlineMs: number): Promise<void>
   /**
-   * The index a read must wait for. quorum: true = ReadIndex (thesis 6.4), false = the leader's own word. Shared by all
-   * callers of one turn; retried across elections until `deadlineMs` (monotonic). @throws RaftError
+   * The index a read must wait for. With `quorum` it uses ReadIndex (thesis 6.4); otherwise the leader answers without
+   * confirming its leadership. Callers in one turn share a request, which is retried across elections until
+   * `deadlineMs` (monotonic).
+   * @throws RaftError
    */
   readIndex(quorum: boolean, deadlineMs: number): Promise<Index>
   /** Resolves once `index` is applied here. @throws RaftError deadline, stopped */
   waitApplied(index: Index, deadlineMs: number): Promise<void>
   status(): RaftStatus
-  /** Part of `status`, and costs nothing. */
+  /** A cheap subset of `status`. */
   roleStatus(): RoleStatus
-  /** The log's disk does not answer, so nothing new is applied here. */
+  /** The log's disk is stalled, so this node applies nothing new. */
   readonly diskStalled: boolean
   /** Called after role, term or leader changed. Returns a function that unsubscribes. */
   onStatus(listener: (status: RoleStatus) => void): () => void

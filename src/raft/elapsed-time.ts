@@ -1,4 +1,4 @@
-// Time elapsed on this machine, independent of its wall clock. Time asleep counts.
+// Measures elapsed time independently of the wall clock, including time the machine was suspended.
 import type { Clock } from './ports.js'
 
 /** Smaller differences come from the resolution of the two clocks. */
@@ -31,12 +31,12 @@ export class ElapsedTime {
     if (last === null || now === null) return
     const awakeMs = now.monotonicMs - last.monotonicMs
     const sleptMs = now.uptimeMs - last.uptimeMs - awakeMs
-    // In some containers the uptime is that of another machine; then the wall clock has advanced less.
+    // Some containers report another machine's uptime, so cap the sleep at how far the wall clock advanced.
     const mostMs = now.wallMs - last.wallMs - awakeMs
     if (sleptMs > SLEEP_MIN_MS) this.#sleptMs += Math.max(0, Math.min(sleptMs, mostMs))
   }
 
-  /** Compares two clocks first, since reading the uptime means reading a file. */
+  /** Calls `look` only if the wall clock has jumped ahead, since reading the uptime costs a file read. */
   lookIfLeapt(): void {
     if (this.#last === null) return
     const awakeMs = this.#clock.monotonicMs() - this.#last.monotonicMs

@@ -14,15 +14,15 @@ export class EntryClock {
     this.#clock = clock
   }
 
-  /** A peer has just sent its wall clock. @param clockMs 0 or missing: it did not */
+  /** Records a peer's wall clock. A `clockMs` that is 0 or missing is ignored. */
   heard(nodeId: NodeId, clockMs: number | undefined): void {
     if (clockMs === undefined || !Number.isFinite(clockMs) || clockMs <= 0) return
     this.#heard.set(nodeId, { clockMs, heardMs: this.#clock.monotonicMs() })
   }
 
   /**
-   * Forgets former members, but not before the clocks of a majority of the current voters are known: until then only
-   * the own clock might be left.
+   * Drops the clocks of former members, but only once those of a majority of current voters are known. Otherwise the
+   * local clock might be the only one left.
    */
   retain(membership: Membership): void {
     if (!this.#knowsMajority(membership)) return
@@ -32,8 +32,8 @@ export class EntryClock {
   }
 
   /**
-   * Milliseconds since 1970, from the voters heard so far. Until a majority is known, the slowest known clock: time
-   * may stand still then, but never runs ahead.
+   * The voters' median clock, in ms since 1970. Until a majority is known it uses the slowest known clock, so time may
+   * stall but never runs ahead.
    */
   timeMs(membership: Membership): number {
     const all = new Set([this.#nodeId, ...this.#heard.keys()])
@@ -41,7 +41,7 @@ export class EntryClock {
     return Math.floor(chosen ?? this.#clock.wallMs())
   }
 
-  /** The same; null while fewer than a majority of the clocks are known. */
+  /** The lower median; null until the clocks of a majority are known. */
   majorityMs(membership: Membership): number | null {
     if (!this.#knowsMajority(membership)) return null
     const known = this.#known(votersOf(membership))
@@ -59,7 +59,7 @@ export class EntryClock {
     return this.#known(voters).length > voters.size / 2
   }
 
-  /** What those clocks show now, ascending; unknown ones are left out. */
+  /** The estimated current readings of those nodes' clocks, ascending. Unknown clocks are omitted. */
   #known(nodeIds: ReadonlySet<NodeId>): number[] {
     const nowMs = this.#clock.monotonicMs()
     const known: number[] = []

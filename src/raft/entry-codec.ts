@@ -1,13 +1,15 @@
-// Entries as bytes: the one encoding that the disk (level-log-store) and the wire (append messages) share.
+// The binary encoding of log entries, shared by the disk (level-log-store) and the wire (append messages).
 import { assert } from '../lib/index.js'
 import type { Entry, EntryKind } from './core/index.js'
 
-/** The bytes are not what `encodeEntries` writes. From a peer: close the link; from the disk: the log is damaged. */
+/** Malformed entry bytes. If they came from a peer, close the link; if from disk, the log is corrupt. */
 export class EntryFormatError extends Error {
   override readonly name = 'EntryFormatError'
 }
 
-/** Fixed header of each entry, big-endian: index u64, term u64, timeMs u64, kind u8, data length u32; the data follows. */
+/**
+ * Fixed header of each entry, big-endian: index u64, term u64, timeMs u64, kind u8, data length u32; the data follows.
+ */
 export const entryHeaderBytes = 29
 
 const termOffset = 8
@@ -36,8 +38,9 @@ export function encodeEntries(entries: readonly Entry[]): Uint8Array {
 }
 
 /**
- * Reads what `encodeEntries` wrote. The entries' data are views into `bytes`, not copies, as a group lives and goes
- * together. Copy an entry to keep it longer, and never write to `bytes`. @throws EntryFormatError
+ * Decodes the output of `encodeEntries`. Entry data are views into `bytes`, since a batch shares one lifetime. Copy an
+ * entry to keep it longer, and never modify `bytes`.
+ * @throws EntryFormatError
  */
 export function decodeEntries(bytes: Uint8Array): Entry[] {
   const view = viewOf(bytes)
@@ -56,7 +59,7 @@ export function decodeEntries(bytes: Uint8Array): Entry[] {
   return entries
 }
 
-/** Writes one entry at `offset`. @returns the offset behind it. */
+/** Writes one entry at `offset` and returns the offset after it. */
 export function writeEntry(
   bytes: Uint8Array,
   view: DataView,
@@ -91,7 +94,7 @@ export function readEntry(bytes: Uint8Array, view: DataView, offset: number): En
   return { index, term, kind, timeMs, data }
 }
 
-/** Asserts what every log keeps: indexes without a gap, terms that never fall. */
+/** Asserts the log invariants: contiguous indexes and non-decreasing terms. */
 export function assertSequence(entries: readonly Entry[]): void {
   let previous: Entry | null = null
   for (const entry of entries) {

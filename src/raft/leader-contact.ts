@@ -22,8 +22,8 @@ export class LeaderContact {
     this.#nodeId = message.from
     this.#term = message.term
     this.#heardMs = nowMs
-    // A follower that needs a snapshot hears no commit index beyond its own log: the snapshot's index tells how far
-    // behind it is.
+    // A follower that needs a snapshot gets no commit index past its own log, so use the snapshot's index to show how
+    // far behind it is.
     const commit = message.type === 'snapshot' ? message.snapshot.index : message.commit
     this.#commit = Math.max(this.#commit, commit)
     this.#ownCommit = Math.max(this.#ownCommit, commit)

@@ -1,5 +1,5 @@
-// Time stamps of log entries. They advance by elapsed time, so no wall clock can move them while the cluster runs,
-// and follow the voters' clocks only slowly. After all nodes were off, the clocks tell for how long.
+// Timestamps for log entries. They advance with elapsed time, so wall clock jumps cannot move them while the cluster
+// runs, and they slew toward the voters' clocks. Those clocks also measure whole-cluster downtime.
 import type { Membership, RaftNode } from './core/index.js'
 import { ElapsedTime } from './elapsed-time.js'
 import type { EntryClock } from './entry-clock.js'
@@ -7,30 +7,30 @@ import type { Clock, StateMachine } from './ports.js'
 
 const SECOND_MS = 1_000
 const HOUR_MS = 3_600_000
-/** Smaller differences from the clocks are corrected slowly, larger ones by a command (src/ledger/rules/clock.ts). */
+/** Differences up to this are slewed; larger ones are stepped by a command (src/ledger/rules/clock.ts). */
 export const CLOCK_STEP_MS = 600_000
-/** The correction is at most 1/100 of the time that passes. */
-const DRAW_PARTS = 100
+/** The slew rate is at most 1% of elapsed time. */
+const SLEW_DIVISOR = 100
 /** An idle leader writes an entry after this long, so that the log shows when the cluster last ran. */
 const BEAT_MS = 60_000
-/** Clocks further ahead at a start are wrong, or were. */
+/** A larger gap at startup is treated as a clock error, past or present, rather than as downtime. */
 const STANDSTILL_MAX_MS = 365 * 24 * HOUR_MS
-/** This soon after time was set back, clocks that are ahead at a start only undo that. */
+/** Within this long of a backward step, clocks that are ahead at startup count as undoing it, not as downtime. */
 const SET_BACK_MS = HOUR_MS
-/** 2020: an earlier clock was not set since the machine started. */
+/** 2020-01-01. A clock earlier than this has not been set since boot. */
 const CLOCK_IS_SET_MS = 1_577_836_800_000
-/** A process without a turn for this long stood still, and messages have waited in its sockets. */
-const STOOD_STILL_MS = 5 * SECOND_MS
-/** After this long the sockets are empty again. */
+/** A gap this long between turns means the process was paused while messages queued in its sockets. */
+const PAUSE_MIN_MS = 5 * SECOND_MS
+/** The socket backlog is assumed to have drained after this long. */
 const DRAINED_MS = 10 * SECOND_MS
 
 /** What the leader knows about time. */
 export type ClockReading = {
   /** The voters' clocks minus the cluster's time; null while a majority of them is unknown or not set. */
   readonly differenceMs: number | null
-  /** How long all nodes were off before this node began to lead; 0 when not, or only for minutes. */
+  /** Whole-cluster downtime before this node became leader; 0 if it was at most CLOCK_STEP_MS. */
   readonly standstillMs: number
-  /** This node heard no other leader before it began to lead. */
+  /** This node became leader after a restart without hearing from another leader. */
   readonly isStart: boolean
 }
 
@@ -44,15 +44,15 @@ export type LedgerClockDependencies = {
 export class LedgerClock {
   readonly #dependencies: LedgerClockDependencies
   readonly #elapsed: ElapsedTime
-  /** A stamp and the elapsed time it belongs to; later stamps count from here. */
+  /** A timestamp and the elapsed time at which it was valid. Later timestamps are extrapolated from it. */
   #anchor: { readonly stampMs: number; readonly atMs: number }
   #lastIndex: number
   /** The last entry was read from disk, so its age is unknown. */
   #isFromDisk = true
   #lead: { readonly isStart: boolean; readonly standstillMs: number } | null = null
-  #lookedMs: number
+  #checkedMs: number
   #followedMs: number
-  /** Until then, arriving messages may be this old. */
+  /** Until `untilMs`, incoming messages may be up to `ageMaxMs` old. */
   #backlog = { ageMaxMs: 0, untilMs: 0 }
 
   constructor(dependencies: LedgerClockDependencies) {
@@ -61,16 +61,16 @@ export class LedgerClock {
     this.#elapsed = new ElapsedTime(clock)
     const { index, timeMs } = core.lastEntry
     this.#lastIndex = index
-    this.#lookedMs = this.#elapsed.nowMs()
-    this.#followedMs = this.#lookedMs
-    this.#anchor = { stampMs: timeMs, atMs: this.#lookedMs }
+    this.#checkedMs = this.#elapsed.nowMs()
+    this.#followedMs = this.#checkedMs
+    this.#anchor = { stampMs: timeMs, atMs: this.#checkedMs }
   }
 
-  /** Once a turn: takes the time from the leader's entries, or starts to stamp when this node leads. */
+  /** Called once per turn. A follower syncs to the leader's entries; a new leader starts issuing timestamps. */
   follow(): void {
     const { core } = this.#dependencies
     const { index, timeMs } = core.lastEntry
-    this.#noticeStandstill()
+    this.#detectPause()
     if (core.role === 'leader') {
       if (this.#lead === null) this.#begin(index)
     } else {
@@ -84,36 +84,36 @@ export class LedgerClock {
     this.#lastIndex = index
   }
 
-  #noticeStandstill(): void {
+  #detectPause(): void {
     this.#elapsed.lookIfLeapt()
     const nowMs = this.#elapsed.nowMs()
     const gapMs = nowMs - this.#followedMs
     this.#followedMs = nowMs
-    if (gapMs <= STOOD_STILL_MS) return
+    if (gapMs <= PAUSE_MIN_MS) return
     const { ageMaxMs, untilMs } = this.#backlog
     const olderMs = nowMs <= untilMs ? ageMaxMs : 0
     this.#backlog = { ageMaxMs: olderMs + gapMs, untilMs: nowMs + DRAINED_MS }
   }
 
-  /** How long ago that entry arrived: it may have waited in a socket while this process stood still. */
+  /** Estimates how long the entry waited in a socket while this process was paused. */
   #ageMs(entryMs: number, nowMs: number): number {
     const { ageMaxMs, untilMs } = this.#backlog
     if (nowMs > untilMs) return 0
     return Math.max(0, Math.min(ageMaxMs, this.#stampMs() - entryMs))
   }
 
-  /** With every tick; acts once a second. */
+  /** Called on every tick, but acts only once a second. */
   tick(): void {
     const nowMs = this.#elapsed.nowMs()
-    const passedMs = nowMs - this.#lookedMs
+    const passedMs = nowMs - this.#checkedMs
     if (passedMs < SECOND_MS) return
-    this.#lookedMs = nowMs
+    this.#checkedMs = nowMs
     this.#elapsed.look()
     if (this.#lead === null) return
     const { core } = this.#dependencies
     const differenceMs = this.#differenceMs()
     if (differenceMs !== null && Math.abs(differenceMs) <= CLOCK_STEP_MS) {
-      const mostMs = passedMs / DRAW_PARTS
+      const mostMs = passedMs / SLEW_DIVISOR
       this.#advance(Math.max(-mostMs, Math.min(mostMs, differenceMs)))
     }
     const lastMs = core.lastEntry.timeMs
@@ -121,7 +121,7 @@ export class LedgerClock {
     if (lastMs > 0 && this.#stampMs() - lastMs >= BEAT_MS) core.beat(this.stampMs())
   }
 
-  /** Whether this node leads and may stamp: before that, its time may be last night's. */
+  /** Whether this node leads and can issue timestamps. Until then its time may not account for downtime. */
   get isGiven(): boolean {
     if (this.#lead === null) this.follow()
     return this.#lead !== null
@@ -135,7 +135,7 @@ export class LedgerClock {
   /** The cluster's time: the stamp plus the offset that commands have set. */
   timeMs(): number {
     const timeMs = this.stampMs() + this.#addedMs
-    // How long this node was off is not known yet: its own clock is the best guess.
+    // The downtime is not known yet, so the wall clock is the best estimate.
     return this.#isFromDisk ? Math.max(timeMs, this.#standstillEndMs(timeMs)) : timeMs
   }
 
@@ -146,7 +146,7 @@ export class LedgerClock {
 
   #stampMs(): number {
     const { stampMs, atMs } = this.#anchor
-    // The log is empty: the clocks tell when the cluster began.
+    // With an empty log, start from the voters' clocks.
     return stampMs === 0 ? this.#clocksMs() : stampMs + this.#elapsed.nowMs() - atMs
   }
 
@@ -154,7 +154,7 @@ export class LedgerClock {
     return this.#dependencies.stateMachine.time?.addedMs ?? 0
   }
 
-  /** After a start, waits until the whole log is applied: it may hold an offset of the time. */
+  /** After a restart, waits until the whole log is applied, since it may contain a time adjustment. */
   #begin(lastIndex: number): void {
     const { stateMachine } = this.#dependencies
     const isNew = this.#anchor.stampMs === 0
@@ -167,7 +167,7 @@ export class LedgerClock {
     this.#lead = { isStart, standstillMs: standstillMs > CLOCK_STEP_MS ? standstillMs : 0 }
   }
 
-  /** How long the cluster was off, by its clocks; 0 when they do not tell. */
+  /** Cluster downtime according to the voters' clocks; 0 if they are unknown or implausible. */
   #standstillMs(): number {
     const { setBackMs = null } = this.#dependencies.stateMachine.time ?? {}
     const differenceMs = Math.floor(this.#differenceMs() ?? 0)

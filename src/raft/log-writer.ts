@@ -1,4 +1,4 @@
-// The one call to the log store that may run at a time: a write, or a compaction.
+// Runs log store calls (writes and compactions) one at a time.
 import { assert } from '../lib/index.js'
 import type { Index, Write } from './core/index.js'
 import type { DiskWatch } from './disk-watch.js'
@@ -39,10 +39,10 @@ export class LogWriter {
   }
 
   /**
-   * A Write that installs a snapshot. Term and vote come first, with a commit index that the old log still holds; then
-   * the state; then the log is cut. Wherever a crash falls, the log reaches at least as far as the state, or the store
-   * of snapshots knows that it was installing.
-   * @param commit highest index that is committed, and in the log on disk
+   * Installs a snapshot in three steps: persist term and vote with a commit index the old log still holds, replace the
+   * state, then compact the log. After a crash at any point, either the log covers the state or the snapshot store
+   * knows that an install was in progress.
+   * @param commit the highest committed index that is in the log on disk
    */
   install(
     { hardState, snapshot }: Write,
@@ -70,8 +70,8 @@ export class LogWriter {
   }
 
   /**
-   * Installing a snapshot is not timed: it takes as long as the state is large, and a node that installs does not
-   * lead.
+   * Watches the call for disk stalls. Snapshot installs are exempt: they scale with the size of the state, and never
+   * run on a leader.
    */
   #runWatched(work: () => Promise<void>, done: () => void): void {
     const { watch } = this.#dependencies

@@ -14,12 +14,12 @@ export type RaftMetrics = {
   readonly snapshotSentSeconds?: (seconds: number) => void
   /** A snapshot could not be sent, or was abandoned. */
   readonly snapshotsFailedTotal?: () => void
-  /** One was installed here. */
+  /** This node installed a snapshot. */
   readonly snapshotsInstalledTotal?: () => void
   /** A call to the log store takes longer than allowed. */
   readonly diskStallsTotal?: () => void
   /** Another node's history differs from this one's, or this node has lost entries it had acknowledged. */
   readonly historyConflictsTotal?: () => void
-  /** How long the event loop, or the whole process, stood still. */
+  /** How long the event loop or the whole process was stalled. */
   readonly loopStallSeconds?: (seconds: number) => void
 }

@@ -1,4 +1,4 @@
-// Collects outgoing messages: one send for each peer, with the fields that only the driver knows.
+// Batches outgoing messages per peer, and fills in the fields that only the driver knows.
 import type { Index, Message, NodeId } from './core/index.js'
 import type { Transport } from './ports.js'
 
@@ -6,7 +6,7 @@ export type OutboxDependencies = {
   readonly transport: Transport
   /** This node's wall clock. */
   readonly wallMs: () => number
-  /** The last entry that every member has, as this leader tells the others. */
+  /** The last index that every member has, which the leader sends in heartbeats. */
   readonly compactable: () => Index
 }
 

@@ -11,12 +11,15 @@ type Change = Deferred<void> & {
   readonly deadlineMs: number
 }
 
-/** The core has at most one change in flight, so this list is short by nature. */
+/** The core allows only one change in flight, so this list stays short. */
 export class PendingChanges {
   readonly #deadlines = new Deadlines()
   #changes: Change[] = []
 
-  /** @param at where the leader appended the change. @throws RaftError no-leader, deadline, stopped */
+  /**
+   * @param at where the leader appended the change.
+   * @throws RaftError no-leader, deadline, stopped
+   */
   wait(at: { readonly index: Index; readonly term: Term }, deadlineMs: number): Promise<void> {
     const change = { ...deferred<void>(), ...at, deadlineMs }
     this.#changes.push(change)
@@ -24,7 +27,7 @@ export class PendingChanges {
     return change.promise
   }
 
-  /** A change is done when its entry is applied and, if it leads through a joint configuration, that was left. */
+  /** A change completes once its entry is applied and any auto-leave joint configuration has been left. */
   applied(entry: ApplyEntry): void {
     if (this.#changes.length === 0) return
     this.#changes = this.#changes.filter(change => {

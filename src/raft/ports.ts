@@ -1,5 +1,5 @@
-// What the driver needs from outside. Each port has a real implementation here and a fake in test/support; both pass
-// the same tests.
+// The interfaces the driver depends on. Each has a real implementation and a fake in test/support, and both pass the
+// same tests.
 import type {
   Entry,
   HardState,
@@ -11,7 +11,7 @@ import type {
   Term,
 } from './core/index.js'
 
-/** One atomic, durable step of the log. */
+/** One atomic, durable write to the log. */
 export type LogBatch = {
   readonly hardState: HardState
   /** Everything at entries[0].index and beyond is deleted in the same batch; empty = only the hard state. */
@@ -20,16 +20,16 @@ export type LogBatch = {
   readonly sync: boolean
 }
 
-/** What was on disk at the start, already verified. */
+/** The verified contents of the log at startup. */
 export type LoadedLog = {
   readonly hardState: HardState
-  /** The log was cut up to and including this entry; index 0 when it never was. */
+  /** The last compacted entry; index 0 if the log was never compacted. */
   readonly compacted: { readonly index: Index; readonly term: Term; readonly timeMs: number }
   /** Contiguous from compacted.index + 1. */
   readonly entries: readonly Entry[]
 }
 
-/** The log on disk. Calls do not overlap, and any rejection is final for the process. */
+/** The log on disk. Calls do not overlap, and any rejection is fatal to the process. */
 export interface LogStore {
   /** Resolves once the batch is on disk (fsynced when `sync`). */
   append(batch: LogBatch): Promise<void>
@@ -47,7 +47,7 @@ export interface LogStore {
 export type PeerAddress = {
   readonly nodeId: NodeId
   readonly raftAddress: string
-  /** Further addresses, tried in turn while it does not answer at the first. */
+  /** Fallback addresses, tried in turn while the peer is unreachable. */
   readonly otherAddresses?: readonly string[]
 }
 
@@ -56,7 +56,7 @@ export interface Transport {
   setPeers(peers: readonly PeerAddress[]): void
   /** Fire and forget; dropped when the peer is unreachable or its queue is full. Never throws. */
   send(to: NodeId, messages: readonly Message[]): void
-  /** The same for messages of the gateway, delivered at most once. */
+  /** Like `send`, for application frames such as the gateway's. Delivered at most once. */
   sendApplication(to: NodeId, frame: Uint8Array): void
   /** Set once before start. */
   handlers: TransportHandlers
@@ -72,12 +72,12 @@ export type TransportHandlers = {
   readonly onPeer: (nodeId: NodeId, state: 'connected' | 'disconnected') => void
 }
 
-/** A committed entry on its way into the state; `membership` is set on membership entries: the configuration from here on. */
+/** A committed entry to apply. On membership entries, `membership` is the resulting configuration. */
 export type ApplyEntry = Entry & { readonly membership: Membership | null }
 
 /** The replicated state. Synchronous: it runs between two turns of the event loop. */
 export interface StateMachine {
-  /** Last entry whose effects are in the state, with the membership as of there; index 0 when new. */
+  /** The last applied entry and the membership at that point; index 0 for a new state. */
   readonly applied: SnapshotMark
   /**
    * Applies entries in order in one transaction with the applied index. Entries at or below `applied.index`
@@ -89,7 +89,7 @@ export interface StateMachine {
    * unknown, or when nothing was applied that far.
    */
   historyAt(index: Index): Uint8Array | null
-  /** Highest applied index that survives a power cut; the log is never cut above it. */
+  /** Highest applied index that survives a power failure. The log is never compacted past it. */
   durableIndex(): Index
   /** Offsets of the cluster's time that commands have set; absent where there are none. */
   readonly time?: StateTime
@@ -102,7 +102,7 @@ export type StateTime = {
   readonly setBackMs: number | null
 }
 
-/** What a snapshot says of itself; the hash is over all its bytes. */
+/** Snapshot metadata. The hash covers all of the snapshot's bytes. */
 export type SnapshotHeader = {
   readonly mark: SnapshotMark
   readonly bytes: number
@@ -110,7 +110,7 @@ export type SnapshotHeader = {
   readonly sha256: string
 }
 
-/** A snapshot of this node's state that can be read piece by piece. It stays as it is until `release`. */
+/** A snapshot of this node's state, readable in chunks. It does not change until `release`. */
 export interface SnapshotSource {
   readonly header: SnapshotHeader
   /** Up to `bytes` from `offset`; fewer only at the end. */
@@ -120,33 +120,36 @@ export interface SnapshotSource {
 
 /** An incoming snapshot. If its stream breaks, the next one continues from what was received. */
 export interface SnapshotSink {
-  /** Bytes that are here already. */
+  /** Bytes received so far. */
   readonly received: number
   write(bytes: Uint8Array): Promise<void>
-  /** Verifies the whole against its header. @throws a readable error; everything received is gone then */
+  /**
+   * Verifies the complete snapshot against its header.
+   * @throws a readable error, after discarding everything received
+   */
   finish(): Promise<void>
-  /** Its stream has ended: no write follows. */
+  /** Called when the stream has ended; no more writes follow. */
   release(): Promise<void>
 }
 
-/** Snapshots of the state machine. A rejection of `install` or `installed` is final for the process. */
+/** Snapshots of the state machine. A rejection from `install` or `installed` is fatal to the process. */
 export interface SnapshotStore {
-  /** A snapshot of the current state, or one kept from before if it is not older than `leastIndex`. */
+  /** Takes a snapshot of the current state, or reuses an earlier one at or after `leastIndex`. */
   take(leastIndex: Index): Promise<SnapshotSource>
   /** One at a time: a sink for another snapshot discards what was received before. */
   receive(header: SnapshotHeader): Promise<SnapshotSink>
   /**
-   * Makes the finished snapshot the state, durably; StateMachine.applied is its mark then. A crash on the way leaves the
-   * old state or the new one. The log is cut to the mark next, and then `installed` is called.
+   * Atomically and durably replaces the state with the finished snapshot, so that `StateMachine.applied` equals its
+   * mark. The caller then compacts the log to the mark and calls `installed`.
    */
   install(mark: SnapshotMark): Promise<void>
-  /** The log was cut to the mark. */
+  /** Called once the log is compacted to the mark. */
   installed(): Promise<void>
 }
 
-/** A connection to a peer for one purpose, apart from messages. Frames arrive whole and in order, or it breaks. */
+/** A dedicated connection to a peer, separate from Raft messages. Frames arrive whole and in order, or it fails. */
 export interface PeerStream {
-  /** Send only a few frames ahead, and wait for the other side's answers. */
+  /** Has no backpressure: send only a few frames before waiting for the other side to respond. */
   send(frame: Uint8Array): void
   /** Next frame; one reader at a time. @throws when the stream broke, was closed, or nothing came for `timeoutMs` */
   receive(timeoutMs: number): Promise<Uint8Array>
@@ -164,7 +167,7 @@ export interface SnapshotStreams {
 export interface Clock {
   /** Monotonic milliseconds, for elapsed time. */
   monotonicMs(): number
-  /** Time since the machine started, sleep included; absent where the system does not tell. */
+  /** Time since boot, including suspend. Absent on systems that do not provide it. */
   uptimeMs?(): number
   /** Milliseconds since 1970. Only carried in messages and entries, never compared for safety. */
   wallMs(): number

@@ -1,4 +1,4 @@
-// Raft as other modules see it: takes proposals and reads, and answers everyone who waits.
+// Implements the Raft interface: accepts proposals and reads, and settles the callers waiting for them.
 import { assert } from '../lib/index.js'
 import { AppliedWaiters } from './applied-waiters.js'
 import type { Index, MembershipChange, NodeId, ProposeChangeResult } from './core/index.js'
@@ -16,11 +16,11 @@ import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 /** The driver sets the transport's handlers; its creator starts it, tells it its peers and closes it. */
 export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
   readonly metrics?: RaftMetrics
-  /** Nodes exchange how far they are, so that one whose disk was put back stops. Absent: this is not checked. */
+  /** Enables history reports, which stop a node whose disk was rolled back. If omitted, there is no such check. */
   readonly history?: {
-    /** Whether that node's program takes part in it, as far as known. */
+    /** Whether that node is known to run a version that supports history reports. */
     readonly reports: (nodeId: NodeId) => boolean
-    /** This node has stopped for good and answers nobody. Called once. */
+    /** Called once, after this node has permanently stopped participating. */
     readonly onConflict: (conflict: HistoryConflict) => void
   }
   /** The gateway's frames from other nodes. */
@@ -32,11 +32,11 @@ export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
   readonly onFatal: (error: Error) => void
 }
 
-/** Callers waiting for a read index, and as many for an applied index. */
+/** Maximum callers waiting for a read index. The same limit applies separately to an applied index. */
 const WAITING_READS_MAX = 10_000
-/** ReadIndex questions at a time, of each kind. */
+/** Maximum ReadIndex requests in flight, for each kind of read. */
 const READ_QUESTIONS_MAX = 16
-/** A read index not answered after this many heartbeats is asked again. */
+/** A ReadIndex request is retried after this many heartbeats without a response. */
 const READ_RETRY_HEARTBEATS = 4
 
 export class RaftDriver implements Raft {
@@ -143,7 +143,7 @@ export class RaftDriver implements Raft {
     })
   }
 
-  /** Asks the core at once, so that the answer is true; proposals of one turn are still sent together. */
+  /** Calls the core synchronously so that the result is accurate. Proposals in one turn are still sent together. */
   propose(command: Uint8Array): 'accepted' | 'not-leader' | 'overloaded' {
     const { core } = this.#dependencies
     const answer = this.#loop.attempt(() =>
@@ -188,7 +188,7 @@ export class RaftDriver implements Raft {
     return this.#loop.snapshotsUnderWay() ?? { sending: [], receiving: null }
   }
 
-  /** The cluster's time in ms since 1970: when a command of this turn would be decided if this node led. */
+  /** Cluster time in ms since 1970: the time a command proposed now would get if this node were leader. */
   entryTimeMs(): number {
     return this.#clock.timeMs()
   }
@@ -220,7 +220,7 @@ export class RaftDriver implements Raft {
     if (this.#loop.running) this.#dependencies.transport.sendApplication(to, frame)
   }
 
-  /** The cluster has begun, or this node was added: from now on it votes and may lead. */
+  /** Lets this node vote and lead, once the cluster is bootstrapped or the node was added. */
   allowVote(): void {
     this.#loop.guard(() => {
       this.#dependencies.core.allowVote()
@@ -233,15 +233,12 @@ export class RaftDriver implements Raft {
     this.#loop.guard(() => this.#dependencies.core.retire())
   }
 
-  /** The log has commands of a later start of this node than its disk remembers. */
+  /** Called when the log holds commands from a later start of this node than its disk records. */
   readonly onForgottenStart = (start: number): void => {
     this.#history?.forgot({ what: 'start', start })
   }
 
-  /**
-   * This node has less, or something else, than it told the cluster: it stops voting and answering, and its data
-   * stays untouched.
-   */
+  /** Stops voting and responding after a history conflict. The node's data is left untouched. */
   #withdraw(conflict: HistoryConflict): void {
     if (!this.#loop.running) return
     void this.#loop.end()
@@ -275,8 +272,8 @@ export class RaftDriver implements Raft {
   }
 
   /**
-   * Listeners are called after the turn, so that they may propose; and hear of the own lead only once the time is
-   * known.
+   * Notifies listeners at the end of the turn, so that they can propose. This node's own leadership is announced only
+   * once it can issue timestamps.
    */
   #announce(): void {
     if (this.#announced === this.#role) return

@@ -1,4 +1,4 @@
-// Callers that need a read index. Those of one turn share one question, repeated until it is answered or too late.
+// Batches ReadIndex requests. Callers in one turn share a request, which is retried until their deadlines pass.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Index, NodeId, ReadState } from './core/index.js'
 import { Deadlines } from './deadlines.js'
@@ -6,11 +6,11 @@ import { RaftError } from './driver.js'
 import type { Clock, Random } from './ports.js'
 
 export type ReadsOptions = {
-  /** A question without an answer for this long is repeated under a new context. */
+  /** An unanswered request is retried with a new context after this long. */
   readonly retryMs: number
-  /** Callers waiting at a time. */
+  /** Maximum number of waiting callers. */
   readonly callersMax: number
-  /** Open questions of each kind; later callers wait for the next one. */
+  /** Maximum requests in flight per kind of read. Further callers wait for the next request. */
   readonly questionsMax: number
 }
 
@@ -23,18 +23,16 @@ export type ReadsDependencies = {
 type Caller = Deferred<Index> & { readonly deadlineMs: number }
 type Question = { readonly callers: Caller[]; readonly askedMs: number; readonly lane: Lane }
 
-/** One kind of read. Only callers that came before a question was asked may use its answer. */
+/** The queue for one kind of read. A response is valid only for callers that arrived before the request was sent. */
 type Lane = {
   readonly quorum: boolean
   gathered: Caller[]
   questions: number
-  /** After a refusal the next question waits until then. */
+  /** After a refusal, no request is sent before this time. */
   notBeforeMs: number
 }
 
-/**
- * Contexts count up from a random multiple of this, so that a late answer to an earlier start of this node fits none.
- */
+/** Contexts start at a random multiple of this, so that a late response from before a restart matches none. */
 const CONTEXTS_PER_LIFE = 2 ** 32
 const LIVES = 2 ** 20
 
@@ -66,7 +64,7 @@ export class Reads {
     return promise
   }
 
-  /** Asks for everyone who came since the last question. Called once a turn. */
+  /** Sends a request for all callers that arrived since the last one. Called once per turn. */
   flush(): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
     for (const lane of this.#lanes) {
@@ -80,12 +78,12 @@ export class Reads {
     }
   }
 
-  /** The core's answer; index 0 = refused. Answers to abandoned questions are ignored. */
+  /** Handles the core's response, where index 0 means refused. Responses to abandoned requests are ignored. */
   answer({ context, index }: ReadState): void {
     const question = this.#questions.get(context)
     if (question === undefined) return
     if (index === 0) {
-      this.#giveUp(context, question)
+      this.#requeue(context, question)
       question.lane.notBeforeMs = this.#dependencies.clock.monotonicMs() + this.#options.retryMs
       return
     }
@@ -94,17 +92,17 @@ export class Reads {
     for (const caller of question.callers) caller.resolve(index)
   }
 
-  /** Asks the new leader what the old one was asked. */
+  /** Requeues the requests in flight for the new leader. */
   leaderChanged(leaderId: NodeId): void {
     this.#leaderId = leaderId
-    for (const [context, question] of this.#questions) this.#giveUp(context, question)
+    for (const [context, question] of this.#questions) this.#requeue(context, question)
     for (const lane of this.#lanes) lane.notBeforeMs = 0
   }
 
-  /** Gives up lost questions, and callers whose deadline passed. */
+  /** Requeues unanswered requests, and rejects callers whose deadline has passed. */
   expire(nowMs: number): void {
     for (const [context, question] of this.#questions)
-      if (nowMs - question.askedMs >= this.#options.retryMs) this.#giveUp(context, question)
+      if (nowMs - question.askedMs >= this.#options.retryMs) this.#requeue(context, question)
     if (!this.#deadlines.due(nowMs)) return
     this.#deadlines.restart()
     const error = () =>
@@ -124,13 +122,13 @@ export class Reads {
   }
 
   rejectAll(error: Error): void {
-    for (const [context, question] of this.#questions) this.#giveUp(context, question)
+    for (const [context, question] of this.#questions) this.#requeue(context, question)
     for (const lane of this.#lanes)
       for (const caller of lane.gathered.splice(0)) caller.reject(error)
     this.#callerCount = 0
   }
 
-  #giveUp(context: number, question: Question): void {
+  #requeue(context: number, question: Question): void {
     this.#forget(context, question)
     question.lane.gathered.unshift(...question.callers)
   }

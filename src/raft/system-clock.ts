@@ -5,7 +5,7 @@ import type { Clock } from './ports.js'
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
-  // Elsewhere the two either both count sleep, or both do not.
+  // On other platforms, uptime and the monotonic clock either both include suspend or both exclude it.
   ...(platform() === 'linux' ? { uptimeMs: () => uptime() * 1000 } : {}),
   after(delayMs, callback) {
     const timer = setTimeout(callback, delayMs)

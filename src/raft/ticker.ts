@@ -1,8 +1,8 @@
-// Turns elapsed time into ticks; a timer only says when to look at the clock.
+// Converts elapsed time into ticks. The timer only determines when the clock is read.
 import type { RaftMetrics } from './metrics.js'
 import type { Clock, Log } from './ports.js'
 
-/** The shortest timer, so that rounding errors cause no extra one. */
+/** Minimum timer delay, so that rounding errors do not cause extra wakeups. */
 const DELAY_MIN_MS = 1
 
 export type TickerOptions = { readonly tickMs: number; readonly stallTicksMax: number }
@@ -35,10 +35,10 @@ export class Ticker {
   }
 
   #arm(delayMs: number): void {
-    this.#cancel = this.#dependencies.clock.after(delayMs, () => this.#look())
+    this.#cancel = this.#dependencies.clock.after(delayMs, () => this.#onTimer())
   }
 
-  #look(): void {
+  #onTimer(): void {
     const { tickMs, stallTicksMax } = this.#options
     const nowMs = this.#dependencies.clock.monotonicMs()
     const ticks = Math.floor((nowMs - this.#lastMs) / tickMs)
@@ -53,8 +53,8 @@ export class Ticker {
   }
 
   /**
-   * Heartbeats may have arrived while the process stood still, so messages are handled first. Of the time missed,
-   * only a few ticks count: sleep alone must not start an election.
+   * Heartbeats may have queued up during the stall, so messages are handled first. Only a few of the missed ticks are
+   * delivered, so that a pause alone cannot trigger an election.
    */
   #wakeFromStall(stallMs: number): void {
     const { clock, log, metrics, onTicks } = this.#dependencies

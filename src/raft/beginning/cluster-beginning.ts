@@ -1,4 +1,4 @@
-// Takes a node from its start to membership: remembers the peers it met, decides, and records the beginning once.
+// Bootstraps a node into a cluster: tracks the peers seen, runs `decide`, and records the initial members once.
 import { type Deferred, deferred } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
@@ -20,7 +20,7 @@ export type ClusterBeginningDependencies = {
   readonly log: Log
 }
 
-/** Peers remembered; far above what a cluster has. */
+/** Maximum peers tracked, far above any real cluster size. */
 const PEERS_MET_MAX = 1_000
 
 export class ClusterBeginning {
@@ -31,9 +31,9 @@ export class ClusterBeginning {
   readonly #begun: Deferred<readonly BootstrapMember[]> = deferred()
   #own: OwnData
   #state: BeginningState
-  /** What `record` is writing. Peers know it already, so that nobody counts this node as empty any more. */
+  /** The members being persisted. Already advertised, so that peers no longer treat this node as empty. */
   #recording: readonly BootstrapMember[] | null = null
-  #told = ''
+  #lastSummary = ''
 
   constructor(config: BeginningConfig, own: OwnData, dependencies: ClusterBeginningDependencies) {
     this.#config = config
@@ -42,12 +42,12 @@ export class ClusterBeginning {
     this.#state = { type: 'gathering', missing: [], problems: [] }
   }
 
-  /** Decides what needs no other node. */
+  /** Makes whatever decision is possible without peers. */
   start(): void {
     this.#evaluate()
   }
 
-  /** Resolves with the members that the cluster began with, once they are on disk; Raft starts then. */
+  /** Resolves with the initial members once they are on disk. Raft can start then. */
   get begun(): Promise<readonly BootstrapMember[]> {
     return this.#begun.promise
   }
@@ -56,15 +56,15 @@ export class ClusterBeginning {
     return this.#state
   }
 
-  /** What this node says about itself when it connects, except for what the state machine knows. */
+  /** This node's handshake identity, without the cluster and version fields. */
   own(): Omit<NodeIdentity, 'clusterId' | 'clusterUuid' | 'program' | 'commandVersion'> {
     const beginning = this.#own.beginning ?? this.#recording
     return { ...this.#own, beginning, listed: this.#config.listed }
   }
 
   /**
-   * The peers to connect to while there is no address book: the configured ones, and those that connected to us.
-   * After the beginning, what a node says of its own address is newer than the record.
+   * The peers to dial while there is no address book: the configured ones and those that dialed us. After bootstrap, a
+   * peer's own configured address overrides the recorded one.
    */
   peers(): readonly PeerAddress[] {
     const { beginning, nodeId } = this.#own
@@ -83,19 +83,19 @@ export class ClusterBeginning {
       .sort((left, right) => left.nodeId - right.nodeId)
   }
 
-  /** Connected peers, as they describe themselves. `named`: their own configuration has this address. */
+  /** Connected peers, as they describe themselves. `named` means the address is in the peer's own `nodes` list. */
   met(): readonly (NodeIdentity & { readonly named: boolean })[] {
     return [...this.#met.values()]
       .filter(({ present, refusal }) => present && refusal === null)
       .map(({ peer }) => ({ ...peer, named: isNamed(peer) }))
   }
 
-  /** Every peer met since this process started, also those now away, as they last described themselves. */
+  /** The latest identity of every peer accepted since startup, including disconnected ones. */
   heard(): readonly NodeIdentity[] {
     return [...this.#met.values()].filter(({ refusal }) => refusal === null).map(met => met.peer)
   }
 
-  /** Set when a member said that this node does not belong to its cluster (removed, or other data). */
+  /** A member's permanent refusal of this node (removed, wrong data directory or too old), if any. */
   refusal(): Refusal | null {
     return finalRefusal([...this.#met.values()])
   }
@@ -105,7 +105,7 @@ export class ClusterBeginning {
   }
 
   onPeerRefused(peer: NodeIdentity, refusal: Refusal, by: 'us' | 'them'): void {
-    // The peer expected another node, which has this address now; that says nothing about us.
+    // The dialer expected a different node at this address, so the refusal says nothing about membership.
     if (refusal.code === 'wrong-node' && this.#met.get(peer.nodeId)?.refusal === null) return
     this.#meet({ peer, present: true, refusal: { ...refusal, by } })
   }
@@ -126,7 +126,7 @@ export class ClusterBeginning {
   #meet(met: MetPeer): void {
     if (this.#met.size >= PEERS_MET_MAX && !this.#met.has(met.peer.nodeId)) return
     const before = this.#met.get(met.peer.nodeId)?.peer
-    // The two connections with a peer may overtake one another, but a beginning is never undone.
+    // A peer's two connections may deliver updates out of order. One that would undo its bootstrap is stale.
     const stale =
       before?.dataUuid === met.peer.dataUuid &&
       before.beginning !== null &&
@@ -142,11 +142,11 @@ export class ClusterBeginning {
       return
     }
     const same = JSON.stringify(decision) === JSON.stringify(this.#state)
-    const told = JSON.stringify([decision, this.peers(), this.refusal()])
-    if (told === this.#told) return
+    const summary = JSON.stringify([decision, this.peers(), this.refusal()])
+    if (summary === this.#lastSummary) return
     this.#state = decision
-    this.#told = told
-    if (!same) this.#tell(decision)
+    this.#lastSummary = summary
+    if (!same) this.#reportState(decision)
     for (const listener of this.#listeners) listener()
   }
 
@@ -162,7 +162,7 @@ export class ClusterBeginning {
     this.#evaluate()
   }
 
-  #tell(state: BeginningState): void {
+  #reportState(state: BeginningState): void {
     const { log } = this.#dependencies
     switch (state.type) {
       case 'member':
@@ -183,7 +183,7 @@ export class ClusterBeginning {
   }
 }
 
-/** A node started with --join has no list, and its own word is only what it listens on. */
+/** Whether the peer's address is in its own list. With --join it has no list and reports only its listen address. */
 function isNamed(peer: NodeIdentity): boolean {
   return peer.listed.some(
     ({ nodeId, raftAddress }) => nodeId === peer.nodeId && raftAddress === peer.raftAddress,

@@ -1,4 +1,4 @@
-// Which nodes this one talks to: all that know the secret while it has no cluster, then only its own cluster.
+// Decides which peers to accept: before bootstrap any node that knows the secret, afterwards only cluster members.
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import type { NodeIdentity } from '../ws-transport/identity.js'
@@ -9,13 +9,13 @@ import { sameMembers } from './same-members.js'
 
 /** What the state knows about the members. */
 export type AddressBook = {
-  /** null until the state has a membership. `dataUuid` null: added, but never met. */
+  /** null until the state has a membership. `dataUuid` is null for a member that has never connected. */
   readonly members: () => readonly { nodeId: NodeId; dataUuid: string | null }[] | null
   /** Ids are never used again. */
   readonly isRemoved: (nodeId: NodeId) => boolean
   /** null until the cluster's first entry was applied here. */
   readonly clusterUuid: () => string | null
-  /** Version of commands in use; a program that applies less cannot be a member any more. */
+  /** The command version in use. A node that does not support it can no longer be a member. */
   readonly commandVersion: () => number
 }
 
@@ -33,7 +33,7 @@ export function createPeerPolicy(
   }
 }
 
-/** @param begun the recorded beginning; without one every node is accepted */
+/** @param begun the recorded initial members; if null, any node that was not removed is accepted */
 export function judgePeer(
   begun: readonly BootstrapMember[] | null,
   addressBook: Pick<AddressBook, 'members' | 'isRemoved' | 'commandVersion'>,
@@ -58,8 +58,7 @@ export function judgePeer(
     const same = known.dataUuid === null || known.dataUuid === peer.dataUuid
     return same ? null : refuse('other-data', otherDataReason(nodeId))
   }
-  // Our state may lag and not know this member yet. It has the record of our beginning, so a member accepted it
-  // before.
+  // Our state may be too far behind to list this member. It has our bootstrap record, so a member has accepted it.
   if (peer.beginning !== null && sameMembers(peer.beginning, begun)) return null
   return refuse(
     'unknown-node',

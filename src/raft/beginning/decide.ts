@@ -1,7 +1,8 @@
-// How a cluster begins, as a function of what is on disk and which nodes were met. The node with the lowest id
-// decides: it waits until every listed node is there, empty and with the same list, and binds each id to the data
-// directory it met. The others take over that record. If every node decided for itself, one might have met a peer's
-// old disk and another its new one: two clusters could begin.
+// The bootstrap decision, as a pure function of local data and the peers seen.
+//
+// The node with the lowest id decides. It waits until every listed node is connected, empty and has the same list, then
+// binds each id to that node's data directory. The others adopt its record. If each node decided for itself, one might
+// see a peer's old disk and another its new disk, and two clusters could form.
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import { rejoinRemedy } from '../data-directory/remedy.js'
@@ -13,11 +14,11 @@ import { sameMembers } from './same-members.js'
 export type BeginningConfig = {
   /** `nodes` of the configuration, ascending by id; a single node lists itself. Empty with `join`. */
   readonly listed: readonly ListedNode[]
-  /** Started to be added to a cluster that exists. */
+  /** The node was started with --join, to be added to an existing cluster. */
   readonly join: boolean
 }
 
-/** What the data directory says. */
+/** This node's addresses and the state of its data directory. */
 export type OwnData = {
   readonly nodeId: NodeId
   readonly dataUuid: string
@@ -25,29 +26,30 @@ export type OwnData = {
   readonly apiAddress: string
   /** No entry, no snapshot, no term and no vote on disk. */
   readonly logEmpty: boolean
-  /** The recorded beginning, if there is one. */
+  /** The recorded initial members; null before bootstrap. */
   readonly beginning: readonly BootstrapMember[] | null
 }
 
-/** What a peer last said since this process started. `refusal`: one of the two refused the other. */
+/** A peer's latest identity. `refusal` is set if either side refused the other. */
 export type MetPeer = {
   readonly peer: NodeIdentity
-  /** False after a link with it broke: its words may be out of date. */
+  /** False after a link broke, in which case `peer` may be stale. */
   readonly present: boolean
   readonly refusal: (Refusal & { readonly by: 'us' | 'them' }) | null
 }
 
 /**
- * `member`: the beginning is recorded and Raft may run. `gathering`: an empty node of a new cluster, which must not
- * vote yet. `waiting`: a cluster exists and must add this node, or its data is not usable.
+ * `member`: the bootstrap record is on disk and Raft may run.
+ * `gathering`: an empty node of a new cluster, which must not vote yet.
+ * `waiting`: an existing cluster must add this node, or its data is unusable.
  */
 export type BeginningState =
   | { readonly type: 'member'; readonly members: readonly BootstrapMember[] }
   | {
       readonly type: 'gathering'
-      /** Listed nodes that are not reachable now: a cluster begins with all of them. */
+      /** Listed nodes that are currently unreachable. Bootstrap needs all of them. */
       readonly missing: readonly NodeId[]
-      /** Why the nodes that are there cannot begin: full sentences. */
+      /** Why the connected nodes cannot bootstrap, as full sentences. */
       readonly problems: readonly string[]
     }
   | { readonly type: 'waiting'; readonly reason: string }
@@ -74,7 +76,7 @@ export function decide(
 const JOIN_REASON =
   'this node was started with --join and waits to be added: on a member, ipam cluster add ID ADDRESS'
 
-/** Answers from peers that already have a cluster; null when there are none. */
+/** Decides based on peers that already belong to a cluster. Returns null if there are none. */
 function heedExistingCluster(own: OwnData, met: readonly MetPeer[]): Decision | null {
   const final = finalRefusal(met)
   if (final !== null) return waiting(final.message)
@@ -84,7 +86,7 @@ function heedExistingCluster(own: OwnData, met: readonly MetPeer[]): Decision | 
     if (binding !== undefined && binding.dataUuid !== own.dataUuid)
       return waiting(otherDataReason(own.nodeId))
   }
-  // Members of a cluster name the nodes that it began with, and those added since.
+  // Members accept only initial nodes and nodes added since, so use the records of the peers that accepted us.
   const lists = begun.flatMap(({ peer, refusal }) => (refusal === null ? [peer.beginning] : []))
   const members = lists[0]
   if (members) {
@@ -116,7 +118,7 @@ export function otherDataReason(nodeId: NodeId): string {
   return `the cluster knows node ${nodeId} with another data directory (a wiped, copied or restored disk). ${rejoinRemedy}`
 }
 
-/** No node that was met has data. */
+/** Handles a new cluster, in which no peer seen so far has data. */
 function gather(
   listed: readonly ListedNode[],
   own: OwnData,

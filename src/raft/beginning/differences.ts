@@ -1,8 +1,8 @@
-// Names what is different between two nodes' lists, so that the operator need not compare files.
+// Describes how two nodes' `nodes` lists differ, so that the operator need not compare files.
 import type { NodeId } from '../core/index.js'
 import type { ListedNode, NodeIdentity } from '../ws-transport/identity.js'
 
-/** Full sentences; none when the peer has the very same list. */
+/** Returns full sentences, or an empty array if the lists are identical. */
 export function differencesOf(
   ownId: NodeId,
   listed: readonly ListedNode[],

@@ -1,4 +1,4 @@
-// Whether two records of a beginning are the same one; then the two nodes are of one cluster.
+// Compares two bootstrap records. Nodes with equal records belong to the same cluster.
 import type { BootstrapMember } from '../data-directory/identity.js'
 
 export function sameMembers(

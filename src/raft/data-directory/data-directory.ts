@@ -1,5 +1,5 @@
-// The data directory: locked by one process, bound to one node, and a second record of what the node promised, in
-// case the log is lost.
+// The data directory, locked by one process and bound to one node. It keeps a second copy of the term and vote in case
+// the log is lost.
 import { randomUUID } from 'node:crypto'
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
@@ -43,10 +43,7 @@ export class DataDirectoryError extends Error {
 /** Holds the secret if `secret_file` is not set. To use a backup, put its secret here before the first start. */
 export const OWN_SECRET_FILE = 'secret'
 
-/**
- * Names that may be in an unused directory: the lock, unfinished first writes, a secret, and what file systems
- * create.
- */
+/** Files allowed in an unused directory: the lock, unfinished first writes, a secret and lost+found. */
 const namesWithoutData = new Set([
   ...['lock', `${identityFile}.new`, OWN_SECRET_FILE, `${OWN_SECRET_FILE}.new`],
   'lost+found',
@@ -56,9 +53,9 @@ export class DataDirectory {
   readonly directory: string
   readonly #lock: DirectoryLock
   #identity: Identity
-  /** The previous write; each waits for the one before. */
+  /** The latest queued write. Writes run one at a time. */
   #turn: Promise<void> = Promise.resolve()
-  /** Set for good by the first write that fails: what is on disk is then unknown. */
+  /** Set permanently by the first failed write, after which the contents of the disk are unknown. */
   #failure: Error | null = null
 
   private constructor(directory: string, lock: DirectoryLock, identity: Identity) {
@@ -68,8 +65,8 @@ export class DataDirectory {
   }
 
   /**
-   * Locks the directory (created when absent) and counts this start on disk. @throws DirectoryInUseError,
-   * DataDirectoryError
+   * Creates the directory if needed, locks it, and durably increments the start count.
+   * @throws DirectoryInUseError, DataDirectoryError
    */
   static async open(directory: string, options: DataDirectoryOptions): Promise<DataDirectory> {
     const path = resolve(directory)
@@ -100,7 +97,7 @@ export class DataDirectory {
     }
   }
 
-  /** As on disk. */
+  /** The identity as last persisted. */
   get identity(): Identity {
     return this.#identity
   }
@@ -126,7 +123,7 @@ export class DataDirectory {
     })
   }
 
-  /** The cluster has begun: from now on this node votes. The list never changes afterwards. */
+  /** Records the initial members, after which this node may vote. The list never changes. */
   async recordBootstrap(members: readonly BootstrapMember[]): Promise<void> {
     await this.#update(identity => {
       const same = JSON.stringify(identity.bootstrap) === JSON.stringify(members)
@@ -136,8 +133,8 @@ export class DataDirectory {
   }
 
   /**
-   * Set before a snapshot replaces the state, cleared (null) once the log was cut to it. A crash in between leaves a
-   * state ahead of its log, which would otherwise look like a lost log.
+   * Set before a snapshot replaces the state, and cleared (null) once the log is compacted to match. A crash in between
+   * leaves the state ahead of the log, which would otherwise look like a lost log.
    */
   async recordInstalling(
     mark: { readonly index: Index; readonly term: Term } | null,
@@ -146,7 +143,10 @@ export class DataDirectory {
     await this.#update(identity => ({ ...identity, installing }))
   }
 
-  /** Permanent. @param why shown at each start; the default says that the state differs from the majority's */
+  /**
+   * Marks the directory as permanently diverged.
+   * @param why shown at each start; the default says that the state differs from the majority's
+   */
   async recordDiverged(index: Index, why?: string): Promise<void> {
     const diverged = why === undefined ? { index } : { index, why }
     await this.#update(identity => ({ ...identity, diverged }))

@@ -1,8 +1,8 @@
-// One process per data directory, by a lock that the kernel releases however the process ends.
+// Allows one process per data directory, using a lock that the kernel releases however the process exits.
 import { join } from 'node:path'
 import { Level } from 'level'
 
-/** Another process (or this one, twice) works in the directory. */
+/** The directory is already locked, by another process or by this one. */
 export class DirectoryInUseError extends Error {
   override readonly name = 'DirectoryInUseError'
   readonly code = 'directory-in-use'
@@ -18,12 +18,12 @@ export class DirectoryInUseError extends Error {
   }
 }
 
-/** LevelDB's errors for damaged files. Others, like a full disk, are not the folder's fault. */
+/** Matches LevelDB's corruption errors, as opposed to others such as a full disk. */
 const DAMAGED = /^Corruption|No such file|^EEXIST/
 
 /**
- * Node has no flock, so this uses the lock of an empty LevelDB database: an fcntl lock, released at exit, crash and
- * SIGKILL. A file with a process id would not do: ids are reused, and in containers every daemon is process 1.
+ * Node has no flock, so this borrows the fcntl lock of an empty LevelDB database, which is released on exit, crash or
+ * SIGKILL. A PID file would not work: PIDs are reused, and in containers every daemon is PID 1.
  */
 export class DirectoryLock {
   readonly #database: Level
@@ -32,7 +32,10 @@ export class DirectoryLock {
     this.#database = database
   }
 
-  /** @throws DirectoryInUseError, or what the file system says. The directory must exist. */
+  /**
+   * The directory must exist.
+   * @throws DirectoryInUseError, or a file system error
+   */
   static async take(directory: string): Promise<DirectoryLock> {
     const folder = join(directory, 'lock')
     const database = new Level(folder)

@@ -1,21 +1,19 @@
-// Replaces a small file as a whole: after a power cut, the old content or the new one is there.
+// Replaces a small file atomically: after a power failure it has either the old or the new content.
 import { open, rename } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 
-/**
- * Writes beside the file, fsyncs, renames over it, fsyncs the directory. After a failure, what is on disk is unknown.
- */
+/** Writes and fsyncs a temporary file, renames it and fsyncs the directory. On failure the disk state is unknown. */
 export async function replaceFile(path: string, content: string): Promise<void> {
   const directory = dirname(path)
-  const beside = join(directory, `${basename(path)}.new`)
-  const file = await open(beside, 'w', 0o600)
+  const temporary = join(directory, `${basename(path)}.new`)
+  const file = await open(temporary, 'w', 0o600)
   try {
     await file.writeFile(content)
     await file.sync()
   } finally {
     await file.close()
   }
-  await rename(beside, path)
+  await rename(temporary, path)
   await syncDirectory(directory)
 }
 

@@ -4,13 +4,13 @@ import type { LogBatch, LogStore } from '../ports.js'
 import type { DataDirectory } from './data-directory.js'
 
 /**
- * Decorates a LogStore: log first, copy second, then the write resolves. A crash in between leaves the copy behind,
- * which `open` repairs; the other order would look like a lost log.
+ * Wraps a LogStore to write the log first and the copy second, before resolving. A crash in between leaves a stale
+ * copy, which `open` repairs. The opposite order would look like a lost log.
  */
 export class DurableLogStore implements LogStore {
   readonly #log: LogStore
   readonly #directory: DataDirectory
-  /** A copy that could not be written ends the log too. */
+  /** Once writing the copy fails, all later log writes fail too. */
   #failure: unknown = null
 
   private constructor(log: LogStore, directory: DataDirectory) {
@@ -18,7 +18,7 @@ export class DurableLogStore implements LogStore {
     this.#directory = directory
   }
 
-  /** Call after checkMarks. Raises the copy to what the log says. */
+  /** Call after `checkMarks`. Brings the copy up to date with the log. */
   static async open(
     log: LogStore,
     directory: DataDirectory,

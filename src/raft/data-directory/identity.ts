@@ -1,8 +1,8 @@
-// Who a node is: a small file beside the log, because a lost log looks like a new one.
+// The node's identity file. It is kept outside the log, because a lost log is indistinguishable from a new one.
 import { createHash } from 'node:crypto'
 import type { Index, NodeId, Term } from '../core/index.js'
 
-/** One member of the list that a cluster began with. */
+/** One of the cluster's initial members. */
 export type BootstrapMember = {
   readonly nodeId: NodeId
   readonly raftAddress: string
@@ -16,25 +16,24 @@ export type Identity = {
   readonly dataUuid: string
   /** Set by the cluster's first entry; null until this node has applied it. */
   readonly clusterUuid: string | null
-  /** Starts of the daemon on this directory, this one included: the session number of its commands. */
+  /** Number of daemon starts on this directory, including this one. Used as the session number of commands. */
   readonly startCount: number
   /** Copy of the log's term and vote (0 = none). The log's may be newer, never older. */
   readonly term: Term
   readonly vote: NodeId
-  /** The members that the cluster began with; null before. */
+  /** The cluster's initial members; null before bootstrap. */
   readonly bootstrap: readonly BootstrapMember[] | null
   /** A snapshot that may have replaced the state but not yet the log (see checkMarks). */
   readonly installing: { readonly index: Index; readonly term: Term } | null
   /**
-   * No daemon starts here any more: the state differed from the majority's at this entry. With `why`, the data is
-   * sound, but not what the cluster was told.
+   * Blocks startup because the state differed from the majority's at this index. If `why` is set, the data is intact
+   * but conflicts with what the node had told the cluster.
    */
   readonly diverged?: { readonly index: Index; readonly why?: string }
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */
   readonly recovering?: { readonly clusterUuid: string }
 }
 
-/** Its name in the data directory. */
 export const identityFile = 'identity.json'
 const format = 1
 
@@ -54,7 +53,7 @@ export function decodeIdentity(text: string): Identity | 'unknown-format' | null
   if (typeof file !== 'object' || file === null || !('identity' in file)) return null
   if (!('checksum' in file) || file.checksum !== checksumOf(file.identity)) return null
   if (!('format' in file) || file.format !== format) return 'unknown-format'
-  // The checksum is right, so a daemon of this format wrote it, and its shape need not be checked.
+  // A valid checksum means a daemon wrote it in this format, so the shape need not be validated.
   return file.identity as Identity
 }
 

@@ -1,4 +1,4 @@
-// Gives a data directory the identity and log of a member whose cluster begins with an existing state.
+// Writes the identity and log for a new cluster that starts from an existing state.
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import type { SnapshotMark } from '../core/index.js'
@@ -7,8 +7,8 @@ import { replaceFile } from './durable-file.js'
 import { encodeIdentity, type Identity, identityFile } from './identity.js'
 
 /**
- * Log first, identity last: after a crash in between, no daemon starts here, and the command can be repeated. @param
- * identity as it shall be, except for term and vote
+ * Writes the log first and the identity last. After a crash in between no daemon starts, and the command can be rerun.
+ * @param identity the new identity, without term and vote
  */
 export async function refoundLog(
   directory: string,
@@ -18,7 +18,7 @@ export async function refoundLog(
   const { dataUuid } = identity
   const { store } = await LevelLogStore.open(join(directory, 'raft'), { dataUuid })
   try {
-    // The mark is beyond the end of any earlier log, so nothing of that stays.
+    // The mark is past the end of any existing log, so all old entries are discarded.
     await store.compact({ index, term, timeMs })
     await store.append({ hardState: { term, vote: 0, commit: index }, entries: [], sync: true })
   } finally {
@@ -32,7 +32,7 @@ export function replaceIdentity(directory: string, identity: Identity): Promise<
   return replaceFile(join(directory, identityFile), encodeIdentity(identity))
 }
 
-/** Of a member that begins a cluster alone. */
+/** The identity of a new cluster's only member. */
 export function freshIdentity(
   nodeId: number,
   clusterUuid: string,
@@ -48,7 +48,7 @@ export function freshIdentity(
   }
 }
 
-/** The beginning of a cluster of one; its addresses follow when it runs. */
+/** The bootstrap record of a single-node cluster. Addresses are filled in once the node runs. */
 export function aloneWith(nodeId: number, dataUuid: string): Identity['bootstrap'] {
   return [{ nodeId, raftAddress: '', apiAddress: '', dataUuid }]
 }

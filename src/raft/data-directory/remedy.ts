@@ -1,5 +1,5 @@
-// What to do with a node whose disk cannot be trusted; the same sentence in every refusal.
+// The advice included in every error about a node whose disk cannot be trusted.
 
-/** What was lost here is unknown, but the cluster has all of it. */
+/** There is no telling what this node lost, but the rest of the cluster still has it. */
 export const rejoinRemedy =
   'Nothing was repaired. Remove this node from the cluster and add it again under a new id with an empty data directory.'

@@ -1,4 +1,4 @@
-// Before a node may vote, compares its log with what is remembered outside the log.
+// Checks the log against the identity file and the state before the node may vote.
 import type { Index, NodeId, Term } from '../core/index.js'
 import type { LoadedLog } from '../ports.js'
 import type { Identity } from './identity.js'
@@ -27,17 +27,19 @@ export class RefusalToVote extends Error {
 export type Marks = {
   readonly loaded: LoadedLog
   readonly identity: Identity
-  /** The state machine's last applied entry, at the start. */
+  /** The state machine's last applied entry at startup. */
   readonly applied: { readonly index: Index; readonly term: Term }
   /** The cluster UUID in the state; null while no entry has set it. */
   readonly clusterUuid: string | null
 }
 
 /**
- * Compares the log with the identity file and the state. An empty node passes. 'finish-install': a crash came after a
- * snapshot replaced the state and before the log was cut to it. The caller must `compact` the log to the applied mark
- * and continue with `loadedAbove(loaded, mark)`. After either answer it clears the installing mark. @throws
- * RefusalToVote
+ * Compares the log with the identity file and the state. An empty node passes.
+ *
+ * 'finish-install' means the node crashed after a snapshot replaced the state but before the log was compacted. The
+ * caller must then `compact` the log to the applied mark and continue with `loadedAbove(loaded, mark)`. In either case
+ * the caller clears the installing mark.
+ * @throws RefusalToVote
  */
 export function checkMarks(marks: Marks): 'sound' | 'finish-install' {
   const { loaded, identity, applied, clusterUuid } = marks
@@ -95,7 +97,7 @@ function checkReach(
   throw new RefusalToVote('log-differs-from-state', detail)
 }
 
-/** What a LogStore holds after `compact(mark)`: the entries above the mark when it held the marked one, else nothing. */
+/** The log as it is after `compact(mark)`: the entries after the mark if it had the marked entry, otherwise none. */
 export function loadedAbove(loaded: LoadedLog, mark: LoadedLog['compacted']): LoadedLog {
   const matches = termAt(loaded, mark.index) === mark.term
   const entries = matches ? loaded.entries.slice(mark.index - loaded.compacted.index) : []

@@ -1,4 +1,4 @@
-// Why a node must stop taking part: its disk holds less, or something else, than it told the cluster.
+// Why a node must stop participating: its disk has lost or contradicts something it told the cluster.
 import type { Index, NodeId, Term } from '../core/index.js'
 import type { Forgotten } from './judge.js'
 
@@ -6,7 +6,7 @@ export type HistoryConflict =
   | {
       readonly type: 'forgot'
       readonly forgot: Forgotten
-      /** The end of its log now. */
+      /** Its current last log index. */
       readonly lastIndex: Index
       readonly term: Term
     }

@@ -1,5 +1,5 @@
-// Nodes tell each other how far they are and remember it. So a node whose disk was put back to an older copy is noticed
-// before it votes or acknowledges anything.
+// Nodes exchange progress reports and remember each other's. This detects a node whose disk was rolled back before it
+// votes or acknowledges anything.
 import type { EntryId, Message, NodeId, RaftNode, Term } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Clock, Log, StateMachine, Transport } from '../ports.js'
@@ -14,24 +14,24 @@ export type HistoryWatchDependencies = {
   readonly clock: Clock
   readonly log: Log
   readonly metrics: RaftMetrics
-  /** Whether that node's program sends and reads reports. */
+  /** Whether that node is known to run a version that supports history reports. */
   readonly reports: (nodeId: NodeId) => boolean
   /** Highest commit index that this node heard from that leader in that term. */
   readonly commitToldBy: (nodeId: NodeId, term: Term) => number
   /** Runs work that changes the core. */
   readonly guard: (work: () => void) => void
-  /** This node must stop taking part: nothing is sent or answered any more. */
+  /** Called when this node must stop participating, and send and answer nothing more. */
   readonly onConflict: (conflict: HistoryConflict) => void
 }
 
 type Peer = {
   connected: boolean
-  /** Whether it sends reports; asked again with each link. */
+  /** Whether the peer supports reports. Rechecked on every connection. */
   reports: boolean
-  /** A report came since the link with it last broke. */
+  /** Whether a report has arrived since the link last broke. */
   heard: boolean
   askedMs: number
-  /** The highest that it has reported. */
+  /** The highest term and applied entry the peer has reported. */
   term: Term
   applied: EntryId
   /** The last entry that it is known to have committed. */
@@ -40,15 +40,15 @@ type Peer = {
   differs: boolean
   /** The histories differ, whichever side found out: neither accepts the other's messages. */
   isStranger: boolean
-  /** That was logged. */
+  /** Whether the conflict has been logged. */
   wasNamed: boolean
 }
 
-/** What is wrong with a node's data: this node's own, or what it saw of others. */
+/** Known history conflicts by node id, including this node's own. */
 export type SeenConflicts = ReadonlyMap<NodeId, HistoryConflict['type']>
 
 const REPORT_EVERY_MS = 1_000
-/** A peer without a report yet may send many messages; it is asked this often. */
+/** Minimum interval between report requests, since a peer may send many messages before its report. */
 const ASK_EVERY_MS = 50
 
 export class HistoryWatch {
@@ -81,7 +81,7 @@ export class HistoryWatch {
     else peer.heard = false
   }
 
-  /** Every tick; each second all connected peers get a report. */
+  /** Called on every tick. Sends a report to all connected peers once a second. */
   onTime(nowMs: number): void {
     if (nowMs - this.#reportedMs < REPORT_EVERY_MS) return
     this.#reportedMs = nowMs
@@ -89,8 +89,9 @@ export class HistoryWatch {
   }
 
   /**
-   * Messages count only from a peer that has reported since the link came up and has the same history. If its report
-   * was lost with an earlier driver, it is asked. @returns whether they may be handled
+   * Accepts messages only from a peer that has reported on this link and shares our history. A missing report is
+   * requested, since it may have gone to an earlier driver.
+   * @returns whether the messages may be processed
    */
   admits(from: NodeId, messages: readonly Message[]): boolean {
     const peer = this.#peer(from)
@@ -107,29 +108,29 @@ export class HistoryWatch {
     return true
   }
 
-  /** @returns false when the frame is something else */
+  /** @returns false if the frame is for another module */
   onFrame(from: NodeId, frame: Uint8Array): boolean {
     if (!isReport(frame)) return false
     const report = decodeReport(frame)
     if (report === null) this.#dependencies.log.warn({ from }, 'unreadable report of a history')
-    else this.#take(from, report)
+    else this.#onReport(from, report)
     return true
   }
 
-  /** A leader sent another entry than the one committed here. */
+  /** Called when a leader sends an entry that conflicts with one committed here. */
   contradictedBy(leaderId: NodeId): void {
-    this.#stopBefore(leaderId)
+    this.#yieldToLeader(leaderId)
   }
 
-  /** This node has less than it once reported. */
+  /** Called when this node has lost something it once reported. */
   forgot(forgot: Forgotten): void {
     const { lastIndex, term } = this.#dependencies.core.status()
     this.#stop({ type: 'forgot', forgot, lastIndex, term })
   }
 
-  #take(from: NodeId, report: HistoryReport): void {
+  #onReport(from: NodeId, report: HistoryReport): void {
     if (report.forgot) {
-      this.#tellOfForgetful(from)
+      this.#logRolledBackPeer(from)
       return
     }
     const peer = this.#peer(from)
@@ -145,11 +146,11 @@ export class HistoryWatch {
     peer.differs = finding === 'another-history'
     if (peer.differs || report.contradicts) {
       if (report.leads && !this.#dependencies.core.leadsMajority) {
-        this.#stopBefore(from)
+        this.#yieldToLeader(from)
         return
       }
       if (!peer.isStranger) this.#dependencies.metrics.historyConflictsTotal?.()
-      this.#tellOfStranger(from, peer, report)
+      this.#logConflict(from, peer, report)
       peer.isStranger = true
       this.#seen.set(from, 'another-history')
       this.#learnCommitted()
@@ -159,7 +160,7 @@ export class HistoryWatch {
       peer.wasNamed = false
       this.#committed(peer, report.applied)
     }
-    // A peer that has applied less cannot compare by itself, so it is told.
+    // A peer that is behind cannot detect the conflict itself, so tell it.
     if (report.asks || isNews) this.#send(from, peer)
   }
 
@@ -176,16 +177,16 @@ export class HistoryWatch {
     })
   }
 
-  /** For operators who look at this node: why the other one is silent. */
-  #tellOfForgetful(from: NodeId): void {
+  /** Logs why the peer went silent, for operators reading this node's log. */
+  #logRolledBackPeer(from: NodeId): void {
     if (this.#seen.get(from) === 'forgot') return
     this.#seen.set(from, 'forgot')
     const message = `node ${from} has stopped: its disk was put back to an older copy, or lost writes. It must be replaced`
     this.#dependencies.log.error({ peer: from }, message)
   }
 
-  /** Once. Without a leader, not at the first report: a leader's may be on its way. */
-  #tellOfStranger(from: NodeId, peer: Peer, { applied: { index } }: HistoryReport): void {
+  /** Logs the conflict once. With no leader it waits for a second report, as a leader's report may be in flight. */
+  #logConflict(from: NodeId, peer: Peer, { applied: { index } }: HistoryReport): void {
     const { core, log } = this.#dependencies
     const { nodeId, leaderId, applied } = core.status()
     const fields = { peer: from, applied: index }
@@ -204,14 +205,14 @@ export class HistoryWatch {
     peer.wasNamed = true
   }
 
-  /** That leader has a majority, and this node has another history. */
-  #stopBefore(leaderId: NodeId): void {
+  /** Stops this node because its history conflicts with that of a leader backed by a majority. */
+  #yieldToLeader(leaderId: NodeId): void {
     const applied = this.#dependencies.stateMachine.applied.index
     this.#stop({ type: 'another-history', applied, leaderId })
   }
 
   /**
-   * Tells the others, now and on each new link, so that they can say why this node is silent and do not wait for
+   * Notifies the peers, now and on each new link, so that they can explain this node's silence and do not wait for
    * entries that only it has.
    */
   #stop(conflict: HistoryConflict): void {
@@ -229,7 +230,7 @@ export class HistoryWatch {
     this.#learnCommitted()
   }
 
-  /** What was committed in another history does not count here. */
+  /** Tells the core the latest entry any peer has committed, ignoring peers with a conflicting history. */
   #learnCommitted(): void {
     const { core, guard } = this.#dependencies
     let latest = NO_ENTRY

@@ -1,4 +1,4 @@
-// Compares a peer's report with what is here. Disks that were put back to an older copy show up.
+// Checks a peer's report against local state to detect rolled-back disks.
 import type { EntryId, Index, Term } from '../core/index.js'
 import type { HistoryReport } from './report.js'
 
@@ -6,7 +6,7 @@ import type { HistoryReport } from './report.js'
 export type Forgotten =
   | { readonly what: 'term'; readonly term: Term }
   | { readonly what: 'applied' | 'acknowledged'; readonly index: Index }
-  /** A command of a later start of this node, or one that this process did not send. */
+  /** The log holds a command from a later start of this node, or one that this process did not send. */
   | { readonly what: 'start'; readonly start: number }
 
 export type Finding = { readonly forgot: Forgotten } | 'another-history' | 'sound'
@@ -26,18 +26,18 @@ export function judge(report: HistoryReport, own: OwnHistory): Finding {
   const { told, promised } = report
   if (own.term < told.term) return { forgot: { what: 'term', term: told.term } }
   if (!own.holds(told.applied)) return { forgot: { what: 'applied', index: told.applied.index } }
-  // A later leader may have overwritten it, but not this one.
+  // Only check within the same term, since a later leader may legitimately overwrite the entry.
   if (own.term === report.term && lacks(promised, own))
     return { forgot: { what: 'acknowledged', index: promised.index } }
   return lacksCommitted(report, own) || differs(report, own) ? 'another-history' : 'sound'
 }
 
-/** The leader may have cut the entry from its log: then only its index can be compared. */
+/** If the leader has compacted the entry (term 0), only its index can be compared. */
 function lacks(promised: EntryId, own: OwnHistory): boolean {
   return promised.term === 0 ? promised.index > own.lastIndex : !own.holds(promised)
 }
 
-/** A leader has every committed entry. What it said later counts too, as a report may arrive late. */
+/** A leader must have every committed entry. Reports can arrive late, so its latest commit index counts too. */
 function lacksCommitted({ leads, term, lastIndex }: HistoryReport, own: OwnHistory): boolean {
   return leads && term >= own.term && Math.max(lastIndex, own.toldCommit) < own.applied
 }

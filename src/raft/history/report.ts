@@ -1,10 +1,10 @@
-// The report that nodes send each other: how far they are, and what they remember of the other.
+// The history report that nodes exchange: the sender's progress and what it remembers of the receiver's.
 import { Packr } from 'msgpackr'
 import type { EntryId, Index, Term } from '../core/index.js'
 import { isCount } from '../ws-transport/identity.js'
 
 export type HistoryReport = {
-  /** As on the sender's disk. */
+  /** The sender's persisted term. */
   readonly term: Term
   /** Last entry that the sender has applied. */
   readonly applied: EntryId
@@ -14,13 +14,13 @@ export type HistoryReport = {
   readonly leads: boolean
   /** End of the sender's log. */
   readonly lastIndex: Index
-  /** The highest that the receiver has reported since the sender's process started. */
+  /** The highest term and applied entry the receiver has reported since the sender started. */
   readonly told: { readonly term: Term; readonly applied: EntryId }
-  /** From a leader: the last entry that the receiver acknowledged in this term; term 0 when it was cut from the log. */
+  /** From a leader: the last entry the receiver acknowledged in this term. Its term is 0 if it was compacted. */
   readonly promised: EntryId
-  /** The sender compared, and the receiver's history differs. */
+  /** The sender found that the receiver's history differs from its own. */
   readonly contradicts: boolean
-  /** The sender has less than it once reported, and has stopped taking part. */
+  /** The sender has lost something it once reported, and has stopped participating. */
   readonly forgot: boolean
   /** Asks the receiver for its report now. */
   readonly asks: boolean
@@ -28,9 +28,9 @@ export type HistoryReport = {
 
 export const NO_ENTRY: EntryId = { index: 0, term: 0 }
 
-/** The gateway's frames count from 1; the comparison of states has its own numbers too. */
+/** Frame type. Lower numbers belong to the gateway and to state comparison. */
 const REPORT = 13
-/** Upper half of the byte that starts a msgpack array of fewer than 16 fields. */
+/** High nibble of a msgpack fixarray header (fewer than 16 elements). */
 const SHORT_ARRAY = 0x90
 const HASH_BYTES = 32
 
@@ -63,7 +63,7 @@ export function encodeReport(report: HistoryReport): Uint8Array {
   ])
 }
 
-/** @returns null when it is not what `encodeReport` gives */
+/** @returns null if the frame is malformed */
 export function decodeReport(frame: Uint8Array): HistoryReport | null {
   let fields: readonly unknown[]
   try {

@@ -1,4 +1,4 @@
-// How the log on disk refuses: damaged (never repaired here) or failed (never tried again).
+// Log store errors: corruption, which is never repaired here, and I/O failure, which is never retried.
 import type { Index } from '../core/index.js'
 import { rejoinRemedy } from '../data-directory/remedy.js'
 
@@ -14,7 +14,7 @@ export type LogDamageCode =
   | 'terms-decrease'
   | 'chain-broken'
 
-/** What stands on disk is not what was written: the node must not vote. */
+/** The log on disk is corrupt, so the node must not vote. */
 export class LogDamagedError extends Error {
   override readonly name = 'LogDamagedError'
 

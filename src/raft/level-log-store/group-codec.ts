@@ -11,25 +11,25 @@ import {
   writeEntry,
 } from '../entry-codec.js'
 
-/** A place in the log and the chain there: the checksum of all entries up to and including `index`. */
+/** A log position with its chained CRC, which covers all entries up to and including `index`. */
 export type LogPoint = { readonly index: Index; readonly term: Term; readonly crc: number }
 
 export type Group = {
   readonly previousCrc: number
   readonly entries: readonly Entry[]
-  /** The chain after each entry. */
+  /** The chained CRC after each entry. */
   readonly crcs: readonly number[]
 }
 
 export type GroupBounds = { readonly entriesMax: number; readonly bytesMax: number }
 
-/** Value layout, big-endian: entry count u32, chain before the first entry u32, chain after each entry u32, the entries. */
+/** Value layout, big-endian: entry count u32, CRC before the first entry u32, CRC after each entry u32, entries. */
 const countOffset = 0
 const previousCrcOffset = 4
 const crcsOffset = 8
 const crcBytes = 4
 
-/** One value of contiguous entries. @returns the value, and the chain after its last entry. */
+/** Encodes contiguous entries as one value. Also returns the chained CRC after the last entry. */
 export function encodeGroup(
   entries: readonly Entry[],
   previousCrc: number,
@@ -78,8 +78,9 @@ export function groupEntryCount(value: Uint8Array): number {
 }
 
 /**
- * Reads a value and verifies the chain inside it. The entries' data are views into `value`.
- * @param first index that the group's key names. @throws EntryFormatError
+ * Decodes a value and verifies its CRC chain. Entry data are views into `value`.
+ * @param first the index in the group's key
+ * @throws EntryFormatError
  */
 export function decodeGroup(first: Index, value: Uint8Array): Group {
   const view = viewOf(value)

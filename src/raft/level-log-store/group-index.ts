@@ -1,4 +1,4 @@
-// The groups of the log by their first indexes: what truncation and reads need to know without asking LevelDB.
+// In-memory index of the log's groups, so that reads and truncation can locate entries without querying LevelDB.
 import type { Index } from '../core/index.js'
 import type { LogPoint } from './group-codec.js'
 import type { GroupRef } from './log-walk.js'
@@ -31,7 +31,7 @@ export class GroupIndex {
     return low - 1
   }
 
-  /** What is known of the entry before the group at `position`. */
+  /** Index, term and CRC of the entry just before the group at `position`. */
   pointBefore(position: number): LogPoint | undefined {
     const ref = this.#refs[position]
     return ref && { index: ref.first - 1, term: ref.previousTerm, crc: ref.previousCrc }
@@ -41,7 +41,7 @@ export class GroupIndex {
     return this.#refs.slice(position).map(ref => ref.first)
   }
 
-  /** Forgets the groups from `position` on and adds others behind. */
+  /** Replaces the groups from `position` onward with `added`. */
   replaceFrom(position: number, added: readonly GroupRef[]): void {
     this.#refs.length = position
     for (const ref of added) this.#refs.push(ref)

@@ -1,19 +1,19 @@
-// The head record: everything about the log but its entries, rewritten in every batch.
-// One record rather than three, so that no damage can leave a hard state, a mark and a tail of different times.
+// The head record holds all log metadata and is rewritten in every batch. It is one record rather than three, so that
+// corruption cannot leave the hard state, compaction mark and tail out of sync.
 import { crc32c } from '@node-rs/crc32'
 import { assert } from '../../lib/index.js'
 import type { HardState, Index, Term } from '../core/index.js'
 import { getUint64, putUint64, viewOf } from '../entry-codec.js'
 import type { LogPoint } from './group-codec.js'
 
-/** Where the log was cut: the last entry that is gone, and the chain there. */
+/** The last compacted entry and its chained CRC. */
 export type CompactionMark = LogPoint & { readonly timeMs: number }
 
 export type Head = {
-  /** Of the data directory that the log was made in. */
+  /** UUID of the data directory in which the log was created. */
   readonly dataUuid: string
   readonly hardState: HardState
-  /** The last entry of the log; the mark itself when the log is empty. A shorter walk has lost its tail. */
+  /** The last entry, or the compaction mark if the log is empty. A scan that ends earlier reveals a lost tail. */
   readonly last: LogPoint
   readonly compacted: CompactionMark
 }
@@ -34,7 +34,7 @@ export function emptyHead(dataUuid: string): Head {
   }
 }
 
-/** The chain's start above a snapshot of entries that this log never held. */
+/** Seeds the CRC chain after a snapshot that covers entries this log never held. */
 export function chainStart(mark: {
   readonly index: Index
   readonly term: Term
@@ -95,7 +95,7 @@ export function decodeHead(bytes: Uint8Array): Head | 'unknown-version' | null {
     offset += 4
     return view.getUint32(offset - 4)
   }
-  // Object properties are read in the order in which they are written here, which is the order on disk.
+  // Property order matters: it must match the order of the fields on disk.
   const hardState = { term: get64(), vote: get64(), commit: get64() }
   const last = { index: get64(), term: get64(), crc: get32() }
   const compacted = { index: get64(), term: get64(), timeMs: get64(), crc: get32() }

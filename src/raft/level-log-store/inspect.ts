@@ -10,7 +10,7 @@ import { openLogDatabase } from './level-database.js'
 import { readHead, walkLog } from './log-walk.js'
 
 export type LogReport =
-  /** No log was ever begun here; a sound log may hold no entries, too. */
+  /** No log was ever created here. An existing log without entries is 'sound' instead. */
   | { readonly state: 'empty' }
   | {
       readonly state: 'sound'
@@ -20,14 +20,14 @@ export type LogReport =
       readonly entryCount: number
       readonly groupCount: number
       readonly dataBytes: number
-      /** 0 when there are no entries, as are the terms then. */
+      /** This and the next three fields are 0 if there are no entries. */
       readonly firstIndex: Index
       readonly lastIndex: Index
       readonly firstTerm: Term
       readonly lastTerm: Term
       /** Where each term begins, in order. */
       readonly terms: readonly { readonly firstIndex: Index; readonly term: Term }[]
-      /** CRC32C over all entries ever, in hexadecimal: equal logs have equal heads. */
+      /** Chained CRC32C over all entries, including compacted ones, in hex. Equal logs have equal values. */
       readonly chainHead: string
       /** Bytes that LevelDB would drop as it recovers: a torn last write, or a lost tail. */
       readonly droppedBytes: number
@@ -35,10 +35,11 @@ export type LogReport =
   | { readonly state: 'damaged'; readonly damage: LogDamagedError }
 
 /**
- * Walks the whole log as a start would. The caller holds the data directory's lock. Opening LevelDB writes (it
- * recovers into new files and deletes the old), so a copy is opened: hard links where the file system has them,
- * because LevelDB replaces its data files and never changes one in place. The copy lies beside the log and is removed.
- * @throws what the file system says; damage is a report and no error.
+ * Verifies the whole log as startup would. The caller must hold the data directory's lock.
+ *
+ * Opening LevelDB rewrites files during recovery, so this opens a temporary copy next to the log. The copy uses hard
+ * links where possible, which is safe because LevelDB replaces data files rather than changing them in place.
+ * @throws file system errors; corruption is returned in the report instead
  */
 export async function inspectLog(directory: string): Promise<LogReport> {
   if (!existsSync(directory)) return { state: 'empty' }

@@ -1,4 +1,4 @@
-// Opens LevelDB for the log and puts its errors into our words; the only file that knows LevelDB's files and codes.
+// Opens the log's LevelDB database and translates its errors. Knowledge of LevelDB's files and codes belongs here.
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { Level } from 'level'
@@ -11,7 +11,7 @@ import { LogDamagedError, LogStoreFailedError } from './errors.js'
 
 export type LogDatabase = Level<Uint8Array, Uint8Array>
 
-/** One byte of keyspace first; a group's key goes on with its first index, big-endian, so that keys sort as indexes do. */
+/** Keys start with a keyspace byte. Group keys append the first index, big-endian, so that they sort by index. */
 const headSpace = 1
 const groupSpace = 2
 
@@ -32,10 +32,11 @@ export function groupFirstIndex(key: Uint8Array): Index | null {
 }
 
 /**
- * Opens the database in `directory`, made when there is none.
- * @returns the database, and the bytes that LevelDB's recovery dropped: it says so in its own LOG file only, and
- * opens all the same. A torn last write after a power cut looks like that and is harmless; anything else is found
- * by the walk over the entries or by the marks outside (checkMarks).
+ * Opens the database in `directory`, creating it if needed.
+ *
+ * LevelDB's recovery may drop bytes and report that only in its LOG file. A torn last write after a power failure is
+ * harmless; any other loss is caught by `walkLog` or `checkMarks`.
+ * @returns the database and the number of bytes dropped
  * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
  */
 export async function openLogDatabase(
@@ -61,12 +62,15 @@ export type Operation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array }
 
-/** What abstract-level asks of each of its implementations. */
+/** The private method that every abstract-level implementation provides. */
 type Implementation = {
   _batch(operations: readonly Operation[], options: { readonly sync: boolean }): Promise<void>
 }
 
-/** All or nothing. Skips the encodings and hooks of `batch`, which bytes do not need and which cost more than the rest of the call. */
+/**
+ * Writes atomically. Bypasses the encodings and hooks of `batch`, which raw bytes do not need and which cost more than
+ * the rest of the call.
+ */
 export function writeBatch(
   database: LogDatabase,
   operations: readonly Operation[],
@@ -76,7 +80,7 @@ export function writeBatch(
   return (database as unknown as Implementation)._batch(operations, { sync })
 }
 
-/** @returns true when there is no database yet. LevelDB would also make an empty one where only CURRENT was lost. */
+/** Returns true if there is no database yet. Left to itself, LevelDB would create one if only CURRENT were lost. */
 async function prepareDirectory(directory: string): Promise<boolean> {
   const made = await mkdir(directory, { recursive: true, mode: 0o700 })
   if (made !== undefined) await syncDirectory(dirname(made))
@@ -104,7 +108,7 @@ function openError(directory: string, error: unknown): Error {
   })
 }
 
-/** A read failed: as damage when LevelDB calls it corruption, else as a failure of the disk. */
+/** Maps a read error to LogDamagedError if LevelDB reports corruption, otherwise to LogStoreFailedError. */
 export function readError(directory: string, error: unknown): Error {
   if (error instanceof LogDamagedError) return error
   const { code, message } = describe(error)

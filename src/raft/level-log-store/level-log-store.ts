@@ -20,24 +20,24 @@ import { type GroupRef, groupsBetween, LogWalk, readHead, walkLog } from './log-
 export type LevelLogStoreOptions = {
   /** The data directory's own UUID: a log that was copied here from another directory is refused. */
   readonly dataUuid: string
-  /** Bounds of one value: what a truncation rewrites at most, and what a read of one entry loads. */
+  /** Size limits of a group. They bound what a truncation rewrites and what reading one entry loads. */
   readonly groupEntriesMax?: number
   readonly groupBytesMax?: number
-  /** Off by default: entries are small and short-lived, and our own checksums see what happens to them. */
+  /** Off by default: entries are small and short-lived, and our own checksums detect corruption in them. */
   readonly compression?: boolean
 }
 
 const groupEntriesMaxDefault = 256
 const groupBytesMaxDefault = 1024 * 1024
-/** Groups that compaction deletes in one batch, so that marshalling them holds the event loop for a moment only. */
+/** Groups deleted per compaction batch, so that marshalling blocks the event loop only briefly. */
 const deletesPerBatch = 512
 
 type Mark = { readonly index: Index; readonly term: number; readonly timeMs: number }
-/** What stays of the log below an index, and what LevelDB must do so that only this stays. */
+/** A planned truncation: the resulting tail, and the LevelDB operations that produce it. */
 type Cut = {
   readonly tail: LogPoint
   readonly operations: Operation[]
-  /** Groups that stay as they are; `rewritten` is the one that the cut runs through. */
+  /** Number of groups left untouched. `rewritten` is the group that the truncation splits. */
   readonly kept: number
   readonly rewritten: GroupRef | null
 }
@@ -49,7 +49,7 @@ export type OpenedLog = {
   readonly droppedBytes: number
 }
 
-/** Implements LogStore. A call that rejects ends the store: every later one rejects with the same error. */
+/** The first rejection is fatal: every later call rejects with the same error. */
 export class LevelLogStore implements LogStore {
   readonly #directory: string
   readonly #database: LogDatabase
@@ -57,10 +57,10 @@ export class LevelLogStore implements LogStore {
   readonly #groups: GroupIndex
   /** As on disk after the last write that succeeded. */
   #head: Head
-  /** The call before; each waits for it, so that calls that overlap are simply done in order. */
+  /** The latest queued call. Overlapping calls run in order. */
   #turn: Promise<void> = Promise.resolve()
   #callsOpen = 0
-  /** Set once and for good. */
+  /** Never cleared once set. */
   #failure: LogDamagedError | LogStoreFailedError | null = null
 
   private constructor(
@@ -81,7 +81,7 @@ export class LevelLogStore implements LogStore {
   }
 
   /**
-   * Opens and verifies the whole log. What only a mark outside can see (a lost tail) is checkMarks' part.
+   * Opens and verifies the whole log. A lost tail can only be detected from outside, by `checkMarks`.
    * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
    */
   static async open(directory: string, options: LevelLogStoreOptions): Promise<OpenedLog> {
@@ -167,7 +167,7 @@ export class LevelLogStore implements LogStore {
     return { tail: this.#head.last, operations: [], kept: this.#groups.count, rewritten: null }
   }
 
-  /** Everything at `index` and beyond goes. Reads only when `index` lies inside a group, which is then rewritten. */
+  /** Plans a truncation from `index` onward. Reads from disk only if that splits a group, which is then rewritten. */
   async #cutAt(index: Index): Promise<Cut> {
     const { compacted } = this.#head
     if (index === compacted.index + 1) {
@@ -196,9 +196,9 @@ export class LevelLogStore implements LogStore {
   }
 
   /**
-   * Deletes what lies at or below the mark; a group that the mark lies inside stays until a later mark passes it.
-   * When the log holds another entry there, or none, the mark is a snapshot's and replaces the log: all of it goes,
-   * in the same batch as the mark. A mark at or below the present one changes nothing.
+   * Deletes entries up to and including the mark. A group that spans the mark stays until a later mark passes it. If
+   * the log has no matching entry, the mark comes from a snapshot, and the whole log is discarded atomically with
+   * writing it. A mark at or below the current one is a no-op.
    */
   async compact(mark: Mark): Promise<void> {
     await this.#inTurn('compacted', () => this.#compact(mark))
@@ -221,7 +221,7 @@ export class LevelLogStore implements LogStore {
     await this.#deleteBelow(mark.index)
   }
 
-  /** A crash in between leaves groups below the mark, which the walk passes over and the next compaction deletes. */
+  /** A crash here leaves groups below the mark. `walkLog` skips them and the next compaction deletes them. */
   async #deleteBelow(markIndex: Index): Promise<void> {
     const whole = markIndex === this.#head.last.index
     let count = whole ? this.#groups.count : Math.max(this.#groups.positionOf(markIndex + 1), 0)
@@ -233,7 +233,7 @@ export class LevelLogStore implements LogStore {
     }
   }
 
-  /** Term and chain at `index`, null when the log ends below it. */
+  /** The term and chained CRC at `index`; null if it is past the end of the log. */
   async #pointAt(index: Index): Promise<LogPoint | null> {
     const { last } = this.#head
     if (index > last.index) return null
@@ -256,7 +256,7 @@ export class LevelLogStore implements LogStore {
     return this.#readGroups(position, ref.first)
   }
 
-  /** Both ends included; both must lie in the log. The data of the entries are views into the groups read. */
+  /** The range is inclusive and must be within the log. Entry data are views into the groups read. */
   async read(first: Index, last: Index): Promise<Entry[]> {
     return this.#inTurn('read', () => this.#read(first, last))
   }
@@ -284,7 +284,7 @@ export class LevelLogStore implements LogStore {
     return entries
   }
 
-  /** With no call before it, the step begins at once: the disk works while the caller applies entries. */
+  /** Serializes calls. If none is queued, the step starts synchronously, so that I/O overlaps with applying entries. */
   #inTurn<T>(done: string, step: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
       if (this.#failure !== null) throw this.#failure
@@ -303,7 +303,7 @@ export class LevelLogStore implements LogStore {
     return result
   }
 
-  /** After a failed write or fsync nobody knows what is on disk, so whatever goes wrong is final. */
+  /** After a failed write or fsync the disk state is unknown, so every error is fatal. */
   #asFailure(done: string, error: unknown): LogDamagedError | LogStoreFailedError {
     if (error instanceof LogDamagedError || error instanceof LogStoreFailedError) return error
     const reason = error instanceof Error ? error.message : String(error)
@@ -311,7 +311,7 @@ export class LevelLogStore implements LogStore {
     return new LogStoreFailedError(message, { cause: error })
   }
 
-  /** Waits for what is under way; every later call rejects. */
+  /** Waits for pending calls; later calls reject. */
   async close(): Promise<void> {
     await this.#turn
     this.#failure ??= new LogStoreFailedError(`The Raft log in ${this.#directory} is closed.`)

@@ -13,7 +13,7 @@ import {
   readError,
 } from './level-database.js'
 
-/** What is kept in memory of each group: its first index and the term and chain just before it. */
+/** The in-memory record of a group: its first index, and the term and chained CRC just before it. */
 export type GroupRef = {
   readonly first: Index
   readonly previousTerm: Term
@@ -22,7 +22,7 @@ export type GroupRef = {
 
 export type WalkedGroup = { readonly ref: GroupRef; readonly entries: readonly Entry[] }
 
-/** Walks upwards from a point that is trusted (the compaction mark, or what memory knows). */
+/** Verifies forward from a trusted point: the compaction mark or a position held in memory. */
 export class LogWalk {
   #at: LogPoint
 
@@ -38,7 +38,11 @@ export class LogWalk {
     return this.#at
   }
 
-  /** Verifies the next group. @returns its entries. @throws LogDamagedError */
+  /**
+   * Verifies the next group.
+   * @returns its entries.
+   * @throws LogDamagedError
+   */
   accept(first: Index, value: Uint8Array): readonly Entry[] {
     const expected = this.#at.index + 1
     if (first > expected) throw this.#damage('entries-missing', expected, gap(expected, first))
@@ -67,7 +71,7 @@ export class LogWalk {
     return { ref: { first, previousTerm: 0, previousCrc: group.previousCrc }, entries }
   }
 
-  /** Ends the walk: it must have come to the point that was written with the last batch. */
+  /** Checks that the walk ended exactly at `last`. */
   finish(last: LogPoint): void {
     if (this.#at.index < last.index) {
       const expected = this.#at.index + 1
@@ -152,7 +156,10 @@ export async function* walkLog(
   walk.finish(head.last)
 }
 
-/** Groups whose first index lies in [first, last], in order, unverified. @throws LogDamagedError, LogStoreFailedError */
+/**
+ * Groups whose first index lies in [first, last], in order, unverified.
+ * @throws LogDamagedError, LogStoreFailedError
+ */
 export async function* groupsBetween(
   directory: string,
   database: LogDatabase,

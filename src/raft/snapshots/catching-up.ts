@@ -1,5 +1,5 @@
-// Followers that got a snapshot but have not yet reached the kept part of the log. The log waits for them; under
-// load, each would otherwise fall behind the next cut and need another snapshot.
+// Tracks followers that have installed a snapshot but not yet reached the log's retained tail. Compaction waits for
+// them; under load they would otherwise fall behind again and need another snapshot.
 import type { Index, NodeId, PeerProgress } from '../core/index.js'
 
 export class CatchingUp {
@@ -13,7 +13,10 @@ export class CatchingUp {
     this.#peers.clear()
   }
 
-  /** What the slowest of them holds; null when nobody is waited for. @param tailStart who holds that much has arrived */
+  /**
+   * The lowest match index among these followers; null if there are none.
+   * @param tailStart the index at which a follower counts as caught up
+   */
   least(progress: readonly PeerProgress[], tailStart: Index): Index | null {
     for (const nodeId of this.#peers) {
       const peer = progress.find(each => each.nodeId === nodeId)

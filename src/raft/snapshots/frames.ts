@@ -1,5 +1,5 @@
-// Messages on a snapshot's stream. The sender offers a snapshot and sends chunks; the receiver answers each with how
-// much it has.
+// Frames of a snapshot stream. The sender sends an offer and then chunks, and the receiver acknowledges each with its
+// byte count.
 import { crc32c } from '@node-rs/crc32'
 import { Packr } from 'msgpackr'
 import type { SnapshotMessage } from '../core/index.js'
@@ -65,7 +65,7 @@ export function encodeChunk(offset: number, data: Uint8Array): Uint8Array {
   return packr.pack([CHUNK, offset, crc32c(data), data])
 }
 
-/** @throws MalformedFrame, also when the data is not what was sent */
+/** @throws MalformedFrame, including on a checksum mismatch */
 export function decodeChunk(frame: Uint8Array): Chunk {
   const [type, offset, crc, data] = unpack(frame)
   if (type !== CHUNK || !isCount(offset)) throw new MalformedFrame('a chunk was expected')

@@ -12,7 +12,7 @@ export type InstallsDependencies = {
   /** Runs work unless the node has stopped; a throw is fatal. */
   readonly guard: <T>(work: () => T) => T | undefined
   readonly schedule: () => void
-  /** Nothing is being applied. */
+  /** Whether the apply loop is idle. */
   readonly isIdle: () => boolean
   readonly applied: () => Index
   readonly onInstalled: (write: Write, mark: SnapshotMark) => void
@@ -20,7 +20,7 @@ export type InstallsDependencies = {
 
 export class Installs {
   readonly #dependencies: InstallsDependencies
-  /** Waits until running applies are done. */
+  /** The pending install, held until the current apply and write have finished. */
   #write: Write | null = null
   #delivered: Deferred<void> | null = null
 
@@ -28,7 +28,7 @@ export class Installs {
     this.#dependencies = dependencies
   }
 
-  /** Resolves when it is installed, or was not needed. @throws why the core does not take it */
+  /** Passes the snapshot to the core. Resolves once it is installed or found unnecessary; rejects if it is refused. */
   async deliver(message: SnapshotMessage): Promise<void> {
     const { guard, schedule } = this.#dependencies
     const answer = guard(() => this.#step(message))

@@ -11,7 +11,7 @@ export type ReceiveDependencies = {
   readonly clock: Clock
   /** Whether this node lacks what the snapshot has. */
   readonly isNeeded: (message: SnapshotMessage) => boolean
-  /** Hands it to the core. Resolves when it is installed. @throws why the core refuses it */
+  /** Passes the snapshot to the core. Resolves once it is installed or found unnecessary; rejects if it is refused. */
   readonly deliver: (message: SnapshotMessage) => Promise<void>
   /** How much was received; called after each chunk. */
   readonly onReceived?: (progress: SnapshotProgress) => void
@@ -26,7 +26,7 @@ export async function receiveSnapshot(
   dependencies: ReceiveDependencies,
 ): Promise<void> {
   const { nodeId, isNeeded, deliver } = dependencies
-  const answer = (word: Answer) => stream.send(encodeAnswer(word))
+  const answer = (reply: Answer) => stream.send(encodeAnswer(reply))
   try {
     const offer = decodeOffer(await stream.receive(SILENCE_MS), { from, to: nodeId })
     if (isNeeded(offer.message)) await receiveOffered(offer, stream, dependencies)
@@ -44,7 +44,7 @@ async function receiveOffered(
   { store, clock, deliver, onReceived }: ReceiveDependencies,
 ): Promise<void> {
   const sink = await store.receive({ mark: message.snapshot, bytes, sha256 })
-  const answer = (word: Answer) => stream.send(encodeAnswer(word))
+  const answer = (reply: Answer) => stream.send(encodeAnswer(reply))
   const received = () => {
     onReceived?.({ bytes: sink.received, bytesTotal: bytes })
     answer({ type: 'received', bytes: sink.received })
@@ -57,12 +57,12 @@ async function receiveOffered(
       await sink.write(data)
       received()
     }
-    const rest = repeatedly(clock, () => answer({ type: 'working' }))
+    const stopKeepalive = repeatedly(clock, () => answer({ type: 'working' }))
     try {
       await sink.finish()
       await deliver(message)
     } finally {
-      rest()
+      stopKeepalive()
     }
   } finally {
     await sink.release()

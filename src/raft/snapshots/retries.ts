@@ -1,5 +1,4 @@
-// When a failed snapshot is tried again: later each time, so that a follower without disk space is not asked all the
-// time.
+// Exponential backoff for failed snapshots, so that a follower with a full disk is not retried constantly.
 import type { NodeId } from '../core/index.js'
 import { RETRY_FIRST_MS, RETRY_LAST_MS } from './limits.js'
 
@@ -18,7 +17,7 @@ export class Retries {
     return nowMs < (this.#byPeer.get(peer)?.atMs ?? 0)
   }
 
-  /** Whatever was wrong may be over. */
+  /** Resets the peer's backoff. */
   forget(peer: NodeId): void {
     this.#byPeer.delete(peer)
   }

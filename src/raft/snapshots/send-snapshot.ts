@@ -1,4 +1,4 @@
-// Sends one snapshot to one follower: offer, chunks from where the follower is, then wait until it is installed.
+// Sends a snapshot to a follower: offers it, streams chunks from the follower's offset, and waits for the install.
 import type { SnapshotMessage } from '../core/index.js'
 import type { PeerStream, SnapshotSource } from '../ports.js'
 import { type Answer, decodeAnswer, encodeChunk, encodeOffer } from './frames.js'

@@ -1,5 +1,5 @@
-// Everything a node does about snapshots, as its loop sees it: sends what the core announces, installs what arrives,
-// and says how much of the log followers still need.
+// The core loop's interface to snapshots: sends those the core asks for, installs incoming ones, and reports how much
+// of the log followers still need.
 import type {
   Index,
   Message,
@@ -32,10 +32,10 @@ export type SnapshotDutiesDependencies = SnapshotPorts & {
   /** Runs work unless the node has stopped; a throw is fatal. */
   readonly guard: <T>(work: () => T) => T | undefined
   readonly schedule: () => void
-  /** Nothing is being applied. */
+  /** Whether the apply loop is idle. */
   readonly isIdle: () => boolean
   readonly onInstalled: (write: Write, mark: SnapshotMark) => void
-  /** A peer offers one to this node. */
+  /** Called when a peer offers this node a snapshot. */
   readonly onOffered: (message: SnapshotMessage) => void
 }
 
@@ -67,7 +67,7 @@ export class SnapshotDuties {
     })
   }
 
-  /** Sends the snapshots that are announced among the messages. @returns the other messages */
+  /** Starts a transfer for each snapshot message, and returns the other messages. */
   divert(messages: readonly Message[]): readonly Message[] {
     if (messages.every(({ type }) => type !== 'snapshot')) return messages
     const { firstIndex } = this.#dependencies.core.status()
@@ -92,8 +92,8 @@ export class SnapshotDuties {
   }
 
   /**
-   * The last entry that no follower on its way back needs; null when there is none. A log that has grown too large
-   * waits no longer: those followers start again.
+   * How far the log can be compacted without stranding a follower that is catching up; null if there is no limit. If
+   * the log grows too large, the limit is dropped and those followers start over.
    */
   held(): Index | null {
     const { core } = this.#dependencies
@@ -110,7 +110,7 @@ export class SnapshotDuties {
     this.#traffic.peerLost(nodeId)
   }
 
-  /** This node does not lead. */
+  /** Aborts all sends when this node is no longer leader. */
   follow(): void {
     this.#traffic.stopAll('this node leads no more')
     this.#catchingUp.clear()

@@ -1,4 +1,4 @@
-// Snapshots being sent and received. Those being sent keep the log from being cut behind them.
+// Manages snapshot transfers. An outgoing snapshot holds back log compaction past its index.
 import { type Index, memberIds, type NodeId, type SnapshotMessage } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Log, PeerStream, SnapshotSource, SnapshotStore, SnapshotStreams } from '../ports.js'
@@ -26,7 +26,7 @@ type Sending = {
   stream: PeerStream | null
   /** null while the snapshot is still being made. */
   progress: SnapshotProgress | null
-  /** Why this side ended it. */
+  /** Why this side aborted the transfer, if it did. */
   stopped: string | null
 }
 type Receiving = {
@@ -34,7 +34,6 @@ type Receiving = {
   readonly done: Promise<void>
 }
 
-/** Snapshots being sent and received. */
 export type SnapshotsUnderWay = {
   readonly sending: readonly (SnapshotProgress & { readonly nodeId: NodeId })[]
   /** null when none is being received. */
@@ -66,11 +65,11 @@ export class SnapshotTraffic {
     return { sending, receiving: this.#received }
   }
 
-  /** @param leastIndex where the log was cut: a snapshot before that would leave a gap */
+  /** @param leastIndex the last compacted index; an older snapshot would leave a gap */
   send(message: SnapshotMessage, leastIndex: Index): void {
     const { to } = message
     if (this.#isClosed) return
-    // The running one belongs to an earlier announcement; the core asks again when it has ended.
+    // Abort any transfer started by an earlier message. The core asks again once it has ended.
     this.stop(to, 'it was announced anew')
     const { clock, onReported } = this.#dependencies
     const isTooEarly = this.#retries.isTooEarly(to, clock.monotonicMs())
@@ -83,7 +82,6 @@ export class SnapshotTraffic {
     void this.#send(message, leastIndex, sending)
   }
 
-  /** Stops sending to a node. */
   stop(to: NodeId, reason: string): void {
     const sending = this.#sending.get(to)
     if (sending === undefined || sending.stopped !== null) return
@@ -91,7 +89,7 @@ export class SnapshotTraffic {
     sending.stream?.close()
   }
 
-  /** The peer is gone; when it is back, it is tried at once. */
+  /** Also resets the backoff, so that the peer is retried as soon as it reconnects. */
   peerLost(nodeId: NodeId): void {
     this.#retries.forget(nodeId)
     this.stop(nodeId, 'the peer is disconnected')
@@ -102,7 +100,6 @@ export class SnapshotTraffic {
     for (const to of this.#sending.keys()) this.stop(to, reason)
   }
 
-  /** Nothing is sent or received any more. */
   close(): void {
     this.#isClosed = true
     this.stopAll('this node is stopping')
@@ -115,7 +112,7 @@ export class SnapshotTraffic {
     const startedMs = clock.monotonicMs()
     let result: 'sent' | 'failed' = 'failed'
     try {
-      const { mark, bytes } = await this.#carry(message, leastIndex, sending)
+      const { mark, bytes } = await this.#transfer(message, leastIndex, sending)
       result = 'sent'
       this.#retries.forget(to)
       const seconds = (clock.monotonicMs() - startedMs) / 1000
@@ -131,7 +128,7 @@ export class SnapshotTraffic {
     if (!this.#isClosed) onReported(to, result)
   }
 
-  async #carry(
+  async #transfer(
     message: SnapshotMessage,
     leastIndex: Index,
     sending: Sending,
@@ -159,7 +156,7 @@ export class SnapshotTraffic {
     }
   }
 
-  /** A snapshot kept from before the follower was a member is of no use to it. */
+  /** Takes a new snapshot if the cached one predates the follower's membership, since the follower could not use it. */
   async #take(to: NodeId, leastIndex: Index): Promise<SnapshotSource> {
     const { store } = this.#dependencies
     const source = await store.take(leastIndex)
@@ -169,7 +166,7 @@ export class SnapshotTraffic {
     return store.take(index + 1)
   }
 
-  /** A new stream ends the one before: its sender gave up, or no longer leads. */
+  /** A new stream replaces the previous one, whose sender has given up or is no longer leader. */
   #accept(from: NodeId, stream: PeerStream): void {
     if (this.#isClosed) {
       stream.close()

@@ -1,4 +1,4 @@
-// What the transport counts about itself; metrics and tests read it.
+// Transport counters, read by metrics and tests.
 
 export type TransportCounters = {
   framesSent: number
@@ -10,10 +10,10 @@ export type TransportCounters = {
   itemsReceived: number
   /** Handed to `send` or `sendApplication` and not sent: no link, a full queue, or larger than a frame. */
   itemsDropped: number
-  /** Frames that closed their connection. */
+  /** Malformed frames, each of which closed its connection. */
   framesMalformed: number
   handshakesRefused: number
-  /** Connections closed before their handshake was done: too slow, too many, too talkative. */
+  /** Connections closed during the handshake for exceeding the time, connection or byte limit. */
   strangersClosed: number
   linksOpened: number
   linksBroken: number

@@ -18,8 +18,8 @@ export type DialCallbacks = {
 }
 
 /**
- * @returns a function that gives up; neither callback is called then
- * @throws SyntaxError when the address is none
+ * @returns a function that cancels the dial without calling either callback
+ * @throws SyntaxError if the address is invalid
  */
 export function dialPeer(
   context: LinkContext,
@@ -45,7 +45,7 @@ export function dialPeer(
     expected: target.nodeId,
     channel: target.channel,
   })
-  // The socket keeps this listener for life: an 'error' without one would end the process.
+  // Never removed, because an 'error' event without a listener would crash the process.
   socket.on('error', error => fail(error.message))
   socket.on('close', () => fail('the connection was closed'))
   const onMessage = (data: Buffer, isBinary: boolean) => {

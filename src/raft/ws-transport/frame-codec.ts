@@ -1,4 +1,4 @@
-// One frame: messages and application frames in the order they were handed over, as one msgpack array.
+// Encodes a batch of Raft messages and application frames, in order, as one msgpack array.
 import { Packr, Unpackr } from 'msgpackr'
 import type { Message } from '../core/index.js'
 import { FRAME_ITEMS_MAX } from './limits.js'
@@ -7,12 +7,12 @@ import { decodeMessage, MalformedFrame, type Sides, type WireMessage } from './m
 /** An encoded message, or the gateway's own bytes. */
 export type FrameItem = WireMessage | Uint8Array
 
-/** What arrived, in order; neighbouring messages are handed over together. */
+/** Part of a decoded frame. Consecutive Raft messages are grouped together. */
 export type FramePart =
   | { readonly type: 'messages'; readonly messages: readonly Message[] }
   | { readonly type: 'application'; readonly frame: Uint8Array }
 
-// Records keep state for each connection and would tie a frame to those before it.
+// msgpackr's records are stateful, and would make a frame depend on earlier ones.
 const packr = new Packr({ useRecords: false })
 const unpackr = new Unpackr({ useRecords: false, structuredClone: false })
 

@@ -1,12 +1,12 @@
-// The mutual handshake as two state machines over text frames, free of sockets so that forgeries are easy to test.
+// The mutual handshake as two state machines over text frames, without sockets so that forgeries are easy to test.
 //
 //   acceptor  challenge  versions, nonce
-//   dialer    hello      versions, nonce, whom it expects, channel, identity; proof
+//   dialer    hello      versions, nonce, expected node id, channel, identity; proof
 //   acceptor  answer     identity, refusal or null; proof
 //   dialer    ready, or a refusal
 //
-// The dialer proves first: whoever merely connects learns a nonce and nothing about us. Frames are JSON: before
-// a proof is seen nothing but JSON.parse touches a stranger's bytes.
+// The dialer authenticates first, so a client that merely connects learns a nonce and nothing about this node.
+// Frames are JSON, so only JSON.parse ever handles unauthenticated input.
 import type { NodeId } from '../core/index.js'
 import { isCount, isNodeId, isObject, type NodeIdentity, readIdentity } from './identity.js'
 import { REFUSAL_LENGTH_MAX } from './limits.js'
@@ -19,7 +19,7 @@ import {
 } from './peer-policy.js'
 import { isProof, makeNonce, prove } from './proof.js'
 
-/** Versions of handshake and frames spoken here; the highest that both sides speak is used. */
+/** Supported range of protocol versions. The highest version both sides support is used. */
 export const PROTOCOL_LOWEST = 1
 export const PROTOCOL_HIGHEST = 1
 
@@ -40,7 +40,7 @@ export type HandshakeStep =
       readonly send: string | null
       readonly refusal: Refusal
       readonly by: 'us' | 'them'
-      /** null when the other side has not proved who it is. */
+      /** null if the other side has not authenticated. */
       readonly peer: NodeIdentity | null
     }
 
@@ -53,7 +53,7 @@ export interface Handshake {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** @param expected the node that the address book says is there */
+/** The dialer's side. `target.expected` is the node that the address book lists at the dialed address. */
 export class DialerHandshake implements Handshake {
   readonly #context: HandshakeContext
   readonly #expected: NodeId
@@ -108,7 +108,7 @@ export class DialerHandshake implements Handshake {
 }
 
 export class AcceptorHandshake implements Handshake {
-  /** The first frame, sent by the acceptor as soon as the connection stands. */
+  /** The first frame, which the acceptor sends as soon as the connection is established. */
   readonly challenge = JSON.stringify({
     type: 'challenge',
     lowest: PROTOCOL_LOWEST,
@@ -127,7 +127,7 @@ export class AcceptorHandshake implements Handshake {
     if (frame?.type === 'refusal') return refusedByThem(frame, this.#dialer?.peer ?? null)
     if (this.#dialer === null) return this.#hearHello(text, frame)
     if (frame?.type !== 'ready') return malformed()
-    // What we know may have changed since the answer; the dialer hears the reason when it tries again.
+    // Check again, as membership may have changed since our answer. The dialer learns the reason when it retries.
     const { peer } = this.#dialer
     const refusal = this.#context.policy.judge(peer)
     if (refusal !== null) return { type: 'refused', send: null, refusal, by: 'us', peer }
@@ -167,10 +167,7 @@ export class AcceptorHandshake implements Handshake {
   }
 }
 
-/**
- * A connected peer's announcement that its identity changed. It stays the same node with the same data.
- * @returns null when it is no announcement
- */
+/** Parses a connected peer's identity update, which must keep its node id and data UUID. Returns null if invalid. */
 export function readAnnouncement(text: string, known: NodeIdentity): NodeIdentity | null {
   const frame = parse(text)
   const peer = frame?.type === 'identity' ? readIdentity(frame.identity) : null

@@ -1,9 +1,9 @@
-// What a node says about itself when it connects, checked field by field.
+// The identity a node presents in the handshake, and its validation.
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import { ADDRESS_LENGTH_MAX, LISTED_NODES_MAX, PROGRAM_LENGTH_MAX } from './limits.js'
 
-/** A line of the configured `nodes` list. */
+/** An entry in the configured `nodes` list. */
 export type ListedNode = {
   readonly nodeId: NodeId
   readonly raftAddress: string
@@ -24,11 +24,11 @@ export type NodeIdentity = {
   readonly logEmpty: boolean
   /** The configured list, ascending by id; empty with --join and standalone. */
   readonly listed: readonly ListedNode[]
-  /** Version of its program, for people; empty when it does not say. */
+  /** Software version, for display; empty if not reported. */
   readonly program: string
-  /** Highest version of commands that its program applies. Programs that do not say apply the first. */
+  /** Highest command version the node supports; 1 if not reported. */
   readonly commandVersion: number
-  /** The members its cluster began with, ascending by id; null while it has none. */
+  /** Its cluster's initial members, sorted by id; null before bootstrap. */
   readonly beginning: readonly BootstrapMember[] | null
 }
 
@@ -75,7 +75,7 @@ function readMember(value: Readonly<Record<string, unknown>>): BootstrapMember |
   return node !== null && isUuid(value.dataUuid) ? { ...node, dataUuid: value.dataUuid } : null
 }
 
-/** Ascending by id, each id once. */
+/** Requires strictly ascending node ids. */
 function readList<T extends ListedNode>(
   value: unknown,
   read: (item: Readonly<Record<string, unknown>>) => T | null,
@@ -94,7 +94,6 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** A whole number from 0 that a double holds exactly. */
 export function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
 }

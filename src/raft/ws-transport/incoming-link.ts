@@ -23,7 +23,7 @@ export class IncomingLink {
   readonly #traffic: PeerTraffic
   #beatsSilent = 0
   #closed = false
-  /** False after an invalid frame: a closing socket may still deliver what it holds. */
+  /** False after an invalid frame, since a closing socket may still deliver buffered frames. */
   #reading = true
 
   constructor(
@@ -52,13 +52,13 @@ export class IncomingLink {
     })
   }
 
-  /** Called every `pingMs`. The peer pings as often: silence through several beats is a dead link. */
+  /** Called every `pingMs`. The peer pings at the same rate, so several silent intervals mean the link is dead. */
   beat(): void {
     this.#beatsSilent += 1
     if (this.#beatsSilent > this.#context.limits.pingsMissedMax) this.#socket.terminate()
   }
 
-  /** Asks the policy again, and closes when it refuses. @returns whether the peer may stay */
+  /** Rechecks the peer against the policy and closes the link if it is refused. Returns whether the link stays open. */
   judge(): boolean {
     const { policy, refusals } = this.#context
     const peer = this.#peer

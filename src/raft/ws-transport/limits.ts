@@ -1,4 +1,4 @@
-// All limits of the links between nodes: nothing may grow without one.
+// Limits and timeouts for peer links. Nothing may grow without bound.
 
 export type LinkLimits = {
   /** Largest frame accepted or sent. */
@@ -7,26 +7,26 @@ export type LinkLimits = {
   readonly frameBytesTarget: number
   /** Bytes waiting for one peer's socket; above it messages are dropped and counted (Raft retries). */
   readonly queueBytesMax: number
-  /** What may arrive on a socket before its handshake is done, and the largest frame a dialer accepts. */
+  /** Maximum bytes received before the handshake completes. Also the largest frame a dialer accepts. */
   readonly handshakeBytesMax: number
-  /** From an accepted (or dialed) TCP connection to a finished handshake. */
+  /** Time allowed from the TCP connection to the end of the handshake. */
   readonly handshakeMs: number
   readonly pingMs: number
   /** Pings in a row without an answer before a link counts as dead. */
   readonly pingsMissedMax: number
-  /** Accepted connections at one time, on each listening address. */
+  /** Maximum concurrent incoming connections per listen address. */
   readonly acceptedMax: number
-  /** Accepted connections without a handshake; the oldest makes room for a new one. */
+  /** Maximum unauthenticated connections. The oldest is closed to make room for a new one. */
   readonly unauthenticatedMax: number
   readonly backoffMinMs: number
   readonly backoffMaxMs: number
   /** A link that lived this long resets its backoff. */
   readonly backoffResetMs: number
-  /** A peer that could not be reached for so long is named in the log. */
+  /** A warning is logged once a peer has been unreachable for this long. */
   readonly unreachableMs: number
   /** How long a closing link may take to flush before its socket is destroyed. */
   readonly closeMs: number
-  /** One refusal that keeps repeating is logged once in this time. */
+  /** Minimum interval between log lines for the same refusal. */
   readonly refusalLogMs: number
 }
 
@@ -51,7 +51,7 @@ export const LINK_LIMITS: LinkLimits = {
   refusalLogMs: 60_000,
 }
 
-/** Bounds of a handshake's lists and texts; far above what a cluster has. */
+/** Limits on lists and strings in a handshake, far above what a real cluster needs. */
 export const LISTED_NODES_MAX = 100
 export const ADDRESS_LENGTH_MAX = 300
 export const PROGRAM_LENGTH_MAX = 100

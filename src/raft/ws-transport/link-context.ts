@@ -1,4 +1,4 @@
-// What every part of the transport shares, and how a socket is closed without lingering.
+// The context shared by all parts of the transport, and a helper that closes sockets with a timeout.
 import type { WebSocket } from 'ws'
 import type { Clock, Log, Random } from '../ports.js'
 import type { TransportCounters } from './counters.js'
@@ -6,7 +6,7 @@ import type { HandshakeContext } from './handshake.js'
 import type { LinkLimits } from './limits.js'
 import type { RefusalLog } from './refusal-log.js'
 
-/** PEM texts, read again for each connection. Both sides show a certificate that `ca` has signed. */
+/** PEM contents, reread for each connection. Both sides present a certificate signed by `ca`. */
 export type PeerTls = { readonly cert: string; readonly key: string; readonly ca: string }
 
 export type LinkContext = HandshakeContext & {
@@ -19,14 +19,14 @@ export type LinkContext = HandshakeContext & {
   readonly refusals: RefusalLog
 }
 
-/** What both ends of a link say of TLS. */
+/** TLS options used by both ends of a link. */
 export function secureContextOf({ cert, key, ca }: PeerTls) {
   return { cert, key, ca, minVersion: 'TLSv1.3' as const }
 }
 
 const GOING_AWAY = 1001
 
-/** Lets what is queued go out, says goodbye, and destroys the socket when the other side takes too long. */
+/** Flushes queued data and sends a close frame. Destroys the socket if the other side takes too long. */
 export function closeGently(socket: WebSocket, { clock, limits }: LinkContext): Promise<void> {
   return new Promise(resolve => {
     if (socket.readyState === socket.CLOSED) return resolve()

@@ -1,4 +1,4 @@
-// Listens for peers and brings strangers through the handshake, with a bound on how many, how long and how much.
+// Accepts peer connections and runs the handshake, limiting unauthenticated ones by count, time and bytes.
 import { createServer, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
@@ -21,8 +21,8 @@ export class PeerListener {
   readonly #upgrader: WebSocketServer
   readonly #servers: Server[] = []
   readonly #sockets = new Set<Socket>()
-  /** Accepted and not yet through the handshake, oldest first, with what cancels their deadline. */
-  readonly #strangers = new Map<Socket, () => void>()
+  /** Unauthenticated connections, oldest first, each with a function that cancels its timeout. */
+  readonly #pending = new Map<Socket, () => void>()
 
   constructor(context: LinkContext, onAuthenticated: OnAuthenticated) {
     this.#context = context
@@ -35,7 +35,7 @@ export class PeerListener {
     })
   }
 
-  /** @throws when one of the addresses cannot be listened on; none is then */
+  /** @throws if any address cannot be bound, after closing the others */
   async listen(addresses: readonly ListenAddress[]): Promise<void> {
     try {
       for (const address of addresses) await this.#listen(address)
@@ -52,7 +52,7 @@ export class PeerListener {
     })
   }
 
-  /** New connections are met with the certificates of now; those that stand stay. */
+  /** Uses the current certificates for new connections. Existing connections are unaffected. */
   renewCertificates(): void {
     const { tls } = this.#context
     if (tls === null) return
@@ -60,7 +60,7 @@ export class PeerListener {
       if (server instanceof TlsServer) server.setSecureContext(secureContextOf(tls))
   }
 
-  /** Accepts nothing more, and once `flushed` is done destroys every connection that it has accepted. */
+  /** Stops listening, and destroys all accepted connections once `flushed` resolves. */
   async close(flushed: Promise<unknown>): Promise<void> {
     const servers = this.#servers.splice(0)
     const closed = servers.map(
@@ -98,7 +98,7 @@ export class PeerListener {
       response.writeHead(426, { connection: 'close' }).end('This is a peer port of ipam.\n')
     })
     server.on('upgrade', (request, socket, head) => {
-      this.#upgrader.handleUpgrade(request, socket, head, ws => this.#greet(ws, socket as Socket))
+      this.#upgrader.handleUpgrade(request, socket, head, ws => this.#handshake(ws, socket as Socket))
     })
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject)
@@ -118,16 +118,16 @@ export class PeerListener {
     socket.on('error', () => socket.destroy())
   }
 
-  /** From here on the connection has a deadline, and is the first to go when too many others come. */
+  /** Starts the handshake timeout, and evicts the oldest unauthenticated connection if there are too many. */
   #admit(socket: Socket): void {
     const { clock, limits, counters } = this.#context
     const turnAway = (stranger: Socket) => {
       counters.strangersClosed += 1
       stranger.destroy()
     }
-    const oldest = this.#strangers.keys().next().value
-    if (oldest !== undefined && this.#strangers.size >= limits.unauthenticatedMax) turnAway(oldest)
-    this.#strangers.set(
+    const oldest = this.#pending.keys().next().value
+    if (oldest !== undefined && this.#pending.size >= limits.unauthenticatedMax) turnAway(oldest)
+    this.#pending.set(
       socket,
       clock.after(limits.handshakeMs, () => turnAway(socket)),
     )
@@ -136,11 +136,11 @@ export class PeerListener {
   }
 
   #release(socket: Socket): void {
-    this.#strangers.get(socket)?.()
-    this.#strangers.delete(socket)
+    this.#pending.get(socket)?.()
+    this.#pending.delete(socket)
   }
 
-  #greet(ws: WebSocket, socket: Socket): void {
+  #handshake(ws: WebSocket, socket: Socket): void {
     const { limits, counters } = this.#context
     let bytesLeft = limits.handshakeBytesMax
     const count = (chunk: Buffer) => {
@@ -150,15 +150,15 @@ export class PeerListener {
       socket.destroy()
     }
     socket.on('data', count)
-    // Kept for life: an 'error' without a listener would end the process; 'close' follows and tells the owner.
-    ws.on('error', error => this.#broke(error, socket))
+    // Never removed: an unhandled 'error' would crash the process. The 'close' that follows notifies the owner.
+    ws.on('error', error => this.#onError(error, socket))
     const handshake = new AcceptorHandshake(this.#context)
     const onMessage = (data: Buffer, isBinary: boolean) => {
       const step = handshake.receive(isBinary ? '' : data.toString())
       if (step.type !== 'done') return this.#proceed(ws, socket, step, onMessage)
       ws.off('message', onMessage)
-      // Removed is not enough: the chunk that holds the last handshake frame, and perhaps a great deal more of
-      // what comes after it, is still given to every listener there was.
+      // Removing the listener is not enough: it still receives the current chunk, which may hold much more than the
+      // last handshake frame.
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', count)
       this.#release(socket)
@@ -186,7 +186,7 @@ export class PeerListener {
     if (peer !== null) policy.refused(peer, refusal, by)
   }
 
-  #broke(error: Error & { readonly code?: string }, socket: Socket): void {
+  #onError(error: Error & { readonly code?: string }, socket: Socket): void {
     const { counters, log } = this.#context
     if (!error.code?.startsWith('WS_ERR')) return
     counters.framesMalformed += 1

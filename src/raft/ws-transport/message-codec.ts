@@ -1,5 +1,5 @@
-// Raft messages as compact arrays and back. Sender and receiver are facts of the connection and do not travel;
-// every field that does is checked here, so that nothing behind the link meets what the types forbid.
+// Encodes and decodes Raft messages as compact arrays. Sender and receiver are implied by the connection and are not
+// sent. Every other field is validated here, so the code behind the link can trust the types.
 import { unreachable } from '../../lib/index.js'
 import type { Entry, Membership, Message, NodeId, SnapshotMark, Term } from '../core/index.js'
 import { decodeEntries, encodeEntries } from '../entry-codec.js'
@@ -24,7 +24,7 @@ export type WireValue = number | boolean | null | Uint8Array | readonly WireValu
 export type WireMessage = readonly WireValue[]
 export type Sides = { readonly from: NodeId; readonly to: NodeId }
 
-/** A frame that no peer of this protocol version sends. */
+/** A frame that is invalid in this protocol version. */
 export class MalformedFrame extends Error {
   override readonly name = 'MalformedFrame'
 }
@@ -148,7 +148,7 @@ function decodeAppend(sides: Addressed, fields: Fields): Message {
   const [previousIndex, previousTerm, commit] = [fields.count(), fields.count(), fields.count()]
   const packed = fields.bytesOrNull()
   const entries = packed === null ? [] : decodeEntriesStrictly(packed)
-  // Between one another the entries are in order: decodeEntries saw to that.
+  // decodeEntries has already checked the order of the entries, so only the first and last need checking.
   const [first, last] = [entries[0], entries.at(-1)]
   if (first && (first.index !== previousIndex + 1 || first.term < previousTerm))
     throw new MalformedFrame(`entry ${first.index} does not follow entry ${previousIndex}`)
@@ -176,7 +176,7 @@ function decodeMark(fields: Fields): SnapshotMark {
   return { index, term, timeMs, membership }
 }
 
-/** Takes the fields of a wire message one by one; each method throws MalformedFrame on another kind of value. */
+/** Reads a wire message field by field. Each method throws MalformedFrame on a value of the wrong type. */
 class Fields {
   readonly #values: readonly unknown[]
   #next = 0

@@ -1,4 +1,4 @@
-// This node's connection to one peer: dials until connected, and sends what is handed over together as one frame.
+// This node's connection to one peer. It redials until connected, and batches outgoing items into frames.
 import type { WebSocket } from 'ws'
 import type { Message } from '../core/index.js'
 import type { PeerAddress } from '../ports.js'
@@ -20,17 +20,17 @@ export type OutgoingLinkEvents = {
   readonly onAlive: () => void
 }
 
-/** Bytes that an item takes beside its binary part, at most: a snapshot's member lists are the largest. */
+/** Upper bound on an item's encoded size, excluding binary data and a snapshot's member lists. */
 const ITEM_OVERHEAD_BYTES = 64
 const NUMBER_BYTES = 9
 
 export class OutgoingLink {
   #target: PeerAddress
-  /** Which of its addresses is in use or tried next. */
+  /** Selects the peer address that is in use or will be tried next. */
   #tried = 0
-  /** Since when it is unreachable; null when it is not, or was never dialed. */
+  /** When the peer became unreachable; null if it is connected or no dial has failed yet. */
   #unreachableSinceMs: number | null = null
-  #isTold = false
+  #hasWarned = false
   readonly #context: LinkContext
   readonly #events: OutgoingLinkEvents
   readonly #traffic: PeerTraffic
@@ -55,7 +55,7 @@ export class OutgoingLink {
     this.#events = events
   }
 
-  /** Where it is, or is looked for. */
+  /** The address currently connected to or being tried. */
   get address(): { readonly nodeId: number; readonly raftAddress: string } {
     const addresses = this.#addresses
     const raftAddress = addresses[this.#tried % addresses.length] as string
@@ -67,7 +67,7 @@ export class OutgoingLink {
     return [raftAddress, ...otherAddresses]
   }
 
-  /** Takes over a changed address. @returns false when this link cannot be used for it */
+  /** Updates the peer's addresses. Returns false if the link must be replaced instead. */
   retarget(target: PeerAddress): boolean {
     const { raftAddress } = this.address
     const before = this.#target
@@ -83,7 +83,7 @@ export class OutgoingLink {
     return this.#socket !== null
   }
 
-  /** Dials now unless a link or a dial is there already; a pending retry is brought forward. */
+  /** Dials immediately, skipping any backoff, unless already connected or dialing. */
   dial(): void {
     if (this.#closed || this.#socket !== null || this.#cancelDial !== null) return
     this.#cancelRetry?.()
@@ -109,7 +109,7 @@ export class OutgoingLink {
       const wire = this.#socket === null ? null : encodeMessage(message)
       this.#add(wire, wire === null ? 0 : wireBytes(wire))
     }
-    // Now, as the driver's next step may take a while.
+    // Flush now, since the driver's next step may take a while.
     this.#flush()
   }
 
@@ -122,12 +122,12 @@ export class OutgoingLink {
     this.#socket?.send(writeAnnouncement(identity))
   }
 
-  /** Asks the peer whether it is there; `onAlive` says so. */
+  /** Pings the peer; `onAlive` fires if it responds. */
   probe(): void {
     this.#socket?.ping()
   }
 
-  /** Called every `pingMs`. Missed pings are counted, not milliseconds: a stall of our own is not the peer's. */
+  /** Called every `pingMs`. Counts missed pings rather than time, so that a local stall is not blamed on the peer. */
   beat(): void {
     if (this.#socket === null) return
     this.#pingsMissed += 1
@@ -135,7 +135,7 @@ export class OutgoingLink {
     else this.#socket.ping()
   }
 
-  /** Sends what was handed over, then closes for good; no event is given any more. */
+  /** Flushes and closes permanently. No further events are emitted. */
   async close(): Promise<void> {
     this.#flush()
     this.#closed = true
@@ -153,7 +153,7 @@ export class OutgoingLink {
     this.#socket = socket
     this.#openedMs = clock.monotonicMs()
     this.#unreachableSinceMs = null
-    this.#isTold = false
+    this.#hasWarned = false
     this.#pingsMissed = 0
     counters.linksOpened += 1
     socket.on('close', () => this.#broken(socket))
@@ -167,7 +167,7 @@ export class OutgoingLink {
       counters.framesMalformed += 1
       socket.terminate()
     })
-    // Ours may have changed while the handshake was under way.
+    // Our identity may have changed during the handshake.
     this.announce(this.#context.policy.self())
     this.#events.onOpen(peer)
   }
@@ -190,11 +190,11 @@ export class OutgoingLink {
     if (this.#closed || this.#cancelRetry !== null) return
     const { limits, clock, random, log } = this.#context
     const ceilingMs = Math.min(limits.backoffMaxMs, limits.backoffMinMs * 2 ** this.#attempts)
-    // Partly random, so that two nodes that lost each other do not dial in step.
+    // Add jitter, so that two disconnected nodes do not redial in lockstep.
     const retryMs = Math.max(limits.backoffMinMs, (ceilingMs / 2) * (1 + random()))
     this.#attempts += 1
     log.debug({ peer: this.address, reason, retryMs }, 'peer unreachable')
-    this.#tellIfLong(reason)
+    this.#warnIfUnreachable(reason)
     this.#tried += 1
     this.#cancelRetry = clock.after(retryMs, () => {
       this.#cancelRetry = null
@@ -202,12 +202,12 @@ export class OutgoingLink {
     })
   }
 
-  #tellIfLong(reason: string): void {
+  #warnIfUnreachable(reason: string): void {
     const { limits, clock, log } = this.#context
     const nowMs = clock.monotonicMs()
     this.#unreachableSinceMs ??= nowMs
-    if (this.#isTold || nowMs - this.#unreachableSinceMs < limits.unreachableMs) return
-    this.#isTold = true
+    if (this.#hasWarned || nowMs - this.#unreachableSinceMs < limits.unreachableMs) return
+    this.#hasWarned = true
     const peer = this.#target.nodeId
     log.warn({ peer, addresses: this.#addresses, reason }, 'peer cannot be reached')
   }
@@ -221,7 +221,7 @@ export class OutgoingLink {
       return
     }
     if (this.#itemBytes + bytes > limits.frameBytesMax - ITEM_OVERHEAD_BYTES) this.#flush()
-    // For the gateway's frames the end of the turn is soon enough; they go with the driver's messages when there are any.
+    // Gateway frames can wait until the end of the turn, and share a frame with any Raft messages sent by then.
     if (this.#items.length === 0) queueMicrotask(() => this.#flush())
     this.#items.push(item)
     this.#itemBytes += bytes
@@ -250,7 +250,7 @@ export class OutgoingLink {
   }
 }
 
-/** At least what the encoded message takes, without encoding it twice. */
+/** An upper bound on the encoded size, computed without encoding the message. */
 function wireBytes(wire: readonly unknown[]): number {
   let bytes = ITEM_OVERHEAD_BYTES
   for (const field of wire) {

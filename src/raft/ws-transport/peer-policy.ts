@@ -1,8 +1,8 @@
-// Through this port the transport asks who this node is and whom it may talk to.
+// The interface through which the transport gets this node's identity and decides which peers to accept.
 import type { NodeId } from '../core/index.js'
 import type { NodeIdentity } from './identity.js'
 
-/** Why two nodes do not talk. */
+/** Why a connection was refused. */
 export type RefusalCode =
   | 'malformed'
   | 'protocol-version'
@@ -22,19 +22,19 @@ export type Refusal = { readonly code: RefusalCode; readonly message: string }
 export type PeerPolicy = {
   /** Asked again for each handshake. */
   readonly self: () => NodeIdentity
-  /** Called with a peer that has proved the secret and is of our cluster as far as either side knows. */
+  /** Called for an authenticated peer that, as far as either side knows, is in the same cluster. */
   readonly judge: (peer: NodeIdentity) => Refusal | null
   /** The link is up. Also called when a connected peer announces that its identity changed. */
   readonly accepted: (peer: NodeIdentity) => void
-  /** A peer that has proved the secret, and one of the two does not want to talk. */
+  /** Called when the peer has authenticated but either side refuses the connection. */
   readonly refused: (peer: NodeIdentity, refusal: Refusal, by: 'us' | 'them') => void
-  /** A link with it broke; what it said may be out of date until it connects again. */
+  /** Called when a link to the peer breaks. Its identity may be stale until it reconnects. */
   readonly lost: (nodeId: NodeId) => void
 }
 
 /**
- * What every link demands whatever the policy: the same cluster, and another node than ourselves.
- * @returns null when `peer` may go on to the policy's judgement
+ * Checks that apply under any policy: the peer must be a different node in the same cluster.
+ * @returns null if the peer passes, in which case the policy decides
  */
 export function judgeCluster(self: NodeIdentity, peer: NodeIdentity): Refusal | null {
   if (peer.nodeId === self.nodeId && peer.dataUuid === self.dataUuid)

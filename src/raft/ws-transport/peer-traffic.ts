@@ -1,4 +1,4 @@
-// Traffic with one peer, for metrics. It survives links, and ends with the peer's membership.
+// Per-peer traffic counters for metrics. They survive reconnects and are dropped when the peer leaves the cluster.
 import type { NodeId } from '../core/index.js'
 
 export type PeerTraffic = {

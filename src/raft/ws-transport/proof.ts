@@ -4,7 +4,7 @@ import { createHmac, hkdfSync, randomBytes, timingSafeEqual } from 'node:crypto'
 const KEY_BYTES = 32
 const NONCE_BYTES = 32
 
-/** A key for this use alone, so that nothing else made with the secret can serve as a proof (RFC 5869). */
+/** Derives a dedicated key (HKDF, RFC 5869), so that nothing else made with the secret can serve as a proof. */
 export function deriveLinkKey(secret: Uint8Array): Uint8Array {
   return new Uint8Array(hkdfSync('sha256', secret, '', 'ipam peer link', KEY_BYTES))
 }
@@ -14,8 +14,8 @@ export function makeNonce(): string {
 }
 
 /**
- * HMAC-SHA256 over the role and all that was said in the handshake so far, as sent, each part with its length.
- * Both nonces and both identities are in it: it fits no other handshake, and not the other side of this one.
+ * HMAC-SHA256 over the role and the verbatim handshake transcript, each part length-prefixed. It covers both nonces and
+ * the identities, so it cannot be replayed in another handshake or reflected back in this one.
  */
 export function prove(
   key: Uint8Array,

@@ -1,16 +1,16 @@
-// Logs refusals, each kind once in a while: a refused peer dials again every second, for days.
+// Rate-limits the logging of refusals, since a refused peer may redial every second for days.
 import type { Clock, Log } from '../ports.js'
 import type { LinkLimits } from './limits.js'
 import type { Refusal } from './peer-policy.js'
 
-/** Kinds remembered; a flood of new ones forgets the old ones and is then itself the news. */
+/** Maximum distinct refusals tracked. On overflow all are forgotten, so a flood shows up in the log. */
 const KINDS_MAX = 256
 
 export type RefusalReport = {
   readonly refusal: Refusal
   readonly by: 'us' | 'them'
   readonly direction: 'dialed' | 'accepted'
-  /** `node 3` once it has proved itself, else its network address. */
+  /** For example `node 3` once the peer has authenticated, otherwise its network address. */
   readonly peer: string
 }
 
@@ -27,23 +27,23 @@ export class RefusalLog {
   }
 
   report({ refusal, by, direction, peer }: RefusalReport): void {
-    if (!this.#isNews(`${by} ${direction} ${peer} ${refusal.code}`)) return
+    if (!this.#isDue(`${by} ${direction} ${peer} ${refusal.code}`)) return
     const fields = { peer, direction, code: refusal.code, reason: refusal.message }
     this.#log.warn(fields, by === 'us' ? 'peer refused' : 'peer refuses us')
   }
 
-  /** A connection that did not even come as far as a handshake of ours. */
+  /** Logs a connection that failed in TLS, before our own handshake. */
   tlsFailed(reason: string): void {
-    if (this.#isNews(`tls ${reason}`)) this.#log.warn({ reason }, 'peer failed the TLS handshake')
+    if (this.#isDue(`tls ${reason}`)) this.#log.warn({ reason }, 'peer failed the TLS handshake')
   }
 
-  /** A link stands: the next refusal is news again. */
+  /** Called once a link is up, so that the peer's next refusal is logged immediately. */
   forget(peer: string): void {
     for (const kind of this.#loggedMs.keys())
       if (kind.includes(` ${peer} `)) this.#loggedMs.delete(kind)
   }
 
-  #isNews(kind: string): boolean {
+  #isDue(kind: string): boolean {
     const nowMs = this.#clock.monotonicMs()
     const lastMs = this.#loggedMs.get(kind)
     if (lastMs !== undefined && nowMs - lastMs < this.#limits.refusalLogMs) return false

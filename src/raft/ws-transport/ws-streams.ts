@@ -1,4 +1,4 @@
-// Streams for snapshots over WebSockets of their own: frames come whole and in order, or the stream breaks.
+// Snapshot streams over dedicated WebSockets. Frames arrive whole and in order, or the stream fails.
 import type { WebSocket } from 'ws'
 import { type Deferred, deferred } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
@@ -7,13 +7,13 @@ import type { Channel } from './handshake.js'
 import type { OnStream } from './ws-transport.js'
 
 const SNAPSHOT_CHANNEL = 'snapshot'
-/** Frames that wait to be read; a peer that sends more than it may is cut off. */
+/** Maximum unread frames. A peer that sends more is disconnected. */
 const WAITING_FRAMES_MAX = 16
 
 /** How long a closing stream may take to flush. */
 const CLOSE_MS = 500
 
-/** What a WsTransport gives. */
+/** The part of WsTransport that streams need. */
 export type StreamOpener = {
   onStream: OnStream | null
   openStream(to: NodeId, channel: Channel): Promise<WebSocket>
@@ -53,7 +53,7 @@ class WsStream implements PeerStream {
     socket.on('close', () => this.#break(new Error('the connection was closed')))
   }
 
-  /** To a broken stream nothing is sent; whoever reads hears of it. */
+  /** A no-op on a broken stream; `receive` reports the error. */
   send(frame: Uint8Array): void {
     if (this.#broken === null) this.#socket.send(frame)
   }
@@ -68,7 +68,7 @@ class WsStream implements PeerStream {
   close(): void {
     this.#break(new Error('the stream was closed'))
     if (this.#socket.readyState === this.#socket.CLOSED) return
-    // Lets the last word out.
+    // Allow time for the last frame to be flushed.
     const cancel = this.#clock.after(CLOSE_MS, () => this.#socket.terminate())
     this.#socket.once('close', cancel)
     this.#socket.close()

@@ -1,4 +1,4 @@
-// Transport over WebSockets: for each peer one connection that we dial and send on, and one that it dials and we read.
+// The WebSocket transport. Each peer has two connections: one we dial and send on, and one it dials and we read.
 import type { WebSocket } from 'ws'
 import { assert } from '../../lib/index.js'
 import type { Message, NodeId } from '../core/index.js'
@@ -22,7 +22,7 @@ export type WsTransportOptions = {
   readonly listen: readonly ListenAddress[]
   /** Known to every node of the cluster and to nobody else. */
   readonly secret: Uint8Array
-  /** Without it the link is neither encrypted nor safe from someone on the path. */
+  /** Without TLS the link is neither encrypted nor protected against an on-path attacker. */
   readonly tls?: PeerTls
   readonly limits?: Partial<LinkLimits>
 }
@@ -34,13 +34,13 @@ export type WsTransportDependencies = {
   readonly log: Log
 }
 
-/** A connection of its own to an authenticated peer, for what must not stand in the way of messages. */
+/** Receives a dedicated, authenticated connection for traffic that must not delay Raft messages. */
 export type OnStream = (peer: NodeIdentity, channel: Channel, socket: WebSocket) => void
 
 export type PeerLinkStatus = {
   readonly nodeId: NodeId
   readonly raftAddress: string
-  /** We can send to it; it can send to us. */
+  /** `outgoing`: we can send to the peer. `incoming`: it can send to us. */
   readonly outgoing: boolean
   readonly incoming: boolean
 }
@@ -51,14 +51,14 @@ type Peer = { readonly link: OutgoingLink; reported: boolean }
 export type PeerLinkTraffic = Readonly<PeerTraffic> & { readonly connected: boolean }
 
 export class WsTransport implements Transport {
-  /** Set before start when streams are accepted; without it they are closed. */
+  /** Set before `start` to accept streams. If null, incoming streams are closed. */
   onStream: OnStream | null = null
   readonly #options: WsTransportOptions
   readonly #context: LinkContext
   readonly #listener: PeerListener
   readonly #peers = new Map<NodeId, Peer>()
   readonly #incoming = new Map<NodeId, IncomingLink>()
-  /** Of peers, and of whoever has a link to us. */
+  /** Covers known peers and any other node with an incoming link. */
   readonly #traffic = new Map<NodeId, PeerTraffic>()
   readonly #streamDials = new Set<() => void>()
   #state: 'new' | 'started' | 'closed' = 'new'
@@ -87,13 +87,13 @@ export class WsTransport implements Transport {
   }
 
   /**
-   * Set before start. A node that had to wait for its cluster hands a running transport to its driver: the links
-   * that stand then speak to the new handlers, and who is connected is said once more.
+   * Set before `start`, and again when the running transport is handed to the driver after bootstrap. Existing links
+   * then use the new handlers, and connected peers are reported again.
    */
   set handlers(handlers: TransportHandlers) {
     this.#handlers = handlers
     if (this.#state !== 'started') return
-    // Not at once: whoever sets them may still be in its constructor.
+    // Deferred, because the caller may still be in its constructor.
     this.#context.clock.soon(() => {
       if (this.#handlers !== handlers || this.#state !== 'started') return
       for (const [nodeId, peer] of this.#peers)
@@ -119,7 +119,7 @@ export class WsTransport implements Transport {
     }))
   }
 
-  /** Peers of the address book only: who was removed is not counted any more. */
+  /** Covers only peers in the address book, so removed nodes drop out. */
   get traffic(): readonly PeerLinkTraffic[] {
     return [...this.#peers].map(([nodeId, { reported }]) => {
       return { ...this.#trafficOf(nodeId), connected: reported }
@@ -135,7 +135,7 @@ export class WsTransport implements Transport {
     for (const { link } of this.#peers.values()) link.dial()
   }
 
-  /** After the certificates have changed: connections from now on are met with the new ones. */
+  /** Uses the current certificates for new connections. Existing connections are unaffected. */
   renewCertificates(): void {
     this.#listener.renewCertificates()
   }
@@ -174,14 +174,14 @@ export class WsTransport implements Transport {
     else peer.link.sendApplication(frame)
   }
 
-  /** Tells connected peers that what `policy.self()` answers has changed, and judges them again. */
+  /** Sends the current `policy.self()` to connected peers, and rechecks them against the policy. */
   announce(): void {
     const identity = this.#context.policy.self()
     for (const link of [...this.#incoming.values()]) link.judge()
     for (const { link } of this.#peers.values()) link.announce(identity)
   }
 
-  /** Opens a stream to a peer of the address book. The caller owns the socket: its bounds, errors and end. */
+  /** Opens a stream to a known peer. The caller owns the socket and handles its limits, errors and closing. */
   openStream(to: NodeId, channel: Channel): Promise<WebSocket> {
     const peer = this.#peers.get(to)
     if (peer === undefined) return Promise.reject(new Error(`no address is known for node ${to}`))
@@ -225,7 +225,7 @@ export class WsTransport implements Transport {
     if (this.#state === 'started') link.dial()
   }
 
-  /** @param gone also what it dialed is closed: it is no peer any more, not merely at another address */
+  /** @param gone true if the peer was removed rather than moved; its incoming link is then closed too */
   #drop(nodeId: NodeId, gone: boolean): void {
     this.#report(nodeId, false)
     const peer = this.#peers.get(nodeId)
@@ -269,7 +269,7 @@ export class WsTransport implements Transport {
 
   #acceptMessages(socket: WebSocket, peer: NodeIdentity): void {
     const { nodeId } = peer
-    // Its earlier connection is dead, or its process is another one by now.
+    // A second connection means that the earlier one is dead or the peer has restarted.
     if (this.#incoming.has(nodeId)) this.#incomingBroke(nodeId)
     const accepted = {
       socket,
@@ -278,7 +278,7 @@ export class WsTransport implements Transport {
       traffic: this.#trafficOf(nodeId),
     }
     const link = new IncomingLink(accepted, this.#context, {
-      // Looked up for each frame: a link may be older than the driver that hears it.
+      // Look up the handlers for each frame, since the link may predate the driver.
       onMessages: (from, messages) => this.#handlers.onMessages(from, messages),
       onApplication: (from, frame) => this.#handlers.onApplication(from, frame),
       onBroken: () => {
@@ -291,7 +291,7 @@ export class WsTransport implements Transport {
     this.#peers.get(nodeId)?.link.dial()
   }
 
-  /** The peer may be dead, and then our own link to it says so too; if it answers a ping it is connected again. */
+  /** Reports the peer as lost and pings it on the outgoing link. If it responds, it is reported as connected again. */
   #incomingBroke(nodeId: NodeId): void {
     const link = this.#incoming.get(nodeId)
     this.#incoming.delete(nodeId)
