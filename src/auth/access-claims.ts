@@ -1,5 +1,5 @@
-// The claims of an access token (RFC 7519, 4.1), and which of them are checked at every request, even if the
-// signature was verified before.
+// Access token claims (RFC 7519, 4.1), and the checks that run on every request even if the signature was verified
+// earlier.
 import type { SigningKey } from '../ledger/index.js'
 import { verifyingKey } from './signing-key.js'
 
@@ -7,20 +7,20 @@ export const ISSUER = 'ipam'
 
 export type AccessClaims = {
   readonly userId: number
-  /** `jti`, a UUID: what a logout revokes. */
+  /** `jti`: the UUID that a logout revokes. */
   readonly tokenId: string
-  /** Of the user when it was issued. */
+  /** The user's epoch when the token was issued. */
   readonly epoch: number
   readonly issuedMs: number
-  /** The token ends at this millisecond. */
+  /** The token is invalid from this millisecond on. */
   readonly expiresMs: number
-  /** `aud`: the cluster that it was issued by and for. */
+  /** `aud`: the cluster that issued the token and accepts it. */
   readonly clusterUuid: string
-  /** `kid` of what verified it. A key's id is made with its secret and never used again. */
+  /** `kid` of the key that verified the token. Key ids are generated with the secret and never reused. */
   readonly keyId: string
 }
 
-/** What this node knows about clusters and keys. */
+/** The signing keys and the cluster that this node trusts. */
 export type AccessTrust = {
   readonly keys: readonly SigningKey[]
   readonly clusterUuid: string
@@ -37,7 +37,7 @@ export type AccessFailure = {
     | 'other-cluster'
 }
 
-/** @param payload the verified bytes, JSON in UTF-8 @returns null when they are not what `issueAccessToken` writes */
+/** @param payload the verified UTF-8 JSON @returns null unless it has the shape that `issueAccessToken` writes */
 export function readClaims(payload: Uint8Array, keyId: string): AccessClaims | null {
   const claims = parseObject(payload)
   if (claims === null) return null
@@ -56,12 +56,12 @@ export function readClaims(payload: Uint8Array, keyId: string): AccessClaims | n
   }
 }
 
-/** Nodes know the cluster's time within moments of each other; this is more than any difference. */
+/** Allowed clock skew; far more than nodes ever disagree about cluster time. */
 const ISSUED_AHEAD_MS = 5 * 60_000
 
 /**
- * What is wrong with a token whose signature is good. One from the future was issued while clocks were ahead, and
- * would last as long as they were.
+ * Checks the claims of a correctly signed token. A token from the future was issued while the clocks were ahead, and
+ * would otherwise stay valid for that much longer.
  */
 export function claimsFailure(
   claims: AccessClaims,
@@ -69,7 +69,7 @@ export function claimsFailure(
   nowMs: number,
 ): AccessFailure | null {
   if (verifyingKey(trust.keys, claims.keyId, nowMs) === null) return { code: 'unknown-key' }
-  // A restored cluster has the keys of the one it was saved from, and another UUID.
+  // A restored cluster has the original's keys but a new UUID.
   if (claims.clusterUuid !== trust.clusterUuid) return { code: 'other-cluster' }
   if (claims.issuedMs - nowMs > ISSUED_AHEAD_MS) return { code: 'from-the-future' }
   return nowMs >= claims.expiresMs ? { code: 'expired' } : null
@@ -80,7 +80,7 @@ function parseObject(bytes: Uint8Array): Readonly<Record<string, unknown>> | nul
     const value: unknown = JSON.parse(Buffer.from(bytes).toString('utf8'))
     return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : null
   } catch {
-    return null // It was signed by us all the same; whoever did that wrote something else than a token.
+    return null // Signed with our key, but not a token.
   }
 }
 

@@ -13,13 +13,13 @@ import { type RandomBytes, randomUuid } from './random.js'
 import { keyObject, verifyingKey } from './signing-key.js'
 
 export const ACCESS_TTL_SECONDS = 3600
-/** Ours have about 340; longer ones are refused unread. */
+/** Our tokens are about 340 characters. Anything over this limit is rejected without parsing. */
 export const ACCESS_TOKEN_CHARS_MAX = 1024
 const ALGORITHM = 'HS256'
 const TYPE = 'JWT'
-/** Three parts in base64url without padding, the last perhaps empty. Stricter than jose, which skips white space. */
+/** Three unpadded base64url parts; the last may be empty. Stricter than jose, which skips whitespace. */
 const SHAPE = /^[\w-]+\.[\w-]+\.[\w-]*$/
-/** 32 bytes in base64url, the two bits left over being zero: a signature has one spelling (RFC 4648, 3.5). */
+/** 32 bytes in canonical base64url: the two spare bits are zero, so the encoding is unique (RFC 4648, 3.5). */
 const SIGNATURE = /\.[\w-]{42}[AEIMQUYcgkosw048]$/
 
 export type AccessOrder = {
@@ -33,7 +33,7 @@ export type AccessOrder = {
 export type IssuedToken = {
   readonly text: string
   readonly tokenId: string
-  /** `exp`, in whole seconds: up to a second earlier than `nowMs` and the TTL. */
+  /** `exp` is in whole seconds, so this can be up to a second before `nowMs` plus the TTL. */
   readonly expiresMs: number
   readonly ttlSeconds: number
 }
@@ -58,7 +58,7 @@ export async function issueAccessToken(
 }
 
 /**
- * Verifies a token. `'code' in result` tells a failure. The algorithm is fixed, whatever the token says (RFC 8725,
+ * Verifies a token; `'code' in result` indicates failure. The algorithm is fixed, whatever the header says (RFC 8725,
  * 3.1). Revocation and the user are checked elsewhere.
  */
 export async function verifyAccessToken(
@@ -81,7 +81,7 @@ function readHeader(text: string): ReturnType<typeof decodeProtectedHeader> | nu
   try {
     return decodeProtectedHeader(text)
   } catch {
-    return null // jose says only that it is no header.
+    return null // jose's error adds no detail.
   }
 }
 

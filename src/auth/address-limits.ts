@@ -1,15 +1,15 @@
-// Where a token may be used from.
+// Restricts a token to certain client addresses.
 import { type Address, type Cidr, lastAddress, parseAddress, parseCidr } from '../ledger/index.js'
 
-/** ::ffff:0:0/96 (RFC 4291, 2.5.5.2): how a dual-stack socket names an IPv4 client. */
+/** ::ffff:0:0/96 (RFC 4291, 2.5.5.2): how a dual-stack socket reports an IPv4 client. */
 const MAPPED_PREFIX = 0xffffn
 const IPV4_BITS = 32n
 const IPV4_MASK = (1n << IPV4_BITS) - 1n
 const MAPPED_LENGTH = 96
 
 /**
- * @param limits CIDRs of either family, IPv4 also in mapped notation; empty = anywhere
- * @param clientAddress as the socket names it, perhaps with a zone (`fe80::1%eth0`); null = unknown, and in no limit
+ * @param limits IPv4, IPv6 or IPv4-mapped CIDRs; empty allows any address
+ * @param clientAddress may have a zone (`fe80::1%eth0`); null means unknown and matches no limit
  */
 export function isAddressAllowed(limits: readonly string[], clientAddress: string | null): boolean {
   if (limits.length === 0) return true
@@ -19,7 +19,7 @@ export function isAddressAllowed(limits: readonly string[], clientAddress: strin
   return limits.some(limit => limitContains(limit, plain))
 }
 
-/** A limit that cannot be read admits nobody. */
+/** An unparsable limit matches nothing. */
 function limitContains(limit: string, { family, value }: Address): boolean {
   const parsed = parseCidr(limit)
   if ('reason' in parsed) return false

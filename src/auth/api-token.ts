@@ -1,12 +1,12 @@
-// Permanent tokens: `ipam_`, 32 random bytes, a checksum. Prefix and checksum help scanners for leaked secrets, and
-// people who copied one character too few.
+// Permanent API tokens: `ipam_`, 32 random bytes and a checksum. The prefix and checksum help secret scanners and catch
+// copy-and-paste mistakes.
 import { crc32 } from '@node-rs/crc32'
 import type { RandomBytes } from './random.js'
 import { sha256 } from './sha256.js'
 
 export const API_TOKEN_PREFIX = 'ipam_'
 const RANDOM_BYTES = 32
-/** 62^43 is just above 2^256, and 62^6 above 2^32: no token is shorter than another. */
+/** Fixed widths, so all tokens are the same length: 62^43 is just above 2^256, and 62^6 is above 2^32. */
 const RANDOM_CHARS = 43
 const CHECKSUM_CHARS = 6
 const HINT_CHARS = API_TOKEN_PREFIX.length + 4
@@ -16,10 +16,10 @@ const SHAPE = new RegExp(
 )
 
 export type MadeApiToken = {
-  /** Shown once, kept nowhere. */
+  /** Shown once and never stored. */
   readonly text: string
   readonly hash: string
-  /** How the text begins: 24 of its 256 bits. */
+  /** The start of the token; reveals 24 of its 256 bits. */
   readonly hint: string
 }
 
@@ -38,7 +38,7 @@ export function hashApiToken(text: string): string {
   return sha256(text)
 }
 
-/** Shape and checksum are right; it says nothing of whether there is such a token. */
+/** Checks format and checksum only, not whether the token exists. */
 export function isApiTokenText(text: string): boolean {
   const [, secret, checksum] = SHAPE.exec(text) ?? []
   return secret !== undefined && checksumOf(secret) === checksum
@@ -49,7 +49,7 @@ function checksumOf(secret: string): string {
   return base62(BigInt(crc32(secret)), CHECKSUM_CHARS)
 }
 
-/** Most significant digit first, zeros in front. */
+/** Most significant digit first, zero-padded. */
 function base62(value: bigint, length: number): string {
   let text = ''
   for (let rest = value; text.length < length; rest /= 62n) text = DIGITS[Number(rest % 62n)] + text

@@ -1,4 +1,4 @@
-// Argon2id (RFC 9106) as the package gives it. The only file that names it, so that tests can count what it is asked.
+// Argon2id (RFC 9106). Only this file imports the package, so tests can count the calls.
 import { hash, parseOptions, verify } from '@node-rs/argon2'
 
 export type Argon2Parameters = {
@@ -10,15 +10,15 @@ export type Argon2Parameters = {
 /** OWASP Password Storage Cheat Sheet, 2024: Argon2id with m = 19 MiB, t = 2, p = 1. */
 export const argon2Defaults: Argon2Parameters = { memoryKib: 19_456, passes: 2, lanes: 1 }
 
-/** Works on libuv's threads, never on the main one. */
+/** Runs on libuv's thread pool, never on the main thread. */
 export interface Argon2 {
-  /** PHC string with a fresh salt of 16 bytes. */
+  /** Returns a PHC string with a fresh 16-byte salt. */
   hash(password: string, parameters: Argon2Parameters): Promise<string>
-  /** With the parameters that the hash names. @throws when it is no PHC string of Argon2 */
+  /** Uses the parameters stored in the hash. @throws if it is not an Argon2 PHC string */
   verify(hash: string, password: string): Promise<boolean>
 }
 
-// Of the package's enumerations, which exist for the compiler only.
+// Values of the package's enums, which exist only at compile time.
 const ARGON2ID = 2
 const VERSION_13 = 1
 
@@ -34,7 +34,7 @@ export const nativeArgon2: Argon2 = {
   verify: (phc, password) => verify(phc, password),
 }
 
-/** True when the hash was made by exactly this algorithm with these parameters. @throws when it is no PHC string */
+/** Whether the hash uses exactly this algorithm and these parameters. @throws if it is not a PHC string */
 export function isMadeWith(phc: string, parameters: Argon2Parameters): boolean {
   const made = parseOptions(phc)
   return (

@@ -1,4 +1,4 @@
-// Finds out whose request it is from `Authorization: Bearer` (RFC 6750).
+// Identifies the caller from `Authorization: Bearer` (RFC 6750).
 import type { ApiToken, Principal, SigningKey, User } from '../ledger/index.js'
 import { unreachable } from '../lib/index.js'
 import type { AccessClaims, AccessFailure } from './access-claims.js'
@@ -6,15 +6,15 @@ import { isAddressAllowed } from './address-limits.js'
 import { API_TOKEN_PREFIX, hashApiToken, isApiTokenText } from './api-token.js'
 import type { VerifiedTokens } from './verified-tokens.js'
 
-/** Longer than any token; what is longer is not even hashed. */
+/** Longer than any valid token. Longer input is rejected before hashing. */
 export const BEARER_CHARS_MAX = 1024
 
-/** What a node knows about users and keys, at the read level that the caller has waited for. */
+/** A node's view of users and keys, at the read consistency level that the caller waited for. */
 export interface IdentityView {
   readonly clusterUuid: string
   user(id: number): User | null
   apiTokenByHash(hash: string): ApiToken | null
-  /** The keys that this node can decrypt, in clear. */
+  /** The keys that this node can decrypt, in plaintext. */
   signingKeys(): readonly SigningKey[]
   /** Whether an access token was logged out. @param tokenId its `jti` */
   isRevoked(tokenId: string): boolean
@@ -22,7 +22,7 @@ export interface IdentityView {
 
 export type Bearer = {
   readonly text: string
-  /** Of the client, as the socket (or a proxy that is trusted) names it; null = unknown. */
+  /** As reported by the socket or a trusted proxy; null if unknown. */
   readonly clientAddress: string | null
 }
 
@@ -35,7 +35,7 @@ export type Authenticated = {
   readonly user: User
   /** For an access token it contains the id that a logout revokes. */
   readonly principal: BarePrincipal
-  /** null = never. */
+  /** null if the token never expires. */
   readonly expiresMs: number | null
 }
 
@@ -50,7 +50,7 @@ export type AuthenticationFailure =
     }
   | {
       readonly code: 'token-invalid'
-      /** For the log; a client is not told. */
+      /** For the log only; never sent to the client. */
       readonly reason:
         | 'wrong-algorithm'
         | 'unknown-key'
@@ -60,8 +60,8 @@ export type AuthenticationFailure =
     }
 
 /**
- * `'code' in result` tells a failure. Users are looked up only for a good token, so that neither answer nor timing
- * tells which users exist. The ledger checks again where a command is decided.
+ * `'code' in result` indicates failure. Users are looked up only for a valid token, so neither the response nor its
+ * timing reveals which users exist. The ledger checks again when it applies a command.
  */
 export async function authenticate(
   bearer: Bearer,
@@ -76,7 +76,7 @@ export async function authenticate(
   return 'code' in claims ? accessFailure(claims) : authenticateClaims(claims, state)
 }
 
-/** A deactivated user's token says so; a token from before a new password, or of a deleted user, counts as revoked. */
+/** A token counts as revoked after a password change or if its user was deleted. Deactivation has its own code. */
 function authenticateClaims(
   claims: AccessClaims,
   state: IdentityView,
@@ -89,7 +89,7 @@ function authenticateClaims(
   return { user, principal: { kind: 'access', userId, tokenId, epoch }, expiresMs }
 }
 
-/** Checks the address first: whoever found a token elsewhere learns nothing more about it. */
+/** Checks the address first, so someone using a leaked token from elsewhere learns nothing more about it. */
 function authenticateApiToken(
   { text, clientAddress }: Bearer,
   state: IdentityView,

@@ -1,21 +1,21 @@
-// The password of a new cluster's first admin: given, or made up; never a well-known one.
+// The password of a new cluster's first admin: supplied or generated, never a well-known default.
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { explainPassword, PASSWORD_UNITS_MAX, passwordSentences } from './password-rules.js'
 import { type RandomBytes, randomText } from './random.js'
 
 export const FIRST_ADMIN_NAME = 'admin'
 export const FIRST_ADMIN_VARIABLE = 'IPAM_ADMIN_PASSWORD'
-/** No 0 O o, 1 I l i, 2 Z, 5 S, 8 B: 49 characters, and 20 of them have 112 bits. */
+/** Omits look-alikes (0 O o, 1 I l i, 2 Z, 5 S, 8 B). 20 of these 49 characters give 112 bits. */
 const ALPHABET = '34679ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrstuvwxyz'
 const GENERATED_CHARS = 20
 /** In UTF-8 bytes, including the newline. */
 const FILE_BYTES_MAX = PASSWORD_UNITS_MAX * 4
-/** Read or write, for everybody. */
+/** World-readable or world-writable. */
 const MODE_OTHERS = 0o006
 
 export type FirstAdminPassword = {
   readonly password: string
-  /** Nobody knows it yet: to be printed, once. */
+  /** A generated password must be printed once, as nobody knows it yet. */
   readonly generated: boolean
   /** A full sentence for the log. */
   readonly warning: string | null
@@ -27,7 +27,7 @@ export type FirstAdminSources = {
   readonly file: string | null
 }
 
-/** Why a node cannot begin with the password it was given. Says where it came from, never what it is. */
+/** The supplied password is unusable. The message names its source, never the password. */
 export class FirstAdminError extends Error {
   override readonly name = 'FirstAdminError'
 
@@ -40,7 +40,7 @@ export class FirstAdminError extends Error {
   }
 }
 
-/** An empty variable counts as none, since that is what compose files make of one that is not set. @throws FirstAdminError */
+/** An empty variable counts as unset, since Compose passes unset variables that way. @throws FirstAdminError */
 export function firstAdminPassword(
   sources: FirstAdminSources,
   random: RandomBytes,

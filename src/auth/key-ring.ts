@@ -8,7 +8,7 @@ import { makeSigningKey } from './signing-key.js'
 export class KeyRing {
   readonly #sealer: Sealer
   readonly #random: RandomBytes
-  /** Cached by the ledger's list of keys, which is replaced at each change, so that requests decrypt nothing. */
+  /** Keyed by the ledger's key list, which is replaced on every change. Saves decrypting on each request. */
   readonly #opened = new WeakMap<readonly SigningKey[], readonly SigningKey[]>()
 
   constructor(sealer: Sealer, random: RandomBytes) {
@@ -16,13 +16,13 @@ export class KeyRing {
     this.#random = random
   }
 
-  /** Parts of a `signing-key.rotate`. */
+  /** Generates the fields of a `signing-key.rotate` command. */
   make(): Pick<SigningKey, 'id' | 'secret'> {
     const { id, secret } = makeSigningKey(this.#random)
     return { id, secret: this.#sealer.seal(secret, signingKeyPurpose(id)) }
   }
 
-  /** With their secrets in clear, in the same order; the same list, and the same keys in it, for the same list. */
+  /** Returns the decrypted keys in order. The same input list always yields the same list and key objects. */
   opened(keys: readonly SigningKey[]): readonly SigningKey[] {
     const known = this.#opened.get(keys)
     if (known !== undefined) return known
@@ -35,7 +35,7 @@ export class KeyRing {
     return this.#open(key) !== null
   }
 
-  /** It is not encrypted although there is a secret. */
+  /** Whether the key is unencrypted even though there is a cluster secret. */
   isBare({ secret }: SigningKey): boolean {
     return this.#sealer.hasSecret && !isSealed(secret)
   }

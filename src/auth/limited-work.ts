@@ -1,10 +1,10 @@
-// Runs a few jobs at a time, with a short queue and a limit on waiting; beyond it jobs are refused.
+// A concurrency limiter. Jobs are rejected if its short queue is full or they wait too long.
 import { assert, type Deferred, deferred } from '../lib/index.js'
 
 export type LimitedWorkOptions = {
   readonly runningMax: number
   readonly waitingMax: number
-  /** Nobody waits longer for a turn; a job that has begun is not stopped. */
+  /** Maximum time in the queue. Running jobs are never interrupted. */
   readonly waitMs: number
 }
 
@@ -14,13 +14,13 @@ export interface Timer {
   after(delayMs: number, callback: () => void): () => void
 }
 
-/** Refused for load alone: the same request may well succeed later. */
+/** Rejected only because of load; a retry may succeed. */
 export class TooBusyError extends Error {
   override readonly name = 'TooBusyError'
 
   constructor(
     readonly code: 'queue-full' | 'waited-too-long',
-    /** Who else was waiting. */
+    /** The number of other jobs in the queue. */
     readonly waitingCount: number,
   ) {
     super('There is more work than there are turns for it; try again later.')
@@ -32,9 +32,9 @@ type Waiter = { readonly turn: Deferred<void>; readonly cancelDeadline: () => vo
 export class LimitedWork {
   readonly #options: LimitedWorkOptions
   readonly #timer: Timer
-  /** running <= runningMax, and nobody waits while it is less. */
+  /** At most `runningMax`. The queue is empty whenever it is lower. */
   #running = 0
-  /** In the order in which they came. */
+  /** In arrival order. */
   readonly #waiting = new Set<Waiter>()
 
   constructor(options: LimitedWorkOptions, dependencies: { readonly timer: Timer }) {
@@ -47,7 +47,7 @@ export class LimitedWork {
     return this.#waiting.size
   }
 
-  /** What the job gives, once it had its turn. @throws TooBusyError before it has begun, or what the job throws */
+  /** Runs the job once a slot is free. @throws TooBusyError before the job starts, or whatever the job throws */
   async run<T>(job: () => Promise<T>): Promise<T> {
     await this.#takeTurn()
     try {
@@ -79,7 +79,7 @@ export class LimitedWork {
     return turn.promise
   }
 
-  /** The turn goes from hand to hand, so that a newcomer cannot slip in between. */
+  /** Hands the slot directly to the next waiter, so a new job cannot jump the queue. */
   #passTurnOn(): void {
     const [next] = this.#waiting
     if (next === undefined) {

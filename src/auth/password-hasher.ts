@@ -1,5 +1,5 @@
-// Hashes and verifies passwords, few at a time: each takes 19 MiB and ten milliseconds of a thread that the log's
-// fsync needs as well.
+// Hashes and verifies passwords with limited concurrency. Each hash takes 19 MiB and 10 ms on the thread pool that also
+// fsyncs the Raft log.
 import { assert } from '../lib/index.js'
 import { type Argon2, type Argon2Parameters, argon2Defaults, isMadeWith } from './argon2.js'
 import { LimitedWork, type Timer } from './limited-work.js'
@@ -8,7 +8,7 @@ import type { RandomBytes } from './random.js'
 
 export type PasswordHasherOptions = {
   readonly parameters: Argon2Parameters
-  /** Hashes at a time. libuv has four threads, for the disk as well. */
+  /** Maximum concurrent hashes. libuv's four threads also do the disk I/O. */
   readonly runningMax: number
   readonly waitingMax: number
   readonly waitMs: number
@@ -32,17 +32,17 @@ export class PasswordHasher {
   readonly #work: LimitedWork
   readonly #argon2: Argon2
   /** Hash of a random password, to verify unknown users against. */
-  readonly #nobodysHash: string
+  readonly #dummyHash: string
 
   private constructor(
     options: PasswordHasherOptions,
     { argon2, timer }: Dependencies,
-    nobodysHash: string,
+    dummyHash: string,
   ) {
     this.#parameters = options.parameters
     this.#work = new LimitedWork(options, { timer })
     this.#argon2 = argon2
-    this.#nobodysHash = nobodysHash
+    this.#dummyHash = dummyHash
   }
 
   /** Takes as long as one hash. */
@@ -50,8 +50,8 @@ export class PasswordHasher {
     options: PasswordHasherOptions,
     dependencies: Dependencies,
   ): Promise<PasswordHasher> {
-    const nobodys = Buffer.from(dependencies.random(32)).toString('base64url')
-    const hash = await dependencies.argon2.hash(nobodys, options.parameters)
+    const dummyPassword = Buffer.from(dependencies.random(32)).toString('base64url')
+    const hash = await dependencies.argon2.hash(dummyPassword, options.parameters)
     return new PasswordHasher(options, dependencies, hash)
   }
 
@@ -59,7 +59,7 @@ export class PasswordHasher {
     return this.#work.waitingCount
   }
 
-  /** PHC string. @param password one that `explainPassword` has nothing against @throws TooBusyError */
+  /** Returns a PHC string. @param password must have passed `explainPassword` @throws TooBusyError */
   hash(password: string): Promise<string> {
     assert(password.length <= PASSWORD_UNITS_MAX, 'a password was checked before it is hashed')
     const normalized = normalizePassword(password)
@@ -67,18 +67,20 @@ export class PasswordHasher {
   }
 
   /**
-   * Does the same work whether the user exists or not (OWASP Authentication Cheat Sheet). Text longer than any
-   * password is refused without work. @param hash of the user; null when there is none @throws TooBusyError
+   * Does the same work whether or not the user exists (OWASP Authentication Cheat Sheet). Overlong input is rejected
+   * without hashing.
+   * @param hash the user's hash; null if there is none
+   * @throws TooBusyError
    */
   async verify(hash: string | null, password: string): Promise<boolean> {
     if (password.length > PASSWORD_UNITS_MAX) return false
     const normalized = normalizePassword(password)
-    const compared = hash ?? this.#nobodysHash
+    const compared = hash ?? this.#dummyHash
     const matches = await this.#work.run(() => this.#argon2.verify(compared, normalized))
     return matches && hash !== null
   }
 
-  /** Asked after a right password: the hash was made with other parameters than today's. */
+  /** Whether the hash uses outdated parameters. Call after a successful `verify`. */
   needsRehash(hash: string): boolean {
     return !isMadeWith(hash, this.#parameters)
   }

@@ -1,10 +1,9 @@
-// Rules for new passwords, after NIST SP 800-63B, 5.1.1.2: only length counts, and letters may be composed in any
-// way.
+// Rules for new passwords, following NIST SP 800-63B, 5.1.1.2: length limits, but no composition rules.
 
 /** Code points after normalization. */
 export const PASSWORD_CHARS_MIN = 8
 export const PASSWORD_CHARS_MAX = 128
-/** UTF-16 units as sent: what is longer is refused before any work is done on it. */
+/** In UTF-16 code units, before normalization. Longer input is rejected without any processing. */
 export const PASSWORD_UNITS_MAX = 512
 
 export type PasswordReason =
@@ -12,10 +11,10 @@ export type PasswordReason =
   | 'too-long'
   | 'is-user-name'
   | 'one-character'
-  /** Half of a surrogate pair: it cannot be written as UTF-8. */
+  /** Contains a lone surrogate, which UTF-8 cannot encode. */
   | 'not-text'
 
-/** Clauses, fit for a client. */
+/** Clauses for error messages to clients. */
 export const passwordSentences: { readonly [R in PasswordReason]: string } = {
   'too-short': `a password has at least ${PASSWORD_CHARS_MIN} characters`,
   'too-long': `a password has at most ${PASSWORD_CHARS_MAX} characters`,
@@ -24,7 +23,7 @@ export const passwordSentences: { readonly [R in PasswordReason]: string } = {
   'not-text': 'a password is well-formed Unicode',
 }
 
-/** Why this is no good as a new password; null when it is. */
+/** Returns why a new password is unacceptable, or null if it is fine. */
 export function explainPassword(password: string, username: string): PasswordReason | null {
   if (password.length > PASSWORD_UNITS_MAX) return 'too-long'
   if (/\p{Surrogate}/u.test(password)) return 'not-text'
@@ -35,7 +34,7 @@ export function explainPassword(password: string, username: string): PasswordRea
   return new Set(characters).size === 1 ? 'one-character' : null
 }
 
-/** The form that is hashed: NFKC, as SP 800-63B asks of passwords with characters beyond ASCII. */
+/** The form that is hashed: NFKC, as SP 800-63B recommends for non-ASCII passwords. */
 export function normalizePassword(password: string): string {
   return password.normalize('NFKC')
 }

@@ -16,7 +16,7 @@ export type OfficeFunction =
   | 'view reports'
   | 'export data'
 
-/** Exporting changes nothing, but users who only read may not do it; so it asks for a permission that they lack. */
+/** Exporting changes nothing, but requires `update` because read-only users may not export. */
 export const officePermissions: { readonly [F in OfficeFunction]: Permission } = {
   'view IPs': 'read',
   'allocate IPs': 'allocate',

@@ -1,7 +1,7 @@
 // Secure random bytes and values made from them. The source is injected, so tests are repeatable.
 import { randomBytes } from 'node:crypto'
 
-/** So many bytes that nobody can guess (RFC 4086). */
+/** Returns cryptographically secure random bytes (RFC 4086). */
 export type RandomBytes = (byteCount: number) => Uint8Array
 
 /** The operating system's generator. */
@@ -23,9 +23,8 @@ export function randomUuid(random: RandomBytes): string {
 }
 
 /**
- * Every character of the alphabet is as likely as any other: a byte beyond the last multiple of the alphabet's size is
- * thrown away instead of being folded back.
- * @param alphabet 1 to 256 different characters
+ * Picks characters uniformly, using rejection sampling to avoid modulo bias.
+ * @param alphabet 1 to 256 distinct characters
  */
 export function randomText(random: RandomBytes, alphabet: string, length: number): string {
   const bound = 256 - (256 % alphabet.length)

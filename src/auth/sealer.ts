@@ -1,5 +1,5 @@
-// Encrypts values that are kept in log, state and backup with the cluster secret, which is in none of them:
-// AES-256-GCM (NIST SP 800-38D), its key by HKDF-SHA256 (RFC 5869).
+// Encrypts values stored in the log, state and backups with the cluster secret, which none of them contains. Uses
+// AES-256-GCM (NIST SP 800-38D) with a key derived by HKDF-SHA256 (RFC 5869).
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto'
 import { isSealed, SEALED_PREFIX } from '../ledger/index.js'
 import type { RandomBytes } from './random.js'
@@ -9,7 +9,7 @@ const KEY_BYTES = 32
 const KEY_INFO = 'ipam sealing 1'
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
-/** Nonce, and cipher text with the tag behind it. */
+/** The nonce, then the ciphertext with its tag appended. */
 const PARTS = /^([\w-]{16})\.([\w-]{22,})$/
 
 /** A value encrypted for one purpose cannot be used for another. */
@@ -26,8 +26,8 @@ export class Sealer {
   readonly #random: RandomBytes
 
   /**
-   * @param secret the cluster's, made by chance; null = there is none, and nothing is encrypted @param older earlier
-   * secrets, used to decrypt only
+   * @param secret the randomly generated cluster secret; null disables encryption
+   * @param older previous secrets, used only to decrypt
    */
   constructor(secret: string | null, random: RandomBytes, older: readonly string[] = []) {
     this.#key = secret === null ? null : keyOf(secret)
@@ -39,7 +39,7 @@ export class Sealer {
     return this.#key !== null
   }
 
-  /** Different text each time. Without a secret, returns the text unchanged. */
+  /** The ciphertext differs on every call. Without a secret, returns the text unchanged. */
   seal(text: string, purpose: string): string {
     if (this.#key === null) return text
     const nonce = Buffer.from(this.#random(NONCE_BYTES))
@@ -50,8 +50,8 @@ export class Sealer {
   }
 
   /**
-   * @returns null when it was encrypted with another secret or for another purpose, or is damaged. Unencrypted text
-   * is returned unchanged: older programs wrote it.
+   * Unencrypted text, which older versions wrote, is returned unchanged.
+   * @returns null if it was encrypted with another secret or for another purpose, or is corrupt
    */
   open(text: string, purpose: string): string | null {
     if (!isSealed(text)) return text
@@ -63,7 +63,7 @@ export class Sealer {
     return null
   }
 
-  /** The same encrypted with the current secret; null when it is already, or cannot be. */
+  /** Re-encrypts with the current secret. Returns null if that is unnecessary or impossible. */
   sealAnew(text: string, purpose: string): string | null {
     if (this.#key === null) return null
     if (isSealed(text) && openWith(this.#key, text, purpose) !== null) return null
@@ -89,7 +89,7 @@ function keyOf(secret: string): Buffer {
   return Buffer.from(hkdfSync('sha256', secret, '', KEY_INFO, KEY_BYTES))
 }
 
-/** That is told by throwing, and by nothing more exact than that. */
+/** Node reports a failed tag check only by throwing a generic error. */
 function isGenuine(finish: () => unknown): boolean {
   try {
     finish()

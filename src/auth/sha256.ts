@@ -1,4 +1,4 @@
-// The one digest of this module.
+// The hash function for tokens.
 import { createHash } from 'node:crypto'
 
 /** SHA-256 (FIPS 180-4) of the text in UTF-8, base64url: 43 characters. */

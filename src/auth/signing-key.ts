@@ -1,42 +1,42 @@
-// The keys of access tokens: how one is made, which one signs, which still verify.
+// Signing keys for access tokens: generating them, and choosing the one to sign or verify with.
 import { createSecretKey, type KeyObject } from 'node:crypto'
 import type { SigningKey } from '../ledger/index.js'
 import { assert } from '../lib/index.js'
 import type { RandomBytes } from './random.js'
 
-/** As long as the hash: RFC 7518, 3.2. */
+/** The size of the hash output (RFC 7518, 3.2). */
 export const SIGNING_KEY_BYTES = 32
 const KEY_ID_BYTES = 8
 
-/** In clear, not sealed yet: parts of a `signing-key.rotate`. */
+/** Generates the fields of a `signing-key.rotate` command, with the secret still in plaintext. */
 export function makeSigningKey(random: RandomBytes): Pick<SigningKey, 'id' | 'secret'> {
   const text = (byteCount: number) => Buffer.from(random(byteCount)).toString('base64url')
   return { id: text(KEY_ID_BYTES), secret: text(SIGNING_KEY_BYTES) }
 }
 
-/** The key that signs: the newest of those that can be opened, while it verifies. @param keys oldest first @returns null when there is none */
+/** The key to sign with: the newest, or null if it is retired or absent. @param keys decrypted, oldest first */
 export function newestKey(keys: readonly SigningKey[], nowMs: number): SigningKey | null {
   const newest = keys.at(-1)
-  return newest === undefined || isOver(newest, nowMs) ? null : newest
+  return newest === undefined || isRetired(newest, nowMs) ? null : newest
 }
 
-/** The key of that id, if it verifies at that time; null otherwise. */
+/** The key with this id, or null if it is unknown or retired. */
 export function verifyingKey(
   keys: readonly SigningKey[],
   keyId: unknown,
   nowMs: number,
 ): SigningKey | null {
   const key = keys.find(({ id }) => id === keyId)
-  return key === undefined || isOver(key, nowMs) ? null : key
+  return key === undefined || isRetired(key, nowMs) ? null : key
 }
 
-function isOver({ retiresMs }: SigningKey, nowMs: number): boolean {
+function isRetired({ retiresMs }: SigningKey, nowMs: number): boolean {
   return retiresMs !== null && retiresMs <= nowMs
 }
 
 const imported = new WeakMap<SigningKey, KeyObject>()
 
-/** As jose takes it. The same object for the same key, since jose keeps what it worked out of one. */
+/** Converts a key for jose. Memoized, because jose caches its own work by key object. */
 export function keyObject(key: SigningKey): KeyObject {
   const known = imported.get(key)
   if (known !== undefined) return known

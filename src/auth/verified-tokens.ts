@@ -1,4 +1,4 @@
-// Remembers access tokens whose signature was verified, so that each is verified once.
+// An LRU cache of verified access tokens, so each signature is checked only once.
 import {
   type AccessClaims,
   type AccessFailure,
@@ -8,15 +8,16 @@ import {
 import { verifyAccessToken } from './access-token.js'
 import { sha256 } from './sha256.js'
 
-/** Some 500 bytes each. */
+/** About 500 bytes each. */
 export const VERIFIED_TOKENS_MAX = 4_096
 
 /**
- * Only good signatures are kept, so strangers cannot push anything out. Keys, time and cluster are checked each time.
+ * Caches only valid signatures, so unauthenticated clients cannot evict entries. Key, time and cluster are still
+ * checked on every call.
  */
 export class VerifiedTokens {
   readonly #entriesMax: number
-  /** SHA-256 of the text → claims, least recently used first: the texts themselves are not kept in memory. */
+  /** Claims by SHA-256 of the token, least recently used first. The tokens themselves are not kept in memory. */
   readonly #entries = new Map<string, AccessClaims>()
 
   constructor(options: { readonly entriesMax: number } = { entriesMax: VERIFIED_TOKENS_MAX }) {
@@ -27,7 +28,7 @@ export class VerifiedTokens {
     return this.#entries.size
   }
 
-  /** As `verifyAccessToken`, and the same answer at any time. */
+  /** Always returns the same result as `verifyAccessToken`. */
   async verify(
     text: string,
     trust: AccessTrust,

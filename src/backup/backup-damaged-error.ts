@@ -1,9 +1,9 @@
-// Why a file cannot be trusted as a backup, with the place.
+// The error for a file that is not a valid backup.
 
 export class BackupDamagedError extends Error {
   override readonly name = 'BackupDamagedError'
 
-  /** @param message a full sentence that names the place in the file */
+  /** @param message a full sentence that says where in the file the problem is */
   constructor(
     readonly code: 'no-backup' | 'format-unknown' | 'truncated' | 'damaged',
     message: string,

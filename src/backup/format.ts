@@ -1,43 +1,42 @@
-// The backup file: a line of JSON that says what it is, the state as an SQLite database, a line of JSON with checksums.
+// The backup format: a JSON header line, the state as an SQLite database, and a JSON trailer line with checksums.
 import { createHash } from 'node:crypto'
 import { BackupDamagedError } from './backup-damaged-error.js'
 
 export const BACKUP_FORMAT = 1
-/** The state is checked in pieces of this size, so that damage has a place. */
+/** The state is checksummed in chunks of this size, so that corruption can be located. */
 export const CHUNK_BYTES = 1 << 20
-/** No header is longer. */
 export const HEADER_BYTES_MAX = 4096
 
-/** What is known of a backup before its first byte is written. */
+/** Backup metadata, all known before the first byte is written. */
 export type BackupFacts = {
   readonly clusterId: number
   readonly clusterUuid: string
-  /** Last entry in it, and that entry's term and time (the cluster's, ms since 1970). */
+  /** Index, term and time (cluster time, Unix ms) of the last entry included. */
   readonly index: number
   readonly term: number
   readonly timeMs: number
-  /** Node whose state it is. */
+  /** The node that the state was copied from. */
   readonly nodeId: number
-  /** The program that wrote it. */
+  /** Version of the program that wrote the backup. */
   readonly version: string
-  /** Of the SQLite database in it: size, and SHA-256 in hex. */
+  /** Size and hex SHA-256 of the SQLite database. */
   readonly stateBytes: number
   readonly stateSha256: string
 }
 
 export type BackupHeader = BackupFacts & {
-  /** Of the line itself, its end included: where the SQLite database begins. */
+  /** Length of the header including its newline, which is also the offset of the SQLite database. */
   readonly headerBytes: number
 }
 
-/** The keys as they stand in the file, in order. */
+/** The header's JSON keys, in file order. */
 type HeaderLine = {
   readonly ipam_backup: number
   readonly cluster_id: number
   readonly cluster_uuid: string
   readonly index: number
   readonly term: number
-  /** ISO 8601, the cluster's time. */
+  /** Cluster time, in ISO 8601. */
   readonly taken_at: string
   readonly node_id: number
   readonly version: string
@@ -46,11 +45,11 @@ type HeaderLine = {
   readonly chunk_bytes: number
 }
 
-/** How every backup begins, whatever its format. */
-const BEGINNING = Buffer.from('{"ipam_backup":')
+/** The magic prefix shared by all format versions. */
+const MAGIC = Buffer.from('{"ipam_backup":')
 
 export function beginsAsBackup(bytes: Buffer): boolean {
-  return bytes.subarray(0, BEGINNING.length).equals(BEGINNING)
+  return bytes.subarray(0, MAGIC.length).equals(MAGIC)
 }
 
 export function encodeHeader(facts: BackupFacts): Buffer {
@@ -70,7 +69,7 @@ export function encodeHeader(facts: BackupFacts): Buffer {
   return Buffer.from(`${JSON.stringify(line)}\n`)
 }
 
-/** @param line without its end. @throws BackupDamagedError */
+/** @param line without its newline @throws BackupDamagedError */
 export function decodeHeader(line: Buffer): BackupHeader {
   const value = parsed(line)
   const format = value?.ipam_backup
@@ -93,12 +92,12 @@ export function decodeHeader(line: Buffer): BackupHeader {
   const timeMs = typeof takenAt === 'string' ? Date.parse(takenAt) : Number.NaN
   const counts = [clusterId, index, term, nodeId, stateBytes]
   const texts = [clusterUuid, version, stateSha256]
-  const isWhole =
+  const isValid =
     counts.every(count => Number.isSafeInteger(count) && (count as number) >= 0) &&
     texts.every(text => typeof text === 'string') &&
     value.chunk_bytes === CHUNK_BYTES &&
     !Number.isNaN(timeMs)
-  if (!isWhole) throw headerDamaged(line)
+  if (!isValid) throw headerDamaged(line)
   const facts = { clusterId, clusterUuid, index, term, timeMs, nodeId, version, stateBytes }
   return {
     ...(facts as BackupFacts),
@@ -119,14 +118,14 @@ export function chunkCount({ stateBytes }: Pick<BackupFacts, 'stateBytes'>): num
 }
 
 /**
- * @param chunks SHA-256 of each piece of the state, in hex
- * @param head SHA-256 of the first line, its end included, in hex
+ * @param head hex SHA-256 of the header line, including its newline
+ * @param chunks hex SHA-256 of each chunk of the state
  */
 export function encodeTrailer(head: string, chunks: readonly string[]): Buffer {
   return Buffer.from(`${JSON.stringify({ head, chunks, sum: sumOf(head, chunks) })}\n`)
 }
 
-/** Every trailer of that many chunks has the same length. */
+/** The trailer's length depends only on the number of chunks. */
 export function trailerBytes(chunks: number): number {
   return encodeTrailer(
     EMPTY,
@@ -134,7 +133,7 @@ export function trailerBytes(chunks: number): number {
   ).length
 }
 
-/** @returns null when it is not, byte for byte, as it was written */
+/** @returns null if any byte of the trailer is corrupt */
 export function decodeTrailer(
   line: Buffer,
 ): { readonly head: string; readonly chunks: readonly string[] } | null {
@@ -151,7 +150,7 @@ export function sha256(bytes: Uint8Array): string {
 
 const EMPTY = sha256(new Uint8Array(0))
 
-/** Over the checksums, so that the last line guards itself. */
+/** A checksum of the checksums, which protects the trailer itself. */
 function sumOf(head: string, chunks: readonly unknown[]): string {
   return sha256(Buffer.from([head, ...chunks].join('\n')))
 }

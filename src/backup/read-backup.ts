@@ -1,4 +1,4 @@
-// Reads a backup as its bytes come, from a file or the network, and trusts none of it before the last line was compared.
+// Streaming reader for a backup from a file or the network. Nothing is trusted until the trailer is verified.
 import { createHash, type Hash } from 'node:crypto'
 import { assert } from '../lib/index.js'
 import { BackupDamagedError } from './backup-damaged-error.js'
@@ -20,7 +20,7 @@ export class BackupReader {
   /** null until the first line is complete. */
   header: BackupHeader | null = null
   #headDigest = ''
-  /** The line that is being read, the first or the last. */
+  /** Buffers the header or trailer line being read. */
   #line: Buffer[] = []
   #lineBytes = 0
   #stateBytes = 0
@@ -41,7 +41,7 @@ export class BackupReader {
     return state
   }
 
-  /** To be called when there are no more bytes: everything is compared. @throws BackupDamagedError */
+  /** Verifies the whole backup. Call at the end of input. @throws BackupDamagedError */
   end(): BackupHeader {
     const { header } = this
     if (header === null) {

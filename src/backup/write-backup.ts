@@ -18,7 +18,7 @@ export function backupBytes(facts: BackupFacts): number {
   return encodeHeader(facts).length + facts.stateBytes + trailerBytes(chunkCount(facts))
 }
 
-/** The file in order; the next piece is read when it is asked for. */
+/** Yields the file in order, reading each chunk on demand. */
 export async function* writeBackup(
   facts: BackupFacts,
   body: BackupBody,

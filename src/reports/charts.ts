@@ -54,7 +54,7 @@ function drawBar(page: Page, type: Typesetter, bar: Bar, { x, width }: Plot): vo
   type.draw(bar.figures, { x: x + width + GAP, baseline }, styles.bar)
 }
 
-/** Lines at each quarter, through the bars, and what they stand for. */
+/** Draws labelled gridlines across the bars at every 25%. */
 function drawScale(page: Page, type: Typesetter, { x, width, top }: Plot & { top: number }): void {
   for (const percent of QUARTERS) {
     const at = x + (width * percent) / 100
@@ -87,7 +87,7 @@ function drawDays(page: Page, type: Typesetter, chart: DaysChart): void {
   page.y = foot + AXIS_HEIGHT
 }
 
-/** On the heading's line, at its right end. */
+/** Right-aligned on the heading's line. */
 function drawLegend(page: Page, type: Typesetter, legend: readonly [string, string]): void {
   const baseline = page.y - HEADING_HEIGHT + styles.heading.size
   let right = page.right
@@ -118,7 +118,7 @@ function drawColumns(page: Page, days: readonly DayColumn[], plot: Columns): voi
   page.rule(plot.foot)
 }
 
-/** As many as there is room for, the first among them. */
+/** Draws as many labels as fit, always including the first. */
 function drawDayLabels(
   page: Page,
   type: Typesetter,

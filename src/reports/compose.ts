@@ -1,4 +1,4 @@
-// Lays a report out on pages: title, summary, charts, table, notes, and the pages' numbers when there are no more.
+// Lays out a report: title, summary, charts, table, notes and, once all pages exist, page numbers.
 import PDFDocument from 'pdfkit'
 import { drawChart, drawHeading } from './charts.js'
 import { Faces } from './faces.js'
@@ -18,17 +18,17 @@ export class Composer {
   readonly #table: Table
   #isEmpty = true
 
-  /** @param take gets the file in pieces @param tell is told why a font cannot be read */
+  /** @param onChunk receives the PDF bytes @param onFontError receives the reason why a font cannot be read */
   constructor(
     { document: report, fontPath }: PdfWork,
-    take: (piece: Uint8Array) => void,
-    tell: (why: string) => void,
+    onChunk: (piece: Uint8Array) => void,
+    onFontError: (why: string) => void,
   ) {
     const document = newDocument(report)
-    document.on('data', take)
+    document.on('data', onChunk)
     this.report = report
     this.#page = new Page(document)
-    this.#type = new Typesetter(document, new Faces(document, fontPath, tell))
+    this.#type = new Typesetter(document, new Faces(document, fontPath, onFontError))
     drawTitle(this.#page, this.#type, report.title, report.lines)
     drawSummary(this.#page, this.#type, report.summary)
     for (const chart of report.charts) drawChart(this.#page, this.#type, chart)
@@ -41,7 +41,7 @@ export class Composer {
     if (rows.length > 0) this.#isEmpty = false
   }
 
-  /** @param done called after the last piece, with how many characters no font had */
+  /** @param done called after the last chunk with the number of characters that no font covers */
   end(done: (lost: number) => void): void {
     const { report } = this
     if (this.#isEmpty) this.#table.add([report.emptyText])
@@ -64,7 +64,7 @@ export class Composer {
     }
   }
 
-  /** Title and number at the foot of each. */
+  /** Draws the title and page number in each footer. */
   #numberPages(): void {
     const { document, left, right } = this.#page
     const { count } = document.bufferedPageRange()
@@ -82,9 +82,9 @@ function newDocument({ title, landscape, madeMs }: ReportDocument): PDFKit.PDFDo
   return new PDFDocument({
     size: 'A4',
     layout: landscape ? 'landscape' : 'portrait',
-    // Ours, and no text is to be put on a new page by itself.
+    // We handle margins ourselves; PDFKit must not break pages on its own.
     margin: 0,
-    // Their number is known when all are there.
+    // The footers need the page count, which is known only at the end.
     bufferPages: true,
     info: { Title: title, Producer: 'IPAM', Creator: 'IPAM', CreationDate: new Date(madeMs) },
   })

@@ -1,4 +1,4 @@
-// In which font a character beyond Latin is set: the configured one, one that came with the program, or one of the system's.
+// Picks the font for a non-Latin character: the configured font, then a bundled one, then a system font.
 import type { Font } from 'fontkit'
 import { findFont } from './fonts.js'
 import { openFont } from './open-font.js'
@@ -9,18 +9,18 @@ export type Weight = 'regular' | 'bold'
 const weights = { regular: 400, bold: 700 } as const
 
 export class Faces {
-  /** By path and weight; null: it cannot be read. */
+  /** Keyed by path and weight; null for an unreadable font. */
   readonly #opened = new Map<string, Font | null>()
   readonly #known = new Map<string, string | null>()
 
-  /** @param tell is told of files that cannot be read */
+  /** @param tell called when a font file cannot be read */
   constructor(
     readonly document: PDFKit.PDFDocument,
     readonly configured: string | null,
     readonly tell: (why: string) => void,
   ) {}
 
-  /** As the document calls the font; null: none has the character. */
+  /** The font's registered name in the document, or null if no font has the character. */
   nameOf(code: number, weight: Weight): string | null {
     const key = `${code} ${weight}`
     const known = this.#known.get(key)
@@ -49,7 +49,7 @@ export class Faces {
     let font: Font | null = null
     try {
       font = open()
-      // Its types say a file's path or bytes; a font that is open already is taken as well.
+      // PDFKit's types allow only a path or bytes, but it also accepts an open font.
       this.document.registerFont(name, font as unknown as Buffer)
     } catch (error) {
       this.tell(String(error))

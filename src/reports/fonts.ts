@@ -1,7 +1,7 @@
-// A font of the system for what neither PDF's own fonts nor the program's have, as Korean.
+// Finds a system font for scripts, such as Korean, that the standard PDF fonts and the bundled fonts lack.
 import { existsSync } from 'node:fs'
 
-/** Where Debian's and Fedora's packages put theirs, the smaller ones first: all of a font is read for each report. */
+/** Debian and Fedora font paths. Smaller fonts come first, because each report reads the whole font. */
 const wellKnown: readonly string[] = [
   '/usr/share/fonts/truetype/wqy/wqy-microhei.ttc',
   '/usr/share/fonts/wqy-microhei/wqy-microhei.ttc',
@@ -13,10 +13,9 @@ const wellKnown: readonly string[] = [
   '/usr/share/fonts/truetype/droid/DroidSansFallback.ttf',
 ]
 
-/** As messages to people name them. */
+/** Package names for user-facing messages. */
 export const FONT_PACKAGES = 'fonts-wqy-microhei, fonts-noto-cjk or fonts-droid-fallback'
 
-/** null: there is none. */
 export function findFont(): string | null {
   return wellKnown.find(path => existsSync(path)) ?? null
 }

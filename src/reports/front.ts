@@ -1,4 +1,4 @@
-// What a report begins with: its title, what it is about, and the figures that matter most.
+// The top of a report: title, subtitle lines and key figures.
 import { colors, type Page, styles } from './page.js'
 import type { Figure } from './report.js'
 import type { Typesetter } from './typesetter.js'
@@ -29,7 +29,7 @@ export function drawTitle(
   page.y += AFTER
 }
 
-/** In boxes, a few to a row. */
+/** Draws the figures as a grid of boxes. */
 export function drawSummary(page: Page, type: Typesetter, figures: readonly Figure[]): void {
   const inRow = Math.min(FIGURES_IN_ROW, Math.max(figures.length, 1))
   const width = (page.width - GAP * (inRow - 1)) / inRow

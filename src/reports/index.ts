@@ -1,4 +1,4 @@
-// Makes CSV and PDF of plain data.
+// Renders plain data as CSV or PDF.
 export { BYTE_ORDER_MARK, type CsvCell, csvText } from './csv.js'
 export { FONT_PACKAGES } from './fonts.js'
 export { makePdf, type PdfOutcome } from './pdf.js'

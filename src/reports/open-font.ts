@@ -1,7 +1,7 @@
-// A font file as fontkit reads it, which only the thread that makes a PDF loads.
+// Opens a font file with fontkit, which only the PDF worker loads.
 import { type Font, type FontCollection, openSync } from 'fontkit'
 
-/** Of a file with many faces the one for simplified Chinese, else the first. @throws Error when it is no font */
+/** From a collection, picks the Simplified Chinese face or else the first. @throws if the file is not a font */
 export function openFont(path: string): Font {
   const opened: Font | FontCollection = openSync(path)
   if (opened.type !== 'TTC' && opened.type !== 'DFont') return opened as Font

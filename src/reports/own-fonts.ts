@@ -1,16 +1,17 @@
-// The fonts that come with the program, for what PDF's own ones lack: in files of some hundred characters, of which few are opened.
+// Bundled fonts for characters that the standard PDF fonts lack. They are split into files of a few hundred characters,
+// and only the files needed are opened.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 
-/** Greek, Cyrillic and all Latin; Chinese, and much of what Japanese is written in. */
+/** The first covers Greek, Cyrillic and all of Latin; the second, Chinese and much of Japanese. */
 const families = ['source-sans-3', 'noto-sans-sc'] as const
 
 type Piece = { readonly path: string; readonly ranges: readonly (readonly [number, number])[] }
 
 let pieces: readonly Piece[] | null = null
 
-/** Files that have that character, the best first. */
+/** Font files that have the character, in order of preference. */
 export function ownFontsWith(code: number): readonly string[] {
   pieces ??= families.flatMap(piecesOf)
   const has = ({ ranges }: Piece) => ranges.some(([first, last]) => first <= code && code <= last)

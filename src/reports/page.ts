@@ -1,8 +1,8 @@
-// The paper: its margins, where the next thing goes, and colours.
+// Page margins, the layout cursor, colours and text styles.
 import type { Style } from './typesetter.js'
 
 export const MARGIN = 40
-/** Kept free at the foot for the page's number. */
+/** Footer height, reserved for the page number. */
 export const FOOT = 28
 
 export const colors = {
@@ -30,7 +30,7 @@ export const styles = {
   note: { size: 8, weight: 'regular', color: colors.ink },
 } as const satisfies { readonly [name: string]: Style }
 
-/** How full is too full: as the alerts have it. */
+/** The colour for a utilization, using the same thresholds as alerts. */
 export function colorOf(percent: number): string {
   if (percent >= 95) return '#b3261e'
   if (percent >= 90) return '#d9622b'
@@ -39,7 +39,7 @@ export function colorOf(percent: number): string {
 }
 
 export class Page {
-  /** Where the next thing begins. */
+  /** Top of the next element. */
   y = MARGIN
 
   constructor(readonly document: PDFKit.PDFDocument) {}
@@ -69,7 +69,7 @@ export class Page {
     this.y = MARGIN
   }
 
-  /** On the next page where there is no room left on this one. */
+  /** Starts a new page if `height` does not fit on this one. */
   need(height: number): void {
     if (!this.fits(height)) this.next()
   }

@@ -1,9 +1,9 @@
-// What a PDF's thread and whoever ordered it say to one another.
+// Messages between the PDF worker and the main thread.
 import type { ReportDocument, Row } from './report.js'
 
 export type PdfWork = {
   readonly document: ReportDocument
-  /** The font that is configured; null: none. */
+  /** The configured font, if any. */
   readonly fontPath: string | null
 }
 
@@ -12,9 +12,9 @@ export type ToPdfWorker =
   | { readonly type: 'end' }
 
 export type FromPdfWorker =
-  /** To rows: the next may come. */
+  /** Acknowledges `rows`; the next batch may be sent. */
   | { readonly type: 'laid-out' }
   | { readonly type: 'piece'; readonly bytes: Uint8Array }
   | { readonly type: 'font-unreadable'; readonly why: string }
-  /** The last; `lost`: characters that no font had. */
+  /** The final message. `lost` counts the characters that no font covers. */
   | { readonly type: 'done'; readonly lost: number }

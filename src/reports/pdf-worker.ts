@@ -1,9 +1,9 @@
-// The thread in which one report becomes a PDF: laying out thousands of rows takes seconds, and the process has heartbeats to send.
+// The worker thread that renders one PDF. Laying out thousands of rows takes seconds and would block heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
 import { Composer } from './compose.js'
 import type { FromPdfWorker, PdfWork, ToPdfWorker } from './pdf-messages.js'
 
-function tell(message: FromPdfWorker, transferred: ArrayBuffer[] = []): void {
+function post(message: FromPdfWorker, transferred: ArrayBuffer[] = []): void {
   parentPort?.postMessage(message, transferred)
 }
 
@@ -11,19 +11,19 @@ const composer = new Composer(
   workerData as PdfWork,
   piece => {
     const bytes = Uint8Array.from(piece)
-    tell({ type: 'piece', bytes }, [bytes.buffer])
+    post({ type: 'piece', bytes }, [bytes.buffer])
   },
-  why => tell({ type: 'font-unreadable', why }),
+  why => post({ type: 'font-unreadable', why }),
 )
 
 parentPort?.on('message', (message: ToPdfWorker) => {
   if (message.type === 'rows') {
     composer.add(message.rows)
-    tell({ type: 'laid-out' })
+    post({ type: 'laid-out' })
     return
   }
   composer.end(lost => {
-    tell({ type: 'done', lost })
+    post({ type: 'done', lost })
     parentPort?.close()
   })
 })

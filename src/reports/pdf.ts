@@ -1,28 +1,28 @@
-// A PDF as a stream of pieces, made in a thread of its own that ends with it.
+// Streams a PDF from a worker thread that is started for that one report.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred, startWorker } from '../lib/index.js'
 import type { FromPdfWorker, PdfWork, ToPdfWorker } from './pdf-messages.js'
 import type { Row } from './report.js'
 
 export type PdfOutcome = {
-  /** Characters that no font had. */
+  /** The number of characters that no font covers. */
   readonly lost: number
-  /** Why the font could not be read; null when it could, or there is none. */
+  /** Why a font could not be read; null if none failed. */
   readonly fontFailure: string | null
 }
 
 export type PdfOrder = PdfWork & {
-  /** In pieces of some hundreds at most: each is copied in one turn. */
+  /** Batches of at most a few hundred rows, as each is copied to the worker synchronously. */
   readonly rows: AsyncIterable<readonly Row[]>
   readonly signal: AbortSignal
   readonly onDone: (outcome: PdfOutcome) => void
 }
 
 const ENTRY = new URL('./pdf-worker.js', import.meta.url)
-/** A font, and pages of ten thousand rows, need about a quarter of it. */
+/** One font and 10,000 rows need about a quarter of this. */
 const HEAP_MB_MAX = 512
 
-/** @throws what the rows throw, the signal's reason, or an Error when the thread fails */
+/** @throws whatever `rows` throws, the signal's reason, or an Error if the worker fails */
 export async function* makePdf(order: PdfOrder): AsyncGenerator<Uint8Array, void, void> {
   const { document, fontPath, rows, signal, onDone } = order
   signal.throwIfAborted()
@@ -33,9 +33,9 @@ export async function* makePdf(order: PdfOrder): AsyncGenerator<Uint8Array, void
   const abort = () => thread.fail(new Error('The report is not wanted any more.'))
   signal.addEventListener('abort', abort)
   try {
-    for await (const some of rows) {
+    for await (const batch of rows) {
       if (signal.aborted) abort()
-      await thread.layOut(some)
+      await thread.layOut(batch)
     }
     yield* thread.pieces()
     onDone(thread.outcome)
@@ -50,12 +50,12 @@ class PdfThread {
   readonly #pieces: Uint8Array[] = []
   #done = false
   #failure: Error | null = null
-  /** Whoever waits for the thread's next word. */
+  /** Resolved when the worker sends a message or fails. */
   #waiter: Deferred<void> | null = null
   #laidOut = true
 
   constructor(readonly worker: Worker) {
-    worker.on('message', (message: FromPdfWorker) => this.#hear(message))
+    worker.on('message', (message: FromPdfWorker) => this.#onMessage(message))
     worker.on('error', error => this.fail(error))
     worker.on('exit', () => {
       if (!this.#done) this.fail(new Error('The thread that makes the PDF ended too early.'))
@@ -69,25 +69,25 @@ class PdfThread {
 
   async layOut(rows: readonly Row[]): Promise<void> {
     this.#laidOut = false
-    this.#tell({ type: 'rows', rows })
-    while (!this.#laidOut) await this.#word()
+    this.#post({ type: 'rows', rows })
+    while (!this.#laidOut) await this.#nextMessage()
   }
 
   async *pieces(): AsyncGenerator<Uint8Array, void, void> {
-    this.#tell({ type: 'end' })
+    this.#post({ type: 'end' })
     for (;;) {
       const piece = this.#pieces.shift()
       if (piece !== undefined) yield piece
       else if (this.#done) return
-      else await this.#word()
+      else await this.#nextMessage()
     }
   }
 
-  #tell(message: ToPdfWorker): void {
+  #post(message: ToPdfWorker): void {
     this.worker.postMessage(message)
   }
 
-  async #word(): Promise<void> {
+  async #nextMessage(): Promise<void> {
     this.#waiter = deferred<void>()
     if (this.#failure === null) await this.#waiter.promise
     if (this.#failure !== null) throw this.#failure
@@ -98,7 +98,7 @@ class PdfThread {
     this.#waiter = null
   }
 
-  #hear(message: FromPdfWorker): void {
+  #onMessage(message: FromPdfWorker): void {
     switch (message.type) {
       case 'laid-out':
         this.#laidOut = true

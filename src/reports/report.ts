@@ -1,11 +1,11 @@
-// A report as data: what stands on its pages, in the words of whoever asked for it. It knows nothing of networks.
+// A report's content as plain data. The caller supplies all text; nothing here is specific to networks.
 
 export type Figure = { readonly label: string; readonly value: string }
 
-/** A horizontal bar; its colour tells how full that is. */
+/** A horizontal bar, coloured by its percentage. */
 export type Bar = { readonly label: string; readonly percent: number; readonly figures: string }
 
-/** Two counts of one day. */
+/** A pair of counts for one day. */
 export type DayColumn = { readonly label: string; readonly counts: readonly [number, number] }
 
 export type Chart =
@@ -13,32 +13,32 @@ export type Chart =
   | {
       readonly kind: 'days'
       readonly title: string
-      /** Of the two counts. */
+      /** Labels for the two counts. */
       readonly legend: readonly [string, string]
       readonly days: readonly DayColumn[]
     }
 
 export type Column = {
   readonly heading: string
-  /** Its share of the width. */
+  /** Relative width. */
   readonly weight: number
   readonly align: 'left' | 'right'
 }
 
 export type ReportDocument = {
   readonly title: string
-  /** Beneath the title: when it was made, what it is about. */
+  /** Lines below the title, such as the date and subject. */
   readonly lines: readonly string[]
   readonly summary: readonly Figure[]
   readonly charts: readonly Chart[]
   readonly tableTitle: string
   readonly columns: readonly Column[]
-  /** Instead of rows, where there are none. */
+  /** Shown if the table has no rows. */
   readonly emptyText: string
   readonly landscape: boolean
-  /** Beneath the table: that rows were left out. */
+  /** Notes below the table, e.g. that rows were omitted. */
   readonly notes: readonly string[]
-  /** Said when characters had to be replaced by question marks. */
+  /** Shown if characters had to be replaced with question marks. */
   readonly lostText: string
   /** Milliseconds since 1970. */
   readonly madeMs: number

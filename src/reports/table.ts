@@ -1,13 +1,12 @@
-// A table over as many pages as it needs, its headings on each.
+// A multi-page table that repeats its header on each page.
 import { colors, type Page, styles } from './page.js'
 import type { Column, Row } from './report.js'
 import type { Style, Typesetter } from './typesetter.js'
 
 const PADDING = 4
 const LINE_HEIGHT = 9.5
-/** Above and beneath the lines of a row. */
-const AIR = 3.5
-/** Longer texts are cut: whoever needs all of it takes CSV. */
+const PADDING_Y = 3.5
+/** Longer text is truncated; the CSV export has it in full. */
 const CELL_LINES_MAX = 3
 
 type Placed = Column & { readonly x: number; readonly width: number }
@@ -22,7 +21,7 @@ export class Table {
     columns: readonly Column[],
   ) {
     this.#columns = placed(columns, page)
-    page.need(3 * (LINE_HEIGHT + 2 * AIR))
+    page.need(3 * (LINE_HEIGHT + 2 * PADDING_Y))
     this.#drawHeadings()
   }
 
@@ -68,7 +67,7 @@ export class Table {
   #draw(cells: readonly (readonly string[])[], style: Style): void {
     this.#columns.forEach(({ x, width, align }, index) => {
       for (const [line, text] of cells[index]?.entries() ?? []) {
-        const baseline = this.page.y + AIR + LINE_HEIGHT * (line + 1) - 2.5
+        const baseline = this.page.y + PADDING_Y + LINE_HEIGHT * (line + 1) - 2.5
         if (align === 'left') this.type.draw(text, { x, baseline }, style)
         else this.type.drawRight(text, { x: x + width, baseline }, style)
       }
@@ -78,7 +77,7 @@ export class Table {
 
 function heightOf(cells: readonly (readonly string[])[]): number {
   const lines = cells.reduce((most, { length }) => Math.max(most, length), 1)
-  return lines * LINE_HEIGHT + 2 * AIR
+  return lines * LINE_HEIGHT + 2 * PADDING_Y
 }
 
 function placed(columns: readonly Column[], page: Page): Placed[] {

@@ -1,4 +1,4 @@
-// Text on a page: each character in a font that has it, lines that fit a width, and no more of them than there is room for.
+// Draws text, with per-character font fallback, line wrapping and truncation.
 import type { Faces, Weight } from './faces.js'
 
 type Run = { readonly face: string; readonly text: string }
@@ -6,20 +6,20 @@ export type Place = { readonly x: number; readonly baseline: number }
 export type Style = { readonly size: number; readonly weight: Weight; readonly color: string }
 
 const ELLIPSIS = '…'
-/** What PDF's own fonts have beside Latin-1 (WinAnsiEncoding), of what people type. */
+/** Common characters beyond Latin-1 that the standard PDF fonts have (WinAnsiEncoding). */
 const alsoLatin = new Set('–—‘’‚“”„†‡•…‰‹›€™ŒœŠšŽžŸƒˆ˜')
-/** After these a line may be broken without a loss. */
+/** Preferred line break points. */
 const breakAfter = new Set(' -/,;:._')
-/** A break is looked for in the last part of a line; before that the line is cut where it ends. */
+/** Break points count only past this fraction of the line. If there is none, the line breaks mid-word. */
 const BREAK_FROM = 0.5
 const REPLACEMENT = '?'
 
 export class Typesetter {
-  /** Characters that no font at hand has; they are shown as question marks. */
+  /** Counts the characters that no font covers, which are drawn as question marks. */
   lost = 0
   readonly #widths = new Map<string, number>()
 
-  /** @param faces for what PDF's own fonts lack */
+  /** @param faces fallbacks for characters that the standard PDF fonts lack */
   constructor(
     readonly document: PDFKit.PDFDocument,
     readonly faces: Faces,
@@ -31,12 +31,12 @@ export class Typesetter {
     return ems * size
   }
 
-  /** One line; what is beyond `width` is left out. */
+  /** Draws a single line, without wrapping. */
   draw(text: string, { x, baseline }: Place, style: Style): void {
     let at = x
     this.document.fillColor(style.color)
     for (const run of this.#runs(text, style.weight)) {
-      // Both for each run: to measure a character sets them, too.
+      // Set font and size for every run, because measuring a character changes both.
       this.document.font(run.face).fontSize(style.size)
       this.document.text(run.text, at, baseline, { lineBreak: false, baseline: 'alphabetic' })
       at += this.width(run.text, style)
@@ -47,7 +47,7 @@ export class Typesetter {
     this.draw(text, { x: x - this.width(text, style), baseline }, style)
   }
 
-  /** The text in at most `linesMax` lines of at most that width; when it needs more, the last one says so. */
+  /** Wraps the text to `width`. Text beyond `linesMax` lines is replaced with an ellipsis. */
   lines(text: string, style: Style, { width, linesMax }: { width: number; linesMax: number }) {
     const lines: string[] = []
     let rest = [...text.normalize('NFC').trim()]
@@ -65,7 +65,7 @@ export class Typesetter {
     return lines
   }
 
-  /** How many characters of it make a line. */
+  /** How many characters go on the next line. */
   #fitting(characters: readonly string[], style: Style, width: number): number {
     const most = this.#cut(characters, style, width)
     if (most === characters.length) return most
@@ -74,7 +74,7 @@ export class Typesetter {
     return most
   }
 
-  /** At least one, or a line would never end. */
+  /** How many characters fit in `width`; at least one, so that wrapping terminates. */
   #cut(characters: readonly string[], { size, weight }: Style, width: number): number {
     let taken = 0
     for (let at = 0; at < characters.length; at++) {
@@ -105,7 +105,7 @@ export class Typesetter {
     return face === null ? { face: latin, shown: REPLACEMENT } : { face, shown: character }
   }
 
-  /** Its width where the size is 1. */
+  /** The character's width in ems. */
   #em(character: string, weight: Weight): number {
     const key = weight === 'bold' ? `${character}b` : character
     const known = this.#widths.get(key)

@@ -1,4 +1,4 @@
-// Makes a piece of a variable web font (WOFF2) usable in a PDF: fontkit can read its outlines, but not write them.
+// Makes a subset of a variable web font (WOFF2) embeddable in a PDF. fontkit reads its outlines but cannot write them.
 import { type Font, openSync } from 'fontkit'
 
 type Command = { readonly command: string; readonly args: readonly number[] }
@@ -7,7 +7,7 @@ type Glyph = {
   readonly advanceWidth: number
   _getMetrics(): { readonly leftBearing: number }
 }
-/** What fontkit gathers of a subset while it writes one. */
+/** fontkit's internal state while it encodes a subset. */
 type Subset = {
   readonly font: { getGlyph(id: number): Glyph }
   readonly glyf: Uint8Array[]
@@ -16,7 +16,7 @@ type Subset = {
   offset: number
   _addGlyph(id: number): number
 }
-/** As fontkit keeps what it has read. */
+/** fontkit's internal representation of decoded outlines. */
 type OutlinePoint = { x: number; y: number; copy(): OutlinePoint }
 type Outline = {
   readonly points?: readonly OutlinePoint[]
@@ -31,24 +31,24 @@ type Variable = Omit<Font, 'createSubset'> & {
   }
 }
 
-/** @param weight 400 is regular, 700 bold @throws Error when it is no font */
+/** @param weight 400 is regular, 700 bold @throws if the file is not a font */
 export function openWebFont(path: string, weight: number): Font {
   const font = openSync(path) as unknown as Variable
-  // fontkit fails when there is a weight while it reads the outlines.
+  // fontkit fails if a weight is set while it decodes the outlines.
   Object.defineProperty(font, '_variationProcessor', { value: null, configurable: true })
-  // Asks for every character first: otherwise glyphs made of others do not know theirs.
+  // Look up every character first; otherwise composite glyphs leave some glyphs without their code points.
   for (const code of font.characterSet) font.glyphForCodePoint(code)
   font.getGlyph(0)
   Reflect.deleteProperty(font, '_variationProcessor')
   setWeight(font, weight)
-  // The document takes fonts of one name for one font.
+  // PDFKit treats fonts with the same name as the same font.
   Object.defineProperty(font, 'postscriptName', { value: `${font.postscriptName}-${weight}` })
   const createSubset = font.createSubset.bind(font)
   font.createSubset = () => Object.assign(createSubset(), { _addGlyph: addGlyph })
   return font as unknown as Font
 }
 
-/** Moves the points of all outlines, which fontkit leaves at the thinnest weight in this kind of file. */
+/** Applies the weight to all outlines. For WOFF2, fontkit leaves them at the thinnest weight. */
 function setWeight(font: Variable, weight: number): void {
   font.variationCoords = [weight]
   const outlines = font._transformedGlyphs
@@ -57,7 +57,7 @@ function setWeight(font: Variable, weight: number): void {
   const at = (x: number, y: number) => Object.assign(point.copy(), { x, y, endContour: true })
   for (const [id, { points, components }] of outlines.entries()) {
     const moved = points ?? components?.map(({ dx, dy }) => at(dx, dy)) ?? []
-    // Four more stand for its margins.
+    // TrueType's four phantom points, which represent the side bearings.
     const margins = Array.from({ length: 4 }, () => at(0, 0))
     font._variationProcessor.transformPoints(id, [...moved, ...margins])
     components?.forEach((component, n) => {
@@ -70,7 +70,7 @@ function addGlyph(this: Subset, id: number): number {
   const glyph = this.font.getGlyph(id)
   const outline = encodeOutline(glyph.path.commands)
   this.glyf.push(outline)
-  // Offsets of four bytes: with two a hundred Chinese characters would be too many.
+  // Use 32-bit offsets; a hundred Chinese characters would overflow 16-bit ones.
   this.loca.version = 1
   this.loca.offsets.push(this.offset)
   this.hmtx.metrics.push({
@@ -87,7 +87,7 @@ const HEADER_BYTES = 10
 const POINT_BYTES = 5
 const ON_CURVE = 1
 
-/** As TrueType's `glyf` table has a simple glyph, each coordinate in two bytes. */
+/** Encodes a simple glyph for TrueType's `glyf` table, with two bytes per coordinate. */
 function encodeOutline(commands: readonly Command[]): Uint8Array {
   const contours = contoursOf(commands)
   const points = contours.flat()
@@ -120,15 +120,15 @@ function contoursOf(commands: readonly Command[]): readonly (readonly Point[])[]
     const contour = contours.at(-1)
     for (let n = 0; n + 1 < args.length; n += 2) {
       const [x, y] = [Math.round(args[n] ?? 0), Math.round(args[n + 1] ?? 0)]
-      // Of a curve the last point lies on it, and those before it beside it.
+      // Only a segment's last point is on the curve; the others are control points.
       contour?.push({ x, y, isOn: n + 2 === args.length })
     }
   }
-  return contours.map(withoutReturn).filter(({ length }) => length > 0)
+  return contours.map(withoutClosingPoint).filter(({ length }) => length > 0)
 }
 
-/** A contour closes by itself. */
-function withoutReturn(contour: Point[]): Point[] {
+/** Drops a last point that repeats the first, as contours are closed implicitly. */
+function withoutClosingPoint(contour: Point[]): Point[] {
   const [first, last] = [contour[0], contour.at(-1)]
   const returns =
     contour.length > 1 && last?.isOn === true && last.x === first?.x && last.y === first.y
