@@ -26,7 +26,7 @@ export class AlertPages {
     this.#resolvedCount = alerts.counted('INDEXED BY alerts_by_end WHERE resolved_ms > -1')
   }
 
-  /** By ids below `afterId`; 0: from the newest on. */
+  /** Returns ids below `afterId`; 0 starts from the newest. */
   newestFirst({ open }: { readonly open: boolean }, { afterId, limit }: PageRequest): Alert[] {
     const select = open ? this.#newestOpen : this.#newest
     return select.all(afterId === 0 ? Number.MAX_SAFE_INTEGER : afterId, limit)
@@ -40,7 +40,7 @@ export class AlertPages {
     return this.#toMail.all(limit)
   }
 
-  /** Counts them by an index, some 50 ns for each. */
+  /** Scans an index, at about 50 ns per alert. */
   count({ open }: { readonly open: boolean }): number {
     const openCount = this.#openCount()
     return open ? openCount : openCount + this.#resolvedCount()

@@ -7,7 +7,7 @@ import { decodeRequest } from './codec/request-codec.js'
 import type { SqliteRows } from './rows.js'
 import type { AppliedRequest } from './types.js'
 
-/** @returns what was decided, in log order. @throws when an entry cannot be read or the ledger finds a bug. */
+/** @returns the outcomes in log order @throws if an entry cannot be decoded or the ledger detects a bug */
 export function applyEntries(
   entries: readonly ApplyEntry[],
   { rows, ledger }: { readonly rows: SqliteRows; readonly ledger: Ledger },

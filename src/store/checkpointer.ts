@@ -1,4 +1,4 @@
-// Writes applied entries durably and keeps the write-ahead log short, by regular checkpoints in the worker.
+// Runs periodic checkpoints in the worker, to make applied entries durable and keep the write-ahead log short.
 import { stat } from 'node:fs/promises'
 import type { Clock, Index, Log } from '../raft/index.js'
 import { syncLater } from './layout.js'
@@ -26,7 +26,7 @@ export type CheckpointerDependencies = {
   readonly clock: Clock
   readonly log: Log
   readonly appliedIndex: () => Index
-  /** A checkpoint failed: the disk is not to be trusted, and nothing is tried again. */
+  /** Called when a checkpoint fails. The disk can no longer be trusted, so there is no retry. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -53,7 +53,7 @@ export class Checkpointer {
     return this.#durableIndex
   }
 
-  /** A checkpoint now, or the one under way. Never rejects: failures go to `onFailure`. */
+  /** Starts a checkpoint, or joins the running one. Never rejects: failures go to `onFailure`. */
   run(): Promise<void> {
     return this.#runAlone(() => this.#checkpoint())
   }
@@ -67,7 +67,7 @@ export class Checkpointer {
     return this.#running
   }
 
-  /** Waits for the checkpoint under way; none comes after it. */
+  /** Stops scheduling checkpoints and waits for the running one. */
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#cancel()
@@ -99,8 +99,8 @@ export class Checkpointer {
     slots.hold()
     if (slots.active > 0) return
     await this.#ask(false)
-    // Little is left now, so commits wait only briefly. The worker needs moments without a transaction to get the
-    // write lock.
+    // Little is left to copy, so commits block only briefly. Commit eagerly, as the worker can take the write lock only
+    // between transactions.
     const { transaction } = this.#dependencies
     transaction.isEager = true
     const { didReset } = await this.#ask(true).finally(() => {

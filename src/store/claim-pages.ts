@@ -1,11 +1,11 @@
-// Allocations that deserve attention: ending soon, or in conflict. Those of a deleted network count as released,
-// though their rows still exist.
+// Pages through allocations that expire soon or are in conflict. Those in a deleted network count as released, though
+// their rows still exist.
 import type { Allocation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from './tables/allocation-row.js'
 
-/** Two versions: one for when no deletion is under way, and one that leaves out what deletions hide. */
+/** `all` is used when no deletion is pending; `notDeleted` filters out deleted networks. */
 type Selects<Parameters extends unknown[]> = Readonly<
   Record<'all' | 'notDeleted', Statement<Parameters, AllocationRaw>>
 >

@@ -1,4 +1,4 @@
-// Work on a state file beside its main connection: the worker, its scans and checkpoints.
+// Background work on a state file: the worker thread, scans and checkpoints.
 import type { Clock, Index, Log } from '../raft/index.js'
 import { Checkpointer } from './checkpointer.js'
 import { FileScans } from './scan/file-scans.js'
@@ -8,16 +8,16 @@ import type { Transaction } from './transaction.js'
 import type { OpenStoreOptions } from './types.js'
 
 const CHECKPOINT_MS = 1000
-/** Large, because commits wait for two fsyncs at each reset: once in several seconds at full load. */
+/** Large, because each reset blocks commits for two fsyncs. At full load that happens every few seconds. */
 const WAL_BYTES_MAX = 128 << 20
-/** A node that writes little does without the worker for long, and saves its 20 MB. */
+/** Lets a node with few writes put off starting the worker, which saves 20 MB. */
 const SMALL_WAL_BYTES = 8 << 20
 const PAGE_BYTES = 4096
 /** Far above what a scan of the largest state takes. */
 const SCAN_MS_MAX = 600_000
-/** A hash reads everything. */
+/** Hashing reads the entire state. */
 const HASH_MS_MAX = 120_000
-/** Scans at once: each is a connection with a cache. */
+/** Maximum concurrent scans; each has its own connection and cache. */
 const SCANS_ACTIVE_MAX = 4
 const SCANS_WAITING_MAX = 64
 const SCAN_CACHE_BYTES = 2 << 20
@@ -37,7 +37,7 @@ export class FileBackground {
   readonly #worker: StateWorker
   readonly #checkpointer: Checkpointer
 
-  /** To be made when everything applied is durable, as it is after opening. */
+  /** All applied entries must be durable at this point, as they are right after opening. */
   constructor(
     databasePath: string,
     options: OpenStoreOptions,
@@ -80,8 +80,8 @@ export class FileBackground {
   }
 
   /**
-   * Runs something that reads the file from another thread. It counts as a scan, as the write-ahead log cannot be
-   * reset meanwhile. @throws ScanError, or the signal's reason
+   * Runs work that reads the file from another thread. It takes a scan slot, since it blocks WAL resets.
+   * @throws ScanError, or the signal's reason
    */
   whileReading<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
     return this.#reading(this.#slots.take(signal), work)
@@ -102,7 +102,7 @@ export class FileBackground {
     }
   }
 
-  /** No more checkpoints; resolves when the last scan has ended, which takes no longer than a scan may. */
+  /** Stops checkpoints and waits for the remaining scans, which the scan timeout bounds. */
   async drain(): Promise<void> {
     await this.#checkpointer.stop()
     this.#slots.resume()

@@ -1,4 +1,4 @@
-// The search index is being made; the caller may try again.
+// The search index is still being built; the caller may retry.
 export class FinderBusyError extends Error {
   override readonly name = 'FinderBusyError'
 

@@ -1,5 +1,5 @@
-// All claims, for the ledger of a node that starts. SQLite packs each page into one row, column by column: handing
-// over a million rows with two blobs each takes several times as long.
+// Loads all claims into the ledger at startup. SQLite aggregates each page into one columnar row, because returning a
+// million rows with two blobs each takes several times as long.
 import {
   ADDRESS_BYTES,
   addressAt,
@@ -26,7 +26,7 @@ type Other = readonly [
 
 const PLAIN: Other = [0, null, 0, 0, []]
 
-/** In (network, address) order; claims of one network never overlap, so that pair names a row. */
+/** Pages by (network, address), which is unique because claims in a network never overlap. */
 export function* readClaims(db: Database): Generator<Claim> {
   const nextNetwork = db
     .prepare<[number], number | null>('SELECT min(network_id) FROM claims WHERE network_id > ?')

@@ -1,4 +1,4 @@
-// What a ledger loads when the node opens, read from a file at rest. Claims stream a page at a time.
+// Reads the ledger's initial data at startup, while nothing writes to the file. Claims are streamed in pages.
 import {
   addressBits,
   bytesToAddress,
@@ -48,7 +48,7 @@ export function readImage(db: Database): LedgerImage {
   }
 }
 
-/** By their key. */
+/** In key order. */
 export function readAll<Value>(db: Database, kind: StoredTable<Value, unknown>): Value[] {
   return new RecordReader(db, kind).all()
 }
@@ -71,7 +71,7 @@ function readCatalogue(db: Database): CatalogueImage {
   }
 }
 
-/** In (pool, value) order; a number is taken once in a pool, so that pair names a row. */
+/** Pages by (pool, value), which is unique because a pool allocates each number once. */
 function* readNumberClaims(db: Database): Generator<NumberKey> {
   const select = db
     .prepare<[number, number, number], NumberKeyRaw>(
@@ -90,7 +90,7 @@ function* readNumberClaims(db: Database): Generator<NumberKey> {
   }
 }
 
-/** Active ones that lie in a network, in id order. */
+/** Active reservations that are inside a network, in id order. */
 function* readReservations(db: Database): Generator<ReservationKey> {
   const select = db
     .prepare<[number, number], ReservationKeyRaw>(
@@ -112,8 +112,8 @@ function* readReservations(db: Database): Generator<ReservationKey> {
 }
 
 /**
- * No index has this order, as it would cost every release a write. Only pools that prefer blocks unused for longest
- * need it, once, when the node starts.
+ * This order has no index, as that would add a write to every release. It is needed only at startup, by pools that
+ * prefer the least recently used block.
  */
 function* readEndedClaims(
   db: Database,

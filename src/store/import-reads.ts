@@ -1,4 +1,4 @@
-// Imports by their id, and those that are under way.
+// Reads imports and their parts.
 import { type Import, type ImportPart, partId } from '../ledger/index.js'
 import type { Database } from './open.js'
 import { SqliteImportRows } from './tables/import-rows.js'
@@ -6,9 +6,9 @@ import { SqliteImportRows } from './tables/import-rows.js'
 export interface ImportReads {
   import(uid: string): Import | null
   part(uid: string, part: number): ImportPart | null
-  /** Of its parts in their order, as stored. */
+  /** Each part's stored `ImportNews` JSON (the rows that did not go as planned), in part order. */
   news(uid: string): readonly string[]
-  /** Those that the leader goes on with, at most `limit`. */
+  /** Up to `limit` imports that the leader is applying or undoing. */
   underWay(limit: number): readonly Import[]
   /** All, newest first. */
   newest(): readonly Import[]

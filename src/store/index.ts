@@ -1,4 +1,4 @@
-// The state in SQLite, and all that can be read from it.
+// The replicated state in SQLite, and its read APIs.
 export type { CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'

@@ -1,4 +1,4 @@
-// Jobs by their id, and those that are under way.
+// Reads jobs by id, and lists unfinished ones.
 import type { TagJob } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { JobReads } from './reads.js'

@@ -1,6 +1,6 @@
-// Where the state lies: `<directory>/CURRENT` names `state/<index>-<term>`, and the database is `state.db` in there.
-// A database file is never renamed over another (a leftover write-ahead log would bring old rows back): a snapshot is
-// installed as a folder of its own, by replacing CURRENT.
+// On-disk layout: `<directory>/CURRENT` points to `state/<index>-<term>`, which contains `state.db`. A snapshot is
+// installed in a new folder by replacing CURRENT. A database is never renamed over another, because a leftover
+// write-ahead log would bring back old rows.
 import {
   closeSync,
   existsSync,
@@ -16,12 +16,12 @@ import { dirname, join } from 'node:path'
 const POINTER_FILE = 'CURRENT'
 const STATES_FOLDER = 'state'
 const DATABASE_FILE = 'state.db'
-/** Beside the state: it is part of no snapshot, backup or hash. */
+/** Separate from the state, and not part of any snapshot, backup or hash. */
 const FINDER_FILE = 'finder.db'
 const FRESH_STATE = `${STATES_FOLDER}/0-0`
 const STATE_NAME = /^state\/\d+-\d+$/
 
-/** Path of the state database that CURRENT names; null in a directory that holds no state yet. @throws on damage. */
+/** The database that CURRENT points to; null if there is no state yet. @throws if the directory is damaged */
 export function currentState(directory: string): string | null {
   const pointer = join(directory, POINTER_FILE)
   if (!existsSync(pointer)) {
@@ -42,16 +42,16 @@ export function currentState(directory: string): string | null {
   return path
 }
 
-/** Makes the folder of a node that has applied nothing. @returns where its database belongs. */
+/** Creates the state folder for a new node. @returns the path for its database */
 export function makeFreshState(directory: string): string {
   mkdirSync(join(directory, FRESH_STATE), { recursive: true, mode: 0o700 })
   return join(directory, FRESH_STATE, DATABASE_FILE)
 }
 
 /**
- * Points CURRENT at the folder of `databasePath`, whose database must be durable already. Whole or not at all, whenever
- * the power goes. The database may be open, so nothing here opens it: to close it again would end SQLite's locks on it.
- * @param onStep called before each step on the disk
+ * Points CURRENT at the folder of `databasePath`, atomically even on power loss. The database must already be durable.
+ * It may be open, so it is never opened here: closing it again would drop SQLite's locks.
+ * @param onStep called before each disk operation
  */
 export async function pointAt(
   directory: string,
@@ -90,7 +90,7 @@ export function statePath(directory: string, name: string): string {
   return join(directory, STATES_FOLDER, name, DATABASE_FILE)
 }
 
-/** Makes what was written to a file, or the names in a folder, durable. */
+/** Fsyncs a file or directory. */
 export function syncPath(path: string): void {
   const handle = openSync(path, 'r')
   try {

@@ -1,5 +1,5 @@
-// One open state: its connection, the ledger's memory, and its background work. An installed snapshot is another one,
-// and the store switches to it.
+// An open state: its connection, in-memory ledger and background work. Installing a snapshot opens a new one, and the
+// store switches to it.
 import { setImmediate } from 'node:timers/promises'
 import { Ledger } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
@@ -28,7 +28,7 @@ export type LiveStateDependencies = StoreDependencies & {
 export class LiveState {
   readonly reads: Reads
   readonly scans: Scans & { hashNow(): Promise<StateHash> | null }
-  /** null in memory. */
+  /** null for an in-memory state. */
   readonly background: FileBackground | null
   readonly #db: Database
   readonly #rows: SqliteRows
@@ -49,7 +49,7 @@ export class LiveState {
     this.#options = options
     this.#dependencies = dependencies
     this.#rows = new SqliteRows(db)
-    // Written with the first batch, so that changed options cannot change how a node began.
+    // Persisted with the first batch, so that changing the options later cannot alter the initial membership.
     this.#rows.state.membership ??= options.initialMembership
     this.#ledger = new Ledger(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.#ledger, state: this.#rows.state })
@@ -58,7 +58,7 @@ export class LiveState {
       beforeCommit: () => this.#rows.flush(),
       onFailure,
     })
-    // In memory a commit costs nothing, and everyone reads through the one connection.
+    // In-memory commits are free, and all readers share the one connection.
     this.#transaction.isEager = db.memory
     this.background = db.memory
       ? null
@@ -72,7 +72,7 @@ export class LiveState {
     this.scans = this.background?.scans ?? new MemoryScans(db)
   }
 
-  /** Loads the ledger's memory, in slices that let other work run. @throws a readable error */
+  /** Loads the ledger in slices, yielding to the event loop between them. @throws a readable error */
   static async open(
     db: Database,
     options: OpenStoreOptions,
@@ -95,7 +95,6 @@ export class LiveState {
     }
   }
 
-  /** Path of its file. */
   get databasePath(): string {
     return this.#db.name
   }
@@ -114,7 +113,7 @@ export class LiveState {
     return this.#rows.state.appliedIndex
   }
 
-  /** The cluster's time as of there. */
+  /** Cluster time at the last applied entry. */
   get appliedTimeMs(): number {
     return timeOf(this.#rows.state)
   }
@@ -124,7 +123,7 @@ export class LiveState {
     return { addedMs, setBackMs }
   }
 
-  /** Fingerprint of all that was applied up to there; null when it is not known any more, or not yet. */
+  /** The history hash at that index; null if it was pruned or is not applied yet. */
   historyAt(index: number): Uint8Array | null {
     return index > this.appliedIndex ? null : this.#rows.hashAt(index)
   }
@@ -133,7 +132,7 @@ export class LiveState {
     return this.#rows.session(nodeId)
   }
 
-  /** Applies the entries after the last applied one. @throws when one cannot be applied; the state must not be used then. */
+  /** Applies the next entries. @throws if one cannot be applied, after which the state must not be used */
   apply(entries: readonly ApplyEntry[]): AppliedRequest[] {
     try {
       this.#transaction.open()
@@ -146,7 +145,7 @@ export class LiveState {
     }
   }
 
-  /** Finds in this state until whoever opened it closes it. @param finderPath of its file, unless all is in memory */
+  /** Opens a finder on this state; the caller must close it. @param finderPath ignored for an in-memory state */
   openFinder(finderPath: string): StateFinder {
     const { background } = this
     const { log, clock = systemClock } = this.#dependencies
@@ -173,7 +172,7 @@ export class LiveState {
     await this.close('as-it-is')
   }
 
-  /** @param how `whole`: everything is made durable first; `as-it-is`: it failed or is not needed any more. */
+  /** @param how `whole` makes everything durable first; `as-it-is` is for a failed or obsolete state */
   close(how: 'whole' | 'as-it-is'): Promise<void> {
     this.#closed ??= this.#close(how)
     return this.#closed

@@ -1,5 +1,5 @@
-// Who has addresses in a range of a network: claims, reservations and the gateway, merged in address order. None overlaps another: of a
-// reserved CIDR it gives the parts between the addresses in it that are reserved themselves.
+// Lists the occupants of a range in a network: claims, reservations and the gateway, in address order. They never
+// overlap, because a reserved CIDR is split around the individually reserved addresses inside it.
 import {
   type AddressRange,
   gatewayOf,
@@ -18,7 +18,7 @@ export type OccupantRange = {
   readonly limit: number
 }
 
-/** Reads at most `limit` of each kind: whatever is left out comes after the page. */
+/** Reading `limit` of each kind is enough: anything omitted sorts after the page. */
 export function occupantsOf(
   network: Network,
   rows: Pick<LedgerRows, 'claimsIn' | 'reservationsIn'>,
@@ -28,7 +28,7 @@ export function occupantsOf(
   const occupants: Occupant[] = claims.map(allocation => {
     return { kind: allocation.status === 'allocated' ? 'allocation' : 'hold', allocation }
   })
-  // A reserved CIDR without a free part contains two or more reserved addresses, so this many rows always fill the page.
+  // A reserved CIDR that yields no part contains at least two reserved addresses, so this many rows fill the page.
   const reservations = rows.reservationsIn(network.id, first, last, 2 * limit + 2)
   const isCut = reservations.length === 2 * limit + 2
   const end = isCut ? (reservations.at(-1) as Reservation).first : last
@@ -41,7 +41,7 @@ export function occupantsOf(
   return occupants.sort(inAddressOrder).slice(0, limit)
 }
 
-/** The addresses that it has, in the range that was asked for. */
+/** The occupant's address range; for a reserved CIDR, only the part that was listed. */
 export function rangeOfOccupant(occupant: Occupant): AddressRange {
   switch (occupant.kind) {
     case 'gateway':
@@ -55,11 +55,11 @@ export function rangeOfOccupant(occupant: Occupant): AddressRange {
   }
 }
 
-/** @param reservations that overlap the range, a CIDR before the addresses in it */
+/** @param reservations those that overlap the range, each CIDR before the addresses inside it */
 function reservedParts(reservations: readonly Reservation[], range: AddressRange): Occupant[] {
   const parts: Occupant[] = []
   let around: Reservation | null = null
-  // Behind what was given, or is not asked for.
+  // The first address in the range that has not been emitted yet.
   let next = range.first
   const close = (before: bigint) => {
     if (around === null) return

@@ -1,4 +1,4 @@
-// Active reservations of all networks, in pages: by their ids, and the next to end first.
+// Pages through the active reservations of all networks, by id or by expiry.
 import type { Cidr, LedgerRows, Network, Reservation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'
@@ -30,12 +30,12 @@ export class OpenReservations {
   }
 }
 
-/** `network`: the most specific one at the first address; null: there is none. */
+/** `network` is the most specific network at the CIDR's first address, if any. */
 type Site = { readonly vrfId: number; readonly cidr: Cidr; readonly network: Network | null }
 
 export function isReserved(rows: LedgerRows, { vrfId, cidr, network }: Site): boolean {
   const { family, first, prefixLength } = cidr
-  // At most two have an address: a CIDR around it, and the address itself.
+  // At most two reservations cover an address: an enclosing CIDR and the address itself.
   const found =
     network === null
       ? rows.reservationsOutside({ vrfId, family, first, last: first }, 2)

@@ -1,4 +1,4 @@
-// Finds or makes the state that CURRENT names, and brings it to a known start: newest schema, nothing in the write-ahead log.
+// Opens or creates the current state, migrates it to the latest schema and empties its write-ahead log.
 import { currentState, makeFreshState, pointAt } from './layout.js'
 import { migrate } from './migrations/index.js'
 import { type Database, openDatabase, openImage } from './open.js'
@@ -8,7 +8,7 @@ import type { OpenStoreOptions } from './types.js'
 export const IN_MEMORY = ':memory:'
 const MIGRATION_CACHE_BYTES = 16 << 20
 
-/** @throws a readable error on a directory or file that is damaged, newer, or not ours. */
+/** @throws a readable error if the directory or file is damaged, from a newer version, or not ours */
 export async function openState(options: OpenStoreOptions): Promise<Database> {
   const { directory, cachePagesBytes: cacheBytes, image } = options
   if (directory !== IN_MEMORY) return openStateFile(directory, cacheBytes)
@@ -44,17 +44,17 @@ async function openStateFile(directory: string, cacheBytes: number): Promise<Dat
   }
 }
 
-/** @throws a readable error on a file that is damaged, newer, or not ours. */
+/** @throws a readable error if the file is damaged, from a newer version, or not ours */
 export function openStateAt(path: string, cacheBytes: number): Database {
   return prepare(openDatabase(path, { mode: 'write', cacheBytes }))
 }
 
-/** Brings a state that nobody uses to the newest schema. @throws as openStateAt */
+/** Migrates a state file that is not in use. @throws the same errors as `openStateAt` */
 export function migrateStateFile(path: string): void {
   openStateAt(path, MIGRATION_CACHE_BYTES).close()
 }
 
-/** The checkpoint makes durable what an earlier process committed without a sync. */
+/** The checkpoint makes a previous process's unsynced commits durable. */
 function prepare(db: Database): Database {
   try {
     migrate(db)

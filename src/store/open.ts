@@ -1,4 +1,4 @@
-// The only file that names the SQLite driver: opens a file of ours with the settings that the rest relies on.
+// Opens our databases with the settings that the store relies on. Only this file imports the SQLite driver.
 import SqliteDatabase from 'better-sqlite3'
 
 export type Database = SqliteDatabase.Database
@@ -7,22 +7,19 @@ export type Statement<
   Row = unknown,
 > = SqliteDatabase.Statement<Parameters, Row>
 
-/** "IPAM" in the file's header, so that no other program's database is taken for ours. */
+/** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
 /** How long a statement waits for a lock: the worker holds one for two fsyncs when it resets the write-ahead log. */
 const BUSY_TIMEOUT_MS = 5000
 
 export type OpenOptions = {
-  /** `create` may make the file; `write` and `read` want it there. */
+  /** `create` creates a missing file; `write` and `read` require it to exist. */
   readonly mode: 'create' | 'write' | 'read'
-  /** Memory for pages, bytes. */
+  /** Page cache size. */
   readonly cacheBytes: number
 }
 
-/**
- * @param path of the file, or `:memory:`.
- * @throws a readable error when the file is no SQLite database, or no state of ours.
- */
+/** @param path a file path or `:memory:` @throws a readable error if the file is not an SQLite database, or not ours */
 export function openDatabase(path: string, options: OpenOptions): Database {
   const db = connect(path, {
     readonly: options.mode === 'read',
@@ -39,7 +36,7 @@ export function openDatabase(path: string, options: OpenOptions): Database {
   return db
 }
 
-/** The driver's machine code is loaded with the first database: it may never have been compiled, or for another Node. */
+/** The first connection loads the native addon, which may be missing or built for another Node version. */
 function connect(path: string, options: SqliteDatabase.Options): Database {
   try {
     return new SqliteDatabase(path, options)
@@ -54,7 +51,7 @@ function connect(path: string, options: SqliteDatabase.Options): Database {
   }
 }
 
-/** A database in memory that begins as a copy of what `serialize` gave. */
+/** Opens an in-memory database from the output of `serialize`. */
 export function openImage(image: Uint8Array, cacheBytes: number): Database {
   const db = new SqliteDatabase(Buffer.from(image))
   setPragmas(db, { mode: 'write', cacheBytes })
@@ -75,7 +72,7 @@ function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {
       `${db.name} cannot have a write-ahead log (journal mode ${journal}): its file system has no shared memory. Use a local disk.`,
     )
   }
-  // A commit need not be synced: the Raft log is the truth, and is cut only below durableIndex().
+  // Commits need no fsync: the Raft log is the source of truth, and is compacted only below durableIndex().
   db.pragma('synchronous = NORMAL')
   // The worker does checkpoints: one on this connection would delay heartbeats.
   db.pragma('wal_autocheckpoint = 0')

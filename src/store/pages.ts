@@ -1,4 +1,4 @@
-// Pages of rows in id order, each found by an index. Used on the main thread a page at a time, and by scans.
+// Indexed keyset pagination in id order. Used for single pages on the main thread, and by scans.
 import {
   type Allocation,
   type Network,
@@ -17,7 +17,7 @@ import { liveNumberOf, NUMBER_COLUMNS, type NumberRaw } from './tables/number-ro
 
 const statuses = [0, 1, 2]
 const KINDS = 4
-/** Of a kind that is not asked for. */
+/** Placeholder that matches no kind. */
 const NO_KIND = -1
 
 export class Pages {
@@ -111,7 +111,7 @@ export class Pages {
     return this.#pools.all(afterId, limit)
   }
 
-  /** Claims of a network that was deleted count as released, though their rows still wait for `sweep`. */
+  /** Claims in a deleted network count as released, even before `sweep` updates their rows. */
   allocations({ networkId, ended }: AllocationFilter, page: PageRequest): Allocation[] {
     const { networks: deleted } = this.#deleted()
     if (ended) {
@@ -132,7 +132,7 @@ export class Pages {
     return this.#blocks.all(networkId, afterId, limit).map(allocationOf)
   }
 
-  /** Goes over all of them. */
+  /** O(n) in the number of blocks. */
   blockCount(networkId: number): number {
     return this.#deleted().networks.has(networkId) ? 0 : (this.#blockCount.get(networkId) ?? 0)
   }
@@ -163,7 +163,7 @@ export class Pages {
     return this.#numbers.all(poolId, afterId, limit).map(liveNumberOf)
   }
 
-  /** Goes over all of them. */
+  /** O(n) in the number of claims. */
   numberCount(poolId: number): number {
     return this.#deleted().numberPools.has(poolId) ? 0 : (this.#numberCount.get(poolId) ?? 0)
   }

@@ -1,4 +1,4 @@
-// Things of one user. Bounded lists are read whole, each by an index.
+// Indexed reads of per-user data. Lists with a size limit are read in full.
 import type {
   Command,
   Crossing,
@@ -82,7 +82,7 @@ export class SqlitePersonalReads implements PersonalReads {
     return this.#notifications.byKey(id)
   }
 
-  /** Goes over all that a user has, at most a thousand: that gives the total as well. */
+  /** Scans all of the user's notifications (at most 1,000), which also gives the total. */
   notificationPage(filter: NotificationFilter, { skip, limit }: Window): Counted<Notification> {
     const rows: Notification[] = []
     let total = 0
@@ -124,7 +124,7 @@ export class SqlitePersonalReads implements PersonalReads {
   }
 }
 
-function isWanted({ readMs, ...said }: Notification, { isRead, severity }: NotificationFilter) {
+function isWanted({ readMs, ...rest }: Notification, { isRead, severity }: NotificationFilter) {
   if (isRead !== null && isRead !== (readMs !== null)) return false
-  return severity === null || severity === said.severity
+  return severity === null || severity === rest.severity
 }

@@ -1,4 +1,4 @@
-// Reads of things that belong to one user.
+// The read interface for per-user data.
 import type {
   Command,
   Crossing,
@@ -16,11 +16,11 @@ export type NotificationFilter = {
   readonly severity: NotificationSeverity | null
 }
 
-/** Things of one user. Bounded lists are complete, the newest first. */
+/** Lists with a size limit are returned in full, newest first. */
 export interface PersonalReads {
   share(id: number): Share | null
   shareByToken(token: string): Share | null
-  /** Expired ones too. */
+  /** Includes expired shares. */
   sharesOf(userId: number): readonly Share[]
   filter(id: number): SavedFilter | null
   filtersOf(userId: number): readonly SavedFilter[]
@@ -29,9 +29,9 @@ export interface PersonalReads {
   unreadCount(userId: number): number
   rule(id: number): NotificationRule | null
   rulesOf(userId: number): readonly NotificationRule[]
-  /** Those that are switched on, in id order; none of users who are gone. */
+  /** Enabled rules in id order. A deleted user's rules remain until `personal.tidy` removes them. */
   activeRules(page: PageRequest): readonly NotificationRule[]
-  /** Resources of which the rule has told. */
+  /** Resources at or above the rule's threshold that it has already reported. */
   crossingsOf(ruleId: number): readonly Crossing[]
   /** Whether `personal.tidy` would find anything. */
   tidyWaits(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean

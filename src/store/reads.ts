@@ -1,4 +1,4 @@
-// Everything that can be read from a node's state. The caller has first waited for the read level (gateway).
+// The read interface of a node's state. Callers first wait for their read consistency level in the gateway.
 import type {
   Address,
   AddressRange,
@@ -38,23 +38,23 @@ import type { WebhookReads } from './webhook-view.js'
 
 export type AllocationFilter = {
   readonly networkId: number | null
-  /** Also released and expired ones. */
+  /** Include released and expired allocations. */
   readonly ended: boolean
 }
-/** After this id, at most `limit`, in id order. */
+/** Up to `limit` rows after `afterId`, in id order. */
 export type PageRequest = { readonly afterId: number; readonly limit: number }
 
-/** A Change as it stands in the chain. */
+/** A change with its hash in the history chain. */
 export type ChangeRow = Change & { readonly hash: Uint8Array }
 export type ChangePosition = { readonly revision: number; readonly n: number }
 
 /** `oldestMs`: entry time of the oldest row; null when there is none. */
 export type Kept = { readonly count: number; readonly oldestMs: number | null }
 
-/** What has an address, or a range of them, directly in a network; `gateway`: the network itself. */
+/** Whatever occupies an address or range directly in a network. A gateway belongs to the network itself. */
 export type Occupant =
   | { readonly kind: 'allocation' | 'hold'; readonly allocation: Allocation }
-  /** `part`: the addresses of a CIDR that are meant, others in it being reserved themselves; absent: all of it. */
+  /** `part` is a stretch of a reserved CIDR between individually reserved addresses. Absent means all of it. */
   | {
       readonly kind: 'reservation'
       readonly reservation: Reservation
@@ -62,47 +62,49 @@ export type Occupant =
     }
   | { readonly kind: 'gateway'; readonly network: Network; readonly address: bigint }
 
-/** What lies around a CIDR that may or may not be a network: the one that equals it, all that contain it, those directly inside it. */
+/** The networks equal to, containing and directly inside a CIDR, which need not be a network itself. */
 export type Surroundings = {
   readonly exact: Network | null
-  /** From the largest on. */
+  /** Largest first. */
   readonly containing: readonly Network[]
-  /** In address order, at most as many as were asked for. */
+  /** In address order, up to the requested limit. */
   readonly inside: readonly Network[]
 }
 
-/** Of a network's statistics those that are in memory. */
+/** The network statistics that are available from memory. */
 export type Figures = Pick<NetworkStatistics, 'total' | 'allocated' | 'reserved' | 'available'>
 
-/** Rows to leave out, and rows to show. */
+/** Offset pagination. */
 export type Window = { readonly skip: number; readonly limit: number }
 export type Counted<Row> = { readonly rows: readonly Row[]; readonly total: number }
 
-/** A /24 or an address of 10.0.0.0/8 in the default VRF. Neither hidden nor cancelled ones. */
+/**
+ * Filters /24 and single-address reservations in the default VRF's 10.0.0.0/8. Never matches hidden or cancelled ones.
+ */
 export type ReservationFilter = {
-  /** null: of everybody. */
+  /** null matches any holder. */
   readonly holderId: number | null
   readonly status: Exclude<ReservationStatus, 'cancelled'> | null
   readonly kind: 'region' | 'host' | null
 }
 
-/** Countries, regions, and reservations of them and of hosts. */
+/** Reads countries, regions, and region and host reservations. */
 export interface RegionReads {
-  /** In id order; the default ones while nobody has edited the table. */
+  /** In id order. Returns the defaults until the table is first edited. */
   countries(): readonly Country[]
   countryOfX(x: number): Country | null
-  /** Networks with the facet, in address order, from memory: for whoever goes over them in slices. */
+  /** Networks with a region facet, in address order. From memory, and meant to be iterated in slices. */
   regions(): Iterable<Network>
   regionCount(): number
-  /** The region that contains the address of the default VRF, whatever networks lie between. */
+  /** The region that contains this default-VRF address, even if other networks are nested in between. */
   regionAt(address: Address): Network | null
-  /** From memory. null when it is no region. */
+  /** From memory; null if the network is not a region. */
   regionFigures(networkId: number): RegionFigures | null
-  /** From memory, a few milliseconds for 65,536 regions: keep it while the applied index is the same. */
+  /** From memory, but takes a few ms for 65,536 regions. Cache it until the applied index changes. */
   regionTotals(): RegionTotals
-  /** What `region.create` would give to a country now; null when it has nothing left, or there is no such country. */
+  /** The CIDR that `region.create` would assign next; null if the country is full or unknown. */
   nextRegion(country: string): Cidr | null
-  /** What `hosts.create` would give to a region now. */
+  /** The address that `hosts.create` would assign next in the region. */
   nextHost(regionId: number): Address | null
   /** Newest first. */
   commentPage(about: Pick<Comment, 'resourceType' | 'resourceId'>, window: Window): Counted<Comment>
@@ -113,18 +115,18 @@ export interface RegionReads {
 
 export interface JobReads {
   job(id: number): TagJob | null
-  /** Those that are not completed, in id order. */
+  /** Unfinished jobs in id order. */
   openJobs(limit: number): readonly TagJob[]
 }
 
-/** Rows of a plain kind of thing. */
+/** Generic reads for the tables in `plainKinds`. */
 export type PlainReads = {
   readonly [Name in keyof PlainRows]: Pick<PlainRows[Name], 'byKey' | 'all'>
 }
 
 /** Synchronous reads on indexed rows, at most a page each. */
 export interface Reads {
-  /** `reads.rows.tags.all()`; for few rows, or one. */
+  /** For single rows and small tables, e.g. `reads.rows.tags.all()`. */
   readonly rows: PlainReads
   readonly regions: RegionReads
   readonly personal: PersonalReads
@@ -137,54 +139,54 @@ export interface Reads {
   tagUses(): TagUsesView
   vrf(id: number): Vrf | null
   vrfNamed(name: string): Vrf | null
-  /** In id order; for whoever wants them all. */
+  /** All VRFs in id order. */
   vrfs(): readonly Vrf[]
   network(id: number): Network | null
   networkPage(vrfId: number, page: PageRequest): readonly Network[]
   statistics(networkId: number): NetworkStatistics | null
-  /** From memory alone, for whoever goes over all networks. */
+  /** Served entirely from memory, so cheap enough to call for every network. */
   figures(networkId: number): Figures | null
   allocation(id: number): Allocation | null
   allocationPage(filter: AllocationFilter, page: PageRequest): readonly Allocation[]
   /** The most specific network that contains the address. */
   networkAt(vrfId: number, address: Address): Network | null
   surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings
-  /** Live allocations of one address each, or of several in a row, directly in the network; from memory. */
+  /** Counts live single addresses, or runs of addresses, directly in the network. From memory. */
   claimCount(networkId: number, kind: 'address' | 'run'): number
-  /** From memory; goes over all networks below it. */
+  /** From memory; visits all of the network's descendants. */
   nesting(networkId: number): Nesting | null
-  /** All networks of the VRF in tree order (address, then the larger one first), from memory: for whoever goes over them in slices. */
+  /** The VRF's networks by address, larger first. From memory, and meant to be iterated in slices. */
   networksInTreeOrder(vrfId: number): Iterable<Network>
-  /** Utilization of the network in hundredths of a percent of its own addresses: allocated / total, 0 when total is 0. */
+  /** allocated / total of the network's own addresses, in hundredths of a percent; 0 if total is 0. */
   utilization(networkId: number): number
-  /** The network's own addresses (usable, and no child network's), from the `skip`th on, at most `limit` of them. */
+  /** A page of the network's own addresses: those that are usable and not in a child network. */
   ownAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
-  /** Of these the free ones. */
+  /** Like `ownAddresses`, but only free ones. */
   freeAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
-  /** Free ranges of usable addresses from `from` on, at most `limit`, in address order. */
+  /** Up to `limit` free ranges of usable addresses, in address order starting at `from`. */
   freeRanges(networkId: number, from: bigint, limit: number): readonly AddressRange[]
-  /** Who has addresses of first..last directly in the network, in address order, at most `limit`. */
+  /** Up to `limit` occupants of first..last directly in the network, in address order. */
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
   reservation(id: number): Reservation | null
-  /** Whether exactly that CIDR is reserved, in a network or in none. */
+  /** Whether exactly this CIDR is reserved, inside a network or not. */
   isReserved(vrfId: number, cidr: Cidr): boolean
-  /** Entry time of that revision; null when its Changes are not kept any more. */
+  /** The revision's entry time; null if its changes were pruned. */
   revisionTimeMs(revision: number): number | null
   alert(id: number): Alert | null
-  /** Newest first; the page goes by ids below `afterId` (0: from the newest on). */
+  /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
   alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[]
   alertCount(filter: { readonly open: boolean }): number
-  /** Open ones in id order. */
+  /** In id order. */
   openAlertPage(page: PageRequest): readonly Alert[]
-  /** Those whose mail waits, in id order. */
+  /** Alerts with an unsent email, in id order. */
   alertsToMail(limit: number): readonly Alert[]
-  /** Live claims of which expiresMs is at most `untilMs`, from the one after `after` on, in (expiresMs, id) order. */
+  /** Live claims that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
   endingPage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
   ): readonly Allocation[]
-  /** Active ones, as `endingPage`, or in id order. */
+  /** Active reservations, paged like `endingPage`. `activeReservations` pages them by id. */
   endingReservations(...asked: Parameters<Reads['endingPage']>): readonly Reservation[]
   activeReservations(page: PageRequest): readonly Reservation[]
   /** Live claims with former MACs in id order. */
@@ -193,17 +195,17 @@ export interface Reads {
   pool(name: string): Network | null
   /** null when the network has no pool. O(1). */
   poolFigures(networkId: number): PoolFigures | null
-  /** Networks with a pool in order of the pools' ids; the page goes by these. */
+  /** Networks that have a pool, ordered and paged by pool id. */
   poolPage(page: PageRequest): readonly Network[]
-  /** Live blocks of a pool; the page goes by blockId. */
+  /** Live blocks of a pool, paged by blockId. */
   blockPage(networkId: number, page: PageRequest): readonly Allocation[]
-  /** How many live blocks it has. O(1). */
+  /** Counts live blocks. O(1). */
   blockCount(networkId: number): number
   numberPool(name: string): NumberPool | null
   numberFigures(poolId: number): NumberFigures | null
-  /** What would be handed out now; null: nothing. */
+  /** The number that would be allocated next, or null if none is free. */
   nextNumber(poolId: number): number | null
-  /** What it could hand out, in order, at most `limit`. */
+  /** Up to `limit` available numbers, in order. */
   freeNumbers(poolId: number, limit: number): readonly number[]
   nextBlock(networkId: number, prefixLength: number): Cidr | null
   numberPoolPage(kinds: readonly NumberKind[], page: PageRequest): readonly NumberPool[]
@@ -220,19 +222,19 @@ export interface Reads {
   changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[]
   /** When the next lease or hold ends (expiresMs of live claims, heldUntilMs of held ones); null when none will. */
   nextDueMs(): number | null
-  /** How many leases, holds and reservations have an end at that time or before. */
+  /** Counts the leases, holds and reservations that end at or before that time. */
   endedCount(timeMs: number): number
-  /** What pruning goes by: how much is kept, and since when. */
+  /** Row counts and oldest timestamps, which drive pruning. */
   kept(): { readonly changes: Kept; readonly idempotency: Kept }
   /** Oldest revision whose Changes are still kept; 0 when nothing was ever pruned. */
   oldestRevision(): number
-  /** Looks at so many rows of what is over for some that `prune` may forget. */
+  /** Scans up to `limit` ended rows for any that `prune` may delete. */
   searchPast(range: PastRange, limit: number): PastSearch
-  /** Hash of the last Change: equal applied index, equal head. */
+  /** The latest change and its hash. Nodes at the same applied index have the same head. */
   chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array }
 }
 
-/** `total`: how many there are, counted up to a limit of the finder's; exact below it. */
+/** `total` is the number of matches. It is a lower bound if the finder hit its counting limit. */
 export type Found<Row> = {
   readonly rows: readonly Row[]
   readonly total: number
@@ -259,18 +261,18 @@ export const addressOrders = [
 ] as const
 export type AddressOrder = (typeof addressOrders)[number]
 
-/** Of what takes up addresses in the default VRF. Conditions are all to hold; null or empty = none. */
+/** Searches the default VRF's occupants. All conditions must match; null or empty ones are ignored. */
 export type AddressQuery = {
   readonly networkId: number | null
-  /** Without gateways, of which is said what is said of their networks. */
+  /** Exclude gateways, which would match on their network's text. */
   readonly isClaimed?: boolean
-  /** reserved: reservations and holds; allocated: all else, gateways too. */
+  /** `reserved` matches reservations and holds; `allocated` matches everything else, including gateways. */
   readonly status: 'allocated' | 'reserved' | null
-  /** Words, each of which is to be in one of `fields`, whatever the case of its letters; of addresses and MACs: their beginnings. */
+  /** Each word must occur in one of `fields`, ignoring case. Addresses and MACs match by prefix. */
   readonly text: string | null
-  /** Empty: all. */
+  /** Empty means all fields. */
   readonly fields: readonly SearchField[]
-  /** Any of them; `key` also finds `key=value`. */
+  /** Matches any of these tags; `key` also matches `key=value`. */
   readonly tags: readonly string[]
   readonly order: AddressOrder
   readonly descending: boolean
@@ -278,25 +280,25 @@ export type AddressQuery = {
   readonly limit: number
 }
 
-/** In all VRFs but the default one. */
+/** Searches all VRFs except the default one. */
 export type ElsewhereQuery = {
-  /** Words, each of which is to be in the host name, the description or a tag, or begin the address or the MAC, or end the MAC. */
+  /** Each word must occur in the hostname, description, address or a tag, or be a prefix or suffix of the MAC. */
   readonly text: string
-  /** null: in any. */
+  /** null searches all networks. */
   readonly networkId: number | null
   readonly limit: number
 }
 
-/** Of history. Times: from `fromMs` on, before `beforeMs`; null = no condition. Newest first. */
+/** Searches history, newest first. The time range is [fromMs, beforeMs); null conditions are ignored. */
 export type ChangeQuery = {
   readonly userId: number | null
   readonly actions: readonly ChangeAction[] | null
   readonly entities: readonly EntityKind[] | null
-  /** Changes of whatever covers this address, an allocation's whole life included. */
+  /** Changes to anything that covers this address, including an allocation's entire history. */
   readonly address: Address | null
-  /** Changes of addresses and blocks that begin in this network. */
+  /** Changes to addresses and blocks that start in this network. */
   readonly within?: Cidr
-  /** Where `address` and `within` lie; left out: in the default VRF. */
+  /** The VRF for `address` and `within`; the default VRF if omitted. */
   readonly vrfId?: number
   readonly fromMs: number | null
   readonly beforeMs: number | null
@@ -313,38 +315,42 @@ export type DayCount = {
   readonly released: number
 }
 
-/** `relevance`: those called `hostname`, those that begin with it, those that contain it; by address among these. */
+/** `relevance` ranks exact `hostname` matches, then prefix matches, then substrings; ties go by address. */
 export type HostOrder = 'ip_address' | 'hostname' | 'created_at' | 'relevance'
 
 /**
- * Of hosts: live allocations of addresses (runs too) in regions of the default VRF. Conditions are all to hold; null or empty = none.
+ * Searches hosts: live addresses and runs in the default VRF's regions. All conditions must match; null or empty ones
+ * are ignored.
  */
 export type HostQuery = {
-  /** In one of these, disjoint and in address order (IPv4). */
+  /** The host must be in one of these IPv4 ranges, which are disjoint and sorted. */
   readonly ranges: readonly AddressRange[]
-  /** How the address begins as text: `10.5.2` is 10.5.2.x and 10.5.20.x … */
+  /** A text prefix of the address: `10.5.2` matches 10.5.2.x, 10.5.20.x and so on. */
   readonly beginning: string | null
-  /** In the host name, whatever the case of its letters. */
+  /** Case-insensitive substring. */
   readonly hostname: string | null
-  /** Exactly, whatever the case of their letters. */
+  /** `deviceType` and `owner` match exactly, ignoring case. */
   readonly deviceType: string | null
   readonly owner: string | null
   readonly tags: readonly string[]
-  /** One of `tags` is enough. */
+  /** Match any of `tags` rather than all. */
   readonly anyTag: boolean
-  /** Allocated from `fromMs` on, before `beforeMs`. */
+  /** Allocation time, in [fromMs, beforeMs). */
   readonly fromMs: number | null
   readonly beforeMs: number | null
-  /** Only in these regions, each X · 256 + Y; hosts of those of lower rank first, whatever `order` says. Absent: in all, and of one rank. */
+  /**
+   * Limits the search to these regions (key: X · 256 + Y). Lower ranks come first, ahead of `order`. Defaults to all
+   * regions, with equal rank.
+   */
   readonly regions?: { readonly keys: Uint16Array; readonly ranks: Uint16Array }
   readonly order: HostOrder
-  /** `relevance` has one direction. */
+  /** Ignored for `relevance`. */
   readonly descending: boolean
-  /** How many there are, if that is known; null: they are counted. */
+  /** The total if already known; null to count the matches. */
   readonly total: number | null
 } & Window
 
-/** Of one region (its network's id), or of all with X from xFirst to xLast; both days included. */
+/** Selects one region by network id, or all regions with X in xFirst..xLast. The day range is inclusive. */
 export type RegionDayQuery = {
   readonly regionId: number | null
   readonly xFirst: number
@@ -353,7 +359,7 @@ export type RegionDayQuery = {
   readonly toDay: number
 }
 
-/** What began and ended on one UTC day, in regions and of regions; of claims both how many and of how many addresses. */
+/** Region and host activity on one UTC day. Claims are counted both as hosts and as addresses. */
 export type RegionDay = {
   /** Days since 1970-01-01. */
   readonly day: number
@@ -366,20 +372,21 @@ export type RegionDay = {
 }
 
 /**
- * What is found by an index of the node's own: beside the state, made from it, and never replicated. It is brought up to the
- * applied state before it answers. @throws FinderBusyError while it is being rebuilt
+ * Searches a node-local index that is derived from the state and never replicated. The index catches up with the
+ * applied state before answering.
+ * @throws FinderBusyError while it is being rebuilt
  */
 export interface Finder {
   addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>>
-  /** Allocations, holds and reservations; the first that are found, by address. */
+  /** The first matching allocations, holds and reservations, sorted by address. */
   elsewhere(query: ElsewhereQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>>
-  /** @param networkId null: of all networks of the default VRF. @returns in (day, networkId) order, of days with any. */
+  /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */
   days(
     query: { readonly networkId: number | null; readonly fromDay: number; readonly toDay: number },
     signal: AbortSignal,
   ): Promise<readonly DayCount[]>
   hosts(query: HostQuery, signal: AbortSignal): Promise<Found<Allocation>>
-  /** Days with anything, in order. */
+  /** Days with activity, in order. */
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]>
 }

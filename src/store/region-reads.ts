@@ -1,4 +1,4 @@
-// Countries and regions from memory, comments and reservations of the ipam surface a page at a time.
+// Reads countries and regions from memory, and pages through the ipam surface's comments and reservations.
 import {
   type Address,
   type Cidr,

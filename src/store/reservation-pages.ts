@@ -1,5 +1,5 @@
-// Reservations as /ipam shows them: by their UUID, and newest first over both tables, what was hidden or cancelled left out. Those of one
-// holder are found by an index; of everybody's, all are gone over.
+// Reads reservations for /ipam: by UUID, or newest first across both tables without hidden and cancelled ones. Listing
+// one holder's uses an index; listing everyone's is a full scan.
 import {
   addressToBytes,
   DEFAULT_VRF_ID,
@@ -24,14 +24,14 @@ type Named = Readonly<Record<string, number | Uint8Array>>
 
 /** 10.0.0.0/8. */
 const [TEN_FIRST, TEN_LAST] = [0x0a000000n, 0x0affffffn]
-/** An address has none. */
+/** A single address is stored without a prefix length. */
 const LENGTHS: Readonly<Record<'region' | 'host', string>> = {
   region: 'prefix_length = 24',
   host: 'prefix_length IS NULL',
 }
 const ENDED_MS = ACTIVE_FIELDS + 1
 const CANCELLED = reservationStatuses.codeOf('cancelled')
-/** NULL for the columns that only ended ones have. */
+/** NULLs for the columns that only ended reservations have. */
 const NO_END = PAST_RESERVATION_COLUMNS.slice(RESERVATION_COLUMNS.length).replaceAll(/\w+/g, 'NULL')
 
 export class ReservationPages {
@@ -51,7 +51,7 @@ export class ReservationPages {
     >
   }
 
-  /** Also an ended or hidden one. */
+  /** Also finds ended and hidden reservations. */
   byUid(uid: string): Reservation | null {
     const active = this.#activeByUid.get(uid)
     if (active !== undefined) return activeOf(active)

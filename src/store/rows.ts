@@ -200,7 +200,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#sessions.session(nodeId)
   }
 
-  /** Hash of all Changes up to that revision; null when it is not known any more. */
+  /** The history hash at that revision; null if it was pruned. */
   hashAt(revision: number): Uint8Array | null {
     return this.#changes.hashAt(revision)
   }

@@ -1,4 +1,4 @@
-// Reads on the main connection: one statement each, by an index; what the ledger keeps in memory is asked there.
+// Reads on the main thread. Each is one indexed statement or a lookup in the ledger's memory.
 import type {
   Address,
   AddressRange,
@@ -366,7 +366,7 @@ export class SqliteReads implements Reads {
     }
   }
 
-  /** A revision that was pruned in part is not kept: the oldest is the first that is whole. */
+  /** Returns the oldest complete revision; a partly pruned one does not count. */
   oldestRevision(): number {
     const { anchorPosition } = this.#state
     if (anchorPosition === 0) return 0

@@ -1,5 +1,5 @@
-// The state machine on SQLite: committed entries go through the ledger into one transaction together with the applied
-// index, a whole batch or more; reads and scans are served from the same rows. A snapshot replaces all of it at once.
+// The Raft state machine on SQLite. The ledger applies committed entries, and each transaction holds one or more whole
+// batches plus the applied index. Reads and scans use the same rows. A snapshot replaces everything atomically.
 import { existsSync } from 'node:fs'
 import { assert } from '../lib/index.js'
 import {
@@ -37,10 +37,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #listeners = new Set<AppliedListener>()
   readonly #finder: StoreFinder
   #live: LiveState
-  /** States that a snapshot has replaced, until the last scan of them has ended. */
+  /** States replaced by a snapshot, kept open until their last scan ends. */
   readonly #retiring = new Map<LiveState, Promise<void>>()
   readonly #wantedHash = new WantedHash()
-  /** Why the store must not be used any more: the ledger's memory may be ahead of the rows. */
+  /** Once set, the store is unusable, because the ledger's memory may be ahead of the rows. */
   #failure: Error | null = null
   #isClosed = false
 
@@ -60,7 +60,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
           })
   }
 
-  /** Reads what the ledger keeps in memory, in slices that let timers and sockets breathe. @throws a readable error. */
+  /** Loads the ledger in slices, so that timers and sockets keep running. @throws a readable error */
   static async open(options: OpenStoreOptions, dependencies: StoreDependencies): Promise<Store> {
     let store: Store | null = null
     const onBroken = (error: Error, state: LiveState) =>
@@ -68,7 +68,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const db = await openState(options)
     const live = await LiveState.open(db, options, { ...dependencies, onBroken })
     store = new Store(options, dependencies, live)
-    store.#followIfAsked()
+    store.#resumeIndexing()
     return store
   }
 
@@ -96,10 +96,9 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   /**
-   * Listeners are told at once. Other connections see it after the next commit, which follows soon, and before any
-   * scan or checkpoint. What a crash loses before that is still in the Raft log.
-   * @throws when an entry cannot be applied or the disk fails: nothing of the batch is left then, and the store
-   * refuses all further use.
+   * Notifies listeners immediately. Other connections see the entries after the next commit, which comes soon and
+   * before any scan or checkpoint. Anything lost in a crash before then is still in the Raft log.
+   * @throws if an entry cannot be applied or the disk fails; the batch is rolled back and the store becomes unusable
    */
   apply(entries: readonly ApplyEntry[]): void {
     this.#assertUsable()
@@ -113,7 +112,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     if (cut < fresh.length) this.apply(fresh.slice(cut))
   }
 
-  /** The state's hash at exactly that index, once it is applied; null when that was not to be had. One at a time. */
+  /** Hashes the state when exactly that index is applied; null if that was not possible. One request at a time. */
   async hashAt(index: Index): Promise<string | null> {
     this.#assertUsable()
     return this.#wantedHash.at(index, this.appliedIndex(), () => this.#live.scans.hashNow())
@@ -147,13 +146,13 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     }
   }
 
-  /** Makes what is applied durable now; resolves when `durableIndex` has followed. */
+  /** Makes applied entries durable now. Resolves once `durableIndex` has advanced. */
   async checkpoint(): Promise<void> {
     await this.#live.background?.checkpoint()
     this.#assertUsable()
   }
 
-  /** The whole state as bytes, for `image` of another store in memory. */
+  /** Serializes the whole state, for the `image` option of another in-memory store. */
   serialize(): Uint8Array {
     this.#assertUsable()
     return this.#live.serialize()
@@ -203,7 +202,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     await this.#live.close(this.#failure === null ? 'whole' : 'as-it-is')
   }
 
-  /** The disk of a state failed outside `apply`; nothing depends on one that was replaced. */
+  /** Handles a disk failure outside `apply`. Ignored for a replaced state, which nothing depends on. */
   #fail(error: Error, state: LiveState): void {
     if (this.#isClosed || this.#failure !== null || this.#retiring.has(state)) return
     this.#failure = error
@@ -235,15 +234,15 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       .catch(error => log.warn({ error: String(error) }, 'a replaced state could not be removed'))
       .finally(() => this.#retiring.delete(state))
     this.#retiring.set(state, retired)
-    this.#followIfAsked()
+    this.#resumeIndexing()
   }
 
-  /** Brings the search index up to date before anybody asks, if there is one. */
-  #followIfAsked(): void {
+  /** If a search index already exists, keeps it up to date without waiting for the first query. */
+  #resumeIndexing(): void {
     const { directory } = this.#options
     if (directory === IN_MEMORY || !existsSync(finderFile(directory))) return
     this.#finder.follow().catch(error => {
-      if (!this.#isClosed) this.#dependencies.log.warn({ error: String(error) }, 'no search index')
+      if (!this.#isClosed) this.#dependencies.log.warn({ error: String(error) }, 'indexing failed')
     })
   }
 

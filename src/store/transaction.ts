@@ -1,17 +1,17 @@
-// The main connection's write transaction. It stays open over several batches: a commit costs more than a small batch,
-// pages that many batches change are written once, and what was owed to sessions is mostly collected by then.
+// The main connection's write transaction. It spans several batches, because a commit costs more than a small batch,
+// hot pages are then written only once, and most session outcomes are acknowledged before they have to be stored.
 import type { Clock } from '../raft/index.js'
 import type { Database, Statement } from './open.js'
 
-/** A transaction is committed after this long, ms, or with so many entries in it, whichever comes first. */
+/** A transaction commits after this long or this many entries, whichever comes first. */
 const OPEN_MS_MAX = 250
 const OPEN_ENTRIES_MAX = 1024
 
 export type TransactionDependencies = {
   readonly clock: Clock
-  /** Writes what was gathered in memory. */
+  /** Flushes buffered writes. */
   readonly beforeCommit: () => void
-  /** A commit by the timer failed: the disk cannot be trusted. */
+  /** Called if a timer-driven commit fails; the disk can no longer be trusted. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -57,7 +57,7 @@ export class Transaction {
     if (this.isEager || this.#entries >= OPEN_ENTRIES_MAX) this.commit()
   }
 
-  /** From here on other connections see what was applied. @throws when the disk fails; nothing is kept then. */
+  /** Makes applied entries visible to other connections. @throws on disk failure, after rolling back */
   commit(): void {
     if (!this.#isOpen) return
     try {

@@ -6,7 +6,7 @@ import type { Scans } from './scan/scans.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
 import type { Room } from './snapshot/no-room-error.js'
 
-/** One request and its outcome; repeated requests too. */
+/** A request and its outcome. Also reported for duplicate requests. */
 export type AppliedRequest = {
   readonly session: { readonly nodeId: number; readonly start: number }
   readonly sequence: number
@@ -20,27 +20,27 @@ export type StoreOptions = {
 }
 
 export type OpenStoreOptions = StoreOptions & {
-  /** Of a node that has applied nothing yet; afterwards the state's own is taken. */
+  /** Used only if the node has applied nothing yet; after that, the stored membership wins. */
   readonly initialMembership: Membership
-  /** With `:memory:`: what `serialize` of another store gave. */
+  /** Initial content for `:memory:`, from another store's `serialize`. */
   readonly image?: Uint8Array
   /** Time between two checkpoints; default 1,000 ms. */
   readonly checkpointMs?: number
   /** The write-ahead log is restarted above this size; default 128 MiB. */
   readonly walBytesMax?: number
-  /** A scan is given up after this long; default 30,000 ms. */
+  /** Scan timeout; default 600,000 ms. */
   readonly scanMsMax?: number
 }
 
 export type StoreDependencies = {
   readonly log: Log
-  /** Default: the system's. */
+  /** Defaults to the system clock. */
   readonly clock?: Clock
-  /** Called when the disk failed outside `apply`; the store is not to be used any more. */
+  /** Called if the disk fails outside `apply`. The store must not be used afterwards. */
   readonly onFailure?: (error: Error) => void
-  /** How much is free on the disk; default: what the system says. */
+  /** Reports free disk space; defaults to asking the operating system. */
   readonly room?: Room
-  /** Called before each step on the disk of a snapshot's install, for tests that end it there. */
+  /** Called before each disk operation of a snapshot install, so tests can simulate a crash there. */
   readonly onInstallStep?: (step: InstallStep) => void
 }
 
@@ -53,13 +53,13 @@ export interface StoreView {
   appliedIndex(): number
   /** The cluster's time as of the last applied entry, ms since 1970. */
   appliedTimeMs(): number
-  /** Of the commands of that node that were applied last: its start, and the first that it may still wait for. */
+  /** The node's latest applied session: its start, and the lowest sequence number that it may still be awaiting. */
   session(nodeId: number): { readonly start: number; readonly awaitedFrom: number } | null
-  /** Called after each committed transaction with what it decided, in log order. Returns a function that unsubscribes. */
+  /** The listener gets each applied batch's outcomes, in log order. Returns an unsubscribe function. */
   onApplied(listener: (requests: readonly AppliedRequest[]) => void): () => void
   /**
-   * A copy of the whole state at one index, `leastIndex` or later, made without holding up writes. It stays until it is
-   * released. @throws NoRoomError, or what the disk says; the state itself is not touched
+   * Snapshots the state at `leastIndex` or later, without blocking writes. The copy is kept until released.
+   * @throws NoRoomError or an I/O error; the state itself is unaffected
    */
   take(leastIndex: number): Promise<SnapshotSource>
 }

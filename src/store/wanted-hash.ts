@@ -3,7 +3,7 @@ import { type Deferred, deferred } from '../lib/index.js'
 import type { Index } from '../raft/index.js'
 import type { StateHash } from './scan/state-hash.js'
 
-/** Hashes what is applied now; null when that cannot begin at once. */
+/** Hashes the current state; null if that cannot start immediately. */
 export type HashNow = () => Promise<StateHash> | null
 
 export class WantedHash {
@@ -26,7 +26,7 @@ export class WantedHash {
     return at === -1 ? entries.length : at + 1
   }
 
-  /** Call it after applying these, before the next ones. */
+  /** Call after applying the entries up to `cut`, before applying any more. */
   reached(appliedIndex: Index, hashNow: HashNow): void {
     const wanted = this.#wanted
     if (wanted === null || appliedIndex < wanted.index) return

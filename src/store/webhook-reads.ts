@@ -1,4 +1,4 @@
-// Webhooks, what waits for them and what was tried, each by an index.
+// Indexed reads of webhooks, pending deliveries and delivery attempts.
 import type { DeliveryAttempt, IdentityView, PendingDelivery, Webhook } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { ChangePosition, ChangeRow, Counted, Window } from './reads.js'
@@ -19,7 +19,7 @@ export class SqliteWebhookReads implements WebhookReads {
   readonly attemptsSince: (webhookId: number, sinceMs: number) => number
   readonly #change: Statement<[number], ChangeRaw>
 
-  /** @param identities as they are whenever it is asked */
+  /** @param identities returns the current view on each call */
   constructor(db: Database, identities: () => IdentityView) {
     const webhooks = new RecordReader(db, stored.webhooks)
     const pending = new RecordReader(db, storedLinks.pendingDeliveries)
@@ -64,7 +64,7 @@ export class SqliteWebhookReads implements WebhookReads {
     return this.#pending.all(webhookId)
   }
 
-  /** Rows that are skipped and those that are counted are gone over in the index, some 50 ns for each. */
+  /** Skipping and counting both scan the index, at about 50 ns per row. */
   attemptPage(webhookId: number, { skip, limit }: Window): Counted<DeliveryAttempt> {
     const rows = this.#attempts.all(webhookId, limit, skip)
     return { rows, total: this.attemptsSince(webhookId, 0) }

@@ -1,4 +1,4 @@
-// Verifies the chain of history: no change was edited, and none is missing.
+// Verifies the history's hash chain: no change was edited or removed.
 import type { Database } from '../open.js'
 import { changeOf, nextHash, numberOf, positionOf, revisionOf } from '../tables/change-line.js'
 import type { ChangeRaw } from '../tables/change-rows.js'
@@ -22,7 +22,7 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
       )
     }
     checkLine(row, findings)
-    // Goes on with the row's own hash, so that one edited row is one finding.
+    // Continue from the stored hash, so that one edited row produces only one finding.
     hash = row.hash
     position = row.position
     count++
@@ -42,7 +42,7 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
   return count
 }
 
-/** As people see it: revision.n. */
+/** Formats a position as `revision.n`. */
 export function nameOf(position: number): string {
   return `${revisionOf(position)}.${numberOf(position)}`
 }

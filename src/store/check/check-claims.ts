@@ -1,5 +1,5 @@
-// Verifies allocations in one walk through each address space: no two live ones overlap, and each lies in its most
-// specific network and is usable there. Those of a deleted network count as released.
+// Verifies allocations in one pass per address space: live ones do not overlap, and each is in the usable range of its
+// most specific network. Allocations in a deleted network count as released.
 import {
   type Allocation,
   formatAddress,
@@ -23,7 +23,7 @@ export function checkClaims(db: Database, findings: Findings): number {
   const networks = readAll(db, stored.networks)
   const walk = new SpaceWalk(networks, findings)
   const { networks: deleted } = deletedPoolsReader(db)()
-  // Sorting is done in memory: only what it needs, and never the rows.
+  // SQLite sorts in memory, so select only ids rather than whole rows.
   const sorted = db.prepare<[], number>(
     `SELECT id FROM claims WHERE status = 0 ORDER BY vrf_id, family, first, last DESC, id`,
   )
@@ -41,7 +41,7 @@ export function checkClaims(db: Database, findings: Findings): number {
   return count
 }
 
-/** Claims of one network, held ones included, never overlap: choosing an address relies on it. */
+/** Claims in a network, including holds, must not overlap; the allocator relies on it. */
 function checkHolds(db: Database, findings: Findings): void {
   const overlaps = db.prepare<[], { id: number; network_id: number }>(
     `SELECT id, network_id FROM (
@@ -54,12 +54,12 @@ function checkHolds(db: Database, findings: Findings): void {
   }
 }
 
-/** Takes live claims in (VRF, family, first, last downwards) order. */
+/** Expects live claims ordered by VRF, family, first address, and last address descending. */
 class SpaceWalk {
   readonly #findings: Findings
   readonly #spans: readonly Span[]
   readonly #byId: ReadonlyMap<number, Span>
-  /** Index of the first network that begins behind the claim at hand. */
+  /** Index of the first network that starts after the current claim's first address. */
   #next = 0
   /** Networks that contain the claim's first address, outermost first. */
   #around: Span[] = []
@@ -93,7 +93,7 @@ class SpaceWalk {
     }
     const outer = this.#enclosing.at(-1)
     if (outer === undefined) return
-    // A block may hold networks, and what is claimed in them.
+    // A block may contain networks and their claims.
     if (
       outer.kind === 'block' &&
       outer.networkId !== claim.networkId &&
@@ -134,7 +134,7 @@ class SpaceWalk {
     }
   }
 
-  /** A more specific network where the claim is: only in a block, and wholly. */
+  /** A more specific network may overlap a claim only if the claim is a block that fully contains it. */
   #checkInner(claim: Allocation, inner: Span): void {
     if (claim.kind === 'block' && rangeContains(claim, inner)) return
     this.#placed(claim, `lies in the more specific network ${formatCidr(inner.network)}`)
@@ -145,7 +145,7 @@ class SpaceWalk {
   }
 }
 
-/** A pool hands out its whole range, edges too. */
+/** A pool allocates its whole range, including the first and last address. */
 function isPoolBlock(claim: Allocation, { network }: Span): boolean {
   return claim.kind === 'block' && network.pool !== null
 }

@@ -1,4 +1,4 @@
-// Columns that hold JSON, and those that only have a value together with another: what reading a row relies on.
+// Checks what row decoding relies on: JSON columns are valid, and related columns are set together.
 import { AllocationDetails, HostFacts } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { type ColumnRule, notJson } from './column-rule.js'
@@ -7,11 +7,11 @@ import type { Findings } from './findings.js'
 import { ipamColumns, ipamSense } from './ipam-columns.js'
 
 const GATEWAY_BYTES = 16
-/** In the list of details: all but the MACs; what came with a later program may be missing. */
+/** The `details` array holds every field except the MACs. Fields added in later versions may be missing. */
 const detailsFields = AllocationDetails.fields.slice(2)
 const FIELDS_MIN = detailsFields.filter(([, { later }]) => later === null).length
 const FIELDS_MAX = detailsFields.length
-/** A list of its own, when something is said of a host. */
+/** Length of the nested array of host fields, if present. */
 const HOST_FIELDS = HostFacts.fields.length
 
 const subnetRules: readonly ColumnRule[] = [
@@ -83,7 +83,7 @@ export function checkColumns(db: Database, findings: Findings): boolean {
   return findings.list.length === 0
 }
 
-/** Of rows that can be read. */
+/** Checks that values are consistent. Assumes that `checkColumns` passed. */
 export function checkSense(db: Database, findings: Findings): void {
   addFaults(db, ipamSense, findings)
 }

@@ -1,21 +1,21 @@
-// Verifies history against itself and the rows: each change begins where the last one of its entity ended, and the
-// rows are what the newest changes say.
+// Verifies the history: each change's `before` equals its entity's previous `after`, and each row matches its latest
+// change.
 import type { Database } from '../open.js'
 import { nameOf } from './check-chain.js'
 import type { Findings } from './findings.js'
 import { type Facts, type KindOfRow, readRowFacts } from './row-facts.js'
 
-type Told = {
+type HistoryRow = {
   readonly position: number
   readonly entity: string
   readonly id: number
   readonly before: string | null
 }
-type Newest = Omit<Told, 'before'> & { readonly after: string | null }
-/** Only the positions of the newest changes, as there may be millions; their images are read again. */
+type Newest = Omit<HistoryRow, 'before'> & { readonly after: string | null }
+/** Keeps only the position of each entity's latest change, as there may be millions. Images are re-read. */
 type NewestPositions = ReadonlyMap<string, ReadonlyMap<number, number>>
 
-/** @param pruned whether the oldest Changes are gone, so that an entity's first kept one may have a past. */
+/** @param pruned whether old changes were pruned, so an entity's oldest change need not be its creation */
 export function checkHistory(db: Database, pruned: boolean, findings: Findings): void {
   const afterAt = db
     .prepare<[number], string | null>(
@@ -29,18 +29,21 @@ export function checkHistory(db: Database, pruned: boolean, findings: Findings):
 
 type Past = {
   readonly pruned: boolean
-  /** The image that the Change there left, as text. */
+  /** The `after` image of the change at that position, as JSON text. */
   readonly readAfter: (position: number) => string | null
 }
 
-/** Of things with rows; the cluster's Changes are events. Images are compared as text: both were written by one function, field by field. */
+/**
+ * Skips cluster changes, which are events without rows. Images can be compared as text because one function writes them
+ * all, field by field.
+ */
 function checkContinuity(
   db: Database,
   { pruned, readAfter }: Past,
   findings: Findings,
 ): NewestPositions {
   const newest = new Map<string, Map<number, number>>()
-  const changes = db.prepare<[], Told>(
+  const changes = db.prepare<[], HistoryRow>(
     `SELECT position, json_extract(line, '$[7]') AS entity, json_extract(line, '$[8]') AS id,
             json_extract(line, '$[9]') AS before
      FROM changes WHERE json_valid(line) AND json_extract(line, '$[7]') <> 'cluster'
@@ -82,7 +85,7 @@ function checkRows(
 
 type Found = {
   readonly kind: KindOfRow
-  /** null: there is none. */
+  /** null if the row does not exist. */
   readonly row: Facts | null
 }
 
@@ -113,7 +116,7 @@ function comparedFields({ silent = [], isPart }: KindOfRow, row: Facts, image: F
   return [...fields].filter(name => !TIME.test(name) && !silent.includes(name))
 }
 
-/** A number stands in history as its pool writes it, with the administrator before it; the row has the number alone. */
+/** History prefixes a number with its pool's administrator field, while the row stores the bare number. */
 function imageOf(entity: string, text: string): Facts {
   const image = JSON.parse(text) as Facts
   if (entity !== 'number') return image

@@ -1,4 +1,5 @@
-// Checks pools: unique names and ids, numbers taken once and inside their pool, and deletions only of pools that are gone.
+// Checks pools: names and ids are unique, numbers are in range and allocated once, and no pending deletion refers to a
+// live pool.
 import { DEFAULT_VRF_ID, type Deletion, type Network, type NumberPool } from '../../ledger/index.js'
 import { readAll } from '../image.js'
 import type { Database } from '../open.js'
@@ -23,7 +24,7 @@ export function checkPools(db: Database, findings: Findings): void {
 function checkAddressPools(networks: readonly Network[], findings: Findings): void {
   const pools = networks.flatMap(({ pool }) => (pool === null ? [] : [pool]))
   checkNames('pools', pools, findings)
-  checkTwice(
+  findDuplicates(
     pools.map(({ id }) => id),
     id => findings.add('pools', `Two pools have the id ${id}.`),
   )
@@ -75,7 +76,7 @@ function checkDeletions(
   }
 }
 
-/** @param pools those that were deleted and still have numbers, too. */
+/** @param pools includes deleted pools that still have numbers */
 function checkNumbers(db: Database, pools: readonly NumberPool[], findings: Findings): void {
   const known = pools.map(pool => [pool.id, spaceOf(pool), pool.rangeStart, pool.rangeEnd])
   const wrong = db.prepare<[string], NumberFact>(
@@ -95,7 +96,7 @@ function checkNumbers(db: Database, pools: readonly NumberPool[], findings: Find
   for (const fact of wrong.iterate(JSON.stringify(known))) addNumber(fact, findings)
 }
 
-/** `space` null: there is no such pool. `other`: who has the same number. */
+/** `space` is null if the pool does not exist. `other` is the id of another claim on the same number. */
 type NumberFact = {
   readonly id: number
   readonly poolId: number
@@ -121,14 +122,14 @@ function checkNames(
   pools: readonly { readonly name: string }[],
   findings: Findings,
 ): void {
-  checkTwice(
+  findDuplicates(
     pools.map(({ name }) => name),
     name => findings.add('pools', `Two ${what} have the name ${JSON.stringify(name)}.`),
   )
 }
 
 /** Calls `found` with each repeated value. */
-function checkTwice<T>(values: readonly T[], found: (value: T) => void): void {
+function findDuplicates<T>(values: readonly T[], found: (value: T) => void): void {
   const seen = new Set<T>()
   for (const value of values) {
     if (seen.has(value)) found(value)

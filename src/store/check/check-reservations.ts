@@ -1,5 +1,6 @@
-// Reservations and gateways: each lies in its most specific network, or waits because there is none, and what is reserved is nobody
-// else's, but for an address in a CIDR of the same holder. A gateway is not reserved.
+// Checks that reservations and gateways are in their most specific network; a reservation waits if there is none.
+// Reservations overlap nothing, not even a gateway, except that one holder may reserve an address inside their own
+// CIDR.
 import {
   type Cidr,
   type Family,
@@ -68,10 +69,10 @@ function furthest(before: Reservation | null, next: Reservation): Reservation {
 }
 
 function mayNest(around: Reservation, inner: Reservation): boolean {
-  const isHolders =
+  const isSameHolder =
     around.holderId === inner.holderId &&
     (around.holderId !== null || around.holder === inner.holder)
-  return isHolders && !isSingleAddress(around) && isSingleAddress(inner)
+  return isSameHolder && !isSingleAddress(around) && isSingleAddress(inner)
 }
 
 function overlap(a: Reservation, b: Reservation): boolean {
@@ -116,7 +117,7 @@ function checkGateways(
   }
 }
 
-/** An address is to be usable; a CIDR may have the edges too. */
+/** A single address must be in the usable range; a CIDR may include the network's first and last address. */
 function checkInNetwork(
   network: Network,
   place: Cidr & { readonly vrfId: number },

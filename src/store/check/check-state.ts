@@ -1,4 +1,4 @@
-// `ipam check`: everything that can be verified in the state of a stopped node, without changing it.
+// `ipam check`: read-only verification of a stopped node's state.
 import { defaultSettings, type Sequence, sequences } from '../../ledger/index.js'
 import { currentState } from '../layout.js'
 import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'
@@ -15,14 +15,14 @@ import { checkPools } from './check-pools.js'
 import { checkReservations } from './check-reservations.js'
 import { type CheckFinding, Findings } from './findings.js'
 
-/** Small, so that a check takes no memory from others; the system caches the file anyway. */
+/** Small, to leave memory for other processes. The OS caches the file anyway. */
 const CACHE_BYTES = 16 << 20
 
 export type CheckReport = {
   readonly ok: boolean
   /** At most the first hundred. */
   readonly findings: readonly CheckFinding[]
-  /** How much was looked at. */
+  /** Counts of what was checked. */
   readonly verified: {
     readonly changes: number
     readonly vrfs: number
@@ -30,21 +30,21 @@ export type CheckReport = {
     readonly allocations: number
     readonly liveClaims: number
     readonly numberPools: number
-    /** Claims on numbers, past ones too. */
+    /** Number claims, including released ones. */
     readonly numbers: number
-    /** Those that are over too. */
+    /** Includes ended reservations. */
     readonly reservations: number
     readonly alerts: number
     readonly countries: number
     readonly comments: number
   }
   readonly databasePath: string
-  /** null when the file is too damaged to say. */
+  /** null if the file is unreadable. */
   readonly appliedIndex: number | null
   readonly appliedTerm: number | null
-  /** null also before the cluster's first entry. */
+  /** null if the file is unreadable or the cluster's first entry has not been applied. */
   readonly clusterUuid: string | null
-  /** How long the cluster wants its backups kept; null when the file is too damaged to say. */
+  /** The cluster's backup retention setting; null if the file is unreadable. */
   readonly backupsKeptDays: number | null
   /** To be compared with other nodes at the same applied index. */
   readonly stateHash: string | null
@@ -56,9 +56,9 @@ export type CheckReport = {
 }
 
 /**
- * Opens the state read-only; a write-ahead log that a crash left is read with it.
- * @param directory the node's data directory; no daemon may run on it.
- * @throws a readable error when it holds no state, or one of a newer program.
+ * Opens the state read-only, including any WAL left by a crash.
+ * @param directory the node's data directory; its daemon must be stopped
+ * @throws a readable error if it has no state, or a newer version wrote it
  */
 export function checkState(directory: string): CheckReport {
   const path = currentState(directory)
@@ -152,7 +152,7 @@ function countOf(db: Database, table: string): number {
 
 type Column = readonly [table: string, column: string]
 
-/** Where the numbers that a sequence gave are found, if that is not the table called like it. */
+/** The columns that hold each sequence's ids, unless they are in the table named after it. */
 const places: { readonly [Name in Sequence]?: readonly Column[] } = {
   allocation: [
     ['claims', 'id'],
@@ -181,7 +181,7 @@ function columnsOf(sequence: Sequence): readonly Column[] {
   return places[sequence] ?? [[`${sequence.replaceAll('-', '_')}s`, 'id']]
 }
 
-/** A number that is given again would name two things. */
+/** A sequence that is behind its table would issue duplicate ids. */
 function checkCounters(
   db: Database,
   { sequences: given, appliedIndex }: State,
@@ -210,13 +210,13 @@ function checkCounters(
   }
 }
 
-/** What is written once and never changed has none. */
+/** Tables of immutable rows have no revision column. */
 function hasRevision(db: Database, table: string): boolean {
   const columns = db.pragma(`table_info(${table})`) as { readonly name: string }[]
   return columns.some(({ name }) => name === 'revision')
 }
 
-/** A count that is wrong would prune too much, or never. */
+/** With a wrong count, pruning would delete too much or never run. */
 function checkRowCounts(db: Database, state: State, findings: Findings): void {
   const { changeCount, idempotencyCount } = state
   for (const [table, kept] of [

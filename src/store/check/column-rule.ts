@@ -1,14 +1,14 @@
-// A rule for the columns of a row, as SQL that finds the rows that break it.
+// A column constraint, expressed as SQL that finds the violating rows.
 
 export type ColumnRule = {
   readonly table: string
-  /** The noun before the row's id in messages; absent: as the table says. */
+  /** The noun before the row's id in messages; derived from the table by default. */
   readonly named?: string
-  /** Absent: `id`. */
+  /** Defaults to `id`. */
   readonly key?: string
-  /** What is wrong with a row, as SQL. */
+  /** An SQL condition that matches invalid rows. */
   readonly wrong: string
-  /** The row's fault, behind its name. */
+  /** The message text that follows the row's name. */
   readonly fault: string
 }
 

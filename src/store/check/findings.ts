@@ -1,4 +1,4 @@
-// What a check found wrong, with a limit: a damaged file can be wrong a million times.
+// Collects a check's findings, up to a limit, as a corrupt file could produce millions.
 
 export type CheckArea =
   | 'file'

@@ -1,4 +1,4 @@
-// Columns of regions, personal things, webhooks and jobs: JSON and codes that can be read, and values that fit other rows.
+// Column rules for regions, per-user data, webhooks and jobs: valid JSON and codes, and consistency between rows.
 import {
   ATTEMPTS_MAX,
   type NameCodes,
@@ -76,7 +76,7 @@ const workColumns: readonly ColumnRule[] = [
   },
 ]
 
-/** What reading a row relies on. */
+/** Rules that row decoding relies on. */
 export const ipamColumns: readonly ColumnRule[] = [
   ...reservationColumns,
   {

@@ -1,4 +1,4 @@
-// Networks by where they begin: what contains a CIDR is looked up once for each prefix length that there is.
+// Indexes networks for longest-prefix matching, with one lookup per prefix length in use.
 import {
   addressBits,
   type Cidr,
@@ -11,9 +11,9 @@ import {
 export class NetworkIndex {
   readonly byId: ReadonlyMap<number, Network>
   readonly #byCidr: ReadonlyMap<string, Network>
-  /** By space, in the order of their first addresses. */
+  /** Per address space, sorted by first address. */
   readonly #inOrder: ReadonlyMap<string, readonly Network[]>
-  /** From the longest on. */
+  /** Prefix lengths in use, longest first. */
   readonly #lengths: Readonly<Record<Family, readonly number[]>>
 
   constructor(networks: readonly Network[]) {
@@ -35,7 +35,7 @@ export class NetworkIndex {
     this.#lengths = { 4: lengths(4), 6: lengths(6) }
   }
 
-  /** The most specific one that contains the CIDR, or equals it. */
+  /** The most specific network that contains or equals the CIDR. */
   mostSpecific(vrfId: number, cidr: Cidr): Network | undefined {
     const { family, first } = cidr
     const bits = addressBits(family)
@@ -49,7 +49,7 @@ export class NetworkIndex {
     return undefined
   }
 
-  /** One that lies in the CIDR or equals it; an address has none in it. */
+  /** Any network inside or equal to the CIDR. Always undefined for a single address. */
   within(vrfId: number, cidr: Cidr): Network | undefined {
     if (isSingleAddress(cidr)) return undefined
     const exact = this.#byCidr.get(cidrKey(vrfId, cidr))
@@ -65,7 +65,7 @@ export class NetworkIndex {
   }
 }
 
-/** Index of the first that begins at the address or behind it. */
+/** Index of the first network that starts at or after the address. */
 function indexFrom(networks: readonly Network[], address: bigint): number {
   let low = 0
   let high = networks.length

@@ -1,4 +1,4 @@
-// Rows as history would record them: what `ipam check` compares with the newest Changes.
+// Converts rows to history images, which `ipam check` compares with the latest changes.
 import {
   allocationImage,
   answers,
@@ -25,22 +25,22 @@ export type KindOfRow = {
   /** null when there is no such row. */
   image(id: number): Facts | null
   count(): number
-  /** Whether a thing whose last image is this may have no row; absent: never. */
+  /** Whether the row may be missing, given the entity's last image. Defaults to never. */
   mayBeGone?(image: Facts): boolean
-  /** Fields that change without a Change; absent: none. */
+  /** Fields that change without a history entry. */
   readonly silent?: readonly string[]
-  /** The image lacks some of what history says. */
+  /** Set if `image` returns only some of the fields that history records. */
   readonly isPart?: true
 }
 
-/** By kind of thing in history, except the cluster, which has no rows. */
+/** Keyed by entity kind. Excludes the cluster, which has no rows. */
 export function readRowFacts(db: Database): Readonly<Record<string, KindOfRow>> {
   const user = db.prepare<[unknown], unknown>('SELECT 1 FROM users WHERE id = ?')
   const hasNoUser = ({ user_id }: Facts) => user.get(user_id) === undefined
-  /** It goes with its user, and only the user's end is in history. */
+  /** These rows are deleted with their user, and history records only the user's deletion. */
   const owned = (name: keyof typeof kinds) => ({ ...rowsOf(db, name), mayBeGone: hasNoUser })
   const state = readState(db)
-  // When time was set back since, what went with its age may be of later dates.
+  // If the clock was set back, rows already deleted as expired may have expiry times in the future.
   const latestMs = state.cluster?.time === undefined ? timeOf(state) : Number.MAX_SAFE_INTEGER
   const isOver = ({ expires_at }: Facts) => Date.parse(String(expires_at)) <= latestMs
   const special: { readonly [Kind in EntityKind]?: KindOfRow } = {
@@ -54,7 +54,7 @@ export function readRowFacts(db: Database): Readonly<Record<string, KindOfRow>> 
     share: { ...rowsOf(db, 'shares'), mayBeGone: image => isOver(image) || hasNoUser(image) },
     preferences: owned('preferences'),
     filter: owned('savedFilters'),
-    // They are deleted by age, and the limit is no part of the state.
+    // Notifications are pruned by age, and the age limit is not stored in the state.
     notification: { ...rowsOf(db, 'notifications'), mayBeGone: () => true },
     rule: owned('notificationRules'),
     webhook: owned('webhooks'),
@@ -67,7 +67,7 @@ export function readRowFacts(db: Database): Readonly<Record<string, KindOfRow>> 
   return { ...plainRows(db), ...special }
 }
 
-/** All kinds that need nothing special. */
+/** Entity kinds that need no special handling. */
 function plainRows(db: Database): Readonly<Record<string, KindOfRow>> {
   const names = new Map(Object.entries(kinds).map(([name, kind]) => [kind as unknown, name]))
   const rows = Object.entries(answers).flatMap(([entity, [, , kind]]) => {
@@ -126,7 +126,7 @@ function reservationRows(db: Database): KindOfRow {
   }
 }
 
-/** History also says how the pool is called, and writes the number as the pool does; both may be gone. */
+/** A partial image: history also has the pool's name and number format, but the pool may have been deleted. */
 function numberRows(db: Database): KindOfRow {
   const select = ['number_claims', 'past_numbers'].map(table =>
     db.prepare<[number], NumberRaw>(`SELECT ${NUMBER_COLUMNS} FROM ${table} WHERE id = ?`).raw(),

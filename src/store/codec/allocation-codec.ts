@@ -1,5 +1,5 @@
-// An allocation as a compact array, inside stored outcomes. Written out, as every allocation passes here. What was added later stands
-// behind the other fields, and only when it is set.
+// Encodes an allocation as a compact array for stored outcomes. Spelled out because it is on the hot path. Fields added
+// later come last and are written only when set.
 
 import {
   type Allocation,
@@ -61,8 +61,8 @@ export function readAllocation(fields: Fields): Allocation {
   if (!fields.more()) return { ...row, blockId: null, owner: null, details: null }
   const [blockId, owner] = [fields.numberOrNull(), fields.textOrNull()]
   if (!fields.more()) return { ...row, blockId, owner, details: null }
-  const said = fields.fields()
-  const details = packedOnly.allocationDetails.read(said)
-  said.end()
+  const nested = fields.fields()
+  const details = packedOnly.allocationDetails.read(nested)
+  nested.end()
   return { ...row, blockId, owner, details }
 }

@@ -1,4 +1,4 @@
-// What an update of an allocation sets, in two parts: name, description and tags, and behind them its facts.
+// Encodes an allocation update in two parts: hostname, description and tags, followed by its `AllocationFacts`.
 import {
   type AllocationFacts,
   allocationFacts,
@@ -16,28 +16,28 @@ type Changes = Readonly<Record<string, unknown>>
 const facts = changesForm(allocationFacts)
 const factNames = new Set((allocationFacts.of?.fields ?? []).map(([name]) => name))
 
-export function packFacts(said: AllocationFacts): unknown {
-  return facts.toPacked(said as never)
+export function packFacts(values: AllocationFacts): unknown {
+  return facts.toPacked(values as never)
 }
 
-/** @throws a readable error on damage */
+/** @throws a readable error if the data is corrupt */
 export function readFacts(fields: Fields): AllocationFacts {
   return facts.read(fields) as AllocationFacts
 }
 
-/** @param hostname may be null, or not */
+/** @param hostname the field's description, nullable or not */
 export function updatePacker(hostname: Field<string | null> | Field<string>) {
   const others = changesForm(changes({ hostname, description: maybe(text), tags: texts }))
   return {
     /** Facts are null when none are set. */
     pack: (set: object): [others: object, facts: unknown] => {
       const isFact = ([name]: [string, unknown]) => factNames.has(name)
-      const said = Object.entries(set).filter(isFact)
-      if (said.length === 0) return [set, null]
+      const values = Object.entries(set).filter(isFact)
+      if (values.length === 0) return [set, null]
       const rest = Object.entries(set).filter(entry => !isFact(entry))
-      return [Object.fromEntries(rest), packFacts(Object.fromEntries(said))]
+      return [Object.fromEntries(rest), packFacts(Object.fromEntries(values))]
     },
-    /** @throws a readable error on damage */
+    /** @throws a readable error if the data is corrupt */
     read: (fields: Fields): Changes => {
       const set = others.read(fields) as Changes
       return fields.more() && !fields.skipNull() ? { ...set, ...readFacts(fields) } : set

@@ -1,5 +1,5 @@
-// Commands as compact arrays: a code, then the fields in a fixed order. Codes are never reused: a command with other
-// fields gets another code, and the old one stays readable as long as a log may hold it.
+// Encodes commands as compact arrays: a code, then the fields in a fixed order. Codes are never reused: changing the
+// fields takes a new code, and the old one stays readable as long as a log may contain it.
 
 import {
   type AddMemberCommand,
@@ -35,7 +35,7 @@ const codes = {
 
 /** `prune` from before it had limits. */
 const PRUNE_WITHOUT_LIMITS = 13
-/** `member.remove` that is forced. */
+/** A forced `member.remove`. */
 const REMOVE_FORCED = 19
 /** `member.add` of a node at the same address as the one that it replaces. */
 const ADD_IN_PLACE = 171
@@ -103,7 +103,7 @@ export function encodeCommand(command: Command): unknown[] {
   }
 }
 
-/** @throws a readable error when `values` is not what `encodeCommand` gives. */
+/** @throws a readable error if `values` is not valid output of `encodeCommand` */
 export function decodeCommand(values: unknown): Command {
   const fields = new Fields(values, 'A command')
   const code = fields.count()
@@ -223,7 +223,7 @@ function isDescribedCommand(command: Command): command is DescribedCommand {
   return isDescribed(command.type)
 }
 
-/** `hold` follows the reason, and only if it is false. */
+/** `hold` comes after the reason and is encoded only when false. */
 function readReleaseAllocation(fields: Fields): ReleaseAllocationCommand {
   const command = { type: 'allocation.release' as const, ...readTarget(fields) }
   if (!fields.more()) return command
@@ -270,7 +270,7 @@ function encodeStep(step: TransactionStep): unknown[] {
   return [encodeCommand(command), reference]
 }
 
-/** Its type is looked at first, so that damage cannot nest transactions without end. */
+/** Checks the type first, so corrupt data cannot cause endless recursion through nested transactions. */
 function readStep(step: Fields): TransactionStep {
   const values = step.raw()
   const code = new Fields(values, 'A step of a transaction').count()

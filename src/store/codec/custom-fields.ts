@@ -1,8 +1,9 @@
-// Custom fields as a list of pairs: a map of MessagePack cannot have every name (`__proto__`), and a list keeps their order.
+// Encodes custom fields as a list of pairs, which keeps their order and, unlike a MessagePack map, allows any name
+// (`__proto__`).
 import type { CustomFieldChanges, CustomFields } from '../../ledger/index.js'
 
 type Pair = readonly [name: string, value: CustomFields[string]]
-/** null: the field goes. */
+/** A null value removes the field. */
 type Change = readonly [name: string, value: CustomFieldChanges[string]]
 
 export function customFieldPairs(fields: CustomFields): Pair[] {
@@ -13,13 +14,13 @@ export function isCustomFieldChanges(value: unknown): value is readonly Change[]
   return Array.isArray(value) && value.every(isPair)
 }
 
-/** @throws when they are no pairs */
+/** @throws if the value is not a list of pairs */
 export function readCustomFieldChanges(value: unknown): CustomFieldChanges {
   if (!isCustomFieldChanges(value)) throw new Error('Custom fields are damaged: they are no pairs.')
   return Object.fromEntries(value.map(([name, fieldValue]) => [name, plainValue(fieldValue)]))
 }
 
-/** @throws when they are no pairs, or one has no value */
+/** @throws if the value is not a list of pairs, or a pair's value is null */
 export function readCustomFields(value: unknown): CustomFields {
   const isWhole =
     isCustomFieldChanges(value) && value.every(([, fieldValue]) => fieldValue !== null)

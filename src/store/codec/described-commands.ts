@@ -1,4 +1,4 @@
-// Commands whose fields stand in the order of their description (src/ledger/records/command.ts), behind their code.
+// Encodes commands from their descriptions (src/ledger/records/command.ts): the code, then the fields in order.
 import {
   type Command,
   type CommandDescription,
@@ -28,7 +28,7 @@ export function packDescribed(command: DescribedCommand): unknown[] {
   return recordOf(command.type).pack(command)
 }
 
-/** @throws a readable error on damage */
+/** @throws a readable error if the data is corrupt */
 export function readDescribed(type: Type, fields: Fields): DescribedCommand {
   return { type, ...(recordOf(type).read(fields) as object) } as DescribedCommand
 }

@@ -5,20 +5,20 @@ export class Fields {
   readonly #what: string
   #at = 0
 
-  /** @param what names the value in the errors. @throws when `values` is no array. */
+  /** @param what names the value in error messages @throws if `values` is not an array */
   constructor(values: unknown, what: string) {
     if (!Array.isArray(values)) throw new Error(`${what} is damaged: it is no list of fields.`)
     this.#values = values
     this.#what = what
   }
 
-  /** Any finite number; whether it makes sense is for the ledger to say. */
+  /** Any finite number; the ledger validates it further. */
   number(): number {
     const value = this.#next()
     return Number.isFinite(value) ? (value as number) : this.#refuse('a number', value)
   }
 
-  /** A number that counts or names something: an integer from 0 on. */
+  /** A non-negative integer, such as a count or an id. */
   count(): number {
     const value = this.#next()
     return Number.isSafeInteger(value) && (value as number) >= 0
@@ -76,19 +76,19 @@ export class Fields {
     return this.skipNull() ? null : this.texts()
   }
 
-  /** Goes on behind the next field if it is null, and says whether it was. */
+  /** Skips the next field if it is null, and returns whether it did. */
   skipNull(): boolean {
     if (this.#values[this.#at] !== null) return false
     this.#at++
     return true
   }
 
-  /** The next field is a list of its own. */
+  /** Reads a nested list. */
   fields(what = this.#what): Fields {
     return new Fields(this.#next(), what)
   }
 
-  /** The next field is a list of lists. */
+  /** Reads a list of lists. */
   list<T>(read: (item: Fields) => T): T[] {
     const value = this.#next()
     if (!Array.isArray(value)) return this.#refuse('a list', value)
@@ -100,7 +100,7 @@ export class Fields {
     return this.#next()
   }
 
-  /** Whether a field is left: what a later program added stands at the end. */
+  /** Whether any fields remain. Fields added in later versions come last. */
   more(): boolean {
     return this.#at < this.#values.length
   }

@@ -1,4 +1,4 @@
-// Outcomes as they are kept for retries: compact arrays in a fixed order, so that equal outcomes are equal bytes.
+// Encodes the outcomes stored for retries as compact fixed-order arrays, so equal outcomes have equal bytes.
 
 import {
   answers,
@@ -48,7 +48,7 @@ const things = Object.entries(answers).map(([type, [code, name, description]]) =
 const byType = new Map(things.map(thing => [thing.type, thing]))
 const byCode = new Map(things.map(thing => [thing.code, thing]))
 
-/** A session's outcomes of one batch: sequence and outcome. */
+/** An outcome with its request's sequence number in the session. */
 export type NumberedOutcome = readonly [sequence: number, outcome: Outcome]
 
 export function encodeOutcomes(outcomes: readonly NumberedOutcome[]): Uint8Array {
@@ -56,7 +56,7 @@ export function encodeOutcomes(outcomes: readonly NumberedOutcome[]): Uint8Array
   return packAs(OUTCOMES_FORMAT, values)
 }
 
-/** @throws a readable error on damage. */
+/** @throws a readable error if the data is corrupt */
 export function decodeOutcomes(bytes: Uint8Array): NumberedOutcome[] {
   const what = 'A stored outcome'
   const list = new Fields([unpackAs(OUTCOMES_FORMAT, bytes, what)], what)
@@ -67,7 +67,7 @@ export function encodeOutcome(outcome: Outcome): Uint8Array {
   return packAs(OUTCOMES_FORMAT, outcomeFields(outcome))
 }
 
-/** @throws a readable error on damage. */
+/** @throws a readable error if the data is corrupt */
 export function decodeOutcome(bytes: Uint8Array): Outcome {
   const what = 'A stored outcome'
   return readOutcome(new Fields(unpackAs(OUTCOMES_FORMAT, bytes, what), what))

@@ -3,7 +3,7 @@ import { Packr } from 'msgpackr'
 
 const packr = new Packr({ useRecords: false, useBigIntExtension: true })
 
-/** The same value with the same key order gives the same bytes. Safe integers come back as numbers, bigints as bigints. */
+/** Deterministic for a given key order. Safe integers unpack as numbers, and bigints as bigints. */
 export function pack(value: unknown): Uint8Array {
   return packr.pack(value)
 }
@@ -13,7 +13,7 @@ export function unpack(bytes: Uint8Array): unknown {
   return packr.unpack(bytes)
 }
 
-/** A format's number in front of its packed value. */
+/** Packs the value, prefixed with a format byte. */
 export function packAs(format: number, value: unknown): Uint8Array {
   const packed = pack(value)
   const bytes = Buffer.allocUnsafe(packed.length + 1)

@@ -1,8 +1,8 @@
-// Who asks, as it stands in the log.
+// Encodes a request's principal for the log.
 import { type Principal, permissions } from '../../ledger/index.js'
 import type { Fields } from './fields.js'
 
-/** [user id, permission, token id, epoch] of an access token, [user id, permission, API token id] of the other kind. */
+/** Access token: [user id, permission, token id, epoch]. API token: [user id, permission, API token id]. */
 export function principalFields(principal: Principal): unknown[] {
   const { userId } = principal
   const permission = permissions.codeOf(principal.permission)

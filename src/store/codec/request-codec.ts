@@ -1,5 +1,5 @@
-// A Request as bytes of a log entry: a format byte, then compact arrays. The layout of a format never changes; a new
-// one gets a new number, and old ones stay readable as long as a log may hold them.
+// Encodes a request as a log entry: a format byte, then compact arrays. A format never changes; a new layout gets a new
+// number, and old ones stay readable as long as a log may contain them.
 import { COMMAND_VERSION, type IdempotencyKey, type Request } from '../../ledger/index.js'
 import { decodeCommand, encodeCommand } from './command-codec.js'
 import { Fields } from './fields.js'
@@ -7,12 +7,12 @@ import { packAs, unpackAs } from './packed.js'
 import { principalFields, readPrincipal } from './principal-codec.js'
 
 const REQUEST_FORMAT = 1
-/** As format 1, with its principal behind it. */
+/** Format 1 with the principal appended. */
 const PRINCIPAL_FORMAT = 2
 
 /**
- * Also checks the values, so that a wrong one is refused here instead of stopping every node later. @throws a full
- * sentence
+ * Also validates the request, so a bad value is rejected here instead of halting every node when it is applied.
+ * @throws an error whose message is a full sentence
  */
 export function encodeRequest(request: Request): Uint8Array {
   const { version, session, sequence, awaitedFrom, origin, idempotency, command } = request
@@ -34,7 +34,7 @@ export function encodeRequest(request: Request): Uint8Array {
   return packAs(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields)
 }
 
-/** Requests decoded before they entered the log, by the identity of their bytes. */
+/** Requests decoded before they were appended to the log, keyed by buffer identity. */
 const readAhead = new WeakMap<Uint8Array, Request>()
 
 /** Checks that `decodeRequest` will accept these bytes, and keeps the result for it. @throws as `decodeRequest` */
@@ -44,7 +44,7 @@ export function readRequestAhead(bytes: Uint8Array): Request {
   return request
 }
 
-/** @throws a readable error when the bytes are damaged, or of a newer program. */
+/** @throws a readable error if the bytes are corrupt or a newer version wrote them */
 export function decodeRequest(bytes: Uint8Array): Request {
   const read = readAhead.get(bytes)
   if (read !== undefined) {

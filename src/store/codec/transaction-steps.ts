@@ -1,8 +1,8 @@
-// Steps of a transaction as commands. Where a step refers to an earlier one, the field is empty and that step's number stands
-// beside the command. Each kind of step has at most one such field.
+// Converts transaction steps to plain commands. A field that refers to an earlier step is left empty, and that step's
+// index is stored next to the command. Each kind of step has at most one such field.
 import type { Command, StepReference, TransactionStep } from '../../ledger/index.js'
 
-/** `reference`: number of the earlier step; null when it names none. */
+/** `reference` is the index of the earlier step referred to, if any. */
 export type SplitStep = { readonly command: Command; readonly reference: number | null }
 
 const stepTypes: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
@@ -66,7 +66,7 @@ export function splitStep(step: TransactionStep): SplitStep {
   }
 }
 
-/** The inverse of `splitStep`. @throws a readable error when the command is no step, or one that names no other. */
+/** The inverse of `splitStep`. @throws a readable error if the command is not a step or takes no reference */
 export function joinStep({ command, reference }: SplitStep): TransactionStep {
   if (!isStep(command)) throw new Error(`A transaction is damaged: ${command.type} is no step.`)
   if (reference === null) return command

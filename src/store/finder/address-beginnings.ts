@@ -1,4 +1,4 @@
-// What the beginning of an address, a whole one, or a CIDR stands for: ranges of addresses.
+// Converts a partial address, a full address or a CIDR into the address ranges that it matches.
 import { type Family, lastAddress, parseAddress, parseCidr } from '../../ledger/index.js'
 
 export type AddressSpan = {
@@ -8,7 +8,7 @@ export type AddressSpan = {
 }
 export type Beginnings = {
   readonly spans: readonly AddressSpan[]
-  /** An address or a CIDR that is whole: what covers it from further out is meant as well. */
+  /** Set for a complete address or CIDR, where larger ranges that contain it also match. */
   readonly covered: AddressSpan | null
 }
 
@@ -22,7 +22,7 @@ const IPV6_BEGINNING =
 const GROUPS = 8
 const GROUP_BITS = 16
 const GROUP_MAX = 0xffff
-/** `::` stands for so many groups of zeros at least (RFC 5952, 4.2.2). */
+/** The minimum number of zero groups that `::` stands for (RFC 5952, 4.2.2). */
 const ZEROS_MIN = 2
 
 /** @param word in lower case */
@@ -43,7 +43,7 @@ export function addressBeginnings(word: string): Beginnings {
   }
 }
 
-/** `10.1` begins 10.1.0.0 to 10.1.255.255, and those of 10.10 to 10.19 and 10.100 to 10.199. */
+/** `10.1` matches 10.1.*, 10.10.* to 10.19.*, and 10.100.* to 10.199.*. */
 function ipv4Spans(word: string): AddressSpan[] {
   const octets = word.split('.')
   if (octets.length > OCTETS) return []
@@ -67,7 +67,7 @@ function ipv6Spans(word: string): AddressSpan[] {
   const before = groupsOf(head)
   if (tail === '') return groupSpans([...before, ...zeros(ZEROS_MIN), ''])
   const spans: AddressSpan[] = []
-  // Behind `::` the rest may begin at several places: each is one number of zeros.
+  // Try every number of zero groups that `::` could stand for.
   for (let count = ZEROS_MIN; count < GROUPS; count++) {
     spans.push(...groupSpans([...before, ...zeros(count), ...groupsOf(tail)]))
   }
@@ -82,7 +82,7 @@ function zeros(count: number): string[] {
   return Array.from({ length: count }, () => '0')
 }
 
-/** The last group is open: other digits may follow it. Empty: any. */
+/** The last group is a prefix that more digits may follow. If empty, it matches anything. */
 function groupSpans(groups: readonly string[]): AddressSpan[] {
   const whole = groups.slice(0, -1)
   const open = groups.at(-1) ?? ''
@@ -96,7 +96,7 @@ function groupSpans(groups: readonly string[]): AddressSpan[] {
   )
 }
 
-/** Numbers up to `max` whose text begins with `text`, as ranges. A text with a zero in front begins none but `0`. */
+/** Ranges of the numbers up to `max` that start with `text`. With a leading zero, only `0` itself matches. */
 function beginningNumbers(text: string, radix: number, max: number): [number, number][] {
   const number = Number.parseInt(text, radix)
   if (number.toString(radix) !== text || number > max) return []
@@ -108,13 +108,13 @@ function beginningNumbers(text: string, radix: number, max: number): [number, nu
   return ranges
 }
 
-/** Addresses whose leading bits, all but `bits` of them, are from `from` to `to`. */
+/** All addresses for which `address >> bits` is between `from` and `to`. */
 function spanOf(family: Family, from: bigint, to: bigint, bits: number): AddressSpan {
   const shift = BigInt(bits)
   return { family, first: from << shift, last: ((to + 1n) << shift) - 1n }
 }
 
-/** In order, and none touching another. */
+/** Sorts the spans and merges those that overlap or are adjacent. */
 function merged(spans: readonly AddressSpan[]): AddressSpan[] {
   const sorted = [...spans].sort((a, b) => a.family - b.family || (a.first < b.first ? -1 : 1))
   const result: AddressSpan[] = []

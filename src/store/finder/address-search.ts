@@ -1,5 +1,5 @@
-// Finds occupants. If few rows meet the rarest condition, these are checked and sorted; otherwise rows are checked in
-// the wanted order until the page is full.
+// Searches occupants. If few rows match the most selective condition, they are filtered and sorted; otherwise rows are
+// scanned in the requested order until the page is full.
 import type { Database, Statement } from '../open.js'
 import type { AddressOrder, AddressQuery } from '../reads.js'
 import {
@@ -23,11 +23,11 @@ import { IPV6_IDS } from './places.js'
 
 /** Up to this many candidates are checked one by one and sorted. */
 const COLLECT_MAX = 5000
-/** Counts go further only to choose among orders. */
+/** Counting continues up to this limit only to choose a scan order. */
 const ESTIMATE_MAX = 20_000
-/** Share of all rows assumed for what was not counted. */
+/** The fraction of all rows assumed to match when there are too many to count. */
 const GUESSED_PART = 0.25
-/** Rows checked in the wanted order before giving up and sorting all hits. */
+/** Rows to scan in the requested order before falling back to sorting all matches. */
 const ORDERED_ROWS_MAX = 20_000
 const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
@@ -48,7 +48,7 @@ const ORDERS: Readonly<Record<AddressOrder, readonly string[]>> = {
   location: ['said_line(o.description, 2)', 'o.id'],
   description: ['said_line(o.description, 3)', 'o.id'],
 }
-/** Orders without one sort all hits. */
+/** Orders without an index have to sort all matches. */
 const ORDER_INDEXES: Partial<Readonly<Record<AddressOrder, string>>> = {
   hostname: 'occupants_by_hostname',
   mac_address: 'occupants_by_mac',
@@ -57,7 +57,7 @@ const ORDER_INDEXES: Partial<Readonly<Record<AddressOrder, string>>> = {
   created_at: 'occupants_by_time',
 }
 
-/** What candidates can be had from. `rows`: how many; a guess where they are too many to be counted. */
+/** A source of candidate ids. `rows` is their number, estimated if there are too many to count. */
 type Driver = {
   readonly rows: number
   readonly ids: readonly Sql[]
@@ -116,7 +116,7 @@ export class AddressSearch {
     )
   }
 
-  /** What an id stands for: kind, and the state's own id of that kind. */
+  /** Maps an index id to the occupant's kind and its id in the state. */
   reference(id: number): [kind: number, ref: number] {
     return this.#reference.get(id) as [number, number]
   }
@@ -136,7 +136,7 @@ export class AddressSearch {
     return this.#counts.all(0).reduce((sum, [, count]) => sum + count, 0)
   }
 
-  /** Those of fewest rows first. */
+  /** Most selective first. */
   #drivers(query: AddressQuery, conditions: readonly Condition[]): Driver[] {
     const { networkId, status } = query
     const drivers: Driver[] = []
@@ -226,7 +226,7 @@ export class AddressSearch {
     return { statement: this.#prepare(text), values: [...check.values, ...values] }
   }
 
-  /** One status after the other, or merged by address: either is an order of the index. */
+  /** Scans each status in turn, or merges them by address. The index provides both orders. */
   #networkStream(query: AddressQuery, check: Sql): Stream {
     const { order, descending, networkId, status } = query
     const statuses = status === null ? [STATUS_ALLOCATED, STATUS_RESERVED] : [statusCode(status)]
@@ -242,7 +242,7 @@ export class AddressSearch {
     }
   }
 
-  /** Ids of IPv4 are in address order, and every source gives its own in theirs: SQLite merges them. */
+  /** IPv4 ids are in address order and every source yields sorted ids, so SQLite can merge them. */
   #indexedStream({ descending }: AddressQuery, check: Sql, ids: readonly Sql[]): Stream {
     const arms = ids.map(({ text }) => {
       const id = text.startsWith('SELECT rowid') ? 'rowid' : 'id'
@@ -274,7 +274,7 @@ function selectsOf({ words, ids }: Sources): Sql[] {
   return [sql('SELECT rowid AS id FROM words WHERE words MATCH ?', words), ...ids]
 }
 
-/** What only the index of words knows is asked of it at once. */
+/** Combines the conditions that use only the word index into one full-text query. */
 function combined(conditions: readonly Condition[]): Sources[] {
   const known = conditions.map(each => each.sources).filter(sources => sources !== null)
   const isWordsOnly = ({ words, ids }: Sources) => words !== null && ids.length === 0

@@ -1,4 +1,4 @@
-// Writes occupants of the default VRF into the finder's tables: each is replaced whole, found by what it is and its id in the state.
+// Writes the default VRF's occupants to the search index. Each is replaced whole, keyed by kind and state id.
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, factsText } from './fact-codes.js'
@@ -6,9 +6,9 @@ import type { IndexedOccupant } from './occupant.js'
 import { CODE_SPARE, ipv4Id, ipv6Id, keyOf, lastIdOf, spanClass } from './places.js'
 import { indexedText } from './words.js'
 
-/** Of a hostname or MAC that is none (finder-database.ts). */
+/** Stands for a missing hostname or MAC (see finder-database.ts). */
 const ABSENT = new Uint8Array(0)
-/** As columns have them. */
+/** Searchable text in its column representation. */
 type Words = {
   readonly hostname: string | Uint8Array
   readonly description: string
@@ -72,12 +72,12 @@ export class AddressTable {
     )
   }
 
-  /** Adds a new one without its words and facts; call `addWords` after the last. */
+  /** Inserts a new occupant without indexing its words and facts. Call `addWords` after the last one. */
   add(occupant: IndexedOccupant): void {
     this.#insertRow(this.#freeId(occupant), occupant)
   }
 
-  /** Words and facts of occupants of ids above `afterId`, at most `limit` of them. @returns the last id; null when there was none */
+  /** Indexes the words and facts of up to `limit` occupants after `afterId`. @returns the last id, or null if none */
   addWords(afterId: number, limit: number): number | null {
     const rows = this.#page.all(afterId, limit)
     for (const row of rows) {
@@ -87,7 +87,7 @@ export class AddressTable {
     return rows.at(-1)?.id ?? null
   }
 
-  /** Replaces the occupant of that kind and id; null deletes it. In id order where there are many. */
+  /** Replaces the occupant with that kind and id; null deletes it. For many occupants, call in id order. */
   replace(kind: number, ref: number, occupant: IndexedOccupant | null): void {
     const old = this.#rowOf(kind, ref)
     if (occupant === null) {
@@ -99,13 +99,13 @@ export class AddressTable {
     } else if (this.#isAt(old.id, occupant)) {
       this.#change(old, occupant)
     } else {
-      // A gateway went to another address.
+      // A gateway moved to another address.
       this.#remove(old)
       this.replace(kind, ref, occupant)
     }
   }
 
-  /** Takes away occupants of a network, at most `limit`. @returns whether there were fewer */
+  /** Removes up to `limit` occupants of a network. @returns whether there were fewer than `limit` */
   removeOf(networkId: number, limit: number): boolean {
     this.#ofNetwork ??= this.#db
       .prepare('SELECT kind, ref FROM occupants WHERE network_id = ? LIMIT ?')
@@ -128,7 +128,7 @@ export class AddressTable {
     return id >= ipv4Id(first, 0) && id <= lastIdOf(first)
   }
 
-  /** Equal blocks may be nested: the second one's code is the first that is spare. */
+  /** Nested blocks can have the same range; the later one then takes the first free spare code. */
   #freeId({ family, first, code, kind, ref }: IndexedOccupant): number {
     if (family === 6) return ipv6Id(kind, ref)
     let id = ipv4Id(first, code)
@@ -164,8 +164,8 @@ export class AddressTable {
     const facts = this.#factsOf(occupant)
     const { id } = old
     const host = hostMark(occupant)
-    const said = [hostname, description, mac, takenMs, host, facts, revision, takenBy]
-    this.#update.run(networkId, status, ...said, id)
+    const values = [hostname, description, mac, takenMs, host, facts, revision, takenBy]
+    this.#update.run(networkId, status, ...values, id)
     this.#countIn(old.networkId, old.status, -1)
     this.#countIn(networkId, status, 1)
     if (facts !== old.facts) {
@@ -219,7 +219,7 @@ function textOfRow({ hostname, description, mac }: Words): string {
   return indexedText(text(hostname), description, text(mac))
 }
 
-/** A tag with a value is found by its key as well. */
+/** A `key=value` tag can also be found by its key alone. */
 function searchTags(tags: readonly string[]): readonly string[] {
   const found = new Set(tags)
   for (const tag of tags) {

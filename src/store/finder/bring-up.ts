@@ -1,5 +1,5 @@
-// Brings the index up to the state, a slice at a time: first from its rows, then from history. Rows are always read
-// as they are now, so the order of changes and repetitions do not matter.
+// Catches the index up with the state in time slices: first from the rows, then from history. It always reads the
+// current rows, so reordered or repeated changes do no harm.
 import type { Change, Network } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { changeOf } from '../tables/change-line.js'
@@ -19,15 +19,15 @@ import type { OccupantRows } from './occupant-rows.js'
 import { PHASES, type Phase, type Progress, ProgressRow } from './progress.js'
 import { RegionBits, regionKeyOf } from './region-bits.js'
 
-/** How long a slice reads the state: an open transaction keeps the write-ahead log from being reset. */
+/** Time limit per slice, because an open read transaction blocks WAL resets. */
 const SLICE_MS = 40
 const PAGE_ROWS = 500
-/** Changes of one slice: what they touched is looked up after the slice's time. */
+/** Maximum changes per slice. The rows they touched are re-read outside the time limit. */
 const SLICE_CHANGES = 1000
 const PRUNED_ROWS = 2000
 const GONE_ROWS = 500
 const PERCENT_MAX = 99
-/** What part of the work each phase is, in percent, roughly. */
+/** Each phase's approximate share of the work, in percent. */
 const SHARES: Readonly<Record<Phase, number>> = {
   claims: 25,
   reservations: 1,
@@ -77,7 +77,7 @@ export class BringUp {
     return this.#gone.list()
   }
 
-  /** Whether the index belongs to this state; otherwise it is made again. */
+  /** Whether the index belongs to this state. If not, it must be rebuilt. */
   fits(): boolean {
     const at = this.#progress
     if (at === null) return true
@@ -85,7 +85,7 @@ export class BringUp {
     return at.cluster === ends.cluster && this.#chain.has(at.position, at.hash, ends)
   }
 
-  /** Whether they stand at the last Change of the state as this transaction sees it. */
+  /** Whether the index has reached the latest change visible to this transaction. */
   standing(): Standing {
     const ends = this.#chain.ends()
     const isCurrent =
@@ -93,7 +93,7 @@ export class BringUp {
     return { isCurrent, percent: this.#percent(ends) }
   }
 
-  /** One slice, inside a transaction on the state. */
+  /** Runs one slice. Call inside a transaction on the state. */
   advance(): void {
     this.#db.transaction(() => {
       const progress = this.#progress ?? this.#begin()
@@ -101,7 +101,7 @@ export class BringUp {
     })()
   }
 
-  /** What can wait while questions are answered. @returns whether there is more of it */
+  /** Cleanup that can wait while queries are served. @returns whether more remains */
   tidy(): boolean {
     const at = this.#progress
     if (at?.phase !== 'changes') return false
@@ -146,7 +146,7 @@ export class BringUp {
     this.#progress = progress
   }
 
-  /** @param add adds what comes after an id. @returns the last id; null at the end */
+  /** @param add indexes the page after an id and returns its last id, or null at the end */
   #paged(at: Progress, add: (afterId: number) => number | null): Progress {
     const until = performance.now() + SLICE_MS
     let { cursor } = at
@@ -204,7 +204,7 @@ export class BringUp {
     }
     const claims = [...allocations].map(id => ({ id, claim: this.#rows.claim(id) }))
     for (const { claim } of claims) if (claim !== null) networks.add(claim.networkId)
-    // The index of words takes rows of rising ids together; after a smaller one it begins another piece.
+    // The word index batches ascending ids; a smaller id makes it start a new segment.
     claims.sort((a, b) => compare(a.claim?.first ?? -1n, b.claim?.first ?? -1n))
     for (const { id, claim } of claims) this.#replace(KIND_ALLOCATION, id, claim)
     for (const id of networks) {
@@ -213,7 +213,7 @@ export class BringUp {
       this.#addresses.replace(KIND_GATEWAY, id, gateway)
     }
     for (const id of deleted) this.#gone.add(id)
-    // A CIDR is one network after the other: where one of them is a region now, there is one.
+    // Several networks may have had the same CIDR in turn. Set its bit if any of them is a region now.
     const regions = new Map([...regionKeys.values()].map(key => [key, false]))
     const now = [...regionKeys.keys()].map(id => this.#rows.network(id))
     for (const network of now) {
@@ -228,7 +228,7 @@ export class BringUp {
     this.#elsewhere.replace(kind, id, isHere ? null : occupant)
   }
 
-  /** @returns whether nothing is left that history has forgotten */
+  /** @returns whether all changes pruned from history are now gone from the index too */
   #prune(at: Progress): boolean {
     const { anchorPosition } = this.#chain.ends()
     if (anchorPosition === at.prunedTo) return true
@@ -264,13 +264,13 @@ export class BringUp {
   }
 }
 
-/** What the Changes of a slice were about, of those after the one up to which rows were read. */
+/** The entities touched by a slice's changes, ignoring changes that the initial row scan covered. */
 class Touched {
   readonly allocations = new Set<number>()
   readonly reservations = new Set<number>()
   readonly networks = new Set<number>()
   readonly deleted = new Set<number>()
-  /** Networks that are where a region may be. */
+  /** Region keys by network id, for networks whose CIDR could be a region. */
   readonly regionKeys = new Map<number, number>()
   readonly #rowsFrom: number
 
@@ -289,12 +289,12 @@ class Touched {
     if (action === 'network.deleted') this.deleted.add(entityId)
     if (entity !== 'allocation') return
     this.allocations.add(entityId)
-    // What ended, or moved away, may have stood at the gateway of the network it was in.
+    // An allocation that ended or moved may have covered its old network's gateway.
     if (typeof before?.network_id === 'number') this.networks.add(before.network_id)
   }
 }
 
-/** The region that a network is, as a line of `RegionBits`. */
+/** The network's entry for `RegionBits`, if it is a region. */
 function regionIn({ first, region }: Network): [number, true][] {
   if (region === null) return []
   return [[(Number(first) >>> 8) & 0xffff, true]]

@@ -1,4 +1,4 @@
-// The state's history as the finder follows it.
+// Reads the state's history for the search index.
 import type { Database, Statement } from '../open.js'
 import type { ChangeRow } from '../reads.js'
 import { changeOf } from '../tables/change-line.js'
@@ -48,7 +48,7 @@ export class Chain {
     return raw === undefined ? null : { ...changeOf(raw.line), hash: raw.hash }
   }
 
-  /** Whether the Change of that hash stands there, or stood there last of what was pruned. */
+  /** Whether the change at `position` has this hash. Also works for the last pruned change. */
   has(position: number, hash: Uint8Array, ends: ChainEnds): boolean {
     const found = position === ends.anchorPosition ? ends.anchorHash : this.#at.get(position)?.hash
     return found !== undefined && Buffer.compare(found, hash) === 0

@@ -1,4 +1,4 @@
-// Answers a question for Changes: newest first, along the condition that fewest of them meet.
+// Searches history, newest first, driven by the most selective condition.
 import { type Address, type Cidr, networkRange } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import type { ChangeQuery } from '../reads.js'
@@ -8,13 +8,13 @@ import { type FoundIds, findIds, type Stream, type Tick } from './found-ids.js'
 import { DEFAULT_VRF } from './occupant.js'
 import { earliestFirst, keyOf, type Space } from './places.js'
 
-/** What is counted to choose by. */
+/** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
 const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
-/** `arms`: selects of positions, each newest first; together they give what meets the condition, once. */
+/** `arms` are SELECTs of positions, read newest first. Together they yield each match once. */
 type Condition = { readonly check: Sql; readonly arms: readonly Sql[] }
-/** Positions. */
+/** A half-open range of history positions. */
 type Range = { readonly from: number; readonly before: number }
 
 export class ChangeSearch {
@@ -43,7 +43,7 @@ export class ChangeSearch {
       .raw() as Statement<[number], [position: number, timeMs: number]>
   }
 
-  /** @param kept what history has: Changes behind a position, and how many @returns positions */
+  /** @param kept the retained history: `count` changes after position `after` @returns positions */
   find(
     query: ChangeQuery,
     kept: { readonly after: number; readonly count: number },
@@ -68,7 +68,7 @@ export class ChangeSearch {
     return findIds(streams, page, tick) ?? NONE
   }
 
-  /** Where Changes of that time are, newest first. Between two `clock.set` they are in the order of their times. */
+  /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
   #ranges({ fromMs, beforeMs }: ChangeQuery, keptAfter: number): Range[] {
     const whole = { from: keptAfter + 1, before: Number.MAX_SAFE_INTEGER }
     if (fromMs === null && beforeMs === null) return [whole]
@@ -83,7 +83,7 @@ export class ChangeSearch {
     return ranges.filter(({ from, before }) => from < before).reverse()
   }
 
-  /** The first position of that time or a later one; the range's end when there is none. */
+  /** The first position at or after `timeMs`, or the end of the range if there is none. */
   #firstAt(timeMs: number, { from, before }: Range): number {
     let [low, high] = [from, before]
     while (low < high) {
@@ -150,12 +150,12 @@ export class ChangeSearch {
     return statement.get(...values) as number
   }
 
-  /** @param driver null: all of history */
+  /** @param driver null scans all history */
   #stream(driver: Condition | null, checks: readonly Sql[], { from, before }: Range): Stream {
     const arms = driver?.arms ?? [sql('SELECT position FROM audit WHERE 1')]
     const merged = `${arms.map(within).join(' UNION ALL ')} ORDER BY 1 DESC LIMIT -1`
     const check = ['1', ...checks.map(({ text }) => `(${text})`)].join(' AND ')
-    // A Change of a gateway that moved away and back is at one address once, of nested ranges at most once each.
+    // A change is listed once per address, even if a gateway moved away and back, and at most once per nested range.
     const text = `SELECT CASE WHEN ${check} THEN a.position ELSE 0 END
       FROM (${merged}) c CROSS JOIN audit a ON a.position = c.position`
     const values = arms.flatMap(arm => [...arm.values, from, before])

@@ -1,5 +1,5 @@
-// Writes history into the finder's tables: what Changes are found by, which addresses they were about, and how many
-// claims began and ended on each day.
+// Writes history to the search index: each change's filter columns and affected addresses, and daily counts of
+// allocations and releases.
 import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { positionOf } from '../tables/change-line.js'
@@ -21,7 +21,7 @@ export class ChangeTable {
   readonly #oldestMs: Statement<[], number>
   readonly #regionDays: RegionDayTable
 
-  /** @param rows of the state, which are asked where an allocation lay */
+  /** @param rows the state's rows, used to look up an allocation's address range */
   constructor(db: Database, rows: OccupantRows) {
     this.#rows = rows
     this.#insert = db.prepare('INSERT INTO audit VALUES (?, ?, ?, ?, ?)')
@@ -45,7 +45,7 @@ export class ChangeTable {
       .pluck() as Statement<[], number>
   }
 
-  /** One that is not there yet. */
+  /** The change must not be indexed yet. */
   add(change: Change): void {
     const { action, entity, timeMs, origin } = change
     const position = positionOf(change)
@@ -58,12 +58,12 @@ export class ChangeTable {
     this.#regionDays.add(change)
   }
 
-  /** Forgets what history has forgotten, at most `limit` of each table. @returns whether that was all */
+  /** Deletes up to `limit` rows of pruned history from each table. @returns whether that was all */
   prune(position: number, limit: number): boolean {
     return this.#prune.every(statement => statement.run(position, limit).changes < limit)
   }
 
-  /** Days that history reaches back to no more. The oldest Change may be of a clock that was ahead. */
+  /** Deletes days older than the history. Uses the minimum time, as the first change's clock may have been ahead. */
   pruneDays(): void {
     const oldestMs = this.#oldestMs.get()
     if (oldestMs === undefined) return

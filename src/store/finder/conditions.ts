@@ -1,4 +1,4 @@
-// What a question asks of an occupant, as SQL: what to check of a row, and, where an index has it, which rows there are.
+// Translates an occupant query to SQL: a per-row check and, where an index applies, a source of candidates.
 import { fold } from '../../lib/index.js'
 import type { AddressQuery, SearchField } from '../reads.js'
 import { type AddressSpan, addressBeginnings } from './address-beginnings.js'
@@ -10,26 +10,26 @@ import { macQuery, wordQuery } from './words.js'
 export type Sql = { readonly text: string; readonly values: readonly SqlValue[] }
 export type SqlValue = string | number | Uint8Array
 
-/** Where rows are found that may meet a condition: `words`, a query of the index of words; `ids`, selects of ids. */
+/** Sources of candidate rows: `words` is a full-text query, and `ids` are SELECTs of ids. */
 export type Sources = { readonly words: string | null; readonly ids: readonly Sql[] }
 
-/** `sources`: together they give all rows that meet it, and few others; null: no index knows. */
+/** `sources` yield every matching row and few others; null if no index applies. */
 export type Condition = { readonly check: Sql; readonly sources: Sources | null }
 
 const WORDS_MAX = 10
 const MAC_DIGITS = 12
-/** `.66.100` is in 10.7.66.100. */
+/** For example, `.66.100` matches 10.7.66.100. */
 const ADDRESS_PART = /^\.\d{1,3}(?:\.\d{1,3}){0,2}\.?$/
 const MAC_PART = /^[-:.]?[0-9a-f]{1,2}([-:.]?[0-9a-f])*[-:.]?$/
-/** Behind every hexadecimal digit. */
+/** Sorts after every hex digit. */
 const MAC_END = 'g'
 
-/** Finds the ids of occupants that cover a range from further out. */
+/** Finds the ids of occupants that enclose a range. */
 export type Covering = (span: AddressSpan) => readonly number[]
 
-/** One for each word of the text: the first ten. */
+/** One condition for each of the first ten words. */
 export function wordConditions({ text, fields }: AddressQuery, covering: Covering): Condition[] {
-  // A NUL would end the index's query before its end.
+  // A NUL would truncate the full-text query.
   const words = new Set(
     fold(text ?? '')
       .split(/[\s\0]+/u)
@@ -40,7 +40,7 @@ export function wordConditions({ text, fields }: AddressQuery, covering: Coverin
   return [...words].slice(0, WORDS_MAX).map(word => anyOf(alternatives(word, isAsked, covering)))
 }
 
-/** Any of the tags. */
+/** Matches any of the tags. */
 export function tagCondition(tags: readonly string[], facts: FactCodes): Condition {
   const codes = tags
     .map(tag => facts.find(FACT_TAG, tag.normalize('NFC')))
@@ -49,26 +49,26 @@ export function tagCondition(tags: readonly string[], facts: FactCodes): Conditi
   return { check: factsCheck('o', [codes]), sources: idsOf(query === null ? [] : [query]) }
 }
 
-/** Whether no row meets it. */
+/** Whether the condition can never match. */
 export function isNever({ sources }: Condition): boolean {
   return sources !== null && sources.words === null && sources.ids.length === 0
 }
 
-/** Of each group one code at least. */
+/** Requires at least one code from each group. */
 export function factsCheck(table: string, groups: readonly (readonly number[])[]): Sql {
   const has = (code: number) => sql(`instr(${table}.facts, ?) > 0`, factText(code))
   const any = groups.map(codes => joined(codes.map(has), ' OR ', '0'))
   return joined(any, ' AND ', '1')
 }
 
-/** Ids of all occupants that have of each group one code at least, in their order; null: there can be none. */
+/** Selects, in id order, the occupants with at least one code from each group; null if none can match. */
 export function factsQuery(groups: readonly (readonly number[])[]): Sql | null {
   if (groups.some(codes => codes.length === 0)) return null
   const query = groups.map(codes => `(${codes.join(' OR ')})`).join(' AND ')
   return sql('SELECT rowid AS id FROM facts_of WHERE facts_of MATCH ?', query)
 }
 
-/** Networks and statuses have counts and orders of their own: they are only checked here. */
+/** Per-row checks only: network and status have their own counts and indexes to supply candidates. */
 export function placeChecks(query: AddressQuery, gone: readonly number[]): Sql[] {
   const checks: Sql[] = []
   if (query.networkId !== null) checks.push(sql('o.network_id = ?', query.networkId))
@@ -155,7 +155,7 @@ function addressConditions(word: string, covering: Covering): Condition[] {
   return found
 }
 
-/** Somewhere in an IPv4 address, from a dot on: rows are gone over in their order. */
+/** Matches a substring of an IPv4 address that starts at a dot. No index applies, so rows are scanned in order. */
 function partCondition(word: string): Condition {
   const address = `o.id / ${ipv4Id(1n, 0)}`
   const octets = [24, 16, 8, 0].map(bits => `((${address}) >> ${bits} & 255)`)

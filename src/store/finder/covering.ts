@@ -1,11 +1,11 @@
-// Which ranges cover an address: those of one size class can begin only so far before it.
+// Finds the ranges that cover an address. A range's size class bounds how far before the address it can start.
 import type { Database, Statement } from '../open.js'
 import type { AddressSpan } from './address-beginnings.js'
 import type { Covering } from './conditions.js'
 import { DEFAULT_VRF } from './occupant.js'
 import { classesOf, earliestFirst, keyOf, type Space } from './places.js'
 
-/** Reads ids of occupants that cover a range whole, without those that are equal to it or begin in it. */
+/** Returns a lookup for the ids of multi-address occupants that fully cover a range. */
 export function coveringReader(db: Database): Covering {
   const classes = classReader(db, 'spans')
   const select = db
@@ -21,7 +21,7 @@ export function coveringReader(db: Database): Covering {
     })
 }
 
-/** Reads the classes that a table has any range of, each found by one look at its index. */
+/** Returns a lookup for the size classes present in a table, at one index seek per class. */
 export function classReader(db: Database, table: 'spans' | 'places'): (space: Space) => number[] {
   const next = db
     .prepare(`SELECT min(class) FROM ${table} WHERE class BETWEEN ? AND ?`)

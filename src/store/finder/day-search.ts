@@ -1,4 +1,4 @@
-// Answers a question for what began and ended on each day.
+// Queries the daily counts of allocations and releases.
 import type { Database, Statement } from '../open.js'
 import type { DayCount } from '../reads.js'
 import type { DayQuery } from './messages.js'
@@ -20,7 +20,7 @@ export class DaySearch {
     )
   }
 
-  /** Both days included. Without a network: those of the default VRF. */
+  /** The day range is inclusive. Without a network id, covers all networks in the default VRF. */
   find({ networkId, fromDay, toDay }: DayQuery): DayCount[] {
     if (networkId === null) return this.#all.all(fromDay, toDay)
     return this.#ofNetwork.all(networkId, fromDay, toDay)

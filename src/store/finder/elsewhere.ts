@@ -1,5 +1,5 @@
-// Finds occupants outside the default VRF by their words. Of these there is only an index of words: what it finds is read
-// from the state, and looked at there.
+// Text search for occupants outside the default VRF. They have only a word index, so each candidate is read from the
+// state and checked.
 import type { Database, Statement } from '../open.js'
 import type { ElsewhereQuery } from '../reads.js'
 import type { Tick } from './found-ids.js'
@@ -9,10 +9,10 @@ import { hasWords, macDigits, saidOf, wordsIn } from './occupant-words.js'
 import { indexedText, macQuery, wordQuery } from './words.js'
 
 const KINDS = 4
-/** Of those that the index gives. */
-const LOOKED_AT_MAX = 20_000
-const ROWS_BETWEEN_LOOKS = 256
-/** Three letters that no text has say which network it is. */
+/** Maximum number of candidates to check. */
+const SCANNED_MAX = 20_000
+const ROWS_PER_TICK = 256
+/** The network id is indexed as a trigram of private-use characters, which normal text does not contain. */
 const PRIVATE = 0xe000
 const DIGIT_BITS = 11
 
@@ -24,7 +24,7 @@ export class Elsewhere {
   readonly #insert: Statement<[number, string]>
   readonly #delete: Statement<[number]>
 
-  /** @param rows of the state */
+  /** @param rows the state's rows */
   constructor(db: Database, rows: OccupantRows) {
     this.#db = db
     this.#rows = rows
@@ -32,7 +32,7 @@ export class Elsewhere {
     this.#delete = db.prepare('DELETE FROM elsewhere WHERE rowid = ?')
   }
 
-  /** Adds a new one. */
+  /** The occupant must not be indexed yet. */
   add(occupant: IndexedOccupant): void {
     this.#insert.run(idOf(occupant), textOf(occupant))
   }
@@ -43,19 +43,19 @@ export class Elsewhere {
     if (occupant !== null) this.add(occupant)
   }
 
-  /** By address. */
+  /** Results are sorted by address. */
   find({ text, networkId, limit }: ElsewhereQuery, tick: Tick): readonly Reference[] {
     const words = wordsIn(text)
     const queries = words.map(queryOf).filter(query => query !== null)
     if (networkId !== null) queries.push(`"${markOf(networkId)}"`)
-    // Words of one or two letters are in no index: they are looked for in a network only.
+    // Words of one or two letters are not indexed, so on their own they can only be searched within a network.
     if (words.length === 0 || queries.length === 0) return []
     const found: IndexedOccupant[] = []
-    let looked = 0
+    let scanned = 0
     const select = this.#db.prepare('SELECT rowid FROM elsewhere WHERE elsewhere MATCH ?').pluck()
     for (const id of select.iterate(queries.map(query => `(${query})`).join(' AND '))) {
-      if (++looked % ROWS_BETWEEN_LOOKS === 0) tick()
-      if (looked > LOOKED_AT_MAX) break
+      if (++scanned % ROWS_PER_TICK === 0) tick()
+      if (scanned > SCANNED_MAX) break
       const occupant = this.#read(id as number)
       if (occupant === null || !hasWords(occupant, words)) continue
       if (networkId !== null && occupant.networkId !== networkId) continue

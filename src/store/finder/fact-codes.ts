@@ -1,10 +1,10 @@
-// Device types, owners and tags as numbers: many occupants have the same.
+// Interns device types, owners and tags as numeric codes, since many occupants share them.
 import type { Database, Statement } from '../open.js'
 
 export const FACT_DEVICE = 0
 export const FACT_OWNER = 1
 export const FACT_TAG = 2
-/** Remembered while rows are written; they may be as many as hosts. */
+/** Bounds the cache used while writing rows; there can be as many names as hosts. */
 const REMEMBERED_MAX = 10_000
 
 export class FactCodes {
@@ -19,12 +19,12 @@ export class FactCodes {
     this.#insert = db.prepare('INSERT INTO facts (kind, name) VALUES (?, ?)')
   }
 
-  /** @returns null: nobody has or had it */
+  /** @returns null if no occupant has ever had this name */
   find(kind: number, name: string): number | null {
     return this.#find.get(kind, name) ?? null
   }
 
-  /** Codes stay when nobody has the name any more. */
+  /** Creates the code if needed. Unused codes are never deleted. */
   codeOf(kind: number, name: string): number {
     const key = `${kind} ${name}`
     const known = this.#remembered.get(key)
@@ -36,12 +36,12 @@ export class FactCodes {
   }
 }
 
-/** Codes as a row has them. */
+/** Formats codes for the `facts` column. */
 export function factsText(codes: readonly number[]): string {
   return codes.length === 0 ? '' : ` ${codes.join(' ')} `
 }
 
-/** What to look for in it. */
+/** The substring that matches this code in the `facts` column. */
 export function factText(code: number): string {
   return ` ${code} `
 }

@@ -1,8 +1,8 @@
-// The index's own file. Everything in it can be made again from the state, so a damaged one is deleted.
+// The search index's database file. It can be rebuilt from the state, so a corrupt one is simply deleted.
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
-/** Raised with every change of the file's content; files of another version are deleted. */
+/** Bump whenever the file format changes. Files with another version are deleted. */
 const FINDER_VERSION = 5
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
@@ -21,8 +21,8 @@ const REGION_DAY_COLUMNS = `
   addresses_released INTEGER NOT NULL`
 
 /**
- * Absent hostnames and MACs are X'': a blob is behind every text in SQLite's order, and contains none. Of IPv4 the
- * address is in the id and `first` is NULL, so that (first, id) is address order, IPv4 first.
+ * Missing hostnames and MACs are X'', because SQLite sorts a blob after all text and it matches no search. For IPv4 the
+ * address is in the id and `first` is NULL, so (first, id) is address order with IPv4 first.
  */
 const TABLES = `
 CREATE TABLE progress (
@@ -130,7 +130,7 @@ CREATE INDEX region_days_by_day ON region_days (day);
 CREATE TABLE x_days (${REGION_DAY_COLUMNS.replace('region_id', 'x')}, PRIMARY KEY (day, x)) STRICT, WITHOUT ROWID;
 `
 
-/** Made once the rows are there: sorting a million of them is faster than finding a place for each. */
+/** Created after the bulk load: sorting a million rows is faster than inserting them one by one. */
 export const OCCUPANT_INDEXES: readonly string[] = [
   'CREATE UNIQUE INDEX occupants_by_ref ON occupants (kind, ref)',
   'CREATE INDEX occupants_by_network ON occupants (network_id, status, first)',
@@ -139,11 +139,11 @@ export const OCCUPANT_INDEXES: readonly string[] = [
   'CREATE INDEX occupants_by_hostname ON occupants (hostname)',
   'CREATE INDEX occupants_by_mac ON occupants (mac)',
   'CREATE INDEX occupants_by_time ON occupants (taken_ms)',
-  // All that is asked of a host, in address order: a row of occupants is several times as long.
+  // A covering index for host queries, in address order. Full rows are several times larger.
   'CREATE INDEX occupants_hosts ON occupants (id, taken_ms, hostname, facts) WHERE host = 1',
 ]
 
-/** Opens the file of an earlier run, or makes an empty one. @param path null: in memory */
+/** Opens the existing file or creates an empty one. @param path null for an in-memory database */
 export function openFinderDatabase(path: string | null): Database {
   if (path === null) return prepare(open(MEMORY))
   try {
@@ -151,7 +151,7 @@ export function openFinderDatabase(path: string | null): Database {
     if (db.pragma('user_version', { simple: true }) === FINDER_VERSION) return db
     db.close()
   } catch {
-    // Damaged, or not our database: it can be made again from the state.
+    // Corrupt, or not our database. It can be rebuilt from the state.
   }
   removeFinderFile(path)
   return prepare(open(path))
@@ -163,13 +163,13 @@ export function removeFinderFile(path: string): void {
   }
 }
 
-/** Nobody else reads it, so checkpoints are this connection's, and large sorts may go to a file. */
+/** This is the only connection, so it runs its own checkpoints. Large sorts may spill to disk. */
 function open(path: string): Database {
-  // Host names are for nobody else on the machine; what SQLite puts beside the file has the file's mode.
+  // Hide hostnames from other local users. SQLite's side files inherit this file's mode.
   if (path !== MEMORY && !existsSync(path)) closeSync(openSync(path, 'w', FILE_MODE))
   const db = openDatabase(path, { mode: 'create', cacheBytes: CACHE_BYTES })
   db.pragma('temp_store = FILE')
-  // One line of what is said of an occupant. A blob is behind every text in SQLite's order, as where a host name is absent.
+  // Extracts one line of an occupant's text. An empty line becomes a blob, to sort last like a missing hostname.
   db.function('said_line', { deterministic: true }, (text, line) => {
     return String(text).split('\n', Number(line) + 1)[Number(line)] || ABSENT
   })

@@ -1,5 +1,5 @@
-// Answers questions: each call first brings the index nearer to the state by a slice, and answers once it is up to
-// date, in the same transaction on the state.
+// Runs queries. Each call first advances the index by one slice and, if it has caught up, answers within the same
+// transaction on the state.
 import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import type { AddressQuery, ChangeQuery, ChangeRow, Found, HostQuery, Occupant } from '../reads.js'
@@ -16,7 +16,7 @@ import type { Answers, FinderRequest, Question, Reply } from './messages.js'
 import { OccupantRows } from './occupant-rows.js'
 import { RegionDaySearch } from './region-day-search.js'
 
-/** A question is given up after this long. */
+/** Query timeout. */
 export const QUESTION_MS_MAX = 10_000
 const PAGE_MAX = 1000
 
@@ -39,8 +39,8 @@ export class FinderEngine {
   #tables: Tables | null = null
 
   /**
-   * @param state is only read; stays open when the engine is closed
-   * @param path of the finder's file; null: in memory
+   * @param state only read from; stays open when the engine is closed
+   * @param path the index file; null for an in-memory index
    */
   constructor(state: Database, path: string | null) {
     this.#state = state
@@ -49,7 +49,7 @@ export class FinderEngine {
     this.#chain = new Chain(state)
   }
 
-  /** @throws what the disk says: the tables are thrown away then, and rebuilt by the next call. */
+  /** @throws SQLite errors, after discarding the index so that the next call rebuilds it */
   call({ question, givenUp }: FinderRequest): Reply {
     const until = performance.now() + QUESTION_MS_MAX
     const tick = () => {
@@ -59,7 +59,7 @@ export class FinderEngine {
     try {
       return this.#onState(() => this.#step(question, tick))
     } catch (error) {
-      if (isOfSqlite(error)) this.#throwAway()
+      if (isSqliteError(error)) this.#throwAway()
       throw error
     }
   }
@@ -69,7 +69,7 @@ export class FinderEngine {
     this.#tables = null
   }
 
-  /** In memory there is one connection, and a call is one turn. */
+  /** An in-memory state needs no transaction: it has one connection, and calls are synchronous. */
   #onState<T>(work: () => T): T {
     return this.#state.memory ? work() : this.#state.transaction(work)()
   }
@@ -158,7 +158,7 @@ export class FinderEngine {
   }
 }
 
-function isOfSqlite(error: unknown): boolean {
+function isSqliteError(error: unknown): boolean {
   const { code } = error as { readonly code?: unknown }
   return typeof code === 'string' && code.startsWith('SQLITE')
 }

@@ -25,7 +25,7 @@ function answered(call: number, request: FinderRequest): FromFinder {
   try {
     return { call, reply: engine.call(request) }
   } catch (error) {
-    // SQLite's errors lose their text on the way to another thread.
+    // SQLite errors lose their message when posted to another thread.
     return { call, error: new Error((error as Error).message) }
   }
 }

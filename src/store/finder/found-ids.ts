@@ -1,11 +1,11 @@
-// Goes over candidates in order, takes the page's rows from the hits, and counts on for a while.
+// Scans candidates in order, fills the page with matches, then keeps counting briefly for the total.
 import type { Statement } from '../open.js'
 
-/** Counting stops here: nobody looks at so many. */
+/** Counting stops here, as nobody pages this far. */
 export const TOTAL_MAX = 10_000
-/** And after this long behind the page's end. */
+/** Counting also stops this long after the page is full. */
 const COUNT_MS = 10
-const ROWS_BETWEEN_LOOKS = 256
+const ROWS_PER_TICK = 256
 
 export type FoundIds = {
   readonly ids: readonly number[]
@@ -16,18 +16,18 @@ export type FoundIds = {
 export type PageWanted = {
   readonly skip: number
   readonly limit: number
-  /** null: to be counted. */
+  /** null if it has to be counted. */
   readonly total: number | null
-  /** Rows that may be looked at before the page is full; null: all. */
+  /** Maximum rows to scan before the page is full; null for no limit. */
   readonly rowsMax: number | null
 }
 
-/** Called every now and then. @throws when the question is given up */
+/** Called periodically. @throws if the query was cancelled or timed out */
 export type Tick = () => void
 
-/** Each row begins with the id of a hit, or 0. */
+/** Each row's first column is the id if it matches, or else 0. */
 export type Stream = { readonly statement: Statement; readonly values: readonly unknown[] }
-/** The same without rows around them; `LOOK` where many rows had no hit among them. */
+/** Like `Stream`, but bare ids. `LOOK` forces a deadline check where many rows may have been skipped. */
 export type Ids = Iterable<number>
 export const LOOK = -1
 
@@ -38,16 +38,16 @@ export function findIds(
   tick: Tick,
 ): FoundIds | null {
   const ids: number[] = []
-  let [looked, hits, fullMs] = [0, 0, 0]
+  let [scanned, hits, fullMs] = [0, 0, 0]
   for (const stream of streams) {
     for (const id of idsOf(stream)) {
       if (id > 0 && ++hits > skip && ids.length < limit) ids.push(id)
       const isFull = ids.length === limit
       if (isFull && total !== null) return { ids, total, totalIsExact: true }
       if (isFull && hits > TOTAL_MAX) return cut(ids, skip, TOTAL_MAX)
-      if (++looked % ROWS_BETWEEN_LOOKS !== 0 && id !== LOOK) continue
+      if (++scanned % ROWS_PER_TICK !== 0 && id !== LOOK) continue
       tick()
-      if (!isFull && rowsMax !== null && looked > rowsMax) return null
+      if (!isFull && rowsMax !== null && scanned > rowsMax) return null
       if (isFull && fullMs === 0) fullMs = performance.now()
       else if (isFull && performance.now() - fullMs > COUNT_MS) return cut(ids, skip, hits)
     }

@@ -1,33 +1,34 @@
-// What a question asks of a host besides its place, as SQL on `h`: what to check, and where an index gives the hosts of which it holds.
+// Translates a host query's non-address filters to SQL on `h`: a per-row check and, where an index applies, a source of
+// candidates.
 import { fold } from '../../lib/index.js'
 import type { HostQuery } from '../reads.js'
 import { factsCheck, factsQuery, joined, type Sql, sql } from './conditions.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, type FactCodes } from './fact-codes.js'
 import { pairQuery, wordQuery } from './words.js'
 
-/** Which of the hosts that a name is found in. */
+/** Where the text must occur in the hostname. `behind` means that it first occurs after the start. */
 export type NameMatch = 'anywhere' | 'equal' | 'beginning' | 'behind'
 
 export type HostCondition = {
   readonly check: Sql
-  /** A select of ids; null: no index knows. */
+  /** A SELECT of candidate ids; null if no index applies. */
   readonly source: Sql | null
-  /** The select gives them in address order. */
+  /** Whether `source` yields ids in address order. */
   readonly isInOrder: boolean
 }
 
-/** Behind every text that goes on. */
+/** Appended to a prefix to get the upper bound of a prefix search. */
 export const LAST_LETTER = '\u{10ffff}'
-/** A pair of letters that begins more of them is no condition to go by. */
+/** A two-letter search that starts more trigrams than this does not use the word index. */
 const TERMS_MAX = 500
 
-/** What a database is asked for to read a question. `terms`: those of the index of words that begin with a text. */
+/** Lookups needed to translate a query. `terms` lists the word index's terms with a given prefix. */
 export type Vocabulary = {
   readonly facts: FactCodes
   readonly terms: (beginning: string) => readonly string[]
 }
 
-/** @returns null: there is none that meets them all */
+/** @returns null if no host can match */
 export function hostConditions(
   query: HostQuery,
   match: NameMatch,
@@ -40,14 +41,14 @@ export function hostConditions(
     if (source === null) return null
     conditions.push({ check: factsCheck('h', asked), source, isInOrder: true })
   }
-  // A NUL would end the index's query before its end.
+  // A NUL would truncate the full-text query.
   const hostname = fold(query.hostname ?? '').replaceAll('\0', '')
   if (hostname !== '') conditions.push(nameCondition(hostname, match, terms))
   if (query.fromMs !== null || query.beforeMs !== null) conditions.push(timeCondition(query))
   return conditions
 }
 
-/** Groups of codes, of each of which a host has one. */
+/** A host must have at least one code from each returned group. */
 function factsAsked(query: HostQuery, facts: FactCodes): number[][] {
   const { tags, anyTag, owner, deviceType } = query
   const asked: (readonly [kind: number, names: readonly string[]])[] = []

@@ -1,21 +1,21 @@
-// Where a question lets hosts be: in regions, in ranges of addresses, and in which order of regions. As ranges of ids, which are in
-// address order (places.ts).
+// Translates a host query's regions, region order and address ranges to id ranges. Ids are in address order (see
+// places.ts).
 import type { HostQuery } from '../reads.js'
 import { type AddressSpan, addressBeginnings, type Beginnings } from './address-beginnings.js'
 import type { Covering } from './conditions.js'
 import { ipv4Id, lastIdOf } from './places.js'
 import { hasBit, REGION_KEYS } from './region-bits.js'
 
-/** Both included. */
+/** Inclusive. */
 export type IdRange = { readonly first: number; readonly last: number }
-/** Addresses, both included. */
+/** An inclusive address range. */
 type Span = { readonly first: number; readonly last: number }
 
 const NET_TEN = 0x0a00_0000
 const REGION_SIZE = 256
 const IDS_OF_REGION = ipv4Id(BigInt(REGION_SIZE), 0)
 const FIRST_ID = ipv4Id(BigInt(NET_TEN), 0)
-/** A range of ids is at most so many regions long: it is read at once. */
+/** Maximum regions per id range, because each range is read in one go. */
 const REGIONS_AT_ONCE = 64
 const EVERYWHERE: readonly Span[] = [{ first: NET_TEN, last: NET_TEN + 0xff_ffff }]
 
@@ -23,12 +23,12 @@ export class HostPlaces {
   /** In address order. */
   readonly ranges: readonly IdRange[]
   readonly #wanted: Uint8Array
-  /** By key, where regions were given in an order. */
+  /** Rank by region key; null unless the query orders its regions. */
   readonly #ranks: Uint16Array | null
   readonly #keys: Uint16Array | null
-  /** null: whole regions only. */
+  /** null if the query covers whole regions. */
   readonly #spans: readonly Span[] | null
-  /** Runs that begin before the address that is asked for. */
+  /** Ids of runs that cover the queried address from an earlier start. */
   readonly #covering: ReadonlySet<number>
 
   constructor(query: HostQuery, bits: Uint8Array, covering: Covering) {
@@ -50,7 +50,7 @@ export class HostPlaces {
     return this.#ranks !== null
   }
 
-  /** Whether it is less than all hosts. */
+  /** Whether the query restricts regions or addresses. */
   get isNarrow(): boolean {
     return this.#keys !== null || this.#spans !== null
   }
@@ -64,7 +64,7 @@ export class HostPlaces {
     return this.#ranks?.[keyOf(id)] ?? 0
   }
 
-  /** Ranges of one rank after the other, each in address order. */
+  /** Yields the ranges of each rank in turn, in address order within a rank. */
   *groups(): Iterable<readonly IdRange[]> {
     const byRank = Uint16Array.from(this.#keys ?? [])
       .filter(key => this.#wanted[key] === 1)
@@ -87,7 +87,7 @@ export class HostPlaces {
     return key >= 0 && key < REGION_KEYS && this.#wanted[key] === 1
   }
 
-  /** @param keys rising */
+  /** @param keys ascending */
   #rangesOf(keys: Uint16Array): IdRange[] {
     const ranges: IdRange[] = []
     for (let at = 0; at < keys.length; ) {
@@ -128,7 +128,7 @@ export class HostPlaces {
   }
 }
 
-/** A text that begins with a dot stands anywhere behind one: `.23.1` is in 10.5.23.1 and 10.5.23.10. */
+/** Text that starts with a dot can match at any dot: `.23.1` matches 10.5.23.1 and 10.5.23.10. */
 function beginningOf(text: string | null, wanted: Uint8Array): Beginnings | null {
   if (text === null) return null
   if (!text.startsWith('.')) return addressBeginnings(text)
@@ -170,7 +170,7 @@ function wantedRegions(bits: Uint8Array, keys: Uint16Array | null): Uint8Array {
   return wanted
 }
 
-/** null: all are of one rank. */
+/** Returns null if all regions have the same rank. */
 function ranksOf({ keys, ranks }: NonNullable<HostQuery['regions']>): Uint16Array | null {
   const [first] = ranks
   if (ranks.every(rank => rank === first)) return null
@@ -181,7 +181,7 @@ function ranksOf({ keys, ranks }: NonNullable<HostQuery['regions']>): Uint16Arra
   return byKey
 }
 
-/** Those of the ranges that are of the beginning as well, in 10.0.0.0/8. */
+/** Intersects the query's ranges with the partial address and with 10.0.0.0/8. */
 function spansOf(
   { ranges }: HostQuery,
   beginning: ReturnType<typeof addressBeginnings> | null,
@@ -217,7 +217,7 @@ function overlapping(spans: readonly Span[], { first, last }: IdRange): Span[] {
   return found
 }
 
-/** Index of the first that ends at the address or behind it. */
+/** Index of the first span that ends at or after the address. */
 function firstEndingAt(spans: readonly Span[], address: number): number {
   let [low, high] = [0, spans.length]
   while (low < high) {

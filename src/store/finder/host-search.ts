@@ -1,5 +1,5 @@
-// Finds hosts. Few candidates are gathered and sorted; otherwise hosts are checked in the wanted order until the page
-// is full, or until that proves useless and all hits are gathered.
+// Searches hosts. A small candidate set is collected and sorted. Otherwise hosts are scanned in the requested order
+// until the page is full, falling back to collecting all matches if that takes too many rows.
 import type { Database, Statement } from '../open.js'
 import type { HostQuery } from '../reads.js'
 import { type Covering, type Sql, sql } from './conditions.js'
@@ -17,17 +17,17 @@ import { HostPlaces } from './host-places.js'
 import { type HostColumn, HostStreams, type Wanted } from './host-streams.js'
 import { RegionBits } from './region-bits.js'
 
-/** When to gather. */
+/** Thresholds for choosing between an ordered scan and collecting and sorting. */
 export type HostLimits = {
-  /** So many candidates are looked at and sorted whatever the order. */
+  /** Up to this many candidates are always collected and sorted. */
   readonly gatherMax: number
-  /** Rows, or ranges of ids, that are looked at in an order before the hits are gathered. */
+  /** Rows, or id ranges, to scan in order before falling back to collecting all matches. */
   readonly orderedRowsMax: number
   readonly orderedRangesMax: number
-  /** Ranges of ids whose hosts are counted to see whether they are few. */
+  /** Maximum id ranges in which hosts are counted to see if there are few enough to collect. */
   readonly countedRangesMax: number
 }
-const usualLimits: HostLimits = {
+const defaultLimits: HostLimits = {
   gatherMax: 20_000,
   orderedRowsMax: 20_000,
   orderedRangesMax: 1500,
@@ -35,7 +35,7 @@ const usualLimits: HostLimits = {
 }
 const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
-/** One search of a question: there is one for each way in which a name is met, best first. */
+/** One pass of a query. There is one per kind of name match, most relevant first. */
 type Search = { readonly wanted: Wanted; readonly streams: HostStreams; readonly pageEnd: number }
 
 export class HostSearch {
@@ -45,7 +45,7 @@ export class HostSearch {
   readonly #covering: Covering
   readonly #limits: HostLimits
 
-  constructor(db: Database, limits = usualLimits) {
+  constructor(db: Database, limits = defaultLimits) {
     this.#db = db
     this.#limits = limits
     this.#bits = new RegionBits(db)
@@ -79,7 +79,7 @@ export class HostSearch {
     return findIds(ids, page, tick) ?? NONE
   }
 
-  /** Nothing is looked for before the first of them is asked for. */
+  /** Lazy: no SQL runs until the first id is requested. */
   *#hits(search: Search): Ids {
     const { streams, wanted } = search
     const { places, order, conditions } = wanted
@@ -98,28 +98,28 @@ export class HostSearch {
   }
 
   *#byColumn({ streams, wanted, pageEnd }: Search, order: 'hostname' | 'created_at'): Ids {
-    let [looked, given] = [0, 0]
+    let [scanned, yielded] = [0, 0]
     for (const id of streams.byColumn(order)) {
-      if (id > 0) given += 1
+      if (id > 0) yielded += 1
       yield id
-      if (++looked <= this.#limits.orderedRowsMax + pageEnd || given >= pageEnd) continue
-      yield* this.#all(streams, wanted).slice(given)
+      if (++scanned <= this.#limits.orderedRowsMax + pageEnd || yielded >= pageEnd) continue
+      yield* this.#all(streams, wanted).slice(yielded)
       return
     }
   }
 
   *#byRank({ streams, wanted, pageEnd }: Search): Ids {
     const { places, order } = wanted
-    let [ranges, given] = [0, 0]
+    let [ranges, yielded] = [0, 0]
     for (const group of places.groups()) {
       ranges += group.length
-      if (ranges > this.#limits.orderedRangesMax && given < pageEnd) {
-        yield* this.#all(streams, wanted).slice(given)
+      if (ranges > this.#limits.orderedRangesMax && yielded < pageEnd) {
+        yield* this.#all(streams, wanted).slice(yielded)
         return
       }
       const ids = order === 'ip_address' ? streams.inRanges(group) : streams.gatheredIn(group)
       for (const id of ids) {
-        if (id > 0) given += 1
+        if (id > 0) yielded += 1
         yield id
       }
     }
@@ -130,7 +130,7 @@ export class HostSearch {
     return source === null ? streams.gatheredIn(wanted.places.ranges) : streams.gathered(source)
   }
 
-  /** The source of fewest rows, if they are few enough to be gathered. */
+  /** The most selective source, if it is small enough to collect. */
   #fewest(
     conditions: readonly HostCondition[],
   ): { readonly source: Sql; readonly rows: number } | null {
@@ -148,7 +148,7 @@ export class HostSearch {
     return fewest
   }
 
-  /** Whether hosts are few in all these places together. */
+  /** Whether these ranges together have few enough hosts to collect. */
   #isSmall({ ranges, isNarrow }: HostPlaces): boolean {
     if (!isNarrow || ranges.length > this.#limits.countedRangesMax) return false
     const text = `SELECT count(*) FROM (SELECT 1 FROM occupants h INDEXED BY occupants_hosts
@@ -163,14 +163,14 @@ export class HostSearch {
   }
 }
 
-/** What all conditions that an index has in address order give together, in the order wanted; null: there is none. */
+/** Intersects all address-ordered sources, in the requested direction; null if there are none. */
 function allInOrder({ conditions, places, descending }: Wanted): Sql | null {
   const sources = conditions.flatMap(({ source, isInOrder }) =>
     source !== null && isInOrder ? [source] : [],
   )
   if (sources.length === 0) return null
   const [from, to] = [places.ranges[0]?.first ?? 0, places.ranges.at(-1)?.last ?? 0]
-  // Each arm is in order, so that SQLite goes along all of them at once.
+  // Each arm is sorted, so SQLite can intersect them by merging.
   const arms = sources.map(({ text }) => `SELECT id FROM (${text}) WHERE id BETWEEN ? AND ?`)
   const text = `${arms.join(' INTERSECT ')} ORDER BY 1${descending ? ' DESC' : ''} LIMIT -1`
   return sql(text, ...sources.flatMap(({ values }) => [...values, from, to]))

@@ -1,4 +1,4 @@
-// Hosts that meet a question's conditions, in one order or another, as ids.
+// Streams the ids of matching hosts, in each supported order.
 import type { Database, Statement } from '../open.js'
 import { type Sql, sql } from './conditions.js'
 import { type Ids, LOOK, type Tick } from './found-ids.js'
@@ -41,7 +41,7 @@ export class HostStreams {
     this.#tick = tick
   }
 
-  /** By address. @param ranges in address order */
+  /** Yields matches by address. @param ranges in address order */
   *inRanges(ranges: readonly IdRange[]): Ids {
     const { descending } = this.#wanted
     const { text, values } = this.#check
@@ -56,7 +56,7 @@ export class HostStreams {
     }
   }
 
-  /** In the order of the source, which is that of addresses. */
+  /** Yields matches in the source's order, which is address order. */
   *along(source: Sql): Ids {
     const { places } = this.#wanted
     const { text, values } = this.#check
@@ -70,12 +70,12 @@ export class HostStreams {
     }
   }
 
-  /** A 0 for each row that is no hit. */
+  /** Yields 0 for each row that does not match. */
   *byColumn(order: 'hostname' | 'created_at'): Ids {
     const { places, conditions, descending } = this.#wanted
     const { index, column } = COLUMNS[order]
     const { text, values } = this.#check
-    // What the index itself can tell is asked of it first.
+    // Apply the conditions on the indexed column first.
     const own = conditions.filter(({ check }) => check.text.includes(`h.${column}`))
     const first = allOf(own, [])
     const statement = this.#prepare(
@@ -90,14 +90,14 @@ export class HostStreams {
     }
   }
 
-  /** All hits of a source, in the order that is wanted. */
+  /** All matches from a source, in the requested order. */
   gathered(source: Sql): number[] {
     return this.#sorted(
       sql(`(${source.text}) c CROSS JOIN ${HOSTS} ON h.id = c.id`, ...source.values),
     )
   }
 
-  /** All hits in ranges. */
+  /** All matches in the ranges, in the requested order. */
   gatheredIn(ranges: readonly IdRange[]): number[] {
     const ends = JSON.stringify(ranges.map(({ first, last }) => [first, last]))
     const each = `SELECT json_extract(value, '$[0]') AS first, json_extract(value, '$[1]') AS last

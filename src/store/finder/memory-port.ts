@@ -1,4 +1,4 @@
-// The finder's tables in memory, beside a state in memory: on the one thread there is.
+// An in-memory search index for an in-memory state, run on the main thread.
 import type { Database } from '../open.js'
 import { FinderEngine } from './finder-engine.js'
 import type { FinderPort, FinderRequest, Reply } from './messages.js'

@@ -1,4 +1,4 @@
-// What is asked of the finder's tables, and answered, be they on a thread of their own or not.
+// Requests to the search index and its replies, with or without a worker thread.
 import type { Allocation } from '../../ledger/index.js'
 import type {
   AddressQuery,
@@ -36,7 +36,7 @@ export type Answers = {
   regionDays: readonly RegionDay[]
 }
 
-/** `answer` is null where the tables are behind the state after one slice more. `isTidy`: nothing is left to clear away. */
+/** `answer` is null if the index is still behind after one more slice. `isTidy` means no cleanup remains. */
 export type Reply = {
   readonly answer: Answers[keyof Answers] | null
   readonly isCurrent: boolean
@@ -44,17 +44,17 @@ export type Reply = {
   readonly percent: number
 }
 
-/** `question` null: only a slice. `givenUp`: its one element becomes 1 when nobody waits for the answer any more. */
+/** A null `question` only advances the index by a slice. `givenUp[0]` is set to 1 to cancel the query. */
 export type FinderRequest = {
   readonly question: Question | null
   readonly givenUp: Int32Array
 }
 
-/** Where the tables are. */
+/** Access to the index, on a worker or on this thread. */
 export interface FinderPort {
-  /** The state's open transaction was committed before. */
+  /** The caller must first commit the state's open transaction. */
   call(request: FinderRequest): Promise<Reply>
-  /** Nothing uses the state any more when it resolves. */
+  /** Resolves once the state is no longer in use. */
   close(): Promise<void>
 }
 

@@ -1,4 +1,4 @@
-// Reads from the state what takes up addresses, by id or in pages. Only this file knows how the state stores it.
+// Reads occupants from the state, by id or in pages. In the finder, only this file knows how they are stored.
 import {
   type AddressRange,
   type Allocation,
@@ -25,7 +25,6 @@ import {
 } from './occupant.js'
 import { keyOf, type Space, spanClass } from './places.js'
 
-/** An id after which to go on, and how many. */
 type Page = [afterId: number, limit: number]
 type PlaceRaw = [vrfId: number, family: 4 | 6, first: Uint8Array, last: Uint8Array]
 
@@ -49,7 +48,7 @@ export class OccupantRows {
   constructor(db: Database) {
     const prepare = <P extends unknown[], Row>(sql: string) =>
       db.prepare<P, Row>(sql).raw() as Statement<P, Row>
-    // A network that is gone leaves holds, or blocks that wait for `sweep`: these take up nothing.
+    // A deleted network leaves holds and blocks behind until `sweep`; they occupy no addresses.
     const claims = `SELECT ${ALLOCATION_COLUMNS} FROM claims
       WHERE EXISTS (SELECT 1 FROM networks WHERE id = network_id)`
     const networks = new RecordReader(db, stored.networks)
@@ -58,7 +57,7 @@ export class OccupantRows {
     this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT ?`)
     this.#network = networks.select(`${inDefault} AND id = ?`)
     this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT ?`)
-    // Claims of one network never overlap one another: only the last one that begins before the address can cover it.
+    // Claims in a network never overlap, so only the last one that starts at or before the address can cover it.
     this.#covering = db
       .prepare(
         `SELECT count(*) FROM (SELECT last FROM claims INDEXED BY claims_by_address
@@ -75,13 +74,13 @@ export class OccupantRows {
     )
   }
 
-  /** null when it takes up nothing. */
+  /** null if it occupies no addresses. */
   claim(id: number): IndexedOccupant | null {
     const allocation = this.allocation(id)
     return allocation === null ? null : allocationOccupant(allocation)
   }
 
-  /** null when it takes up nothing. */
+  /** null if it occupies no addresses. */
   allocation(id: number): Allocation | null {
     const raw = this.#claim.get(id)
     return raw === undefined ? null : allocationOf(raw)
@@ -91,14 +90,14 @@ export class OccupantRows {
     return this.#claims.all(afterId, limit).map(raw => allocationOccupant(allocationOf(raw)))
   }
 
-  /** null when it takes up nothing. */
+  /** null if it occupies no addresses. */
   reservation(id: number): IndexedOccupant | null {
     const reservation = this.#reservations.reservation(id)
     if (reservation?.status !== 'active') return null
     return reservationOccupant(reservation)
   }
 
-  /** Active ones. */
+  /** Active reservations only. */
   reservations(afterId: number, limit: number): IndexedOccupant[] {
     const ids = this.#reservationIds.all(afterId, limit)
     return ids.map(id => this.reservation(id)).filter(reservation => reservation !== null)
@@ -113,7 +112,7 @@ export class OccupantRows {
     return this.#networks.all(afterId, limit)
   }
 
-  /** null when it has none, or while a claim has the address. */
+  /** null if the network has no gateway, or a claim covers its address. */
   gateway(network: Network): IndexedOccupant | null {
     const address = gatewayOf(network)
     if (address === null) return null
@@ -133,7 +132,7 @@ export class OccupantRows {
     return reservation === null ? null : rangePlace(reservation, networkRange(reservation))
   }
 
-  /** What an occupant's row stands for. */
+  /** Loads the entity that an index row refers to. */
   occupant(kind: number, ref: number): Occupant | null {
     if (kind === KIND_ALLOCATION) {
       const allocation = this.allocation(ref)

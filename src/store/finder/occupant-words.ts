@@ -1,4 +1,4 @@
-// Whether words are in what is said of an occupant, looked at in the thing itself.
+// Matches search words against an occupant directly, without the index.
 import { formatAddress } from '../../ledger/index.js'
 import { fold } from '../../lib/index.js'
 import type { Occupant } from '../reads.js'
@@ -11,13 +11,13 @@ import {
 
 const WORDS_MAX = 10
 
-/** In lower case. */
+/** The first ten distinct words, in lower case. */
 export function wordsIn(text: string): readonly string[] {
   const all = fold(text).split(/[\s\0]+/u)
   return [...new Set(all.filter(word => word !== ''))].slice(0, WORDS_MAX)
 }
 
-/** @returns whether all words of the text are in its name, description or tags, or in its address or MAC */
+/** @returns a test for whether every word occurs in an occupant's name, description, tags, address or MAC */
 export function occupantMatcher(text: string): (occupant: Occupant) => boolean {
   const words = wordsIn(text)
   return occupant => hasWords(indexedOf(occupant), words)
@@ -36,20 +36,20 @@ function indexedOf(occupant: Occupant): IndexedOccupant {
 
 export function hasWords(occupant: IndexedOccupant, words: readonly string[]): boolean {
   const { hostname, mac } = occupant
-  const said = saidOf(occupant)
+  const haystack = saidOf(occupant)
   return words.every(word => {
-    if (hostname?.includes(word) || said.includes(word)) return true
+    if (hostname?.includes(word) || haystack.includes(word)) return true
     const digits = mac === null ? null : macDigits(word)
     return digits !== null && (mac?.startsWith(digits) || mac?.endsWith(digits)) === true
   })
 }
 
-/** All that is looked through but the host name and the MAC. */
+/** All searchable text except the hostname and MAC. */
 export function saidOf({ family, first, description, tags }: IndexedOccupant): string {
   return [formatAddress(family, first), description, ...tags.map(fold)].join('\n')
 }
 
-/** null: it is no part of one. */
+/** Strips separators; null if the word cannot be part of a MAC address. */
 export function macDigits(word: string): string | null {
   return /^[-:.]?[0-9a-f]{1,2}(?:[-:.]?[0-9a-f])*[-:.]?$/.test(word)
     ? word.replaceAll(/[-:.]/g, '')

@@ -1,4 +1,4 @@
-// What the index keeps of one occupant, in the form in which it is searched.
+// The indexed form of an occupant: an allocation, hold, reservation or gateway.
 import {
   type Allocation,
   type Family,
@@ -16,41 +16,44 @@ export const KIND_GATEWAY = 2
 export const STATUS_ALLOCATED = 0
 export const STATUS_RESERVED = 1
 
-/** Its occupants can be sorted and counted: it is the office surface's. Of the others they are only found by words (elsewhere.ts). */
+/**
+ * The VRF that the office surface uses. Only its occupants can be sorted and counted; other VRFs have text search only
+ * (elsewhere.ts).
+ */
 export const DEFAULT_VRF = 1
 
-/** Of a reservation that no network contains; 0 stands for all of them (finder-database.ts). */
+/** Network id for a reservation outside any network. 0 already means all networks (finder-database.ts). */
 const NO_NETWORK = -1
 
 export type IndexedOccupant = {
   readonly kind: number
-  /** Id of the allocation or reservation; of a gateway its network's. */
+  /** The allocation or reservation id; for a gateway, the network id. */
   readonly ref: number
   readonly vrfId: number
   readonly family: Family
   readonly first: bigint
   readonly last: bigint
-  /** Its place among what begins at one address (places.ts). */
+  /** Orders occupants that start at the same address (places.ts). */
   readonly code: number
   readonly networkId: number
   readonly status: number
-  /** Small letters. */
+  /** Lower case. */
   readonly hostname: string | null
-  /** Small letters: whatever else is said of it in words. */
+  /** All other searchable text, in lower case. */
   readonly description: string
   /** Twelve hexadecimal digits. */
   readonly mac: string | null
   readonly takenMs: number
   /** Log index of its last change. */
   readonly revision: number
-  /** The user who took it. */
+  /** Id of the user who allocated it. */
   readonly takenBy: number | null
   readonly tags: readonly string[]
-  /** A live allocation of addresses: a host where there is a region. */
+  /** True for a live address or run, which counts as a host if it is in a region. */
   readonly isHost: boolean
-  /** Small letters. */
+  /** Lower case. */
   readonly deviceType: string | null
-  /** Small letters. */
+  /** Lower case. */
   readonly owner: string | null
 }
 
@@ -99,7 +102,7 @@ export function reservationOccupant(reservation: Reservation): IndexedOccupant {
   }
 }
 
-/** What is said of its network is said of it. */
+/** A gateway inherits its network's description, location and tags. */
 export function gatewayOccupant(network: Network, address: bigint): IndexedOccupant {
   const { id, vrfId, family, description, subnet, tags } = network
   return {
@@ -118,12 +121,12 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
   }
 }
 
-/** What is said of an occupant, in this order; of each a line, so that lists can be sorted by one, and the description behind them. */
+/** The fields before the description in an occupant's text. Each has its own line, so lists can sort by it. */
 export const saidLines = ['assigned_to', 'device_type', 'location'] as const
-type Said = { readonly [Line in (typeof saidLines)[number]]?: string | null }
+type TextFields = { readonly [Line in (typeof saidLines)[number]]?: string | null }
 
-function wordsOf(said: Said, ...texts: readonly (string | null)[]): string {
-  const lines = saidLines.map(line => said[line] ?? '')
+function wordsOf(fields: TextFields, ...texts: readonly (string | null)[]): string {
+  const lines = saidLines.map(line => fields[line] ?? '')
   return fold([...lines, ...texts.filter(text => text !== null)].join('\n'))
 }
 

@@ -1,17 +1,17 @@
-// How the index orders addresses: the id of an IPv4 occupant contains its address, so ids are in address order. For
-// IPv6 the address is a column, and ids are above all of IPv4.
+// Address ordering in the index. An IPv4 occupant's id embeds its address, so ids sort by address. For IPv6 the address
+// is a column, and the ids are above all IPv4 ids.
 import { addressToBytes, type Family } from '../../ledger/index.js'
 
-/** Codes of an address: 0 to 32 a block by its prefix length, then what follows, then what found its code taken. */
+/** Codes per address: 0 to 32 for blocks by prefix length, then the codes below, then spares for collisions. */
 const CODES = 128
 export const CODE_RUN = 33
 export const CODE_ADDRESS = 34
 export const CODE_RESERVATION = 35
 export const CODE_GATEWAY = 36
-/** Where nested blocks of one size go but the first of them. */
+/** First spare code, for nested blocks of the same size. */
 export const CODE_SPARE = 37
 
-/** Ids below it are IPv4's. */
+/** All lower ids are IPv4. */
 export const IPV6_IDS = 2 ** 40
 const KINDS = 4
 const FAMILY_CLASSES = 256
@@ -19,7 +19,7 @@ const FAMILY_CLASSES = 256
 const VRF_CLASSES = 8 * FAMILY_CLASSES
 const IPV4_BYTES_FROM = 12
 
-/** Where something lies: addresses are only unique in their VRF. */
+/** An address space; addresses are unique only within a VRF. */
 export type Space = { readonly vrfId: number; readonly family: Family }
 
 /** @param code one of the codes above, 127 for the last id of the address */
@@ -40,12 +40,12 @@ export function keyOf(family: Family, address: bigint): Uint8Array {
   return family === 4 ? bytes.slice(IPV4_BYTES_FROM) : bytes
 }
 
-/** Ranges of like size are in one class: those that can cover an address begin within a known distance before it. */
+/** Groups ranges by log2 of their size, which bounds how far before an address a covering range can start. */
 export function spanClass(space: Space, first: bigint, last: bigint): number {
   return classesOf(space).from + (last - first).toString(2).length - (last === first ? 1 : 0)
 }
 
-/** The lowest first address of a range of that class that covers the address. */
+/** The lowest start from which a range in this class can cover the address. */
 export function earliestFirst(spanClass: number, address: bigint): bigint {
   const length = 1n << BigInt(spanClass % FAMILY_CLASSES)
   return address < length ? 0n : address - length + 1n

@@ -1,7 +1,7 @@
-// How far the index is, and which state it belongs to.
+// Tracks the index's progress and which state it belongs to.
 import type { Database, Statement } from '../open.js'
 
-/** In this order; the last one lasts. */
+/** Run in this order; the last phase never ends. */
 export const PHASES = ['claims', 'reservations', 'networks', 'words', 'indexes', 'changes'] as const
 export type Phase = (typeof PHASES)[number]
 
@@ -9,14 +9,14 @@ export type Progress = {
   /** The cluster's UUID; empty while it has none. */
   readonly cluster: string
   readonly phase: Phase
-  /** Last id that the phase has seen, where it goes by ids. */
+  /** The last id processed, in phases that page by id. */
   readonly cursor: number
-  /** Last Change that is in the tables, and its hash: whoever has it in its chain is the same state, later on. */
+  /** Position and hash of the last indexed change. Any state whose chain contains it is a continuation. */
   readonly position: number
   readonly hash: Uint8Array
-  /** Occupants were read when this Change was the last: those of later ones are to be looked up again. */
+  /** The history head when the row scan began. Occupants touched by later changes must be re-read. */
   readonly rowsFrom: number
-  /** Changes up to here are forgotten. */
+  /** Changes up to this position have been pruned from the index. */
   readonly prunedTo: number
 }
 
@@ -41,7 +41,7 @@ export class ProgressRow {
     this.#replace = db.prepare<Raw>('REPLACE INTO progress VALUES (1, ?, ?, ?, ?, ?, ?, ?)')
   }
 
-  /** null: nothing was begun. */
+  /** null if indexing has not started. */
   read(): Progress | null {
     const raw = this.#select.get()
     if (raw === undefined) return null

@@ -24,7 +24,7 @@ export class RegionBits {
     return this.#select.get() ?? new Uint8Array(REGION_KEYS / BITS)
   }
 
-  /** @param regions whether there is a region now, by its key */
+  /** @param regions for each key, whether it is now a region */
   write(regions: ReadonlyMap<number, boolean>): void {
     if (regions.size === 0) return
     const bits = Uint8Array.from(this.read())
@@ -40,7 +40,7 @@ export function hasBit(bits: Uint8Array, key: number): boolean {
   return ((bits[key >> 3] ?? 0) & (1 << (key & 7))) !== 0
 }
 
-/** X · 256 + Y of a network's image; null where there can be no region. */
+/** The key (X · 256 + Y) for a network image; null if the network cannot be a region. */
 export function regionKeyOf(image: Image | null): number | null {
   if (image === null || image.vrf_id !== DEFAULT_VRF) return null
   const [, x, y] = REGION_CIDR.exec(String(image.cidr)) ?? []

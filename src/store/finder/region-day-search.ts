@@ -1,4 +1,4 @@
-// Answers a question for what began and ended in regions on each day.
+// Queries the daily counts of regions created and retired, and of hosts allocated and released.
 import type { Database, Statement } from '../open.js'
 import type { RegionDay, RegionDayQuery } from '../reads.js'
 

@@ -1,4 +1,4 @@
-// Writes down what began and ended in each region on each day, as Changes tell it: with the region that each was in at that time.
+// Records daily counts per region from history. A change counts towards the region it was in at the time.
 import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { regionKeyOf } from './region-bits.js'
@@ -37,7 +37,7 @@ export class RegionDayTable {
     )
   }
 
-  /** One that was not counted yet. */
+  /** The change must not have been counted yet. */
   add(change: Change): void {
     const counted = ofRegion(change) ?? ofHost(change)
     if (counted === null) return
@@ -53,7 +53,7 @@ export class RegionDayTable {
   }
 }
 
-/** As the events region.created and region.retired have it: what counts is whether the network has the facet. */
+/** Counts a network gaining or losing its region facet, like the region.created and region.retired events. */
 function ofRegion({ entity, entityId, before, after }: Change): Counted | null {
   if (entity !== 'network') return null
   const [was, is] = [isRegion(before), isRegion(after)]

@@ -1,5 +1,5 @@
-// The search index of one open state: makes it at the first question, keeps it up to date from then on, and lets
-// questions wait for it.
+// The search index of one open state. It is built on the first query and kept up to date from then on; queries wait for
+// it to catch up.
 import { setImmediate } from 'node:timers/promises'
 import type { Allocation } from '../../ledger/index.js'
 import { orAborted } from '../../lib/index.js'
@@ -24,12 +24,12 @@ import type { Answers, DayQuery, FinderPort, FinderRequest, Question, Reply } fr
 
 /** How often the index is brought up to date. */
 const FOLLOW_MS = 1000
-/** Of a slice: nobody waits for it alone. */
+/** A cancellation flag that is never set, for catch-up slices, which no single query owns. */
 const NEVER = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
 export type StateFinderDependencies = {
   readonly port: FinderPort
-  /** Runs what reads the state; everything applied is visible to other connections then. */
+  /** Runs work that reads the state, once all applied entries are visible to other connections. */
   readonly whileReading: <T>(work: () => Promise<T>, signal: AbortSignal) => Promise<T>
   readonly appliedIndex: () => number
   readonly clock: Clock
@@ -41,8 +41,8 @@ export class StateFinder implements Finder {
   readonly #closing = new AbortController()
   readonly #questions = new Set<Promise<unknown>>()
   readonly #bounds = new Set<Bounds>()
-  /** The update to the newest state, shared by all who wait for it. */
-  #rising: Promise<void> | null = null
+  /** The running catch-up, shared by all waiting queries. */
+  #catchingUp: Promise<void> | null = null
   #percent = 0
   #followedIndex = 0
   #cancelFollowing: (() => void) | null = null
@@ -75,13 +75,13 @@ export class StateFinder implements Finder {
     return this.#ask({ type: 'regionDays', query }, signal)
   }
 
-  /** Questions that wait are refused with `reason`. Resolves when nothing of it uses the state any more. */
+  /** Rejects pending queries with `reason`. Resolves once the state is no longer in use. */
   async close(reason: Error): Promise<void> {
     this.#closing.abort(reason)
     for (const bounds of [...this.#bounds]) bounds.end(reason)
     this.#cancelFollowing?.()
     await this.#dependencies.port.close()
-    await Promise.allSettled([this.#rising, ...this.#questions])
+    await Promise.allSettled([this.#catchingUp, ...this.#questions])
   }
 
   async #ask<Q extends Question>(question: Q, signal: AbortSignal): Promise<Answers[Q['type']]> {
@@ -107,7 +107,7 @@ export class StateFinder implements Finder {
     return new FinderBusyError(this.#percent)
   }
 
-  /** While the tables are made the caller's patience counts, and not the time that an answer may take. */
+  /** While the index is being built, only the caller's signal applies, not the query timeout. */
   async #answer(question: Question, bounds: Bounds): Promise<Answers[keyof Answers]> {
     const { signal } = bounds
     const givenUp = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
@@ -119,7 +119,7 @@ export class StateFinder implements Finder {
       this.follow()
       if (reply.answer !== null) return reply.answer
       bounds.pause()
-      await this.#rise()
+      await this.#catchUp()
       signal.throwIfAborted()
     }
   }
@@ -133,16 +133,16 @@ export class StateFinder implements Finder {
     }, signal)
   }
 
-  #rise(): Promise<void> {
-    this.#rising ??= this.#climb().finally(() => {
-      this.#rising = null
+  #catchUp(): Promise<void> {
+    this.#catchingUp ??= this.#runCatchUp().finally(() => {
+      this.#catchingUp = null
     })
-    // Those who wait hear of a failure; when nobody waits any more, the next question will.
-    this.#rising.catch(() => {})
-    return this.#rising
+    // Waiting queries see a failure. If none is waiting, the next query will run into it.
+    this.#catchingUp.catch(() => {})
+    return this.#catchingUp
   }
 
-  async #climb(): Promise<void> {
+  async #runCatchUp(): Promise<void> {
     const { appliedIndex } = this.#dependencies
     for (;;) {
       const index = appliedIndex()
@@ -154,30 +154,30 @@ export class StateFinder implements Finder {
     }
   }
 
-  /** Brings the tables up to the state in a second, and again each second. */
+  /** Catches the index up once a second, starting a second from now. */
   follow(): void {
     if (this.#cancelFollowing !== null || this.#closing.signal.aborted) return
     const { clock, appliedIndex, log } = this.#dependencies
     this.#cancelFollowing = clock.after(FOLLOW_MS, async () => {
       try {
-        if (appliedIndex() !== this.#followedIndex) await this.#rise()
+        if (appliedIndex() !== this.#followedIndex) await this.#catchUp()
         this.#cancelFollowing = null
         this.follow()
       } catch (error) {
         this.#cancelFollowing = null
         if (this.#closing.signal.aborted) return
-        log.warn({ error: String(error) }, 'the search index could not follow the state')
+        log.warn({ error: String(error) }, 'the search index could not be updated')
       }
     })
   }
 }
 
-/** What ends a question before it is answered. */
+/** A query's timeout and cancellation. */
 class Bounds {
   readonly #controller = new AbortController()
   readonly #clock: Clock
   #cancel: (() => void) | null = null
-  /** The question waits for the tables. */
+  /** True while the query waits for the index to catch up. */
   isPaused = false
 
   constructor(clock: Clock) {
@@ -188,7 +188,7 @@ class Bounds {
     return this.#controller.signal
   }
 
-  /** The time limit of the answer begins now. */
+  /** Starts or restarts the query timeout. */
   count(): void {
     this.stop()
     this.isPaused = false

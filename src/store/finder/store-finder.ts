@@ -1,4 +1,4 @@
-// The search index across installed snapshots: one state's index after another, sharing a file.
+// Keeps search working across snapshot installs. Each new state gets its own finder, using the same file.
 import type { Allocation } from '../../ledger/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
 import type {
@@ -23,7 +23,7 @@ export class StoreFinder implements Finder {
   #closing: Promise<void> = Promise.resolve()
   #isClosed = false
 
-  /** @param open makes the finder of the state that there is then */
+  /** @param open creates a finder for the current state */
   constructor(open: () => StateFinder) {
     this.#open = open
   }
@@ -52,23 +52,23 @@ export class StoreFinder implements Finder {
     return this.#ask(finder => finder.regionDays(query, signal), signal)
   }
 
-  /** Follows the state from now on, as after a question. */
+  /** Starts keeping the index up to date, as the first query would. */
   async follow(): Promise<void> {
     ;(await this.#finder()).follow()
   }
 
-  /** To be called when a snapshot has replaced the state. Resolves when the old one is no longer read. */
+  /** Call after a snapshot has replaced the state. Resolves once the old state is no longer being read. */
   change(): Promise<void> {
     return this.#close(new FinderBusyError(0))
   }
 
-  /** For good. */
+  /** Closes the finder permanently. */
   close(): Promise<void> {
     this.#isClosed = true
     return this.#close(closed())
   }
 
-  /** A question that a snapshot interrupted is asked again of the new state. */
+  /** A query interrupted by a snapshot install is retried on the new state. */
   async #ask<T>(ask: (finder: StateFinder) => Promise<T>, signal: AbortSignal): Promise<T> {
     for (;;) {
       const finder = await this.#finder()

@@ -1,5 +1,5 @@
-// The main thread's end of the finder's thread. It is started by the first call, and again after it died: nothing of the
-// node depends on it.
+// The main thread's client for the finder worker. The worker starts on the first call and is restarted if it died,
+// since the node does not depend on it.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { startWorker } from '../worker-thread.js'
@@ -33,7 +33,7 @@ export class WorkerPort implements FinderPort {
     return reply.promise
   }
 
-  /** Lets the thread close its files: what it is at takes no longer than a question may. */
+  /** Waits for the worker to close its files. The query timeout bounds its current work. */
   async close(): Promise<void> {
     const thread = this.#thread
     if (thread === null) return

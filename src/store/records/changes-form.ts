@@ -1,14 +1,14 @@
-// What an update sets, as it stands in the log: an object with the changed fields only. Names are not coded in it.
+// Encodes an update for the log as an object with only the changed fields. Enums are stored by name, not code.
 import type { Field } from '../../ledger/index.js'
 import { type StoredForm, storedForm } from './forms.js'
 
 type Changes = Readonly<Record<string, unknown>>
 
-/** @param changes of `changes` */
+/** Takes a field description built by `changes()`. */
 export function changesForm({ of }: Field<unknown>): StoredForm {
   const fields = of?.fields ?? []
   const forms = new Map(fields.map(([name, field]) => [name, formOf(field)]))
-  // A map cannot have every name of a custom field (`__proto__`): their changes are pairs, behind the rest.
+  // A map cannot hold every custom field name (`__proto__`), so those changes are stored as pairs, after the rest.
   const paired = fields.filter(([, { form }]) => form === 'custom-field-changes')
   const none = (): never => {
     throw new Error('What an update sets has no column.')
@@ -22,7 +22,7 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
     }
     return packed
   }
-  /** @throws a readable error on damage */
+  /** @throws a readable error if the data is corrupt */
   const ofPacked = (packed: unknown): Changes => {
     if (!isObject(packed)) throw new Error('An update is damaged: what it sets is no object.')
     const changes = Object.entries(packed).map(([name, value]) => {

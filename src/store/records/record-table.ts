@@ -1,4 +1,4 @@
-// The rows of one described kind of thing.
+// Generic table access for a record description.
 import { type PlainRows, plainKinds, type RecordRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { putRowSql } from '../tables/put-row.js'
@@ -9,7 +9,7 @@ export type Selection<P extends unknown[], Value> = {
   all(...parameters: P): Value[]
 }
 
-/** Reads rows; for tables whose key is one column `RecordTable` writes them, too. */
+/** Read-only access. `RecordTable` adds writes for tables with a single-column key. */
 export class RecordReader<Value> {
   readonly #db: Database
   readonly #record: StoredTable<Value, unknown>
@@ -19,7 +19,7 @@ export class RecordReader<Value> {
     this.#record = record
   }
 
-  /** @param rest what follows the name of the table */
+  /** @param rest the SQL after the table name */
   select<P extends unknown[]>(rest: string): Selection<P, Value> {
     const statement = this.#db
       .prepare<P>(`SELECT ${this.#record.columns} FROM ${this.#record.table} ${rest}`)
@@ -33,7 +33,7 @@ export class RecordReader<Value> {
     }
   }
 
-  /** @param rest what follows the name of the table */
+  /** @param rest the SQL after the table name */
   counted<P extends unknown[]>(rest: string): (...parameters: P) => number {
     const statement = this.#db
       .prepare<P>(`SELECT count(*) FROM ${this.#record.table} ${rest}`)
@@ -41,7 +41,7 @@ export class RecordReader<Value> {
     return (...parameters) => statement.get(...parameters) ?? 0
   }
 
-  /** In the order of their keys. */
+  /** In key order. */
   all(): Value[] {
     return this.select<[]>('ORDER BY 1').all()
   }
@@ -70,7 +70,7 @@ export class RecordTable<Value, Key = number>
     return this.#byKey.get(key)
   }
 
-  /** Adds the row, or replaces the one of the same key. */
+  /** Inserts the row, or updates the one with the same key. */
   save(value: Value): void {
     this.#put.run(...this.#toRow(value))
   }
@@ -80,7 +80,7 @@ export class RecordTable<Value, Key = number>
   }
 }
 
-/** A table for each plain kind of thing, under its name: `rows.tags`. */
+/** One table for each of `plainKinds`, exposed by name, e.g. `rows.tags`. */
 export const PlainTables = class {
   constructor(db: Database) {
     for (const name of Object.keys(plainKinds) as (keyof typeof plainKinds)[])

@@ -1,4 +1,4 @@
-// What some commands carry in a shape of its own: as fields among the others.
+// Custom encodings for command values that are flattened into several fields.
 import {
   allocationFacts,
   type Command,

@@ -1,4 +1,4 @@
-// A described kind of thing as the store keeps it: packed into outcomes and commands, and as a row.
+// Encodes a record from its description: as a packed array for outcomes and commands, and as a table row.
 import {
   type Field,
   type RecordDescription,
@@ -9,10 +9,10 @@ import { Fields } from '../codec/fields.js'
 import { changesForm } from './changes-form.js'
 import { asItIs, nullable, type StoredForm, storedForm } from './forms.js'
 
-/** Writes and reads what stands as several fields among the others. */
+/** Encodes and decodes a value that is flattened into several fields. */
 export type Packer = {
   readonly pack: (value: never) => unknown[]
-  /** @throws a readable error on damage */
+  /** @throws a readable error if the data is corrupt */
   readonly read: (fields: Fields) => unknown
 }
 type SpecialForms = { readonly [Form in SpecialForm]: Packer }
@@ -21,25 +21,25 @@ type StoredField = {
   readonly name: string
   readonly field: Field<unknown>
   readonly form: StoredForm
-  /** In rows, its fields stand among the others: of a `spread` or `part`. */
+  /** The nested record of a `spread` or `part`, whose columns are flattened into the row. */
   readonly parts: StoredRecord<unknown> | null
-  /** Where it is packed as several fields: a `spread`, and what has a shape of its own. */
+  /** Set if the value is packed as several fields: a `spread` or a special form. */
   readonly packer: Packer | null
 }
 
 export class StoredRecord<Value, Shown = Value> {
-  /** The columns, as they stand in SQL; the first is the key. */
+  /** The SQL column list. The first column is the key. */
   readonly columns: string
-  /** The columns of a part that is not there. */
-  readonly #nothing: readonly null[]
-  /** The first one that always has a value. */
-  readonly #surely: number
+  /** One null per column, stored when this record is an absent part. */
+  readonly #nulls: readonly null[]
+  /** Index of the first non-nullable field. A null there means that the whole part is absent. */
+  readonly #firstRequired: number
   readonly #fields: readonly StoredField[]
   readonly #shown: readonly StoredField[]
   readonly #head: Head
   readonly #tail: readonly StoredField[]
 
-  /** @param special of commands: what has a shape of its own */
+  /** @param special custom encodings, used by commands */
   constructor({ fields }: RecordDescription<Value, Shown>, special?: SpecialForms) {
     this.#fields = fields.map(([name, field]) => storedField(name, field, special))
     this.#shown = this.#fields.filter(({ field }) => !field.isSecret)
@@ -49,36 +49,36 @@ export class StoredRecord<Value, Shown = Value> {
     this.#tail = this.#shown.slice(length)
     const columns = this.#fields.flatMap(columnsOf)
     this.columns = columns.join(', ')
-    this.#nothing = columns.map(() => null)
-    this.#surely = this.#fields.findIndex(({ field }) => !field.isNullable)
+    this.#nulls = columns.map(() => null)
+    this.#firstRequired = this.#fields.findIndex(({ field }) => !field.isNullable)
   }
 
-  /** Without secrets, in the order of the description. */
+  /** Packs the fields in description order, omitting secrets. */
   pack(value: Shown): unknown[] {
     const packed = this.#head.valuesOf(value)
     for (const [at, form] of this.#head.forms) packed[at] = form.toPacked(packed[at] as never)
-    let unsaid = 0
+    let trailingNulls = 0
     for (const { name, field, form, packer } of this.#tail) {
       const item = value[name as keyof Shown]
       if (field.isOptional && item === undefined) {
-        // Nothing stands behind one that may be null itself.
+        // null cannot mark a nullable field as absent, so the record ends here.
         if (field.isNullable) break
         packed.push(null)
-        unsaid += 1
+        trailingNulls += 1
         continue
       }
       if (field.form === 'constant') continue
-      const isSaid = field.later === null || item !== field.later.absent(value as never)
-      unsaid = isSaid ? 0 : unsaid + 1
-      if (!isSaid) packed.push(null)
+      const isSet = field.later === null || item !== field.later.absent(value as never)
+      trailingNulls = isSet ? 0 : trailingNulls + 1
+      if (!isSet) packed.push(null)
       else if (packer === null) packed.push(form.toPacked(item as never))
       else packed.push(...packer.pack(item as never))
     }
-    packed.length -= unsaid
+    packed.length -= trailingNulls
     return packed
   }
 
-  /** @throws a readable error on damage */
+  /** @throws a readable error if the data is corrupt */
   read(fields: Fields): Shown {
     const value: Record<string, unknown> = {}
     for (const { name, field, form, packer } of this.#shown) {
@@ -94,35 +94,35 @@ export class StoredRecord<Value, Shown = Value> {
     const row: unknown[] = []
     for (const { name, field, form, parts } of this.#fields) {
       const item = value[name as keyof Value]
-      if (parts !== null) row.push(...(item === null ? parts.#nothing : parts.toRow(item)))
+      if (parts !== null) row.push(...(item === null ? parts.#nulls : parts.toRow(item)))
       else if (field.form !== 'constant') row.push(form.toColumn(item as never))
     }
     return row
   }
 
-  /** @throws a readable error on a name that this program does not know */
+  /** @throws a readable error on an enum value that this version does not know */
   ofRow(row: readonly unknown[]): Value {
     const value: Record<string, unknown> = {}
     let at = 0
     for (const { name, field, form, parts } of this.#fields) {
       if (parts !== null) {
-        const part = row.slice(at, at + parts.#nothing.length)
-        value[name] = field.isNullable && parts.#isNothing(part) ? null : parts.ofRow(part)
+        const part = row.slice(at, at + parts.#nulls.length)
+        value[name] = field.isNullable && parts.#isNull(part) ? null : parts.ofRow(part)
         at += part.length
       } else value[name] = form.ofColumn((field.form === 'constant' ? null : row[at++]) as never)
     }
     return value as Value
   }
 
-  #isNothing(part: readonly unknown[]): boolean {
-    return part[this.#surely] === null
+  #isNull(part: readonly unknown[]): boolean {
+    return part[this.#firstRequired] === null
   }
 }
 
-/** The first fields of a record, each of which is always packed as one. */
+/** The leading fields of a record that always pack to exactly one value each. */
 type Head = {
   readonly valuesOf: (value: unknown) => unknown[]
-  /** By place, of those that are not packed as they are. */
+  /** Position and form of each field that needs converting. */
   readonly forms: readonly (readonly [at: number, form: StoredForm])[]
 }
 
@@ -130,7 +130,7 @@ function isSpecial({ field, packer }: StoredField): boolean {
   return packer !== null || field.isOptional || field.later !== null || field.form === 'constant'
 }
 
-/** Made for these very names, as looking each one up would take ten times as long. */
+/** Generates code for these field names, because dynamic lookups take ten times as long. */
 function headOf(fields: readonly StoredField[]): Head {
   const values = fields.map(({ name }) => `value[${JSON.stringify(name)}]`).join(', ')
   const forms = fields.map(({ form }, at) => [at, form] as const)
@@ -140,7 +140,10 @@ function headOf(fields: readonly StoredField[]): Head {
   }
 }
 
-/** Of what a later program added. null is passed over. @throws when nothing stands behind it: that would have been left out */
+/**
+ * Whether a field added in a later version is absent. Consumes its null placeholder.
+ * @throws on a trailing null, which `pack` would have trimmed
+ */
 function isAbsent(fields: Fields): boolean {
   if (!fields.more()) return true
   if (!fields.skipNull()) return false
@@ -173,7 +176,7 @@ const none = (): never => {
 }
 const noForm = { read: none, toPacked: none, toColumn: none, ofColumn: none, isValue: none }
 
-/** In a column: the packed list as JSON. */
+/** The column holds the packed list as JSON. */
 function listForm(record: StoredRecord<unknown>): StoredForm {
   const read = (fields: Fields) => fields.list(item => readWhole(record, item))
   const toPacked = (values: readonly unknown[]) => values.map(value => record.pack(value))

@@ -1,4 +1,4 @@
-// Each described kind of thing as it is stored.
+// The storage codec for each record description.
 import {
   AllocationDetails,
   Crossing,
@@ -37,13 +37,13 @@ export const stored = Object.fromEntries(
   ]),
 ) as unknown as Stored
 
-/** Kinds whose rows have a key of several columns. */
+/** Tables with a composite key. */
 export const storedLinks = {
   crossings: new StoredTable('crossings', Crossing),
   pendingDeliveries: new StoredTable('pending_deliveries', PendingDelivery),
 } as const
 
-/** Packed as they are described; their rows have a shape of their own (src/store/tables). */
+/** Packed from their descriptions, but with custom row layouts (src/store/tables). */
 export const packedOnly = {
   allocationDetails: new StoredRecord(AllocationDetails),
   details: new StoredRecord(Details),

@@ -1,5 +1,5 @@
-// Turns a copy of a state into that of a new cluster with one member. What is in it stays; members, sessions and
-// sign-ins go.
+// Turns a copy of a state into a new single-member cluster. The data is kept; members, sessions and sign-ins are
+// dropped.
 import { existsSync, rmSync } from 'node:fs'
 import { mkdir, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -27,11 +27,11 @@ export type Refounding = {
   readonly clusterUuid: string
   /** The new cluster's only member. */
   readonly member: ClusterMember
-  /** Ids that are not to be used again. */
+  /** Node ids that must not be reused. */
   readonly removed: readonly number[]
-  /** Whether effects begin switched off; else they are as they were. */
+  /** Start with effects off. If false, the previous setting is kept. */
   readonly effectsOff: boolean
-  /** The new term is above it, and above that of the state. */
+  /** The new term will exceed both this and the state's term. */
   readonly termAbove: number
 }
 
@@ -70,7 +70,7 @@ function change(db: Database, refounding: Refounding): SnapshotMark {
     ...(effectsOff || effects === 'off' ? { effects: 'off' } : {}),
     ...(commandVersion === undefined ? {} : { commandVersion }),
     ...(mailTlsSince === undefined ? {} : { mailTlsSince }),
-    // UUIDs keep their meaning.
+    // Keeps existing UUIDs valid.
     idSpace,
     ...(time === undefined ? {} : { time }),
   }

@@ -1,4 +1,4 @@
-// One checkpoint, in the worker: makes what is committed durable, then moves it from the write-ahead log into the file.
+// Runs one checkpoint in the worker: fsyncs the write-ahead log, then copies it into the database file.
 import { existsSync } from 'node:fs'
 import { syncPath } from '../layout.js'
 import type { Database } from '../open.js'
@@ -7,15 +7,13 @@ import type { CheckpointReport } from './messages.js'
 type Checkpointed = { readonly busy: number; readonly log: number; readonly checkpointed: number }
 
 /**
- * Why `durableIndex` is right. The applied index is read first: everything up to it was committed before, so it is in
- * the write-ahead log, or was moved from there into the database file. The log is fsynced next, here and explicitly,
- * so that its part survives. What was moved is safe already: SQLite syncs the log before it moves pages and the file
- * before a log that was moved whole is restarted, on every checkpoint at synchronous=NORMAL
- * (sqlite.org/wal.html, Performance Considerations). Whatever is committed meanwhile is not counted. The report thus
- * does not depend on the move being complete: a long scan may hold it up, and the durable index goes on.
- *
- * `reset` waits for a moment without writers and has the next commit restart the log; without it a log that is
- * written all the time is never whole in the file, and grows.
+ * `durableIndex` is safe because it is read first: everything up to it is already committed, to the WAL or the database
+ * file. The explicit fsync then covers the WAL. Pages copied earlier are durable too: at synchronous=NORMAL, SQLite
+ * syncs the WAL before copying, and the database before restarting a fully copied WAL (sqlite.org/wal.html, Performance
+ * Considerations). Later commits are not counted. The index therefore advances even if a long scan keeps the copy from
+ * finishing.
+ * @param reset wait for a gap between writers and make the next commit restart the WAL. Otherwise a WAL under constant
+ * writes is never fully copied and keeps growing.
  */
 export function checkpoint(db: Database, reset: boolean): CheckpointReport {
   const durableIndex = db.prepare('SELECT applied_index FROM state').pluck().get() as number
@@ -23,7 +21,7 @@ export function checkpoint(db: Database, reset: boolean): CheckpointReport {
   if (existsSync(log)) syncPath(log)
   const mode = reset ? 'RESTART' : 'PASSIVE'
   const [row] = db.pragma(`wal_checkpoint(${mode})`) as Checkpointed[]
-  // Busy from the first: a commit was just under way. The next checkpoint moves what this one did not.
+  // Busy right away means a commit was in progress. The next checkpoint copies the rest.
   const isBusy = row !== undefined && row.busy !== 0
   if (row === undefined || (row.log < 0 && !isBusy)) {
     throw new Error(`${db.name} has no write-ahead log.`)

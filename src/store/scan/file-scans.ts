@@ -8,7 +8,7 @@ import type { StateHash } from './state-hash.js'
 import type { StateWorker } from './state-worker-client.js'
 
 export type FileScansOptions = {
-  /** A scan is given up after this long, ms: it keeps the write-ahead log from being restarted. */
+  /** Scan timeout, needed because an open scan blocks WAL resets. */
   readonly scanMsMax: number
   readonly hashMsMax: number
 }
@@ -19,11 +19,11 @@ export type FileScansDependencies = {
   readonly clock: Clock
 }
 
-/** Aborted by the caller's signal, by time, or when the store closes. */
+/** Aborted by the caller's signal, on timeout, or when the store closes. */
 type Bounds = { readonly signal: AbortSignal; readonly end: () => void }
-/** `what`: what is read, in the words of an error. */
+/** `what` names the data being read in error messages. */
 type Limit = { readonly what: string; readonly msMax: number }
-/** One scan or hash under way. */
+/** A running scan or hash. */
 type Lease = { readonly scan: number; readonly check: () => void; readonly end: () => void }
 
 export class FileScans extends ScansBySource {
@@ -55,8 +55,8 @@ export class FileScans extends ScansBySource {
   }
 
   /**
-   * Of what is applied at this very moment, unless a commit comes before the worker has begun: the index in the answer
-   * says so. null when scans are waiting for one another.
+   * Hashes the state as applied right now. If a commit lands before the worker starts, the result has a later index.
+   * Returns null if no scan slot is available.
    */
   hashNow(): Promise<StateHash> | null {
     const release = this.#slots.takeNow()
@@ -96,12 +96,12 @@ export class FileScans extends ScansBySource {
     }
   }
 
-  /** Ends what is under way or waits: it holds a transaction, and a timer that keeps the process alive. */
+  /** Aborts running and queued scans, which hold transactions and timers that keep the process alive. */
   close(): void {
     for (const bounds of [...this.#bounds]) bounds.abort(new Error('The state was closed.'))
   }
 
-  /** The end comes with the signal too: a caller that stopped asking must not keep its transaction open. */
+  /** The signal also ends the lease, so a caller that stops iterating does not leave its transaction open. */
   async #lease(signal: AbortSignal, limit: Limit): Promise<Lease> {
     const bounds = this.#bound(signal, limit)
     const bounded = bounds.signal
@@ -125,7 +125,7 @@ export class FileScans extends ScansBySource {
       isOpen = false
       bounds.signal.removeEventListener('abort', end)
       bounds.end()
-      // A worker that is gone has closed everything.
+      // Release on failure too: a dead worker has nothing open.
       this.#worker.call({ type: 'close', scan }).then(release, release)
     }
     bounds.signal.addEventListener('abort', end)
@@ -133,8 +133,8 @@ export class FileScans extends ScansBySource {
   }
 
   /**
-   * Not `AbortSignal.any` with `AbortSignal.timeout`: in Node 20 nothing holds such a timeout, and once the garbage
-   * collector has taken it, it never comes.
+   * Avoids `AbortSignal.any` with `AbortSignal.timeout`: in Node 20 the timeout can be garbage collected and then never
+   * fires.
    */
   #bound(signal: AbortSignal, { what, msMax }: Limit): Bounds {
     const controller = new AbortController()

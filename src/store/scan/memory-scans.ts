@@ -17,7 +17,7 @@ export class MemoryScans extends ScansBySource {
     this.#readPages = new Pages(db)
   }
 
-  /** In one turn of the event loop, and so at one applied index. */
+  /** Runs synchronously, so it sees a single applied index. */
   async stateHash(signal: AbortSignal): Promise<StateHash> {
     signal.throwIfAborted()
     const hashing = hashState(this.#db)

@@ -1,10 +1,10 @@
-// What the main thread and the state worker say to one another.
+// Messages between the main thread and the state worker.
 import type { ScanPage, ScanSource } from './scan-source.js'
 import type { StateHash } from './state-hash.js'
 
 export type WorkerOptions = { readonly databasePath: string; readonly cacheBytes: number }
 
-/** `scan` is the caller's number of a scan or hash. */
+/** `scan` is a caller-assigned id for a scan or hash. */
 export type WorkerRequest =
   | { readonly type: 'open'; readonly scan: number; readonly source: ScanSource }
   | { readonly type: 'next'; readonly scan: number }
@@ -19,13 +19,13 @@ export type CheckpointReport = {
   /** Pages in the write-ahead log since it was last reset, and how many of them are in the database file. */
   readonly walPages: number
   readonly movedPages: number
-  /** Whether the next commit restarts the write-ahead log; only ever with `reset`. */
+  /** Whether the next commit restarts the write-ahead log. Only true if `reset` was requested. */
   readonly didReset: boolean
 }
 
-/** What each request is answered with. */
+/** The reply type for each request. */
 export type WorkerAnswers = {
-  /** How many rows it will give, of lists that begin with it. */
+  /** The total row count, for lists that report one up front. */
   open: number | null
   next: ScanPage
   close: null

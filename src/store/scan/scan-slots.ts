@@ -1,7 +1,7 @@
-// How many scans run at once, and how many may wait: each holds a read transaction, which keeps the write-ahead log.
+// Limits running and queued scans. Each running scan holds a read transaction, which blocks WAL resets.
 import { type Deferred, deferred } from '../../lib/index.js'
 
-/** A scan that did not begin, or did not end in time. */
+/** A scan was rejected or timed out. */
 export class ScanError extends Error {
   override readonly name = 'ScanError'
   constructor(
@@ -36,7 +36,7 @@ export class ScanSlots {
     return this.#isHeld
   }
 
-  /** @returns what gives the slot back; calling it again does nothing. @throws ScanError, or the signal's reason. */
+  /** @returns an idempotent release function @throws ScanError, or the signal's reason */
   async take(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted()
     if (this.#isHeld || this.#active >= this.#options.activeMax) await this.#wait(signal)
@@ -55,8 +55,9 @@ export class ScanSlots {
   }
 
   /**
-   * For what reads but for a moment: there is a slot, however many have one. It waits only where others of its kind are
-   * all that a reset would still wait for. @throws the signal's reason
+   * Takes a slot for a brief read, ignoring the limit. Waits only if a WAL reset is pending and no full scan is
+   * blocking it.
+   * @throws the signal's reason
    */
   async takeBriefly(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted()
@@ -71,7 +72,7 @@ export class ScanSlots {
     }
   }
 
-  /** A slot at once; null when there is none. */
+  /** Takes a slot without waiting; null if none is available. */
   takeNow(): (() => void) | null {
     if (this.#isHeld || this.#active >= this.#options.activeMax) return null
     this.#active++
@@ -85,7 +86,7 @@ export class ScanSlots {
     await this.#idle.promise
   }
 
-  /** Nobody new gets a slot until `resume`. */
+  /** Blocks new scans until `resume`. */
   hold(): void {
     this.#isHeld = true
   }
@@ -109,7 +110,7 @@ export class ScanSlots {
     }
   }
 
-  /** The slot is counted by who admits, so that nobody slips in between. */
+  /** `#admit` takes the slot on the waiter's behalf, so no other scan can jump the queue. */
   async #wait(signal: AbortSignal): Promise<void> {
     if (this.#waiting.size >= this.#options.waitingMax) {
       throw new ScanError('too-many-scans', 'too many lists and reports are being read')

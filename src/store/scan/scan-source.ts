@@ -1,4 +1,4 @@
-// What can be scanned, and how its pages follow one another: the same in the worker and in memory.
+// Scan sources and their pagination, shared by worker and in-memory scans.
 import type {
   Allocation,
   Network,
@@ -23,7 +23,7 @@ export type ScanPage = readonly ScanRow[]
 
 const PAGE_ROWS = 500
 
-/** @returns a function that gives the next page at each call, in order; an empty one at the end. */
+/** @returns a function that returns the next page on each call, and an empty page at the end */
 export function pageReader(pages: Pages, source: ScanSource): () => ScanPage {
   let afterId = 0
   return () => {
@@ -34,7 +34,7 @@ export function pageReader(pages: Pages, source: ScanSource): () => ScanPage {
   }
 }
 
-/** How many rows the pages will have in all, of the lists that begin with it; null of the others. */
+/** The total row count for lists that report one up front; null for the others. */
 export function countRows(pages: Pages, source: ScanSource): number | null {
   if (source.table === 'blocks') return pages.blockCount(source.networkId)
   return source.table === 'numbers' ? pages.numberCount(source.poolId) : null
@@ -59,7 +59,7 @@ function readPage(pages: Pages, source: ScanSource, page: PageRequest): ScanPage
   }
 }
 
-/** Pools and their blocks go by ids of their own. */
+/** Pools and blocks are paged by pool id and block id rather than row id. */
 function positionOf({ table }: ScanSource, row: ScanRow): number {
   if (table === 'pools') {
     const pool = (row as Network).pool

@@ -46,7 +46,7 @@ export abstract class ScansBySource implements Scans {
     signal: AbortSignal,
   ): AsyncIterable<readonly Row[]>
 
-  /** `total` is 0 where the source is none that is counted. */
+  /** `total` is 0 for sources that are not counted. */
   protected abstract slices<Row extends ScanRow>(
     source: ScanSource,
     signal: AbortSignal,

@@ -1,4 +1,4 @@
-// What is read in slices, off the main thread.
+// The interface for large reads, which are streamed from a worker thread.
 import type {
   Allocation,
   Network,
@@ -8,10 +8,10 @@ import type {
 } from '../../ledger/index.js'
 import type { AllocationFilter } from '../reads.js'
 
-/** A piece of a list, and how many rows the whole list has: all pieces come from one transaction. */
+/** A slice of a list, with the whole list's row count. All slices come from one transaction. */
 export type CountedSlice<Row> = { readonly total: number; readonly rows: readonly Row[] }
 
-/** Reads that scan: in read-only transactions off the main thread, in slices, each bounded by `signal`. */
+/** Each scan runs in a read-only transaction off the main thread, yields slices, and is cancelled by `signal`. */
 export interface Scans {
   networks(vrfId: number, signal: AbortSignal): AsyncIterable<readonly Network[]>
   allocations(filter: AllocationFilter, signal: AbortSignal): AsyncIterable<readonly Allocation[]>

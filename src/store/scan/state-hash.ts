@@ -1,4 +1,4 @@
-// SHA-256 over everything that is replicated, at one applied index: equal index, equal hash.
+// SHA-256 of all replicated data. Nodes at the same applied index get the same hash.
 import { createHash } from 'node:crypto'
 import { encodeOutcomes } from '../codec/outcome-codec.js'
 import { pack } from '../codec/packed.js'
@@ -17,14 +17,14 @@ const PAGE_ROWS = 500
 
 export type StateHash = { readonly appliedIndex: number; readonly hash: string }
 
-/** `before`: a key below every row's, one value for each of the first columns. */
+/** `before` is a key that sorts before every row, with one value for each leading key column. */
 type Table = { readonly name: string; readonly columns: string; readonly before: Key }
 type Key = readonly (number | string)[]
 
 const BY_NUMBER: Key = [-1]
 const BY_TEXT: Key = ['']
 
-/** The facets have their columns in an order of their own here. */
+/** The hash orders the subnet facet's columns differently from the description. */
 const NETWORK_COLUMNS = stored.networks.columns.replace(
   /(subnet_gateway, subnet_vlan_id, subnet_location), (subnet_custom_fields)/,
   '$2, $1',
@@ -35,7 +35,7 @@ function described(name: keyof typeof stored, before = BY_NUMBER): Table {
   return { name: table, columns, before }
 }
 
-/** In this order, by key. Part of the hash's meaning: nodes compare hashes only between equal schema versions. */
+/** Hashed in this order, each by key. The order affects the hash; nodes compare only within a schema version. */
 const ordered: readonly Table[] = [
   described('vrfs'),
   { name: 'networks', columns: NETWORK_COLUMNS, before: BY_NUMBER },
@@ -78,7 +78,7 @@ const ordered: readonly Table[] = [
   { name: 'changes', columns: 'position, line, hash', before: BY_NUMBER },
   { name: 'idempotency', columns: 'scope_hash, request_hash, time_ms, outcome', before: BY_TEXT },
 ]
-/** New kinds of things follow by themselves. */
+/** Tables not listed above are appended automatically. */
 const tables: readonly Table[] = [
   ...ordered,
   ...(Object.keys(stored) as (keyof typeof stored)[])
@@ -87,8 +87,8 @@ const tables: readonly Table[] = [
 ]
 
 /**
- * Runs in the caller's read transaction, and yields after every page. Outcomes are hashed by session and sequence and
- * not by row: how they are packed depends on how a node's batches fell.
+ * Runs in the caller's read transaction and yields after every page. Outcomes are hashed by session and sequence rather
+ * than by row, because their rows depend on each node's batch boundaries.
  */
 export function* hashState(db: Database): Generator<void, StateHash, void> {
   const sha = createHash('sha256')

@@ -1,4 +1,4 @@
-// The main thread's end of the state worker: a call is a promise.
+// The main thread's promise-based client for the state worker.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { startWorker } from '../worker-thread.js'
@@ -13,20 +13,20 @@ import type {
 type Answer = WorkerAnswers[keyof WorkerAnswers]
 
 export type StateWorkerDependencies = {
-  /** Makes what is applied visible to other connections. */
+  /** Commits, so that other connections see all applied entries. */
   readonly publish: () => void
-  /** Called once when the worker dies without being asked to, or when `publish` fails. */
+  /** Called once if the worker dies unexpectedly or `publish` fails. */
   readonly onFailure: (error: Error) => void
 }
 
-/** What begins to look at the state; the rest goes on with what it has seen. */
-const LOOKING: ReadonlySet<WorkerRequest['type']> = new Set(['open', 'hash', 'checkpoint'])
+/** Requests that start a new read and so need a commit first. The others continue an existing one. */
+const NEW_READS: ReadonlySet<WorkerRequest['type']> = new Set(['open', 'hash', 'checkpoint'])
 
 export class StateWorker {
   readonly #options: WorkerOptions
   readonly #dependencies: StateWorkerDependencies
   readonly #calls = new Map<number, Deferred<Answer>>()
-  /** Started by the first call: a thread of its own costs memory. */
+  /** Started lazily, because a thread costs memory. */
   #worker: Worker | null = null
   #nextCall = 1
   #failure: Error | null = null
@@ -40,9 +40,9 @@ export class StateWorker {
     return this.#worker !== null
   }
 
-  /** @throws what the request threw in the worker, or why there is no worker any more. */
+  /** @throws the request's error from the worker, or the reason why the worker is gone */
   call<R extends WorkerRequest>(request: R): Promise<WorkerAnswers[R['type']]> {
-    if (LOOKING.has(request.type)) this.#publish()
+    if (NEW_READS.has(request.type)) this.#publish()
     if (this.#failure !== null) return Promise.reject(this.#failure)
     this.#worker ??= this.#start()
     const call = this.#nextCall++
@@ -52,7 +52,7 @@ export class StateWorker {
     return answer.promise as Promise<WorkerAnswers[R['type']]>
   }
 
-  /** Closes what the worker has open; calls under way are refused. */
+  /** Closes the worker's connections and rejects pending calls. */
   async close(): Promise<void> {
     if (this.#failure === null && this.#worker !== null) await this.call({ type: 'stop' })
     this.#end(new Error('The state worker was stopped.'))

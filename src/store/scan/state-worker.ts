@@ -1,4 +1,4 @@
-// The worker thread's entry: what would hold up a heartbeat on the main thread (scans, hashes, checkpoints) is done here.
+// Entry point of the state worker. Scans, hashes and checkpoints run here so that they do not delay heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert, unreachable } from '../../lib/index.js'
 import { type Database, openDatabase } from '../open.js'
@@ -12,9 +12,7 @@ import type {
 } from './messages.js'
 import { WorkerScans } from './worker-scans.js'
 
-/**
- * A reset takes the write lock and then waits for readers: commits on the main thread wait for it, so it gives up soon.
- */
+/** Short, because a reset holds the write lock while it waits for readers, blocking the main thread's commits. */
 const RESET_WAIT_MS = 50
 
 assert(parentPort !== null, 'the state worker is a worker thread')
@@ -45,7 +43,7 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerReque
   }
 }
 
-/** @throws what the main thread can read; the worker ends with it. */
+/** @throws a cloneable error, which terminates the worker */
 function open(): Database {
   const { databasePath, cacheBytes } = options
   try {
@@ -57,7 +55,7 @@ function open(): Database {
   }
 }
 
-/** SQLite's errors are no native ones: what goes to another thread of them would be without words. */
+/** SQLite errors are not native Errors, and lose their message when posted to another thread. */
 function cloneable(error: Error & { readonly code?: unknown }): Error {
   const { message, code } = error
   return new Error(typeof code === 'string' ? `${message} (${code})` : message)

@@ -1,4 +1,4 @@
-// The scans that a state worker has open, each a read transaction on a connection of its own.
+// The state worker's open scans. Each is a read transaction on its own connection.
 import { setImmediate } from 'node:timers/promises'
 import { assert } from '../../lib/index.js'
 import { type Database, openDatabase } from '../open.js'
@@ -21,7 +21,7 @@ export class WorkerScans {
     this.#options = options
   }
 
-  /** @returns how many rows it will give, of lists that begin with it */
+  /** @returns the total row count, for lists that report one up front */
   open(scan: number, source: ScanSource): number | null {
     const db = this.#begin()
     const pages = new Pages(db)
@@ -42,7 +42,7 @@ export class WorkerScans {
     this.#scans.delete(scan)
   }
 
-  /** Gives the worker's other work a turn after every page. @throws when the scan is closed meanwhile. */
+  /** Yields to the worker's event loop after every page. @throws if the scan is closed meanwhile */
   async hash(scan: number): Promise<StateHash> {
     this.#hashes.add(scan)
     const db = this.#begin()
@@ -65,7 +65,7 @@ export class WorkerScans {
     this.#hashes.clear()
   }
 
-  /** The first read fixes what the transaction sees. */
+  /** The first read pins the transaction's snapshot. */
   #begin(): Database {
     const { databasePath, cacheBytes } = this.#options
     const db = openDatabase(databasePath, { mode: 'read', cacheBytes })

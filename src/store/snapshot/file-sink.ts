@@ -1,4 +1,4 @@
-// A snapshot on its way into a file. It survives its stream, so that the next one goes on where that broke.
+// Writes an incoming snapshot to a file. The sink outlives its stream, so a broken transfer can be resumed.
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { assert } from '../../lib/index.js'
@@ -29,7 +29,7 @@ export class FileSink implements SnapshotSink {
     this.#room = room
   }
 
-  /** Whatever was received before goes. */
+  /** Deletes any previously received data. */
   static async create(
     directory: string,
     header: SnapshotHeader,
@@ -54,7 +54,7 @@ export class FileSink implements SnapshotSink {
     return this.#state === 'gone'
   }
 
-  /** Nothing is left of what cannot become whole: the room is the log's. @throws NoRoomError */
+  /** If the rest will not fit, deletes the partial file to leave the space to the Raft log. @throws NoRoomError */
   async assertRoomForRest(): Promise<void> {
     if (this.#state !== 'receiving') return
     const { path, header } = this
@@ -67,7 +67,7 @@ export class FileSink implements SnapshotSink {
     }
   }
 
-  /** What others write to the disk meanwhile is seen, too, before it is full: a log that cannot be written ends the process. */
+  /** Rechecks free space each time, as others may be filling the disk and a failed Raft log write is fatal. */
   async write(bytes: Uint8Array): Promise<void> {
     assert(this.#state === 'receiving', 'nothing is written to a snapshot that is complete')
     const offset = this.#received
@@ -77,7 +77,7 @@ export class FileSink implements SnapshotSink {
     await this.assertRoomForRest()
     try {
       for (let done = 0; done < bytes.length; ) {
-        // A disk that is nearly full takes a part.
+        // A nearly full disk can cause a short write.
         const left = bytes.length - done
         done += (await this.#file.write(bytes, done, left, offset + done)).bytesWritten
       }
@@ -100,7 +100,7 @@ export class FileSink implements SnapshotSink {
     }
   }
 
-  /** What was received stays for the next stream. */
+  /** Keeps the received data for the next stream. */
   release(): Promise<void> {
     return Promise.resolve()
   }

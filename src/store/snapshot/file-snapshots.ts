@@ -1,4 +1,4 @@
-// Snapshots of a state on disk: taken in a worker, received into a file, and installed as a folder that CURRENT names.
+// On-disk snapshots: taken in a worker, received into a file, and installed by pointing CURRENT at a new folder.
 import { mkdir, rename, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { assert } from '../../lib/index.js'
@@ -18,17 +18,17 @@ import { makeFolder, nameOf, takenFolder } from './snapshot-files.js'
 import { runSnapshotJob } from './snapshot-job.js'
 import { TakenSnapshot } from './taken-snapshot.js'
 
-/** A snapshot that nobody reads is kept so long for a follower whose stream broke, or for the next one. */
+/** How long an unused snapshot is kept, for a resumed transfer or another follower. */
 const KEPT_MS = 60_000
 
 export type FileSnapshotsDependencies = {
   readonly clock: Clock
-  /** Runs work on the file of the present state while nothing in it is moved. */
+  /** Runs work on the current state file, holding off WAL resets meanwhile. */
   readonly whileReading: <T>(
     work: (databasePath: string) => Promise<T>,
     signal: AbortSignal,
   ) => Promise<T>
-  /** Called before each step on the disk of an install, for tests that end it there. */
+  /** Called before each disk operation of an install, so tests can simulate a crash there. */
   readonly onStep: (step: InstallStep) => void
   readonly room: Room
 }
@@ -74,9 +74,9 @@ export class FileSnapshots {
   }
 
   /**
-   * The new state is open before CURRENT names it: one that cannot be opened never takes the place of one that works.
+   * Opens the new state before updating CURRENT, so a broken snapshot never replaces a working state.
    * @param open opens the state at a path
-   * @returns what was opened, once CURRENT names it durably
+   * @returns the opened state, once CURRENT durably points to it
    */
   async install<State extends { close(how: 'as-it-is'): Promise<void> }>(
     mark: SnapshotMark,
@@ -104,7 +104,7 @@ export class FileSnapshots {
     const { onStep } = this.#dependencies
     const path = statePath(this.#directory, nameOf(mark))
     onStep('make-folder')
-    // Left over from an install that did not come to its end.
+    // May be left over from an interrupted install.
     await rm(dirname(path), { recursive: true, force: true })
     await mkdir(dirname(path), { mode: 0o700 })
     onStep('move-file')
@@ -128,7 +128,7 @@ export class FileSnapshots {
     return making
   }
 
-  /** The file's name says up to which entry it goes, which is known once it is copied. */
+  /** Copies under a temporary name, because the last index and term are known only afterwards. */
   async #copy(): Promise<TakenSnapshot> {
     const folder = takenFolder(this.#directory)
     await makeFolder(folder)
@@ -139,7 +139,7 @@ export class FileSnapshots {
       await rename(making, path)
       return new TakenSnapshot(header, path, () => this.#dropLater())
     } catch (error) {
-      // Most likely for want of room: what there is of it must not take more.
+      // The disk is probably full, so free the partial copy's space.
       await rm(making, { force: true })
       throw namedNoRoom(error)
     }
@@ -162,7 +162,7 @@ export class FileSnapshots {
   #drop(): void {
     const taken = this.#taken
     this.#taken = null
-    // One that was never made leaves nothing to drop.
+    // A failed snapshot leaves nothing to drop.
     taken?.then(snapshot => snapshot.drop()).catch(() => {})
   }
 }

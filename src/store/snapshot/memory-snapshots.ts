@@ -1,4 +1,4 @@
-// Snapshots of a state in memory, for tests and simulations: the same promises, on bytes.
+// In-memory snapshots for tests and simulations, with the same contract as file snapshots.
 import { createHash } from 'node:crypto'
 import { assert } from '../../lib/index.js'
 import type {

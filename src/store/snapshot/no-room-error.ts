@@ -1,20 +1,20 @@
-// There is no room for a copy of the state. Told before the disk is full where it can be: a full disk ends the process.
+// Disk space checks for copies of the state. They fail early where possible, because a full disk is fatal.
 import { statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
-/** SQLite's word for it, and the system's. */
+/** SQLite's and the operating system's out-of-space errors. */
 const NO_ROOM = /database or disk is full|ENOSPC|EDQUOT/
 
 export class NoRoomError extends Error {
   override readonly name = 'NoRoomError'
 }
 
-/** The disk that a data directory lies on. */
+/** Free space on the data directory's disk. */
 export type Room = {
-  /** Of the disk that a path lies on, for whoever is not root. */
+  /** Bytes available to non-root users on the path's file system. */
   readonly freeBytes: (path: string) => Promise<number>
-  /** Left for the log, which must go on. */
+  /** Headroom reserved for the Raft log. */
   readonly spareBytes: number
 }
 
@@ -33,7 +33,7 @@ export async function assertRoomForCopy(databasePath: string, room = roomOnDisk)
   await assertRoom(room, { what: 'a copy of the state', path: dirname(databasePath), bytes })
 }
 
-/** @param bytes that are still to be written under the path @throws NoRoomError */
+/** @param bytes how much remains to be written under the path @throws NoRoomError */
 export async function assertRoom(
   { freeBytes, spareBytes }: Room,
   { what, path, bytes }: { readonly what: string; readonly path: string; readonly bytes: number },
@@ -46,7 +46,7 @@ export async function assertRoom(
   )
 }
 
-/** What went wrong with a copy or a snapshot, as a NoRoomError when it was that. */
+/** Converts an out-of-space error to a NoRoomError. Other errors are returned unchanged. */
 export function namedNoRoom(error: unknown, what = 'the copy of the state'): unknown {
   if (!(error instanceof Error) || !NO_ROOM.test(error.message)) return error
   const message = `The disk was full before ${what} was complete (${error.message}).`

@@ -1,4 +1,4 @@
-// Whether a snapshot is the one that was announced: its bytes, and the state that it holds.
+// Checks that a snapshot's bytes and state match its announced header.
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotMark } from '../../raft/index.js'
 import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'

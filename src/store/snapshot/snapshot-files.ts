@@ -1,5 +1,5 @@
-// Where snapshots lie in a data directory: those that were taken in `snapshots`, the one on its way in in `receiving`.
-// Neither survives a restart: a sender takes another, and what was received in part is received again.
+// Snapshot folders in the data directory: `snapshots` for outgoing ones, `receiving` for the incoming one. Both are
+// cleared on restart: the sender takes a new snapshot, and a partial transfer starts over.
 import { readdirSync, rmSync } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
@@ -20,12 +20,12 @@ export async function makeFolder(path: string): Promise<void> {
   await mkdir(path, { recursive: true, mode: 0o700 })
 }
 
-/** A state's folder is named for where it began. */
+/** A state's folder is named after its starting index and term. */
 export function nameOf({ index, term }: Pick<SnapshotMark, 'index' | 'term'>): string {
   return `${index}-${term}`
 }
 
-/** At open, when nobody uses them: unfinished and replaced states, and snapshots of earlier lives. */
+/** Deletes unfinished and replaced states and old snapshots. Call at startup, while none is in use. */
 export function removeLeftovers(directory: string, databasePath: string): void {
   rmSync(takenFolder(directory), { recursive: true, force: true })
   rmSync(receivingFolder(directory), { recursive: true, force: true })
@@ -36,7 +36,7 @@ export function removeLeftovers(directory: string, databasePath: string): void {
   }
 }
 
-/** The folder of a state that CURRENT does not name any more. */
+/** Deletes the folder of a state that CURRENT no longer points to. */
 export async function removeReplaced(databasePath: string): Promise<void> {
   await rm(dirname(databasePath), { recursive: true, force: true })
 }

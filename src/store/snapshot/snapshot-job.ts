@@ -1,16 +1,16 @@
-// What is asked of a snapshot worker, and what it answers.
+// Defines and runs jobs for the snapshot worker.
 import type { SnapshotHeader } from '../../raft/index.js'
 import { startWorker } from '../worker-thread.js'
 
 export type SnapshotJob =
   /** Copies the state at `databasePath` into a new file at `path`, and makes that durable. */
   | { readonly type: 'copy'; readonly databasePath: string; readonly path: string }
-  /** Verifies a received file against what its sender said of it, and makes it durable. */
+  /** Verifies a received file against the sender's header, and makes it durable. */
   | { readonly type: 'verify'; readonly path: string; readonly header: SnapshotHeader }
 
 export type SnapshotReport = { readonly header: SnapshotHeader } | { readonly error: string }
 
-/** A thread for one job: copying and hashing take seconds, which neither the loop nor scans and checkpoints wait for. */
+/** One thread per job: copying and hashing take seconds and must not block the event loop, scans or checkpoints. */
 export function runSnapshotJob(job: SnapshotJob, signal: AbortSignal): Promise<SnapshotHeader> {
   return new Promise((resolve, reject) => {
     if (signal.aborted) return reject(signal.reason)
@@ -22,7 +22,7 @@ export function runSnapshotJob(job: SnapshotJob, signal: AbortSignal): Promise<S
       else reject(new Error(report.error))
     })
     worker.on('error', reject)
-    // After an answer this says nothing any more.
+    // The rejection is a no-op if the worker has already replied.
     worker.on('exit', () => {
       signal.removeEventListener('abort', stop)
       reject(signal.aborted ? signal.reason : new Error('The snapshot worker ended too early.'))

@@ -1,4 +1,4 @@
-// A thread that makes or verifies one snapshot file, and ends.
+// A worker that creates or verifies one snapshot file, then exits.
 import { createHash } from 'node:crypto'
 import { createReadStream, rmSync } from 'node:fs'
 import { dirname } from 'node:path'

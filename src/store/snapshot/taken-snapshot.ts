@@ -1,4 +1,4 @@
-// One snapshot of this node's state in a file, for as many readers as ask; the file goes when nobody may want it any more.
+// A reference-counted snapshot file. It is deleted once it has been dropped and has no readers.
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotSource } from '../../raft/index.js'
@@ -7,7 +7,7 @@ export class TakenSnapshot {
   #readers = 0
   #isDropped = false
 
-  /** @param onUnused called whenever the last reader has gone */
+  /** @param onUnused called whenever the last reader releases it */
   constructor(
     readonly header: SnapshotHeader,
     readonly path: string,
@@ -29,7 +29,7 @@ export class TakenSnapshot {
     }
   }
 
-  /** Nobody new reads it; the file goes with its last reader. */
+  /** Refuses new readers, and deletes the file after the last one is done. */
   drop(): void {
     this.#isDropped = true
     if (this.#readers === 0) this.#remove()
@@ -72,7 +72,7 @@ class FileSource implements SnapshotSource {
   release(): void {
     if (this.#isReleased) return
     this.#isReleased = true
-    // What is open is only read: how its closing ends changes nothing.
+    // The file is read-only, so a failed close does not matter.
     this.#file.close().then(this.#onRelease, this.#onRelease)
   }
 }

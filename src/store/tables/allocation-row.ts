@@ -67,7 +67,7 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
   ]
 }
 
-/** From Node's pool: a new array would have to be moved out of the heap before SQLite can read it. */
+/** Uses Node's buffer pool; a new typed array would have to be moved off the heap for SQLite to read it. */
 function blobOf(address: bigint): Uint8Array {
   return addressToBytes(address, Buffer.allocUnsafe(ADDRESS_BYTES))
 }

@@ -1,4 +1,4 @@
-// The row of the settings.
+// The single row of the settings table.
 import { type CatalogueRows, SETTINGS_ID, type Settings } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { packedOnly } from '../records/stored.js'
@@ -7,7 +7,7 @@ import { putRowSql } from './put-row.js'
 const { settings: stored } = packedOnly
 export const SETTINGS_COLUMNS = `id, ${stored.columns}`
 
-/** null: nobody has set anything yet. */
+/** Returns null if no settings have been saved yet. */
 export function readSettings(db: Database): Settings | null {
   const row = db.prepare(`SELECT ${stored.columns} FROM settings`).raw().get()
   return row === undefined ? null : stored.ofRow(row as unknown[])

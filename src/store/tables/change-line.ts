@@ -1,18 +1,18 @@
-// A Change as the chain keeps it: one line of JSON, and a hash over the line and the hash before it. The line is
-// both what is stored and what is hashed, so that the two cannot differ.
+// Stores a change as one line of JSON, plus a hash of the previous hash and that line. The same text is stored and
+// hashed, so the two cannot diverge.
 import * as crypto from 'node:crypto'
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 
-/** More than one command may write (COMMAND_ROWS_MAX); never changes, since positions are on disk. */
+/** Exceeds what a single command can write (COMMAND_ROWS_MAX). Must never change, as positions are on disk. */
 const CHANGES_PER_REVISION = 4096
 const HASH_BYTES = 32
 const SCRATCH_BYTES = 4096
 
-/** Before the first Change. */
+/** The hash that precedes the first change. */
 export const CHAIN_START: Uint8Array = new Uint8Array(HASH_BYTES)
 
-/** (revision, n) as one number in the same order. `n` beyond what an entry can have counts as its last, -1 as before its first. */
+/** Packs (revision, n) into one sortable number. A large `n` is clamped; -1 means just before the revision. */
 export function positionOf({
   revision,
   n,
@@ -32,8 +32,8 @@ export function numberOf(position: number): number {
 }
 
 /**
- * [revision, n, time, actor, client address, user agent, action, entity, id, before, after], then the user id and the region, as far as
- * there is one.
+ * [revision, n, time, actor, client address, user agent, action, entity, id, before, after], optionally followed by the
+ * user id and region id.
  */
 type Line = [
   number,
@@ -47,7 +47,7 @@ type Line = [
   number,
   Image | null,
   Image | null,
-  /** User id, of a Change by somebody who had signed in; null: nobody had, and a region follows. */
+  /** The signed-in user's id; null if there was none but a region id follows. */
   (number | null)?,
   /** Id of the region that it happened in. */
   number?,
@@ -75,7 +75,7 @@ export function lineOf(change: Change): string {
   return JSON.stringify(line)
 }
 
-/** @throws on a line that is no JSON or has other fields. */
+/** @throws if the line is not JSON or has the wrong number of fields */
 export function changeOf(line: string): Change {
   const fields = JSON.parse(line) as Line
   assert(
@@ -90,7 +90,7 @@ export function changeOf(line: string): Change {
   return { revision, n, timeMs, origin, action, entity, entityId, ...place, before, after }
 }
 
-/** Not in the first releases of Node 20, and half the cost of createHash. */
+/** Twice as fast as createHash, but missing in early Node 20 releases. */
 const hashOnce = (crypto as Partial<Pick<typeof crypto, 'hash'>>).hash
 
 let scratch = Buffer.allocUnsafe(SCRATCH_BYTES)
@@ -104,6 +104,6 @@ export function nextHash(previous: Uint8Array, line: string): Uint8Array {
   if (scratch.length < bytesMax) scratch = Buffer.allocUnsafe(bytesMax)
   scratch.set(previous)
   const bytes = HASH_BYTES + scratch.write(line, HASH_BYTES)
-  // By way of text, the hash lands in Node's pool of small buffers: memory of its own costs more than hashing.
+  // Going through a string puts the hash in Node's buffer pool; a separate allocation costs more than hashing.
   return Buffer.from(hashOnce('sha256', scratch.subarray(0, bytes), 'binary'), 'binary')
 }

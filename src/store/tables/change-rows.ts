@@ -1,4 +1,4 @@
-// Rows of history: appended to the chain, read by position, pruned from the oldest on.
+// The history table: changes are appended to the hash chain, read by position and pruned oldest first.
 import type { Change, PruneSlice } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { changeOf, lineOf, nextHash, positionOf } from './change-line.js'
@@ -47,7 +47,7 @@ export class ChangeRows {
     return this.#between.all(first as number, last as number).map(({ line }) => changeOf(line))
   }
 
-  /** Of the last Change at or below that revision, and so of all before it; null when that was pruned. */
+  /** Hash of the last change at or before the revision, which covers all earlier ones; null if pruned. */
   hashAt(revision: number): Uint8Array | null {
     const { headPosition, headHash, anchorPosition, anchorHash } = this.#state
     const end = positionOf({ revision: revision + 1, n: -1 })
@@ -56,7 +56,7 @@ export class ChangeRows {
     return this.#lastHash.get(end)?.hash ?? anchorHash
   }
 
-  /** The last one deleted stays as the anchor, from which the chain proves the rest. @returns how many were deleted. */
+  /** The last deleted change becomes the anchor for verifying the rest of the chain. @returns the number deleted */
   prune({ beforeMs, excess, limit }: PruneSlice): number {
     const oldest = this.#oldest.all(limit)
     const end = oldest.findIndex((row, at) => at >= excess && changeOf(row.line).timeMs >= beforeMs)

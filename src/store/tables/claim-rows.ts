@@ -1,4 +1,4 @@
-// Rows of allocations: claims (live, or held back) in one table, those that are over in another.
+// Allocation rows: claims (live or on hold) in one table, ended allocations in another.
 
 import { type Allocation, addressToBytes } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
@@ -40,7 +40,7 @@ export class ClaimRows {
     const select = <P extends unknown[]>(rest: string): Select<P> =>
       db.prepare<P, AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${rest}`).raw() as Select<P>
     this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${marks})`)
-    // The hot paths: values that are always the same stand in the SQL, as each bound value costs time.
+    // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertLive = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
          NULL, NULL, NULL)`,
@@ -56,7 +56,7 @@ export class ClaimRows {
     this.#deletePast = db.prepare('DELETE FROM past_allocations WHERE id = ?')
     this.#claim = select('claims WHERE id = ?')
     this.#past = select('past_allocations WHERE id = ?')
-    // Claims of one network never overlap one another: at most the one before the range's start reaches into it.
+    // Claims in a network never overlap, so at most one that starts before the range can extend into it.
     this.#claimsIn = select(
       `claims INDEXED BY claims_by_address
        WHERE network_id = ? AND last >= ? AND first <= ? AND first >= coalesce(
@@ -91,7 +91,7 @@ export class ClaimRows {
     else this.#insertClaim.run(...raw)
   }
 
-  /** @throws when there is no row of that id. */
+  /** @throws if no row has this id */
   update(allocation: Allocation): void {
     const raw = allocationToRaw(allocation)
     const { id } = allocation
@@ -176,7 +176,7 @@ function isClaim(allocation: Allocation): boolean {
   return allocation.status === 'allocated' || allocation.heldUntilMs !== null
 }
 
-/** Live, in no block, without an owner and details. */
+/** Live, with no block id, owner or details. */
 function isPlain(allocation: Allocation): boolean {
   return isBare(allocation) && allocation.blockId === null && allocation.owner === null
 }

@@ -1,4 +1,4 @@
-// Rows of pools that were deleted and whose claims are still being ended: none but for a moment after a large one went.
+// Tracks deleted pools whose claims are still being released. Empty except just after a large deletion.
 import type { Allocation, Deletion } from '../../ledger/index.js'
 import { assert, unreachable } from '../../lib/index.js'
 import { Fields } from '../codec/fields.js'
@@ -9,7 +9,7 @@ export const DELETION_COLUMNS = 'kind, id, revision, time_ms, number_pool'
 
 const NETWORK = 0
 const NUMBER_POOL = 1
-/** As a limit. */
+/** In SQLite, LIMIT -1 means no limit. */
 const ALL_ROWS = -1
 
 type DeletionRaw = [
@@ -25,7 +25,7 @@ export function readDeletions(db: Database): Deletion[] {
   return selectDeletions(db).all(ALL_ROWS).map(deletionOf)
 }
 
-/** Deletions as what reads need of them: id of the network or pool → entry time of its deletion. */
+/** Pending deletions for readers: maps a network or pool id to the entry time of its deletion. */
 export type DeletedPools = {
   readonly networks: ReadonlyMap<number, number>
   readonly numberPools: ReadonlyMap<number, number>
@@ -56,7 +56,7 @@ export class DeletionRows {
   }
 }
 
-/** Gives the deletions under way as the connection sees them. */
+/** Returns a reader for the pending deletions visible to this connection. */
 export function deletedPoolsReader(db: Database): () => DeletedPools {
   const select = selectDeletions(db)
   return () => {
@@ -70,7 +70,7 @@ export function deletedPoolsReader(db: Database): () => DeletedPools {
   }
 }
 
-/** A claim as everybody sees it: released with its network. @param deleted network id → when it was deleted */
+/** Presents a claim as released if its network was deleted. @param deleted deletion time by network id */
 export function withDeletion(row: Allocation, deleted: ReadonlyMap<number, number>): Allocation {
   const releasedMs = row.status === 'allocated' ? deleted.get(row.networkId) : undefined
   return releasedMs === undefined ? row : { ...row, status: 'released', releasedMs }

@@ -1,13 +1,13 @@
-// The details of an allocation in columns of its row: the MACs apart, by which rows are found, and the rest as JSON.
+// Stores an allocation's details: MACs in their own columns so they can be queried, and the rest as JSON.
 import type { AllocationDetails } from '../../ledger/index.js'
 import { Fields } from '../codec/fields.js'
 import { packedOnly } from '../records/stored.js'
 
-/** `rest` says whether there are details at all; no former MACs are null. */
+/** `rest` is null if there are no details. `formerMacs` is null if the list is empty. */
 export type DetailsRaw = [mac: string | null, formerMacs: string | null, rest: string | null]
 
 const NO_DETAILS: DetailsRaw = [null, null, null]
-/** Of the custom fields in the rest: an object there, and pairs where they are packed. */
+/** Index of the custom fields in `rest`. They are an object in the column, but pairs when packed. */
 const CUSTOM_FIELDS = 2
 
 export function detailsToRaw(details: AllocationDetails | null): DetailsRaw {

@@ -1,4 +1,5 @@
-// Lists of ends that are of another time than the rest, or have still to move with it; empty nearly always.
+// Tracks expiry times across clock corrections: `recent` ones were set since the cluster was down, and `moving` ones
+// still have to be shifted. Almost always empty.
 import { type End, type EndList, type EndRows, NameCodes } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 

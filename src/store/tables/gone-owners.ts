@@ -1,9 +1,9 @@
-// Whose rows are left although they are gone themselves: what tidying looks for.
+// Finds deleted owners that still have rows, for cleanup.
 import type { Database } from '../open.js'
 
 /**
- * Values of `column` from 1 on that are no id of `owners`, lowest first: a search by the column's index for each value that there is. Their
- * rows may be deleted while somebody goes over them.
+ * Yields the positive values of `column` that are not ids in `owners`, ascending, at one index seek per distinct value.
+ * It is safe to delete their rows while iterating.
  */
 export function goneOwners(
   db: Database,

@@ -1,4 +1,4 @@
-// Rows of jobs: a job is one row, with the resources that it names and what became of them.
+// The jobs table. Each job is one row that includes its resources and their outcomes.
 import type { JobRows, TagJob } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'

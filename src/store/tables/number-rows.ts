@@ -1,4 +1,4 @@
-// Rows of the numbers that pools handed out: live claims in one table, those that are over in another.
+// Numbers allocated from pools: live claims in one table, released ones in another.
 import type { NumberClaim } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
@@ -26,11 +26,11 @@ export type NumberRaw = [
   ...details: DetailsRaw,
 ]
 
-/** A row of live claims. */
+/** Decodes a row of `number_claims`. */
 export function liveNumberOf(raw: NumberRaw): NumberClaim {
-  const [id, poolId, value, description, owner, allocatedMs, revision, name, ...said] = raw
+  const [id, poolId, value, description, owner, allocatedMs, revision, name, ...extra] = raw
   const live = { status: 'allocated', releasedMs: null } as const
-  const details = said[1] === null ? null : packedOnly.details.ofRow(said)
+  const details = extra[1] === null ? null : packedOnly.details.ofRow(extra)
   return { id, poolId, value, description, owner, allocatedMs, ...live, revision, name, details }
 }
 
@@ -77,7 +77,7 @@ export class NumberRows {
     else this.#insertPast.run(...numberToRaw(claim), releasedMs)
   }
 
-  /** @throws when there is no live row of that id: what is over never changes. */
+  /** @throws if no live row has this id; released numbers are immutable */
   update(claim: NumberClaim): void {
     const { id, releasedMs } = claim
     const [, ...values] = numberToRaw(claim)
@@ -90,6 +90,6 @@ export class NumberRows {
 
 function numberToRaw(claim: NumberClaim): NumberRaw {
   const { id, poolId, value, description, owner, allocatedMs, revision, name, details } = claim
-  const said = details === null ? NO_DETAILS : (packedOnly.details.toRow(details) as DetailsRaw)
-  return [id, poolId, value, description, owner, allocatedMs, revision, name, ...said]
+  const extra = details === null ? NO_DETAILS : (packedOnly.details.toRow(details) as DetailsRaw)
+  return [id, poolId, value, description, owner, allocatedMs, revision, name, ...extra]
 }

@@ -1,4 +1,4 @@
-// What is over: read in the order in which it ended, and forgotten once history says nothing of it any more.
+// Ended allocations, numbers and reservations: read in the order they ended, and deleted once their history is pruned.
 import { bytesToAddress, type PastAllocation, type PastRange } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 

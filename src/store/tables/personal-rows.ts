@@ -1,4 +1,4 @@
-// PersonalRows on SQLite: each kind of thing has a file of its own beside this one.
+// PersonalRows on SQLite. Each table is implemented in a sibling file.
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { FilterRows } from './filter-rows.js'
@@ -17,7 +17,7 @@ export class SqlitePersonalRows implements PersonalRows {
   readonly crossings: CrossingRows
   readonly #tidy: PersonalTidy
 
-  /** @param others whose old rows go with these */
+  /** @param others tables whose old rows are cleaned up in the same pass */
   constructor(
     db: Database,
     others: { readonly webhooks: SqliteWebhookRows; readonly jobs: SqliteJobRows },

@@ -1,8 +1,8 @@
-// The statement that adds a row, or replaces the one of the same key.
+// Builds an upsert statement.
 
 /**
- * Not REPLACE, which would also delete another row that is the same in a unique column: this throws. @param columns the first is
- * the key
+ * Avoids REPLACE, which would silently delete a row that conflicts on another unique column; this throws instead.
+ * @param columns the first is the key
  */
 export function putRowSql(table: string, columns: string): string {
   const names = columns.split(',').map(name => name.trim())

@@ -1,5 +1,5 @@
-// Rows of reservations: active ones in one table, those that are over in another. An address has no prefix length there, and one that
-// lies in no network has network 0.
+// Reservation rows: active ones in one table, ended ones in another. A single address has a NULL prefix length, and a
+// reservation outside any network has network id 0.
 import {
   type AddressRange,
   addressBits,
@@ -50,7 +50,7 @@ type Site = { readonly vrfId: number; readonly family: Family } & AddressRange
 type Bytes = readonly [first: Uint8Array, last: Uint8Array]
 type Space = readonly [vrfId: number, family: number]
 
-/** Of active ones. */
+/** Field values shared by all active reservations. */
 const NOT_ENDED = {
   status: 'active',
   endedMs: null,
@@ -60,13 +60,16 @@ const NOT_ENDED = {
   isHidden: false,
 } as const
 export const ACTIVE_FIELDS = RESERVATION_COLUMNS.split(',').length
-/** Of what lies in none. */
+/** The network id of a reservation outside any network. */
 export const NO_NETWORK = 0
 
-/** Of all. */
+/** Sort order for reading all reservations. */
 const ORDER = 'vrf_id, family, first, ifnull(prefix_length, 128), id'
 
-/** By space and address, what covers an address before the address; the caller's connection does nothing else meanwhile. */
+/**
+ * Ordered by address space and address, each CIDR before the addresses in it. Keeps the connection busy until iteration
+ * ends.
+ */
 export function* readActiveReservations(db: Database): Generator<Reservation> {
   const sql = `SELECT ${RESERVATION_COLUMNS} FROM reservations ORDER BY ${ORDER}`
   for (const raw of db.prepare<[], ActiveRaw>(sql).raw().iterate()) {
@@ -118,7 +121,7 @@ export class SqliteReservationRows implements ReservationRows {
       `reservations INDEXED BY reservations_waiting
        WHERE ${inSpace} AND first BETWEEN ? AND ? ORDER BY first LIMIT ?`,
     )
-    // CIDRs of one space never overlap: only the last one that begins before an address can cover it.
+    // Reserved CIDRs in a space never overlap, so only the last one that starts before an address can cover it.
     const before = 'prefix_length IS NOT NULL AND first < ? ORDER BY first DESC LIMIT 1'
     this.#rangeBefore = select(
       RESERVATION_COLUMNS,
@@ -147,7 +150,7 @@ export class SqliteReservationRows implements ReservationRows {
     else this.#insertPast.run(...activeToRaw(reservation), ...end)
   }
 
-  /** @throws when there is no row of that id; one that is over stays so. */
+  /** @throws if no row has this id, or if an ended reservation would become active again */
   updateReservation(reservation: Reservation): void {
     const [id, ...values] = activeToRaw(reservation)
     const end = endToRaw(reservation)
@@ -185,7 +188,7 @@ export class SqliteReservationRows implements ReservationRows {
   }
 }
 
-/** @param before the CIDR that begins last before the range @param within reads those that begin in it */
+/** @param before the last CIDR that starts before the range @param within reads those that start inside it */
 function overlapping(
   before: ActiveRaw | undefined,
   range: AddressRange,
@@ -194,7 +197,7 @@ function overlapping(
 ): Reservation[] {
   const covering = before === undefined ? [] : [activeOf(before)]
   const found = covering.filter(one => limit > 0 && rangesOverlap(networkRange(one), range))
-  // One more: of two that begin at one address, the index gives either first.
+  // Read one extra: the index returns two reservations with the same start in either order.
   const rest = within(limit - found.length + 1).map(activeOf)
   return [...found, ...rest.sort(outerFirst)].slice(0, limit)
 }
@@ -244,7 +247,7 @@ function activeToRaw(reservation: Reservation): ActiveRaw {
   return [...what, reason, holder, holderId, createdMs, expiresMs, revision, prefixLength]
 }
 
-/** null: it is active. */
+/** Returns null for an active reservation. */
 function endToRaw(reservation: Reservation): EndRaw | null {
   const { id, status, endedMs, allocationId, cancelReason, madeNetworkId } = reservation
   assert(

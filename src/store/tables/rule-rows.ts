@@ -1,4 +1,4 @@
-// Rows of notification rules, and of the resources of which they have told.
+// Rows of notification rules, and of the threshold crossings that they have reported.
 import type { Crossing, NotificationRule } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'

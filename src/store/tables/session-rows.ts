@@ -1,4 +1,4 @@
-// Sessions and their outcomes: gathered in memory during a batch, and written as one packed row for each session.
+// Sessions and their outcomes, buffered during a batch and written as one packed row per session.
 
 import type { Outcome, SessionState } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
@@ -82,7 +82,7 @@ export class SessionRows {
     session.outcomes.push([sequence, outcome])
   }
 
-  /** Writes what the batch gathered. @param batchIndex last log index of the batch. */
+  /** Writes the buffered sessions and outcomes. @param batchIndex the batch's last log index */
   flush(batchIndex: number): void {
     for (const [nodeId, session] of this.#sessions) {
       const { start, awaitedFrom, isNew, changed } = session

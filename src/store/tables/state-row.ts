@@ -1,4 +1,4 @@
-// The one row of `state`: how far the state has come, and what counts up. In memory between batches, written once a batch.
+// The single row of `state`: the applied position and counters. Kept in memory and written once per batch.
 import {
   type ClusterIdentity,
   type ClusterTime,
@@ -14,10 +14,10 @@ export type State = {
   appliedIndex: number
   appliedTerm: number
   appliedTimeMs: number
-  /** On disk from the first batch on; null before. */
+  /** null until the first batch is written. */
   membership: Membership | null
   cluster: ClusterIdentity | null
-  /** Last number given. */
+  /** The last id issued by each sequence. */
   readonly sequences: Record<Sequence, number>
   /** The last Change that was pruned; position 0 and zeros when none was. */
   anchorPosition: number
@@ -25,7 +25,7 @@ export type State = {
   /** The newest Change; equals the anchor when there is none. */
   headPosition: number
   headHash: Uint8Array
-  /** Rows of `changes` and of `idempotency`: counting them would read the tables from end to end. */
+  /** Row counts of `changes` and `idempotency`, tracked here to avoid full table scans. */
   changeCount: number
   idempotencyCount: number
 }
@@ -69,7 +69,7 @@ export function readState(db: Database): State {
   }
 }
 
-/** The cluster's time as of the last applied entry: that of the entry, and what was added to it. */
+/** Cluster time at the last applied entry: the entry's timestamp plus the cluster's clock offset. */
 export function timeOf({ appliedTimeMs, cluster }: State): number {
   return appliedTimeMs + (cluster?.time?.addedMs ?? 0)
 }
@@ -106,7 +106,7 @@ export class StateWriter {
   }
 }
 
-/** They change once in a long while, and are written with every batch. */
+/** Memoizes the last result: these values rarely change but are written with every batch. */
 function rememberLast<T extends object>(toText: (value: T) => string): (value: T) => string {
   let last: { readonly value: T; readonly text: string } | null = null
   return value => {
@@ -115,7 +115,7 @@ function rememberLast<T extends object>(toText: (value: T) => string): (value: T
   }
 }
 
-/** Fields in a fixed order: the text is part of the state hash, and must not tell who built the object. */
+/** Uses a fixed key order, because the text is hashed and must not depend on how the object was built. */
 function membershipText(membership: Membership): string {
   const { voters, votersOutgoing, learners, learnersNext, autoLeave } = membership
   return JSON.stringify({ voters, votersOutgoing, learners, learnersNext, autoLeave })
