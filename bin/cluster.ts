@@ -20,7 +20,7 @@ const http = NODES.map(id => ({ host: first.host, port: first.port + id - 1 }))
 const peers = await peerAddresses()
 await refuseTakenPorts()
 
-/** By chance, to tell this cluster from another that answers on the same port. */
+/** Random, to distinguish this cluster from another one listening on the same port. */
 const clusterId = randomInt(1, CLUSTER_ID_MAX)
 const directory = mkdtempSync(join(tmpdir(), 'ipam-cluster-'))
 writeFileSync(join(directory, 'secret'), randomBytes(32).toString('hex'), { mode: 0o600 })
@@ -38,7 +38,7 @@ writeFileSync(
 )
 
 const program = fileURLToPath(new URL('../bin/ipam.js', import.meta.url))
-// The nodes' standard output goes nowhere, so the first admin's password is made up here.
+// The nodes' stdout is discarded, so the first admin's password is generated here.
 const password = process.env.IPAM_ADMIN_PASSWORD || randomBytes(12).toString('base64url')
 const environment = { ...process.env, IPAM_ADMIN_PASSWORD: password }
 const children = new Map<number, ChildProcess>()
@@ -85,7 +85,7 @@ async function announceLeader(): Promise<void> {
       say(`node ${announced} leads`)
       return
     } catch {
-      // Not up yet or just killed: the next one is asked.
+      // Not up yet, or just killed; try the next node.
     }
   }
 }
@@ -108,7 +108,7 @@ function firstAddress(): HostPort {
   }
 }
 
-/** Nobody but the nodes uses these, so others do as well where they are taken. */
+/** Only the nodes use these ports, so any free ones will do if the defaults are taken. */
 async function peerAddresses(): Promise<HostPort[]> {
   const standard = NODES.map(id => ({ host: '127.0.0.1', port: STANDARD_PEER_PORT + id - 1 }))
   const free = await Promise.all(standard.map(listenOnce))
@@ -127,7 +127,7 @@ async function refuseTakenPorts(): Promise<void> {
   }
 }
 
-/** @returns the port, free again; null = it is taken */
+/** Binds the port and releases it again. @returns the port, or null if it is in use */
 function listenOnce({ host, port }: HostPort): Promise<number | null> {
   const server = createServer()
   return new Promise(resolve => {

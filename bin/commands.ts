@@ -15,8 +15,7 @@ const surroundings = {
   columns: stdout.isTTY ? stdout.columns : null,
 }
 const isDaemon = process.argv[2] === 'serve'
-// Whoever read our output has heard enough (`ipam list | head`): a command is done then, but for a backup, of which
-// every byte counts. A daemon goes on.
+// EPIPE (`ipam list | head`) counts as success, except for a backup, which must be complete. The daemon keeps running.
 stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (isDaemon && error.code === 'EPIPE') return
   const isEnough = error.code === 'EPIPE' && !process.argv.includes('backup')
@@ -28,7 +27,7 @@ stderr.on('error', () => {
 })
 
 const program = createProgram(surroundings, localCommands, localClusterCommands)
-// A command that is left waiting for something that never comes has not succeeded.
+// Default to failure, in case the event loop drains while the command is still pending.
 process.exitCode = exitCodes.refused
 void runProgram(program, process.argv.slice(2), surroundings).then(exitCode => {
   process.exitCode = exitCode

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The program `ipam`. It gives Node no flags for V8: with any of them, Node compiles its own modules anew at each start.
+// Entry point of `ipam`. It sets no V8 flags, as any flag makes Node recompile its built-in modules on every start.
 import { loadPart } from './load-part.js'
 
 loadPart(new URL('../program/commands.cjs', import.meta.url))

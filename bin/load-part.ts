@@ -1,5 +1,5 @@
-// Loads a part of the bundled program (prepare/bundle.mjs) with what V8 compiled of it in an earlier run. Compiling is
-// a third of a start, and Node 20 has no such cache of its own.
+// Loads one part of the bundle (prepare/bundle.mjs) using V8's code cache from an earlier run. Compilation is a third
+// of startup time, and Node 20 has no built-in compile cache.
 import {
   closeSync,
   fsyncSync,
@@ -13,10 +13,10 @@ import {
 import { createRequire } from 'node:module'
 import { Script } from 'node:vm'
 
-/** By then a node has run what every start runs. */
+/** Long enough for a node to have run all of its startup code. */
 const SAVE_AFTER_MS = 2000
 
-/** @param file holds one function @returns what it exports */
+/** @param file a script consisting of one wrapper function @returns its exports */
 export function loadPart(file: URL): unknown {
   const cache = cacheOf(file)
   const source = readFileSync(file, 'utf8')
@@ -28,7 +28,7 @@ export function loadPart(file: URL): unknown {
   return module.exports
 }
 
-/** V8 itself compares only the length of the source, and not the kind of processor. */
+/** The name includes the ctime and architecture: V8 checks only the source's length, and not the CPU type. */
 function cacheOf(file: URL): URL {
   const { ctimeMs } = statSync(file)
   return new URL(`${file.href}.${process.version}-${process.arch}-${ctimeMs}.cache`)
@@ -51,14 +51,14 @@ function saveLater(script: Script, cache: URL): void {
   }, SAVE_AFTER_MS).unref()
 }
 
-/** Only beside the program: whoever may write there may change the program as well. */
+/** Saved only next to the program, so anyone who can tamper with the cache could already modify the program. */
 function saveCache(script: Script, cache: URL): void {
   const unfinished = new URL(`${cache.href}.${process.pid}.cache`)
   try {
     const handle = openSync(unfinished, 'wx', 0o644)
     try {
       writeFileSync(handle, script.createCachedData())
-      // V8 would crash on what a power cut leaves of an unsynced file.
+      // Without fsync, a power failure could leave a corrupt file that crashes V8.
       fsyncSync(handle)
       renameSync(unfinished, cache)
     } finally {
@@ -66,6 +66,6 @@ function saveCache(script: Script, cache: URL): void {
       rmSync(unfinished, { force: true })
     }
   } catch {
-    // No right to write, or no room: the next start compiles again.
+    // No write permission, or the disk is full; the next start compiles again.
   }
 }

@@ -1,7 +1,7 @@
 // Makes a clone ready to run: installs, compiles and builds what is missing. Needs nothing but Node and npm.
-//   node bin/prepare.mjs            for the tests, with everything that develops
+//   node bin/prepare.mjs            for the tests, including dev dependencies
 //   node bin/prepare.mjs program    for `npm start` and `npm run cluster`
-//   node bin/prepare.mjs package    for `npm pack` and `npm install` of a git address: builds, compiles nothing
+//   node bin/prepare.mjs package    for `npm pack` and `npm install` from a git URL; skips native addons
 import { accessSync, constants } from 'node:fs'
 import { compileAddons } from './prepare/addons.mjs'
 import { build } from './prepare/build.mjs'
@@ -26,7 +26,7 @@ try {
     buildWeb(steps, purpose),
     purpose === 'package' || compileAddons(steps),
   ]
-  // Both to their end: a compiler that was stopped would have to begin again.
+  // Let every step finish even if one fails, as an interrupted compilation would have to start over.
   const failed = (await Promise.allSettled(work)).find(({ status }) => status === 'rejected')
   if (failed !== undefined) throw failed.reason
 } catch (error) {

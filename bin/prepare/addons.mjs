@@ -1,5 +1,5 @@
-// The packages with machine code. Each is loaded to see whether it works: an installation may have been interrupted, told
-// to run no scripts, or made for another version of Node or another machine.
+// Native addons. Each is test-loaded, as an install may have been interrupted, run with --ignore-scripts, or made for
+// another Node version or machine.
 import { createRequire } from 'node:module'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
 
-/** npm can compile these here; the others only come ready-made. */
+/** npm can compile these locally; the others are only available prebuilt. */
 const compiled = ['better-sqlite3', 'classic-level']
 const readyMade = ['@node-rs/argon2', '@node-rs/crc32']
 
@@ -25,8 +25,8 @@ export async function compileAddons(steps) {
 }
 
 /**
- * SQLite is one source file. GCC divides most of the work on it among the processors with -flto; where that does not
- * work, it is compiled as usual. -O2 is what SQLite recommends: as fast as -O3, the package's choice, and done sooner.
+ * SQLite is a single source file, so -flto is used to let GCC parallelize most of the work, with a plain build as the
+ * fallback. SQLite recommends -O2: it runs as fast as the package's -O3 and compiles sooner.
  */
 async function compile(steps, name, what) {
   const jobs = String(availableParallelism())
@@ -47,7 +47,7 @@ async function compile(steps, name, what) {
 function loads(name) {
   try {
     const addon = require(name)
-    // SQLite's machine code is loaded by the first database.
+    // The native code is not loaded until a database is opened.
     if (name === 'better-sqlite3') new addon(':memory:').close()
     return true
   } catch {

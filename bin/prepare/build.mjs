@@ -1,4 +1,4 @@
-// From TypeScript to dist/: the program in dist/program and dist/bin, and for the tests each file by itself, with its types checked.
+// Builds dist/: the bundle in dist/program and dist/bin and, for the tests, type-checked per-file output.
 import { execFileSync } from 'node:child_process'
 import {
   existsSync,
@@ -15,7 +15,7 @@ import { bundle } from './bundle.mjs'
 import { root } from './steps.mjs'
 
 const dist = join(root, 'dist')
-/** tsc's own; it writes only what changed since, so nobody else may write to dist/ once it is there. */
+/** tsc's incremental state. tsc emits only what changed, so nothing else may write to dist/ once this exists. */
 const typeChecked = join(dist, '.tsbuildinfo')
 const bundled = join(dist, '.bundled')
 /** Built by web.mjs. */
@@ -43,13 +43,13 @@ async function checkAndBuild(steps) {
     const memory = ['--incremental', '--tsBuildInfoFile', typeChecked]
     await steps.run(process.execPath, [tsc, ...memory], { what: 'building' })
   } catch (error) {
-    // tsc leaves its file behind after errors, too, and the next build would be skipped.
+    // tsc writes its build info even on errors, which would cause the next build to be skipped.
     if (existsSync(typeChecked)) utimesSync(typeChecked, 0, 0)
     throw error
   }
 }
 
-/** For `ipam version`, also where there is no git: in a package. */
+/** Records the commit, so that `ipam version` can show it in a package without git. */
 function writeCommit() {
   const commit = existsSync(join(root, '.git')) ? commitOfClone() : commitOfArchive()
   if (commit === null) return
@@ -67,7 +67,7 @@ function commitOfClone() {
   }
 }
 
-/** git writes it there when it makes an archive, as GitHub does for npm (.gitattributes). */
+/** `git archive` fills in commit.txt (see .gitattributes), as in the tarballs GitHub serves to npm. */
 function commitOfArchive() {
   const [commit] = readFileSync(join(root, 'bin', 'prepare', 'commit.txt'), 'utf8').split('\n')
   return /^[0-9a-f]{40,}$/.test(commit) ? commit.slice(0, COMMIT_LENGTH) : null
@@ -77,7 +77,7 @@ function isOlder(file, sources) {
   return !existsSync(file) || statSync(file).mtimeMs < newest(sources.map(name => join(root, name)))
 }
 
-/** Newest change of a file below the paths that a build is made of, ms. */
+/** Latest mtime, in ms, of any source file under `paths`. */
 function newest(paths) {
   let latest = 0
   for (const path of paths) {

@@ -1,5 +1,5 @@
-// From TypeScript to dist/program: the program and the packages it uses as a few files, with dist/bin to start it. A node
-// made of a thousand files starts in twice the time and takes 15 MB more memory.
+// Bundles the program and its dependencies into a few files in dist/program, with launchers in dist/bin. Unbundled (a
+// thousand files), a node takes twice as long to start and uses 15 MB more memory.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
@@ -9,19 +9,19 @@ import { root } from './steps.mjs'
 const require = createRequire(join(root, 'package.json'))
 const target = join(root, 'dist', 'program')
 const bin = join(root, 'dist', 'bin')
-/** They stay packages of their own: compiled for each machine, or in need of files beside them. */
+/** Not bundled, as they contain native code or need their data files. */
 const apart = [
   ...['better-sqlite3', 'classic-level', 'msgpackr-extract', '@node-rs/*'],
   ...['pdfkit', 'fontkit'],
 ]
-/** Packages that were written for `require` find it so. */
+/** Provides `require` to CommonJS packages in an ESM bundle. */
 const banner = {
   js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
 }
 
 /**
- * Of Express the program uses the Router alone. The rest (body parsers, tables of character sets and file types) cannot
- * be shaken out, and was a quarter of all that a node reads at its start.
+ * Only Express's Router is used. The rest (body parsers, charset and MIME tables) cannot be tree-shaken, and made up a
+ * quarter of the code loaded at startup.
  */
 const routerOfExpress = {
   name: 'router-of-express',
@@ -32,7 +32,7 @@ const routerOfExpress = {
   },
 }
 
-/** Most commands need no node: it is a part of its own, loaded by those that do. */
+/** Splits src/node into a bundle loaded on demand, as most commands do not need it. */
 const nodeApart = {
   name: 'node-apart',
   setup(build) {
@@ -49,7 +49,7 @@ const nodeApart = {
 const common = {
   absWorkingDir: root,
   outdir: target,
-  // All in one folder: a thread is started by the name of its file, beside whoever starts it.
+  // One flat directory, as workers are located by file name, relative to the module that starts them.
   entryNames: '[name]',
   bundle: true,
   platform: 'node',
@@ -58,7 +58,7 @@ const common = {
   sourcemap: true,
   sourcesContent: false,
   legalComments: 'none',
-  // Blanks and comments take memory, too; names stay, for whoever reads a stack.
+  // Whitespace and comments use memory too. Identifiers are kept for readable stack traces.
   minifySyntax: true,
   minifyWhitespace: true,
   lineLimit: 160,
@@ -66,7 +66,7 @@ const common = {
   metafile: true,
 }
 const modules = { ...common, format: 'esm', banner }
-/** One function each, as bin/load-part.ts expects. */
+/** Each part is wrapped in a single function, as bin/load-part.ts expects. */
 const parts = {
   ...common,
   format: 'cjs',
@@ -77,7 +77,7 @@ const parts = {
   supported: { 'dynamic-import': false },
 }
 
-/** CommonJS, as Node's loader of modules would take a tenth of a short command's time. */
+/** CommonJS, as Node's ESM loader would take a tenth of a short command's run time. */
 const starter = {
   ...common,
   entryPoints: ['bin/ipam.ts'],
@@ -105,7 +105,7 @@ export async function bundle() {
   writeFileSync(join(target, 'LICENSES.txt'), licences(files('inputs')))
 }
 
-/** `…-worker.ts`, the files that run in threads of their own. */
+/** Finds the worker entry points (`*-worker.ts`). */
 function threads(directory) {
   return readdirSync(join(root, directory), { withFileTypes: true }).flatMap(entry => {
     const path = join(directory, entry.name)
@@ -114,7 +114,7 @@ function threads(directory) {
   })
 }
 
-/** What the packages inside the bundle ask to be told along with them. */
+/** The licence notices of the bundled packages. */
 function licences(inputs) {
   const inside = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/
   const folders = new Set(inputs.map(path => inside.exec(path)?.[0]).filter(Boolean))

@@ -1,4 +1,4 @@
-// From what a tool printed to one sentence that says what to do.
+// Turns a failed tool's output into one sentence of advice.
 
 const COMPILER = `a C++ compiler, make and python3 are needed to compile SQLite.
   Debian, Ubuntu: sudo apt-get install g++ make python3
@@ -6,7 +6,7 @@ const COMPILER = `a C++ compiler, make and python3 are needed to compile SQLite.
   Alpine:         sudo apk add g++ make python3
   macOS:          xcode-select --install`
 
-/** The first that fits is the cause: a full disk also breaks compilers, and a missing compiler prints a lot. */
+/** The first match wins. Order matters: a full disk also breaks compilers, and a missing compiler prints a lot. */
 const causes = [
   [/ENOSPC|No space left on device/i, 'the disk is full. Make room (500 MB) and start again.'],
   [
@@ -29,9 +29,9 @@ const causes = [
 
 const LAST_LINES = 10
 
-/** @param outcome exit code or signal; printed: by the tool that failed */
+/** @param outcome exit code or signal @param printed output of the failed tool */
 export function explain(what, outcome, printed, logFile) {
-  // Where no ready-made SQLite can be fetched it is compiled: no cause of anything.
+  // A failed download of prebuilt SQLite is never the cause, as it falls back to compiling.
   const telling = printed.replace(/^prebuild-install .*$/gm, '')
   const [, cause] = causes.find(([pattern]) => pattern.test(telling)) ?? []
   const end = printed.trimEnd().split('\n').slice(-LAST_LINES).join('\n')

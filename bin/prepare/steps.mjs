@@ -1,5 +1,5 @@
-// Runs the steps that make a clone ready: one moving line in a terminal, a line for each step elsewhere, and whatever
-// the tools print in a log file.
+// Runs the setup steps. Shows a live status line on a terminal, otherwise one line per step; tool output goes to a log
+// file.
 import { spawn } from 'node:child_process'
 import { closeSync, mkdirSync, openSync, writeSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -43,7 +43,7 @@ export class Steps {
     }
   }
 
-  /** Runs a tool to its end; what it prints goes to the log. Throws one sentence that names the cause and the log. */
+  /** Runs a tool and logs its output. On failure, throws a short message naming the cause and the log file. */
   async run(command, args, { environment = {}, what }) {
     const log = this.#openLog()
     writeSync(log, `\n$ ${command} ${args.join(' ')}\n`)
@@ -60,7 +60,7 @@ export class Steps {
         try {
           writeSync(log, chunk)
         } catch {
-          // On a full disk the tool says so itself, and its words are told below.
+          // If the disk is full the tool reports it too, and that error is shown below.
         }
       })
     }
@@ -72,7 +72,7 @@ export class Steps {
     })
     this.#children.delete(child)
     const said = Buffer.concat(printed).toString()
-    // npm warns of files that it could not write, and goes on.
+    // npm only warns about files it could not write, and still succeeds.
     if (outcome === null && !said.includes('TAR_ENTRY_ERROR ENOSPC')) return
     throw new Error(explain(what, outcome ?? 'files are missing', said, logFile))
   }

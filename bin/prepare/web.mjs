@@ -1,4 +1,4 @@
-// The pages of the console: installs their own packages and bundles src/web into dist/web. Both only when something changed.
+// Installs the web console's packages and bundles src/web into dist/web, each only if something changed.
 import {
   existsSync,
   readdirSync,
@@ -16,9 +16,9 @@ import { root } from './steps.mjs'
 const require = createRequire(join(root, 'package.json'))
 const source = join(root, 'src', 'web')
 const target = join(root, 'dist', 'web')
-/** Takes the place of the old one when it is whole. */
+/** Staging directory; replaces dist/web once the build is complete. */
 const fresh = join(root, 'dist', '.web-new')
-/** Newer than every source after a whole build; beside dist/web, so that no package and no server has it. */
+/** Stamp file written after a complete build. Kept outside dist/web so that it is neither packaged nor served. */
 const built = join(root, 'dist', '.web')
 
 export async function buildWeb(steps, purpose) {
@@ -26,7 +26,7 @@ export async function buildWeb(steps, purpose) {
     await installAndBundle(steps, purpose === 'tests')
   } catch (error) {
     if (purpose !== 'program') throw error
-    // The API is worth starting without its pages.
+    // The API is still useful without the console.
     process.stderr.write(`ipam: starting without the console: ${error.message}\n`)
   }
 }
@@ -98,7 +98,7 @@ async function bundle() {
   writeFileSync(built, `${Date.now() - startedAt} ms\n`)
 }
 
-/** index.html with what the first page needs, so that the browser asks for all of it at once. */
+/** index.html with links to everything the first page needs, so that the browser fetches it in parallel. */
 function pageWith(outputs) {
   const addressOf = path => relative(fresh, join(source, path))
   const [script, entry] = Object.entries(outputs).find(

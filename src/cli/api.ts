@@ -1,4 +1,4 @@
-// The answers of the core, pools and office surfaces as the command line reads them.
+// Response types of the core, pools and office surfaces, as used by the CLI.
 
 export type NetworkAnswer = {
   readonly id: string
@@ -36,7 +36,7 @@ export type PoolAnswer = {
   readonly cidr: string
   readonly allocated_count: number | bigint
   readonly available_count: number | bigint
-  /** Of one pool, not in lists. */
+  /** Present when a single pool is fetched; absent in lists. */
   readonly allocations?: readonly BlockAnswer[]
 }
 
@@ -52,7 +52,7 @@ export type NumberPoolAnswer = {
   readonly description: string | null
   /** `rt` or `rd`, at /rtrd-pools. */
   readonly pool_type?: string
-  /** The same at /number-pools, and `vlan` or `asn`. */
+  /** At /number-pools: `rt`, `rd`, `vlan` or `asn`. */
   readonly kind?: string
   readonly format_display: string
   readonly allocated_count: number
@@ -81,7 +81,7 @@ export type LoginAnswer = { readonly access_token: string }
 
 export type TokenAnswer = {
   readonly token_id: string
-  /** Only in the answer to its creation. */
+  /** Only returned when the token is created. */
   readonly token?: string
   readonly hint: string
   readonly description: string | null
@@ -100,7 +100,7 @@ export type ClusterStatusAnswer = {
   readonly applied_index: number
   /** Absent from older servers. */
   readonly clock?: ClockAnswer
-  /** The node that was asked is no member any more. */
+  /** The responding node is no longer a member. */
   readonly removed?: boolean
   readonly members: readonly {
     readonly node_id: number
@@ -116,7 +116,7 @@ export type ClusterStatusAnswer = {
     readonly program?: string | null
     readonly command_version?: number | null
     readonly history_conflict?: 'forgot' | 'another-history' | null
-    /** Why its removal waits. */
+    /** Why the member's removal is on hold. */
     readonly held?: string | null
   }[]
 }
@@ -125,7 +125,7 @@ export type ClockAnswer = {
   readonly time: string
   readonly clocks_ahead_seconds: number | null
   readonly standstill_seconds: number
-  /** Leases and reservations that ended meanwhile. */
+  /** Number of leases and reservations that expired while all nodes were down. */
   readonly waiting: number
   readonly released_at: string | null
   readonly ends_moving: boolean

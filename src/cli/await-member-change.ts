@@ -8,9 +8,9 @@ import { CommandError, exitCodes } from './errors.js'
 
 export type MemberChange = {
   readonly request: ApiRequest
-  /** The status of a node shows the change. */
+  /** Whether a node's status shows that the change was accepted. */
   readonly isTaken: (status: ClusterStatusAnswer) => boolean
-  /** Progress, as a clause; null = done. */
+  /** A short progress message, or null when done. */
   readonly progress: (status: ClusterStatusAnswer) => string | null
   /** The node being removed. The change is complete once that node reports its own removal. */
   readonly goes: number | null
@@ -24,7 +24,7 @@ export type WaitOptions = {
   readonly onProgress: (clause: string) => void
 }
 
-/** The change goes on without us. */
+/** The wait timed out; an accepted change continues in the cluster. */
 export class UnfinishedError extends CommandError {
   override readonly name = 'UnfinishedError'
   constructor(message: string) {
@@ -33,7 +33,7 @@ export class UnfinishedError extends CommandError {
 }
 
 const POLL_MS = 500
-/** Recording a change is quick; its progress is in the status. */
+/** Short, as the request only has to record the change; progress is polled from the status. */
 const ASK_SECONDS = 2
 /** After this long without a response, try another node. */
 const ANSWER_MS = 5_000
@@ -79,12 +79,12 @@ class ChangeWatch {
     this.#client = client
     this.#change = change
     this.#wait = wait
-    // The same key each time: asked twice, it is done once and answered the same.
+    // Retries reuse the key, so the change is applied once and gets the same response.
     const timeouts = { timeoutMs: ANSWER_MS, requestTimeoutSeconds: ASK_SECONDS }
     this.#request = { ...change.request, ...timeouts, idempotencyKey: randomUUID() }
   }
 
-  /** @returns progress, as a clause; null = done */
+  /** @returns a short progress message, or null when done */
   async step(): Promise<string | null> {
     try {
       const problem = this.taken ? null : await this.#ask()
@@ -141,7 +141,7 @@ class ChangeWatch {
     this.#revision = Math.max(this.#revision, revision)
   }
 
-  /** A node that cannot answer now is no reason to give up. */
+  /** Returns the message of a transient error, so that the caller can retry; rethrows any other error. */
   #describeOrRethrow(error: unknown): string {
     if (error instanceof RefusedError) {
       this.#answered = true

@@ -1,4 +1,4 @@
-// What happens in the cluster, as it happens: without gaps or doubles across connections.
+// Follows the cluster's changes live, with no gaps or duplicates across reconnects.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, RefusedError, type Stream, UnreachableError } from './client.js'
 import { lineOf } from './plain-text.js'
@@ -18,7 +18,7 @@ export type WatchEvent = {
   readonly after: Image | null
 }
 
-/** The server says why it sends no more. */
+/** The server's reason for ending the stream. */
 type WatchEnd = { readonly error: string; readonly reason: string }
 
 type ServerEvent = {
@@ -28,10 +28,10 @@ type ServerEvent = {
 }
 
 const RECONNECT_MS = 1000
-/** Servers send something every few seconds; a connection that is silent for so long is dead. */
+/** Servers send a heartbeat every few seconds, so a connection idle for this long is dead. */
 const SILENCE_MS = 60_000
 
-/** All that happens, from a position on. */
+/** Streams every change from a given position. */
 export class ChangeStream {
   readonly #client: Client
   readonly #onEvent: (event: WatchEvent) => Promise<void>
@@ -49,7 +49,7 @@ export class ChangeStream {
     this.#position = from === undefined ? {} : { from }
   }
 
-  /** Never ends by itself. @param onLost a connection broke; there will be another. @throws RefusedError when trying again is useless */
+  /** Runs forever. @param onLost called before each reconnect @throws RefusedError if retrying is pointless */
   async follow(onLost: () => void): Promise<never> {
     for (;;) {
       await this.#run()
@@ -74,7 +74,7 @@ export class ChangeStream {
     }
   }
 
-  /** Changes between this answer and the first event count too. */
+  /** Records the starting revision, so that a disconnect before the first event loses no changes. */
   #begin(stream: Stream): void {
     this.#wasConnected = true
     const revision = stream.header('ipam-revision')
@@ -87,7 +87,7 @@ export class ChangeStream {
     if (data === '') return
     if (type !== 'end') return this.#onEvent(JSON.parse(data) as WatchEvent)
     const { error, reason } = JSON.parse(data) as WatchEnd
-    // When a node closes, another one continues.
+    // If the node is only shutting down, reconnect to another one.
     if (reason !== 'closing') throw new RefusedError(410, lineOf(error))
   }
 }
@@ -96,7 +96,7 @@ function isPassing(error: unknown): boolean {
   return error instanceof RefusedError && error.status >= 500
 }
 
-/** Server-sent events (WHATWG HTML, 9.2). @param onSign called for whatever comes, heartbeats too */
+/** Parses server-sent events (WHATWG HTML, 9.2). @param onData called for every chunk, including heartbeats */
 async function* eventsOf({ body }: Stream, onSign: () => void): AsyncIterable<ServerEvent> {
   const decoder = new TextDecoder()
   let text = ''

@@ -1,19 +1,19 @@
-// The HTTP client of the command line: several servers, the first that answers; every write carries an Idempotency-Key,
-// so that it may be sent again to another server when a connection breaks.
+// The CLI's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
+// can be retried on another server if the connection breaks.
 import { lineOf } from './plain-text.js'
 import { causeOf, type HttpAnswer, send } from './request.js'
 
 export type ClientOptions = {
-  /** Base addresses, `http://127.0.0.1:8080`, with a path or without. Tried in order. */
+  /** Base URLs such as `http://127.0.0.1:8080`, optionally with a path. Tried in order. */
   readonly servers: readonly string[]
   readonly token: string | null
-  /** For one attempt, ms. */
+  /** Timeout per attempt. */
   readonly timeoutMs: number
-  /** Certificates in PEM that servers may be signed by; null = as the system trusts. */
+  /** Trusted CA certificates in PEM; null = the system's. */
   readonly ca: string | null
 }
 
-/** The server's answer was a refusal. */
+/** The server returned an error response. */
 export class RefusedError extends Error {
   override readonly name = 'RefusedError'
   constructor(
@@ -38,21 +38,21 @@ export type ApiRequest = {
   readonly body?: unknown
   /** Sent instead of `body`. */
   readonly file?: Uint8Array
-  /** Of the file; default: bytes of any kind. */
+  /** Content-Type of `file`; default: application/octet-stream. */
   readonly fileType?: string
   readonly ifMatch?: string | undefined
   /** Default: a new one for each call. */
   readonly idempotencyKey?: string
   /** Sent as Request-Timeout. */
   readonly requestTimeoutSeconds?: number
-  /** For one attempt; default: the client's. */
+  /** Timeout per attempt; default: the client's. */
   readonly timeoutMs?: number
 }
 
-/** An answer that streams in. */
+/** A streaming response. */
 export type Stream = {
   header(name: string): string | null
-  /** Throws UnreachableError when the answer breaks off. */
+  /** Throws UnreachableError if the response is cut short. */
   readonly body: AsyncIterable<Uint8Array>
 }
 
@@ -67,12 +67,12 @@ export class Client {
     this.#servers = [...options.servers]
   }
 
-  /** The same servers, asked with another token. */
+  /** A client for the same servers with a different token. */
   with(token: string | null): Client {
     return new Client({ ...this.#options, servers: this.#servers, token })
   }
 
-  /** Puts the first server last. @returns false when there is no other */
+  /** Rotates to the next server. @returns false if there is only one */
   turn(): boolean {
     this.#servers.push(...this.#servers.splice(0, 1))
     return this.#servers.length > 1
@@ -83,7 +83,7 @@ export class Client {
     return (await this.callAt<Answer>(request)).answer
   }
 
-  /** As `call`, with the answer's IPAM-Revision and Link. */
+  /** Like `call`, but also returns the IPAM-Revision and Link headers. */
   async callAt<Answer>(
     request: ApiRequest,
   ): Promise<{ answer: Answer; revision: number; link: string }> {
@@ -99,7 +99,7 @@ export class Client {
     }
   }
 
-  /** All rows of a list that comes in pages. */
+  /** Fetches every page of a paginated list. */
   async pages<Row>(path: string): Promise<Row[]> {
     const rows: Row[] = []
     for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
@@ -111,7 +111,7 @@ export class Client {
     return rows
   }
 
-  /** The answer as it streams in. @throws RefusedError, UnreachableError */
+  /** Returns the response as a stream. @throws RefusedError, UnreachableError */
   async open(request: ApiRequest, signal: AbortSignal): Promise<Stream> {
     const response = await this.#send(request, signal)
     if (response.status >= 300) throw refusal(request, response.status, await textOf(response))
@@ -124,7 +124,7 @@ export class Client {
     const { ca } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
     const failures: string[] = []
-    // One Idempotency-Key for all of them: a server that gave no answer may have done it.
+    // Every attempt uses the same Idempotency-Key, as a server that did not respond may have applied the write.
     const headers = this.#headers(request)
     for (const server of this.#servers) {
       try {
@@ -152,7 +152,7 @@ export class Client {
   }
 }
 
-/** Finds integers that JSON.parse would round. Texts that look alike only cost time. */
+/** Detects integers that JSON.parse would round. A false match inside a string only costs time. */
 const LONG_INTEGER = /[:[,]\s*-?\d{16}/
 
 async function parseExactly(text: string): Promise<unknown> {
@@ -166,7 +166,7 @@ function exactNumber(text: string): number | bigint {
   return /^-?\d+$/.test(text) && !Number.isSafeInteger(value) ? BigInt(text) : value
 }
 
-/** @throws UnreachableError when the answer breaks off. */
+/** @throws UnreachableError if the response is cut short */
 async function textOf(response: HttpAnswer): Promise<string> {
   const pieces: Uint8Array[] = []
   for await (const piece of piecesOf(response)) pieces.push(piece)
@@ -181,7 +181,7 @@ async function* piecesOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
   }
 }
 
-/** A server behind a proxy may have a path of its own. */
+/** Keeps the path prefix of a server behind a proxy. */
 function urlOf(server: string, { path, query }: ApiRequest): URL {
   const url = new URL(server.replace(/\/+$/, '') + path)
   for (const [name, value] of Object.entries(query ?? {})) {
@@ -197,13 +197,13 @@ function refusal({ path }: ApiRequest, status: number, text: string): RefusedErr
   try {
     message = messageOf(JSON.parse(text)) ?? message
   } catch {
-    // Not JSON, as from a proxy.
+    // Not JSON, e.g. a proxy's error page.
   }
   const hint = status === 401 && path !== LOGIN_PATH ? 'sign in with: ipam login' : null
   return new RefusedError(status, `${lineOf(message) || 'refused'} (${status})`, hint)
 }
 
-/** Each surface has an envelope of its own: {error}, {detail}, {message}, {error: {message}}. */
+/** Each surface has its own error envelope: {error}, {detail}, {message} or {error: {message}}. */
 function messageOf(body: {
   readonly error?: unknown
   readonly detail?: unknown

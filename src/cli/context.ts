@@ -1,4 +1,4 @@
-// What every client command needs, made from the options that all of them share.
+// Builds the context of a client command from the shared options.
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type Command, Option } from 'commander'
@@ -10,16 +10,16 @@ import { paintFor } from './terminal.js'
 
 export type Environment = { readonly [name: string]: string | undefined }
 
-/** The world as the program sees it; tests pass their own. */
+/** The process's environment and I/O; tests pass their own. */
 export type Surroundings = {
   readonly environment: Environment
   readonly stdout: (text: string) => void
   readonly stderr: (text: string) => void
-  /** To standard output; resolves when there is room for more. */
+  /** Writes to stdout; resolves when it can accept more data. */
   readonly writeBytes: (bytes: Uint8Array) => Promise<void>
-  /** Whether a person sees standard error. */
+  /** Whether stderr is a terminal. */
   readonly isTerminal: boolean
-  /** How wide the terminal is that shows standard output; null or absent = it is none. */
+  /** Terminal width of stdout; null or absent if it is not a terminal. */
   readonly columns?: number | null
 }
 
@@ -43,7 +43,7 @@ export type Context = {
 const DEFAULT_SERVER = 'http://127.0.0.1:8080'
 const TIMEOUT_MS = 30_000
 
-/** Options that take a value: the word after them is no command. */
+/** Options that take a value, which must not be mistaken for a command name. */
 export const VALUE_FLAGS: readonly string[] = [
   '--server',
   '--token',
@@ -53,10 +53,10 @@ export const VALUE_FLAGS: readonly string[] = [
   '--output',
 ]
 
-/** The heading in the help of a command; behind its own options. */
+/** Help heading for the shared options, listed after the command's own. */
 export const SHARED_GROUP = 'For every command:'
 
-/** Adds what every client command takes. */
+/** Adds the options shared by all client commands. */
 export function clientOptions(command: Command): Command {
   return command
     .optionsGroup(SHARED_GROUP)
@@ -73,7 +73,7 @@ export function clientOptions(command: Command): Command {
     .optionsGroup('Options:')
 }
 
-/** The same, and the order of a list. */
+/** Adds the shared options and --sort. */
 export function listOptions(command: Command): Command {
   return clientOptions(command).option(
     '--sort <fields>',
@@ -82,7 +82,7 @@ export function listOptions(command: Command): Command {
 }
 
 /**
- * @param profile instead of the one that the options or the environment name; null = none
+ * @param profile overrides the profile selected by the options or environment; null = none
  * @throws UsageError, CommandError
  */
 export function contextOf(
@@ -130,7 +130,7 @@ function connectionOf(flags: ClientFlags, environment: Environment, profile: Pro
   }
 }
 
-/** Profiles are used from any directory. */
+/** Paths saved in a profile must work from any directory. */
 function absolute(path: string | null): string | null {
   return path === null ? null : resolve(path)
 }

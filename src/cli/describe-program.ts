@@ -1,4 +1,4 @@
-// What this program calls itself.
+// Formats the program's name and version.
 import { programCommit, programVersion } from '../lib/index.js'
 
 /** `ipam 1.0.0 (eed1854a1b2c)` */

@@ -19,7 +19,7 @@ export class CommandError extends Error {
   }
 }
 
-/** Ctrl-C at a question: the command ends as if the signal had ended it. */
+/** Ctrl-C at a prompt; the command exits as if killed by SIGINT. */
 export class InterruptedError extends CommandError {
   override readonly name = 'InterruptedError'
   constructor() {

@@ -1,9 +1,9 @@
-// Networks and allocations as people name them: by id, CIDR or address. If several VRFs have one, the command changes
-// nothing and lists them.
+// Resolves networks and allocations given by id, CIDR or address. If a name matches in several VRFs, the command
+// changes nothing and lists the matches.
 import type { AllocationAnswer, NetworkAnswer } from './api.js'
 import { type Client, RefusedError } from './client.js'
 
-/** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = whichever has it @throws RefusedError */
+/** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = any VRF @throws RefusedError */
 export async function networkId(client: Client, name: string, vrf?: string): Promise<string> {
   const text = name.trim()
   if (/^net-\d+$/.test(text)) return text
@@ -22,7 +22,7 @@ export async function networkId(client: Client, name: string, vrf?: string): Pro
   throw new RefusedError(409, `there are several networks ${text}: ${places}; say its id or --vrf`)
 }
 
-/** @returns the same, with the CIDR and the VRF of a network that was named by its id */
+/** @returns the options with a network id replaced by that network's CIDR and VRF */
 export async function byCidr<Said extends Place>(client: Client, said: Said): Promise<Said> {
   const { network } = said
   if (network === undefined || !/^net-\d+$/.test(network)) return said
@@ -77,7 +77,7 @@ function isSameAddress(one: string, other: string): boolean {
   return spelled(one) === spelled(other)
 }
 
-/** IPv6 in the one spelling that URLs have for it; the server has refused what is no address. */
+/** Normalizes IPv6 using the URL parser. The server has already rejected invalid addresses. */
 function spelled(address: string): string {
   return address.includes(':') && URL.canParse(`http://[${address}]`)
     ? new URL(`http://[${address}]`).hostname

@@ -1,4 +1,4 @@
-// How answers are shown: tables, sentences and fields for people, JSON, YAML and CSV for programs.
+// Output formatting: tables and text for humans; JSON, YAML and CSV for scripts.
 import { lineOf } from './plain-text.js'
 import type { Paint } from './terminal.js'
 
@@ -12,7 +12,7 @@ export type Column<Row> = {
   readonly wide?: boolean
   /** Long text, cut first in a narrow terminal. */
   readonly text?: boolean
-  /** Left out where there is no room for all; the last such column goes first. */
+  /** Dropped if the terminal is too narrow, rightmost first. */
   readonly spare?: boolean
   readonly colour?: (row: Row) => keyof Paint | null
 }
@@ -22,12 +22,12 @@ export type Output = {
   readonly write: (text: string) => void
   /** Fields to sort by, `-` for descending; null = the server's order. */
   readonly sort: string | null
-  /** Width of the terminal; null = none, nothing is cut. */
+  /** Terminal width; null = not a terminal, so nothing is truncated. */
   readonly columns: number | null
   readonly paint: Paint
 }
 
-/** The answer itself in the format that was asked for, or what `human` makes of it. */
+/** Prints a response in the requested format, using `human` for the human-readable ones. */
 export async function show<Answer>(
   output: Output,
   answer: Answer,
@@ -40,14 +40,14 @@ export async function show<Answer>(
 export type List<Answer, Row> = {
   readonly answer: Answer
   readonly rows: readonly Row[]
-  /** The field of the answer that holds the rows; null = the answer is the rows. */
+  /** The response field that holds the rows; absent if the response is a bare array. */
   readonly within?: string
   readonly columns: readonly Column<Row>[]
-  /** Said instead of a table without rows. */
+  /** Printed instead of an empty table. */
   readonly none: string
 }
 
-/** A list in the format that was asked for, sorted as asked for. */
+/** Prints a list in the requested format and order. */
 export async function showList<Answer, Row extends object>(
   output: Output,
   { answer, rows, within, columns, none }: List<Answer, Row>,
@@ -65,7 +65,7 @@ export async function showList<Answer, Row extends object>(
   output.write(await machineText(format, whole, sorted))
 }
 
-/** One `name: value` line a field. */
+/** One `name: value` line per field. */
 export function formatFields(fields: object): string {
   const entries = Object.entries(fields)
   const width = Math.max(...entries.map(([name]) => name.length))
@@ -74,7 +74,7 @@ export function formatFields(fields: object): string {
     .join('\n')
 }
 
-/** In one line, whatever the text holds. */
+/** Always returns a single line. */
 export function formatCell(value: unknown): string {
   if (value === null || value === undefined || value === '') return '-'
   if (Array.isArray(value)) return value.length === 0 ? '-' : lineOf(value.map(String).join(','))
@@ -99,7 +99,7 @@ async function machineText(
   return `${await jsonText(answer)}\n`
 }
 
-/** JSON.stringify refuses big integers, and the library that writes them takes time to load. */
+/** JSON.stringify throws on bigint; lossless-json is slow to load, so it is only the fallback. */
 async function jsonText(answer: unknown): Promise<string | undefined> {
   try {
     return JSON.stringify(answer, null, 2)

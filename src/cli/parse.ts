@@ -1,4 +1,4 @@
-// Argument parsers for commander: each says what it wanted.
+// Argument parsers for commander; their errors state what was expected.
 import { InvalidArgumentError } from 'commander'
 
 export function wholeNumber(text: string): number {

@@ -1,5 +1,5 @@
-// A password for a command: from IPAM_PASSWORD, else typed at the terminal without being shown, else the first line of
-// standard input. Never an argument: these stand in the list of processes and in the history of shells.
+// Reads a password from IPAM_PASSWORD, else from the terminal without echo, else from the first line of stdin. Never
+// from an argument, which would show up in the process list and shell history.
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import type { Surroundings } from './context.js'
@@ -11,7 +11,7 @@ export async function readPassword(surroundings: Surroundings, question: string)
   return password
 }
 
-/** Twice at a terminal, as nobody sees what was typed. @throws when the two differ; as `readPassword` */
+/** Prompts twice on a terminal, as the input is hidden. @throws if the two differ; otherwise as `readPassword` */
 export async function readNewPassword(
   surroundings: Surroundings,
   question: string,
@@ -21,7 +21,7 @@ export async function readNewPassword(
   throw new Error('the two passwords differ; nothing was changed')
 }
 
-/** An answer that may be seen. @param usual taken when nothing is typed, or nobody is there to type */
+/** Prompts with echo on. @param fallback used if the input is empty or stdin is not a terminal */
 export async function readAnswer(
   { stderr }: Surroundings,
   question: string,
@@ -59,7 +59,7 @@ function typed(questions: readonly string[], show: (text: string) => void): Prom
   const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() })
   const lines = createInterface({
     input: process.stdin,
-    // A terminal's reader echoes what is typed to its output.
+    // readline echoes input to its output, so discard that.
     output: nowhere,
     terminal: true,
     historySize: 0,

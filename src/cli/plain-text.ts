@@ -1,12 +1,12 @@
-// Text of others on a terminal: a line break in it would forge a row, an escape sequence could do worse.
+// Escapes untrusted text for the terminal: a line break could forge a row, and an escape sequence could do worse.
 
-/** C0, DEL, C1, line and paragraph separators, and marks that turn the direction of writing. */
+/** C0, DEL, C1, line and paragraph separators, and bidi controls. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for.
 const UNSEEN = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069]/g
 
 const SHORT: { readonly [character: string]: string } = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }
 
-/** The text in one line, its control characters spelled out as in a JSON string. */
+/** Returns the text on one line, with control characters escaped as in JSON. */
 export function lineOf(text: string): string {
   return text.replace(
     UNSEEN,

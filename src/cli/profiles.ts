@@ -7,10 +7,10 @@ import { CommandError, exitCodes, UsageError } from './errors.js'
 export type Profile = {
   readonly servers: readonly string[]
   readonly token: string
-  /** Under which the server revokes it; null when it was not made by `ipam login`. */
+  /** The id used to revoke the token; null if `ipam login` did not create it. */
   readonly token_id: string | null
   readonly user: string | null
-  /** File with the certificates that the servers may be signed by. */
+  /** Path of the trusted CA certificates. */
   readonly ca: string | null
 }
 
@@ -23,13 +23,13 @@ export type Profiles = {
 const NONE: Profiles = { current: null, profiles: {} }
 const OTHERS = 0o077
 
-/** Where they are kept (XDG Base Directory Specification); null without a home. */
+/** Follows the XDG Base Directory Specification; null if there is no home directory. */
 export function profilesPath({ XDG_CONFIG_HOME, HOME }: Environment): string | null {
   const folder = XDG_CONFIG_HOME || (HOME ? join(HOME, '.config') : null)
   return folder === null ? null : join(folder, 'ipam', 'profiles.json')
 }
 
-/** @param warn told when others can read the tokens. @throws CommandError when the file is damaged */
+/** @param warn called if other users can read the tokens @throws CommandError if the file is corrupt */
 export function readProfiles(environment: Environment, warn: (text: string) => void): Profiles {
   const path = profilesPath(environment)
   if (path === null) return NONE
@@ -56,13 +56,13 @@ export function writeProfiles(environment: Environment, profiles: Profiles): str
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
   const part = `${path}.${process.pid}`
   writeFileSync(part, `${JSON.stringify(profiles, null, 2)}\n`, { mode: 0o600 })
-  // The umask may have removed rights.
+  // The umask may have cleared some permission bits.
   chmodSync(part, 0o600)
   renameSync(part, path)
   return path
 }
 
-/** @param name null = the current one. @throws UsageError when it is named and not there */
+/** @param name null = the current profile @throws UsageError if the named profile does not exist */
 export function pickProfile({ current, profiles }: Profiles, name: string | null): Profile | null {
   const chosen = name ?? current
   const found = chosen !== null && Object.hasOwn(profiles, chosen) ? profiles[chosen] : undefined

@@ -1,4 +1,4 @@
-// The program `ipam`: its commands, each loaded when it is asked for, and what their endings mean.
+// The `ipam` program: its lazily loaded commands, and the mapping from errors to exit codes.
 import { Command, CommanderError, type Option } from 'commander'
 import { RefusedError, UnreachableError } from './client.js'
 import { clientOptions, SHARED_GROUP, type Surroundings, VALUE_FLAGS } from './context.js'
@@ -6,12 +6,12 @@ import { describeProgram } from './describe-program.js'
 import { CommandError, exitCodes, InterruptedError, UsageError } from './errors.js'
 import { paintFor } from './terminal.js'
 
-/** A command by name; the file that holds it is read only for whoever calls it. */
+/** A command whose module is loaded only when it is invoked. */
 export type CommandEntry = {
   readonly name: string
   readonly description: string
   readonly load: (surroundings: Surroundings) => Promise<Command>
-  /** For scripts, not for people. */
+  /** Left out of the help, as only scripts use it. */
   readonly hidden?: true
 }
 
@@ -143,8 +143,8 @@ function operations(localOfCluster: readonly CommandEntry['load'][]): readonly C
 }
 
 /**
- * @param local commands that open a node on this machine (serve, check), from the room that may
- * @param localOfCluster the same under `cluster`
+ * @param local commands that open a node on this machine (serve, check); injected, as only cli/local may load one
+ * @param localOfCluster local subcommands of `cluster`
  */
 export function createProgram(
   surroundings: Surroundings,
@@ -186,7 +186,7 @@ export async function runProgram(
   }
 }
 
-/** All commands by name; those of `loaded` whole, with their options and what is under them. */
+/** Builds the command tree. Only `loaded` entries get their options and subcommands; the rest are stubs. */
 async function commandTree(
   { surroundings, entries }: Program,
   loaded: readonly CommandEntry[],
@@ -198,7 +198,7 @@ async function commandTree(
     .showHelpAfterError('(see ipam help)')
     .enablePositionalOptions()
     .helpCommand(false)
-  // Before the command as after it.
+  // The shared options are also accepted before the command name.
   clientOptions(root)
   for (const entry of entries) {
     const command = loaded.includes(entry)
@@ -228,7 +228,7 @@ function helpCommand(root: Command): Command {
 /** In a terminal too narrow for this, lines are wrapped in the middle of words. */
 const HELP_TEXT_CHARS_MIN = 16
 
-/** The command that is called, and those that `help` is to explain. */
+/** The command being invoked, or the one `help` was asked about. */
 function wantedEntries({ entries }: Program, args: readonly string[]): CommandEntry[] {
   const operands: string[] = []
   for (let at = 0; at < args.length; at++) {

@@ -1,4 +1,4 @@
-// One HTTP request over Node's own modules: `fetch` takes half as long as Node itself to load.
+// HTTP requests using node:http(s), as loading `fetch` would add half of Node's own startup time.
 import type { IncomingHttpHeaders, IncomingMessage, RequestOptions } from 'node:http'
 
 export type HttpRequest = {
@@ -19,7 +19,7 @@ export type HttpAnswer = {
 const REDIRECTS_MAX = 5
 const KEPT_METHOD = new Set([307, 308])
 
-/** Follows redirections, and shows the token to no other server than the one that was named. */
+/** Follows redirects, dropping the Authorization header if the origin changes. */
 export async function send(url: URL, request: HttpRequest): Promise<HttpAnswer> {
   let at = url
   let headers = request.headers
@@ -54,7 +54,7 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
         resolve({ status: response.statusCode ?? 0, headers: response.headers, body: response }),
       )
       outgoing.once('error', (error: NodeJS.ErrnoException) => {
-        // The server had closed a connection that was kept open for the next request.
+        // Retry once if the server had closed the keep-alive connection.
         if (isFirst && outgoing.reusedSocket && error.code === 'ECONNRESET') attempt(false)
         else reject(error)
       })
@@ -64,7 +64,7 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
   })
 }
 
-/** What went wrong with a connection, for people. `server`: its URL. */
+/** A human-readable cause of a connection error. @param server the server's URL */
 export function causeOf(error: unknown, server = ''): string {
   const { code = '', message, name } = error as NodeJS.ErrnoException
   if (name === 'AbortError' || name === 'TimeoutError') return 'no answer in time'
@@ -81,7 +81,7 @@ export function causeOf(error: unknown, server = ''): string {
   return code === '' ? message : code
 }
 
-/** As Node throws it. */
+/** Fields of Node's ERR_TLS_CERT_ALTNAME_INVALID error. */
 type WrongNameError = {
   readonly host: string
   readonly cert: { readonly subjectaltname?: string; readonly subject: { readonly CN?: string } }

@@ -1,9 +1,9 @@
-// --sort: rows in the order of their fields, addresses by value and not by letter.
+// --sort: orders rows by their fields, comparing addresses numerically.
 
 import { UsageError } from './errors.js'
 import type { Column } from './output.js'
 
-/** @param by `hostname`, or `-allocated_at,ip`: fields of the answer, or titles of the table. @throws UsageError */
+/** @param by response fields or column titles, e.g. `hostname` or `-allocated_at,ip` @throws UsageError */
 export function sortRows<Row extends object>(
   rows: readonly Row[],
   by: string,
@@ -51,13 +51,13 @@ function isNumber(value: unknown): value is number | bigint {
   return typeof value === 'number' || typeof value === 'bigint'
 }
 
-/** Text of which the order of letters is that of addresses, or of the numbers in a name (`net-9`, `net-10`). */
+/** A sort key that orders addresses, and numbers within names (`net-9`, `net-10`), numerically. */
 function sortable(text: string): string {
   if (/^[\da-f:.]*:[\da-f:.]*(\/|-|$)/i.test(text)) return sixOf(text)
   return text.toLowerCase().replace(/\d+/g, digits => digits.padStart(15, '0'))
 }
 
-/** IPv6, all groups spelled out; behind every IPv4 address. */
+/** Sort key for IPv6: fully expanded, and ordered after all IPv4 addresses. */
 function sixOf(text: string): string {
   const [address = '', length = ''] = text.toLowerCase().split(/[/-]/)
   const [head = '', tail] = address.split('::')

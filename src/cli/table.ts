@@ -1,13 +1,13 @@
-// Aligned tables: columns are as wide as their widest cell. In a narrow terminal long texts are cut, not wrapped, and what can be
-// spared is left out.
+// Aligned tables, each column as wide as its widest cell. In a narrow terminal, long text is truncated rather than
+// wrapped, and optional columns are dropped.
 import { type Column, formatCell, type Output } from './output.js'
 
 const GAP = '  '
-/** A text is not cut below this: less says nothing. */
+/** Text truncated to less than this would be meaningless. */
 const TEXT_CHARS_MIN = 8
 const NOT_ASCII = /[^\p{ASCII}]/u
 
-/** Width of a text in columns, and its beginning that fits a width. */
+/** Measures and truncates text by display width. */
 type Measure = {
   readonly width: (text: string) => number
   readonly cut: (text: string, width: number) => string
@@ -50,7 +50,7 @@ export async function table<Row>(
     .join('\n')
 }
 
-/** With all long texts cut. */
+/** The table's width with every text column truncated to the minimum. */
 function leastWidth<Row>(widest: readonly number[], columns: readonly Column<Row>[]): number {
   const least = widest.map((width, at) =>
     columns[at]?.text ? Math.min(width, TEXT_CHARS_MIN) : width,
@@ -58,7 +58,10 @@ function leastWidth<Row>(widest: readonly number[], columns: readonly Column<Row
   return least.reduce((sum, width) => sum + width + GAP.length, -GAP.length)
 }
 
-/** The widest texts give way first; when that is not enough, lines end at the edge. @returns widths of the columns that are shown */
+/**
+ * Shrinks the widest text columns first; if that is not enough, cuts lines at the terminal's edge.
+ * @returns the widths of the visible columns
+ */
 function fitted<Row>(
   widest: readonly number[],
   columns: readonly Column<Row>[],
@@ -81,12 +84,12 @@ function fitted<Row>(
   })
 }
 
-/** @param room columns of the terminal; null = as many as it takes */
+/** @param room terminal width; null = unlimited */
 export async function cutLine(line: string, room: number | null): Promise<string> {
   return room === null ? line : (await measureFor([[line]])).cut(line, room)
 }
 
-/** Chinese letters take two columns, and some marks none; tables without them need no library. */
+/** CJK characters take two columns and combining marks none. ASCII-only tables skip loading the libraries. */
 async function measureFor(cells: readonly (readonly string[])[]): Promise<Measure> {
   if (!cells.some(line => line.some(cell => NOT_ASCII.test(cell)))) return ascii
   const [{ default: width }, { default: cut }] = await Promise.all([

@@ -1,8 +1,8 @@
-// What a terminal can show: how wide it is, and whether colours help.
+// Terminal colours, and when to use them.
 import * as util from 'node:util'
 import type { Environment } from './context.js'
 
-/** Each puts its colour around a text, or leaves it as it is. */
+/** Each function colours its text, or returns it unchanged if colours are off. */
 export type Paint = {
   readonly good: (text: string) => string
   readonly bad: (text: string) => string
@@ -13,12 +13,12 @@ export type Paint = {
 const asItIs = (text: string) => text
 export const noPaint: Paint = { good: asItIs, bad: asItIs, faint: asItIs, strong: asItIs }
 
-/** No colours with NO_COLOR (no-color.org), on a terminal that has none, or where there is no terminal. */
+/** Colours are off with NO_COLOR (no-color.org), on a dumb terminal, or without a terminal. */
 export function paintFor(isTerminal: boolean, { NO_COLOR, TERM }: Environment): Paint {
-  // Node has had it since 20.12.
+  // Available since Node 20.12.
   const { styleText } = util
   if (!isTerminal || NO_COLOR || TERM === 'dumb' || styleText === undefined) return noPaint
-  // Whether there is a terminal was asked above.
+  // The terminal check was already done above.
   const always = { validateStream: false }
   const colour = (name: Parameters<typeof styleText>[0]) => (text: string) =>
     styleText(name, text, always)

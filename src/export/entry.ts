@@ -1,6 +1,6 @@
-// What is exported: one flat record for each thing, with the same fields in every format. Import reads them back.
+// The export model: one flat record per object, with the same fields in every format. The importer reads them back.
 
-/** Of VRFs, numbers and their pools, as NetBox's clients give them. */
+/** Extra fields that NetBox clients set on VRFs, numbers and number pools. */
 const details = ['title', 'tags', 'custom_fields'] as const
 const range = ['vrf', 'network', 'address', 'last_address'] as const
 const holder = [
@@ -8,21 +8,21 @@ const holder = [
   ...(['description', 'tags', 'custom_fields'] as const),
 ] as const
 
-/** The fields that each kind of thing has. */
+/** The fields of each kind of entry. */
 export const fieldsOf = {
   vrf: ['vrf', 'description', ...details],
   network: [
     ...(['vrf', 'network', 'gateway', 'vlan', 'location', 'hold_hours'] as const),
     ...(['description', 'tags', 'custom_fields'] as const),
   ],
-  /** What is said of a network besides, in which hosts are placed by country. */
+  /** Extra data for a network that is a region, in which hosts are placed by country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
   address: ['vrf', 'network', 'address', ...holder],
   range: [...range, ...holder],
-  /** A CIDR that was given out as a whole, and in which networks may be made. */
+  /** A CIDR allocated as a whole, inside which networks may be created. */
   block: ['vrf', 'network', 'block', ...holder],
   reservation: [...range, 'owner', 'expires_at', 'description'],
-  /** Of numbers; of `kind` ip: a network that hands out blocks. */
+  /** A number pool or, if `kind` is `ip`, a network that allocates blocks. */
   pool: [
     ...(['vrf', 'network', 'pool', 'kind', 'strategy', 'administrator', 'format'] as const),
     ...(['number', 'last_number', 'description', ...details] as const),
@@ -35,12 +35,12 @@ export type EntryField = (typeof fieldsOf)[EntryKind][number]
 export const entryKinds = Object.keys(fieldsOf) as readonly EntryKind[]
 
 type Value = string | number | readonly string[] | { readonly [name: string]: unknown }
-/** undefined: nothing is said of it. */
+/** Unset fields are undefined. */
 export type Entry = { readonly entry: EntryKind } & {
   readonly [Field in EntryField]?: Value | undefined
 }
 
-/** In one order for all kinds, so that things of several kinds fit into one table. */
+/** All kinds share one column order, so that they can be mixed in one table. */
 export function columnsOf(kinds: readonly EntryKind[]): readonly EntryField[] {
   const wanted = new Set<EntryField>(kinds.flatMap(kind => fieldsOf[kind]))
   return order.filter(field => wanted.has(field))

@@ -1,14 +1,14 @@
-// One format: what it can hold, and how it is written, piece by piece.
+// The interface of an export format: which entries it supports, and its incremental writer.
 import type { Entry, EntryKind } from './entry.js'
 
 export type About = {
-  /** Of the things that are exported. */
+  /** The kinds of entry being exported. */
   readonly kinds: readonly EntryKind[]
-  /** DNS domain of host names without one; null: none. */
+  /** DNS domain for unqualified host names; null = none. */
   readonly domain: string | null
-  /** Log index that the state has. */
+  /** Log index of the exported state. */
   readonly revision: number
-  /** Zone of a reverse zone file, without its last dot; null: not asked for. */
+  /** Origin of a reverse zone file, without the trailing dot; null if not requested. */
   readonly reverseZone: string | null
 }
 
@@ -22,7 +22,7 @@ export type Format = {
   readonly mediaType: string
   readonly extension: string
   readonly kinds: readonly EntryKind[]
-  /** Addresses of two VRFs would mean the same there. */
+  /** The format cannot tell VRFs apart, so it holds only one. */
   readonly isOfOneVrf?: true
   open(about: About): Writer
 }

@@ -1,4 +1,4 @@
-// How each format is written. A workbook is none of them, as it can only be made as a whole.
+// The streaming export formats. XLSX is not among them, as a workbook must be built in one piece.
 import type { ExportFormat } from '../lib/index.js'
 import type { Format } from './format.js'
 import { dhcpd, dnsmasq, kea } from './formats/dhcp.js'

@@ -1,4 +1,4 @@
-// The thread in which one workbook is made.
+// Worker thread that builds one workbook.
 import { parentPort, workerData } from 'node:worker_threads'
 import workbooks from 'node-xlsx'
 import type { Sheet } from './workbook.js'

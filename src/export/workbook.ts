@@ -1,4 +1,4 @@
-// XLSX, made in a thread, as it can only be made as a whole.
+// XLSX export. Runs in a worker thread, as a workbook must be built in one piece.
 import { startWorker } from '../lib/index.js'
 import { columnsOf, type Entry, type EntryKind } from './entry.js'
 import { type Cells, cellsOf, headerOf } from './formats/table.js'
@@ -21,7 +21,7 @@ const names: { readonly [Kind in EntryKind]: string } = {
 
 export type Sheet = { readonly name: string; readonly rows: readonly (Cells | readonly string[])[] }
 
-/** Collects entries, one sheet for each kind. Cells are texts, so that none is a formula. */
+/** Collects entries, one sheet per kind. Strings are stored as text cells, so none is treated as a formula. */
 export class Workbook {
   readonly #sheets = new Map<EntryKind, Cells[]>()
   #count = 0

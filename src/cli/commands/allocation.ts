@@ -1,4 +1,4 @@
-// ipam allocate, release, list: the daily work.
+// ipam allocate, release, list: the everyday allocation commands.
 import { Command, Option } from 'commander'
 import type { AllocationAnswer, NetworkAnswer } from '../api.js'
 import type { Client } from '../client.js'
@@ -66,7 +66,7 @@ export function allocateCommand(surroundings: Surroundings): Command {
   })
 }
 
-/** The end of a range may be its last part alone. */
+/** Parses an address or range. The end may be just the last octet or group, as in 10.0.0.10-20. */
 function endsOf(text: string | undefined): { readonly ip?: string; readonly end_ip?: string } {
   if (text === undefined) return {}
   const [, ip, end] = /^\s*(\S+?)\s*-\s*(\S+)\s*$/.exec(text) ?? []

@@ -1,4 +1,4 @@
-// ipam backup: takes a backup from a node that serves, and verifies it as it comes in.
+// ipam backup: downloads a backup from a running node, verifying it on the fly.
 import { createHash } from 'node:crypto'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -11,7 +11,7 @@ import { show } from '../output.js'
 type Taken = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
 type BackupOptions = { readonly force?: boolean; readonly level: string }
 
-/** Between two lines of progress. */
+/** Minimum interval between progress updates. */
 const PROGRESS_MS = 500
 
 export function backupCommand(surroundings: Surroundings): Command {
@@ -39,14 +39,14 @@ export function backupCommand(surroundings: Surroundings): Command {
   })
 }
 
-/** The file gets its name once it is complete, verified and on disk. */
+/** Writes a temporary file and renames it once it is complete, verified and synced. */
 async function save(
   path: string,
   force: boolean,
   request: () => Promise<Stream>,
   surroundings: Surroundings,
 ): Promise<Taken> {
-  // Before the server makes its copy.
+  // Check first, so that the server does not make its copy for nothing.
   if (!force) await refuseExisting(path)
   const part = `${path}.part`
   const file = await open(part, 'w', 0o600)
@@ -74,7 +74,7 @@ async function refuseExisting(path: string): Promise<void> {
   throw new Error(`${path} is there already; --force replaces it`)
 }
 
-/** @param write resolves when there is room for more. @throws when a byte is missing or wrong */
+/** @param write resolves when it can accept more data @throws if the backup is truncated or corrupt */
 async function receive(
   response: Stream,
   surroundings: Surroundings,

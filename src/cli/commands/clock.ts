@@ -1,4 +1,4 @@
-// ipam clock [status | count | keep]: the cluster's time, and what becomes of leases that ended while all nodes were off.
+// ipam clock [status | count | keep]: shows cluster time and handles leases that expired while all nodes were down.
 import { Argument, Command } from 'commander'
 import { roughDuration } from '../../lib/index.js'
 import type { ClockAnswer } from '../api.js'
@@ -26,7 +26,6 @@ export function clockCommand(surroundings: Surroundings): Command {
   })
 }
 
-/** Two or three sentences. */
 export function describeClock(clock: ClockAnswer): string {
   const moving = clock.ends_moving ? ['Leases are moving with it; none ends before all have.'] : []
   return [`It is ${clock.time}. ${clocksOf(clock)}`, ...moving, standstillOf(clock)].join('\n')

@@ -1,4 +1,4 @@
-// ipam cluster: who is in it and who leads.
+// ipam cluster: shows the members and the leader.
 import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
@@ -7,7 +7,7 @@ import { table } from '../table.js'
 import { describeClock } from './clock.js'
 import { memberCommands } from './members.js'
 
-/** As deploy/prometheus/alerts.yaml has it. */
+/** Same threshold as in deploy/prometheus/alerts.yaml. */
 const CLOCKS_OFF_SECONDS = 60
 
 type Member = ClusterStatusAnswer['members'][number]
@@ -52,7 +52,7 @@ function describe(status: ClusterStatusAnswer): string {
   ].join('\n')
 }
 
-/** Nothing while all is well. */
+/** Empty unless the clocks are skewed or all nodes have been down. */
 function clockNews({ clock }: ClusterStatusAnswer): string[] {
   if (clock === undefined) return []
   const isOff = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS

@@ -1,7 +1,7 @@
 // The completion scripts themselves. They look names up by calling the program again.
 import type { OptionPlace, Place, Places } from './completion.js'
 
-/** For bash, and for zsh's functions that understand bash. */
+/** Also used for zsh, through bashcompinit. */
 export function bashScript({ commands, options }: Places): string {
   const isValued = ({ words, names }: Place) => words.length > 0 || names !== null
   const values = options
@@ -41,7 +41,7 @@ complete -o default -F _ipam ipam
 `
 }
 
-/** Of a command with an option behind it. */
+/** The `case` pattern matching a command followed by this option. */
 function patternOf({ flag, paths, isSame }: OptionPlace): string {
   return isSame ? `*" ${flag}"` : paths.map(path => `"${path} ${flag}"`).join('|')
 }

@@ -1,22 +1,22 @@
-// ipam completion bash|zsh|fish: a script that completes commands, options and their values, made from the program itself.
+// ipam completion bash|zsh|fish: generates a completion script for commands, options and values from the command tree.
 import { Argument, Command } from 'commander'
 import type { Surroundings } from '../context.js'
 import { bashScript, fishScript } from './completion-scripts.js'
 
-/** What may follow a command or an option: words that are known now, or names that `ipam __names` looks up. */
+/** Completions after a command or option: fixed words, or names that `ipam __names` looks up. */
 export type Place = {
   readonly words: readonly string[]
   readonly names: string | null
   /** Offered once a `-` is typed. */
   readonly flags: readonly string[]
 }
-/** The values of an option, which may be others under another command. */
+/** Completions for an option's value, which can differ between commands. */
 export type OptionPlace = Place & {
   /** `--network` or `-n` */
   readonly flag: string
-  /** Commands that have it with these values. */
+  /** The commands in which the option takes these values. */
   readonly paths: readonly string[]
-  /** It has the same values wherever it is. */
+  /** Whether the option takes the same values in every command. */
   readonly isSame: boolean
 }
 export type Places = {

@@ -1,4 +1,4 @@
-// ipam effects [on | off]: whether leases end and history is pruned; off after a restore.
+// ipam effects [on | off]: controls lease expiry and history pruning, which are off after a restore.
 import { Argument, Command } from 'commander'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
 import { show } from '../output.js'

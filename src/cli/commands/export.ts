@@ -21,7 +21,7 @@ import { byCidr } from '../names.js'
 /** Minimum pause between exports with --watch. */
 const PAUSE_MS = 200
 const RETRY_MS = 1000
-/** An export takes as long as it needs, unless it stands still for this long. */
+/** Idle timeout; there is no limit on an export's total duration. */
 const STANDSTILL_MS = 600_000
 
 type Options = {

@@ -1,4 +1,4 @@
-// ipam import: shows what a file would change, asks, and does it; or takes it back.
+// ipam import: previews a file's changes and applies them after confirmation, or undoes an import.
 import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -12,10 +12,10 @@ import { type Column, isForPeople, type Output, showList } from '../output.js'
 import { readAnswer } from '../password.js'
 
 const PATH = '/api/v1/imports'
-/** A large file takes a while to send and to read. */
+/** A large file takes a while to upload and parse. */
 const READ_MS = 20 * 60_000
 const LOOK_MS = 200
-/** A person reads no more; other formats have all rows. */
+/** Row limit for table output; other formats include every row. */
 const SHOWN_MAX = 200
 const BAR = 30
 
@@ -52,7 +52,6 @@ type Options = {
   readonly fromNetbox?: string
   readonly token?: string
 }
-/** What is to be imported. */
 type Source = { readonly name: string; readonly bytes: Uint8Array }
 
 const columns: readonly Column<Row>[] = [
@@ -213,7 +212,7 @@ async function showRows(client: Client, output: Output, { id, kind, summary, not
 
 const byUrgency: readonly Result[] = ['refused', 'change', 'add', 'left-out']
 
-/** A short file in its order. Of a long one the faults come first, wherever they stand. */
+/** Keeps file order for a short file. For a long one, refused rows come first. */
 async function rowsWorthALook(
   client: Client,
   path: string,
@@ -239,7 +238,7 @@ async function confirm(surroundings: Surroundings, steps: number): Promise<boole
   return /^y(es)?$/i.test(answer)
 }
 
-/** Until it is at its end, whoever leads the cluster meanwhile. */
+/** Starts the apply or undo and polls until it finishes, even across leader changes. */
 async function follow(
   client: Client,
   surroundings: Surroundings,
@@ -265,12 +264,12 @@ function progress(surroundings: Surroundings, done: number, steps: number): void
   tell(surroundings, `[${'#'.repeat(full).padEnd(BAR)}] ${done} of ${steps} `)
 }
 
-/** In one line that moves, for whoever waits at a terminal. */
+/** Overwrites the status line, if stderr is a terminal. */
 function tell({ isTerminal, stderr }: Surroundings, text: string): void {
   if (isTerminal) stderr(`\r\u001b[K${text}`)
 }
 
-/** @throws CommandError when something is left to be looked at */
+/** @throws CommandError if the import stopped early or any row was refused */
 function endWith({ id, state, summary, done, steps }: Import): void {
   if (state === 'stopped')
     throw new CommandError(

@@ -1,17 +1,17 @@
-// ipam __names KIND: what there is to name, a line each. Completion scripts ask it; people have the lists.
+// ipam __names KIND: prints existing names, one per line. Used only by the completion scripts.
 import { Argument, Command } from 'commander'
 import type { Client } from '../client.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
 import { readProfiles } from '../profiles.js'
 
-/** More than this is no help to whoever presses the tab key. */
+/** More candidates than this are useless for tab completion. */
 const LIMIT = 1000
 
 type Row = { readonly [field: string]: unknown }
 type Kind = {
   readonly path: string
   readonly fields: readonly string[]
-  /** Where the answer has its rows; absent = it is them. */
+  /** The response field that holds the rows; absent if the response is a bare array. */
   readonly within?: string
   readonly paged?: boolean
 }

@@ -1,4 +1,4 @@
-// ipam login, logout, profile: a server and a token for it, kept for later calls.
+// ipam login, logout, profile: saves a server and its token for later commands.
 import { hostname } from 'node:os'
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
@@ -39,7 +39,7 @@ export function loginCommand(surroundings: Surroundings): Command {
       given === undefined
         ? await signIn(client.with(null), { ...options, old, surroundings })
         : await checked(client, given)
-    // With the old token itself: in a new cluster at the same address, its id is somebody else's.
+    // Authenticate with the old token: in a new cluster at the same address, its id could belong to another token.
     if (old !== null && old.token_id !== null && String(old.servers) === String(servers))
       await revoke(client.with(old.token), old.token_id)
     const kept = { servers, ca, ...made }
@@ -58,7 +58,7 @@ export function loginCommand(surroundings: Surroundings): Command {
 
 type Made = Pick<Profile, 'token' | 'token_id' | 'user'>
 
-/** One token for each machine, so that it can be revoked alone. */
+/** Creates one token per machine, so that each can be revoked separately. */
 async function signIn(
   client: Client,
   from: LoginOptions & { readonly old: Profile | null; readonly surroundings: Surroundings },
@@ -89,12 +89,12 @@ async function checked(client: Client, token: string): Promise<Made> {
   return { token, token_id: null, user: null }
 }
 
-/** The previous token is not needed any more; it may be gone already. */
+/** Best effort, as the token may already be gone. */
 async function revoke(client: Client, tokenId: string): Promise<void> {
   try {
     await client.call({ method: 'DELETE', path: `${TOKENS}/${encodeURIComponent(tokenId)}` })
   } catch {
-    // It ends by itself in time.
+    // The token will expire eventually anyway.
   }
 }
 

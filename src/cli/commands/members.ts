@@ -1,4 +1,4 @@
-// ipam cluster add | remove | replace | transfer: asks for the change, then shows how far it is until it is done.
+// ipam cluster add | remove | replace | transfer: requests the change and shows progress until it completes.
 import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
@@ -9,7 +9,7 @@ import { positiveNumber, wholeNumber } from '../parse.js'
 
 type Member = ClusterStatusAnswer['members'][number]
 
-/** `done`: the last sentence. */
+/** `done` is the message printed on completion. */
 type Change = MemberChange & { readonly done: string }
 
 const NODES = '/api/v1/cluster/nodes'

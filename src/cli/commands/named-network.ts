@@ -1,4 +1,4 @@
-// A network as people name it on the command line: by its id or its CIDR.
+// The command-line argument that identifies a network by id or CIDR.
 import type { Command } from 'commander'
 import { networkId } from '../names.js'
 

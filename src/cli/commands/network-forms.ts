@@ -1,4 +1,4 @@
-// ipam network resize, split, merge, move: a network in use becomes another.
+// ipam network resize, split, merge, move: reshapes a network that is in use.
 import { Command } from 'commander'
 import type { NetworkAnswer } from '../api.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'

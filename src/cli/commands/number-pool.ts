@@ -1,4 +1,4 @@
-// ipam rtrd: pools of route targets and route distinguishers; ipam number: of VLAN ids and AS numbers.
+// ipam rtrd: pools of route targets and route distinguishers. ipam number: pools of VLAN ids and AS numbers.
 import { Argument, type Command, Option } from 'commander'
 import type { NumberAnswer, NumberPoolAnswer } from '../api.js'
 import type { Surroundings } from '../context.js'

@@ -1,26 +1,26 @@
-// The commands that pools of every family have in common: create, list, show, delete, allocate, release. A family says
-// where it lies, what its pools are made from, what they hand out, and how that is shown.
+// Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
+// path, the arguments and the output columns.
 import { Argument, Command } from 'commander'
 import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 
-/** Body of a request from what commander gives an action: arguments in order, then the options. */
+/** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
 export type BodyOf = (args: readonly unknown[]) => object
 
 export type PoolFamily<Pool, Item> = {
   readonly command: string
   readonly path: string
-  /** `route targets`: what its pools are of. */
+  /** What the pools contain, for help text, e.g. `route targets`. */
   readonly pools: string
-  /** `blocks`: what is handed out. */
+  /** Plural noun for what is allocated, e.g. `blocks`. */
   readonly items: string
   readonly poolColumns: readonly Column<Pool>[]
   readonly itemColumns: readonly Column<Item>[]
-  /** `65000:{1000-1999}`: what a pool hands out from. */
+  /** The range a pool allocates from, e.g. `65000:{1000-1999}`. */
   rangeOf(pool: Pool): string
-  /** The item as it is named in a release. */
+  /** The value that identifies the item to `release`. */
   valueOf(item: Item): string
-  /** Add arguments and options to the command. */
+  /** These three add their arguments and options to the command. */
   creation(command: Command): BodyOf
   allocation(command: Command): BodyOf
   release(command: Command): BodyOf

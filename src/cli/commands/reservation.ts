@@ -1,4 +1,4 @@
-// ipam reservation: addresses and CIDRs that are kept for later.
+// ipam reservation: sets addresses and CIDRs aside for later use.
 import { Command } from 'commander'
 import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
 import { type Column, show, showList } from '../output.js'

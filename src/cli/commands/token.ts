@@ -1,4 +1,4 @@
-// ipam token: permanent API tokens, for programs and for this one (IPAM_API_TOKEN).
+// ipam token: permanent API tokens, for scripts and for this CLI (IPAM_API_TOKEN).
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'
@@ -47,7 +47,7 @@ function createCommand(surroundings: Surroundings): Command {
   })
 }
 
-/** `ipam login` keeps a permanent token, which makes no others. @throws the error */
+/** Rethrows, adding a hint to a 403: the permanent token saved by `ipam login` cannot create other tokens. */
 function withHint(error: unknown): never {
   if (!(error instanceof RefusedError) || error.status !== 403) throw error
   throw new RefusedError(403, error.message, 'with a password: ipam token create --user NAME')

@@ -1,4 +1,4 @@
-// ipam user: who may do what.
+// ipam user: manages users and their roles.
 import { Argument, Command, Option } from 'commander'
 import type { UserAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'

@@ -1,4 +1,4 @@
-// ipam version: of this program, and of the server when one answers.
+// ipam version: prints the version of this program and, if reachable, of the server.
 import { Command } from 'commander'
 import { programCommit, programVersion } from '../../lib/index.js'
 import type { VersionAnswer } from '../api.js'

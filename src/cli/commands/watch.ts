@@ -1,4 +1,4 @@
-// ipam watch: every change as it happens, from any revision on, without gaps or doubles across reconnects.
+// ipam watch: prints changes live, starting at any revision, with no gaps or duplicates across reconnects.
 import { Command } from 'commander'
 import { ChangeStream, type WatchEvent } from '../change-stream.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
@@ -39,7 +39,7 @@ async function describe(event: WatchEvent, { columns, paint }: Output): Promise<
   const colour = /(released|expired|deleted|removed)$/.test(action) ? 'bad' : 'good'
   const said = `${lineOf(details)}${changesOf(event)}`
   const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${lineOf(user)}  ${said}`
-  // In a narrow terminal, the description is shown rather than the rest.
+  // In a narrow terminal, show only the time and the description.
   const isTight = columns !== null && line.trimEnd().length > columns && said !== ''
   const shown = isTight ? `${time}  ${said}` : line
   return (await cutLine(shown.trimEnd(), columns)).replace(action, paint[colour])
@@ -47,7 +47,7 @@ async function describe(event: WatchEvent, { columns, paint }: Output): Promise<
 
 const UNTOLD: ReadonlySet<string> = new Set(['revision', 'updated_at'])
 
-/** Of an update: ` (hostname: web-1 → web-2)`. */
+/** The fields an update changed, e.g. ` (hostname: web-1 → web-2)`. */
 function changesOf({ action, before, after }: WatchEvent): string {
   if (!action.endsWith('_updated') || before === null || after === null) return ''
   const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])]

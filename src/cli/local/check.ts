@@ -1,4 +1,5 @@
-// ipam check: verifies the log and the state of a stopped node, or a backup, and says what it verified, or precisely what is wrong.
+// ipam check: verifies a stopped node's log and state, or a backup, and reports what was checked or exactly what is
+// wrong.
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'
@@ -48,7 +49,7 @@ function describe({ findings, notes, log, state }: DirectoryReport): string {
   ].join('\n')
 }
 
-/** Damage of the file itself is an error, which says where. */
+/** A corrupt backup file never gets here: it throws an error that locates the damage. */
 function describeBackup({ header, state }: BackupReport): string {
   const { clusterId, clusterUuid, index, timeMs, nodeId, version } = header
   return [

@@ -1,4 +1,4 @@
-// A node id as commander parses it.
+// Commander argument parser for node ids.
 import { InvalidArgumentError } from 'commander'
 
 export function nodeIdOf(text: string): number {

@@ -1,4 +1,4 @@
-// Says at the start which files of secrets every user of the machine can read.
+// Warns at startup about secret files that every user on the machine can read.
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 
@@ -10,10 +10,10 @@ const secrets = {
   'tls.peer_key': 'the private key for the other nodes',
 } as const
 
-/** One line for each of them. */
+/** @returns one warning line per exposed file */
 export function openSecrets(values: { readonly [option: string]: unknown }): string[] {
   const files = Object.entries<string>(secrets).map(([option, what]) => [values[option], what])
-  // Without a secret_file, a node has made itself one.
+  // Without a secret_file, the node generates its own in the data directory.
   if (values.secret_file === null)
     files.push([join(String(values.data_dir), 'secret'), "this node's secret"])
   return files.flatMap(([path, what]) => {

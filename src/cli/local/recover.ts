@@ -1,4 +1,4 @@
-// ipam cluster recover: shows what it would do with a lost majority's last node, and does it with --yes.
+// ipam cluster recover: turns a surviving node into a new cluster after quorum is lost. Only previews without --yes.
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RecoveryPlan } from '../../node/index.js'

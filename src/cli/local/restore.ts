@@ -48,7 +48,7 @@ function describe(
   ].join('\n')
 }
 
-/** Without it nothing fails at once: mail and webhooks do, later. */
+/** A missing secret causes no immediate error, but mail and webhooks fail later. */
 function secretNeeded(directory: string): string {
   return `secret:   mail password and webhooks need the old secret_file; of a standalone node, copy its file "secret" into ${directory} before the start`
 }

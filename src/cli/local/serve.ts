@@ -111,7 +111,7 @@ function greet(config: Config, node: IpamNode, stdout: (text: string) => void): 
   )
 }
 
-/** The first signal asks for an orderly end; `asked` tells which it was. A later one ends the process at once. */
+/** The first signal starts a graceful shutdown and resolves `asked` with its name. Repeating it kills the process. */
 function stopSignal(): { signal: AbortSignal; asked: Promise<string> } {
   const controller = new AbortController()
   const asked = new Promise<string>(resolve => {

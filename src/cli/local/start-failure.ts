@@ -1,17 +1,16 @@
-// Why a node could not start, with the way out where there is one.
+// Explains why a node failed to start and, where possible, how to fix it.
 import { statfsSync } from 'node:fs'
 import { type Config, formatHostPort } from '../../config/index.js'
 import type { Surroundings } from '../index.js'
 
 const PORT_MAX = 65_535
 const NEXT_PORT = 10
-/** Less than a node needs to begin with. */
+/** With less free space than this, a node cannot start. */
 const FULL_BYTES = 2 << 20
 const FORBIDDEN = ['EACCES', 'EPERM', 'EROFS']
 const OTHER_DIRECTORY =
   '\nThis user cannot write there: choose another directory with --data-dir, or give it to this user.'
 
-/** @returns one sentence or two */
 export function explainStart(
   error: Error,
   config: Config,
@@ -46,14 +45,14 @@ export function explainStart(
   }
 }
 
-/** Errors on a full disk rarely say so. */
+/** Errors caused by a full disk rarely mention it, so check the free space. */
 function diskFull({ dataDirectory }: Config): string {
   try {
     const { bavail, bsize } = statfsSync(dataDirectory)
     if (bavail * bsize >= FULL_BYTES) return ''
     return `\nThe disk of ${dataDirectory} is full: make room there.`
   } catch {
-    // Without a directory there is nothing to say of its disk.
+    // The directory does not exist, so its disk cannot be checked.
     return ''
   }
 }

@@ -1,4 +1,4 @@
-// Addresses with a MAC as the fixed addresses of DHCP servers.
+// Exports addresses that have a MAC as static DHCP reservations.
 import type { Entry } from '../entry.js'
 import type { Format } from '../format.js'
 
@@ -31,11 +31,11 @@ function lines(extension: string, lineOf: (fixed: Fixed) => string | null): Form
   }
 }
 
-/** For `include` in dhcpd.conf: IPv4 only, as its daemon for IPv6 knows machines by their DUID. */
+/** For `include` in dhcpd.conf. IPv4 only, as DHCPv6 identifies hosts by DUID. */
 export const dhcpd = lines('conf', ({ ip, mac, hostname }) => {
   if (isV6(ip)) return null
   const named = hostname === null ? '' : ` option host-name "${hostname}";`
-  // Names must be unique, and two machines may be called the same.
+  // Declarations are named after the IP, as they must be unique and host names may not be.
   return `host ip-${ip.replaceAll('.', '-')} { hardware ethernet ${mac}; fixed-address ${ip};${named} }\n`
 })
 
@@ -45,7 +45,7 @@ export const dnsmasq = lines('dhcp-hosts', ({ ip, mac, hostname }) => {
   return `${parts.join(',')}\n`
 })
 
-/** A configuration of kea-dhcp4 with subnets and what is reserved in them. */
+/** A kea-dhcp4 configuration with subnets and their reservations. */
 export const kea: Format = {
   mediaType: 'application/json; charset=utf-8',
   extension: 'json',
@@ -54,7 +54,7 @@ export const kea: Format = {
   open() {
     let network: string | null = null
     let id = 0
-    /** A machine may have one address in a subnet. */
+    /** Kea allows one reservation per MAC in each subnet. */
     let macs = new Set<string>()
     const write = (entry: Entry): string => {
       const fixed = fixedOf(entry)

@@ -17,7 +17,7 @@ export const hosts: Format = {
   }),
 }
 
-/** The whole name first, as resolvers want it. */
+/** The fully qualified name comes first, as resolvers expect. */
 function namesOf(hostname: string, domain: string | null): string {
   const name = hostname.replace(/\.$/, '')
   return domain === null || name.includes('.') ? name : `${name}.${domain}\t${name}`

@@ -1,5 +1,5 @@
-// The files that NetBox's bulk import takes, one for each kind of thing. It refuses tags, tenants and VLANs that it does not
-// have yet, so what would need them stands in the comments.
+// CSV files for NetBox's bulk import, one per object type. NetBox rejects unknown tags, tenants and VLANs, so those
+// values go in the comments column.
 import { type Entry, type EntryField, type EntryKind, textOf } from '../entry.js'
 import type { Format } from '../format.js'
 import { BYTE_ORDER_MARK, type Cells, csvText } from './table.js'
@@ -16,10 +16,10 @@ const words: { readonly [Field in EntryField]?: string } = {
   tags: 'Tags',
 }
 
-/** Of one file, from its first entry to its last. */
+/** Stateful row generator for one file. */
 type Rows = {
   readonly of: (entry: Entry) => readonly Cells[]
-  /** What cannot be said before everything was seen. */
+  /** Rows that can only be emitted after all entries have been seen. */
   readonly rest?: () => readonly Cells[]
 }
 
@@ -31,7 +31,7 @@ function netbox(kinds: readonly EntryKind[], header: readonly string[], begin: (
     open() {
       const { of, rest = () => [] } = begin()
       return {
-        // NetBox reads over it, and whoever looks at the file before has the right letters.
+        // NetBox ignores the BOM, and it makes the file open with the right encoding elsewhere.
         head: BYTE_ORDER_MARK + csvText([header]),
         write: entries => csvText(entries.flatMap(of)),
         get end() {
@@ -46,7 +46,7 @@ export const netboxVrfs = netbox(['vrf'], ['name', 'description', 'comments'], (
   of: entry => (entry.vrf === 'default' ? [] : [[textOf(entry, 'vrf'), ...saidOf(entry)]]),
 }))
 
-/** With the blocks that were given out, where no network has their CIDR: it refuses a second prefix of one CIDR. */
+/** Includes allocated blocks, unless a network has the same CIDR: NetBox rejects duplicate prefixes. */
 export const netboxPrefixes = netbox(
   ['network', 'block'],
   ['prefix', 'status', 'vrf', 'description', 'comments'],
@@ -55,7 +55,7 @@ export const netboxPrefixes = netbox(
     const blocks: Entry[] = []
     const rowOf = (entry: Entry, prefix: string): Cells[] => {
       const key = `${prefix} ${entry.vrf}`
-      // It has no prefix of all addresses.
+      // NetBox does not accept a /0 prefix.
       if (seen.has(key) || prefix.endsWith('/0')) return []
       seen.add(key)
       return [[prefix, 'active', vrfOf(entry), ...saidOf(entry)]]
@@ -71,15 +71,15 @@ export const netboxPrefixes = netbox(
   },
 )
 
-/** Many networks have the same one, which NetBox would refuse. */
+/** Many networks share one link-local gateway, which NetBox would reject as a duplicate. */
 const LINK_LOCAL = /^fe[89ab].:/
 
-/** With the gateways, which are addresses of their own there. */
+/** Includes gateways, which are ordinary IP addresses in NetBox. */
 export const netboxAddresses = netbox(
   ['network', 'address'],
   ['address', 'status', 'vrf', 'dns_name', 'description', 'comments'],
   () => {
-    /** Of the last network, until an allocation has the same address. */
+    /** The current network's gateway row; dropped if an allocation has the same address. */
     let gateway: Cells | null = null
     const rest = () => {
       const rows = gateway === null ? [] : [gateway]
@@ -115,7 +115,7 @@ export const netboxRanges = netbox(
   }),
 )
 
-/** With the mask that it was written with, else that of its network; NetBox takes no /0. */
+/** Appends the address's own mask length, or else its network's. NetBox rejects /0, so that becomes /1. */
 function masked(entry: Entry, field: 'gateway' | 'address' | 'last_address'): string {
   const own = (entry.custom_fields as { readonly mask_length?: unknown } | undefined)?.mask_length
   const length = typeof own === 'number' ? String(own) : String(entry.network).split('/')[1]
@@ -126,7 +126,7 @@ function vrfOf(entry: Entry): string | null {
   return entry.vrf === 'default' ? null : textOf(entry, 'vrf')
 }
 
-/** Description and comments. */
+/** The description and comments cells. */
 function saidOf(entry: Entry): Cells {
   const text = textOf(entry, 'description') ?? ''
   const [line = ''] = text.split('\n')

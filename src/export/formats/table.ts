@@ -1,11 +1,11 @@
-// CSV and the cells of a workbook: one column for each field, one row for each thing.
+// CSV and workbook cells: one column per field, one row per entry.
 import { stringify } from 'csv-stringify/sync'
 import { columnsOf, type Entry, type EntryField, type EntryKind, entryKinds } from '../entry.js'
 import type { Format } from '../format.js'
 
-/** Excel takes UTF-8 for the system's own encoding without it. */
+/** Without a BOM, Excel reads UTF-8 as the system's legacy encoding. */
 export const BYTE_ORDER_MARK = '\uFEFF'
-/** What a spreadsheet would calculate; with apostrophes before it, one more keeps it apart from a text that had none. */
+/** Text a spreadsheet would treat as a formula. Also matches after apostrophes, so that escaping is reversible. */
 const FORMULA = /^'*[=+\-@\t\r]/
 
 export type Cells = readonly (string | number | null)[]

@@ -3,7 +3,7 @@ import { type Address, parseAddress } from '../../ledger/index.js'
 import type { Entry } from '../entry.js'
 import type { About, Format } from '../format.js'
 
-/** Until a name server has the next version. */
+/** How long a name server may cache the previous version. */
 const TTL_SECONDS = 300
 
 function headOf(zone: string, { revision }: About): string {
@@ -73,10 +73,10 @@ function reverseName({ family, value }: Address): string {
   return `${parts.map(part => part.toString(family === 4 ? 10 : 16)).join('.')}.${root}`
 }
 
-/** The smallest zone that has the whole network: of 10.1.2.0/26 that is `2.1.10.in-addr.arpa`. */
+/** The smallest reverse zone containing the network, e.g. `2.1.10.in-addr.arpa` for 10.1.2.0/26. */
 export function reverseZoneOf(first: Address, prefixLength: number): string {
   const bits = first.family === 4 ? 8 : 4
   const left = Math.ceil(((first.family === 4 ? 32 : 128) - prefixLength) / bits)
-  // A name server needs a zone above the machines themselves.
+  // Drop at least one label, as the zone must be above the host records.
   return reverseName(first).split('.').slice(Math.max(left, 1)).join('.')
 }
