@@ -1,4 +1,4 @@
-// What every request needs and what is created once: dependencies, options, fixed headers, metrics.
+// State shared by all requests: dependencies, options, fixed headers, metrics.
 import type { IdentityView, VerifiedTokens } from '../auth/index.js'
 import type { GatewayView, ReadContext } from '../gateway/index.js'
 import type { StoreView } from '../store/index.js'
@@ -51,23 +51,23 @@ export class App {
   /** The same for HTML pages, which run scripts. */
   readonly fixedPageHeaders: readonly string[]
   readonly defaultRead: ReadContext
-  /** null: pages of other sites are refused. */
+  /** null if no cross-origin requests are allowed. */
   readonly cors: Cors | null
-  /** null: none is trusted. */
+  /** null if no proxy is trusted. */
   readonly proxies: TrustedProxies | null
   readonly watchHub: WatchHub
-  /** Prefix of every path when a proxy serves this server below one; usually empty. */
+  /** Path prefix when served under a subpath by a proxy; usually empty. */
   readonly publicPath: string
-  /** As IPAM-Leader says it; 0 = unknown. */
+  /** Value of the IPAM-Leader header; 0 = unknown. */
   leaderText: string
   readonly pageWalks = new PageWalks()
-  /** Files of imports being read. */
+  /** Number of import files currently being read. */
   importsRead = 0
   /** Lists being streamed. */
   lists = 0
-  /** One at a time: each is a copy of the state on disk. */
+  /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
-  /** Watchers of both kinds. */
+  /** Open watches, both SSE and WebSocket. */
   watchers = 0
   readonly #timeMs: () => number
   readonly #connections: AppParts['connections']
@@ -118,12 +118,12 @@ export class App {
     return this.#connections.draining
   }
 
-  /** The cluster's time, by which tokens end. */
+  /** Cluster time, which governs token expiry. */
   nowMs(): number {
     return this.#timeMs()
   }
 
-  /** Every check with why it fails, or null; our own first. */
+  /** Every readiness check, the HTTP server's own first; `why` is null if it passes. */
   readiness(): { readonly name: string; readonly why: string | null }[] {
     const draining = this.draining ? 'the server is closing' : null
     return [

@@ -1,10 +1,13 @@
-// Ends work elsewhere (another thread) when its request ends.
+// Cancels work in another thread when its request ends.
 import { GatewayError } from '../gateway/index.js'
 import { FinderBusyError } from '../store/index.js'
 import type { Call } from './call.js'
 import { ClientGone } from './request/body.js'
 
-/** @param run is given a signal that fires when the client goes away or its time is over @throws ClientGone, GatewayError, or what `run` throws */
+/**
+ * @param run receives a signal that aborts on client disconnect or request timeout
+ * @throws ClientGone, GatewayError, or whatever `run` throws
+ */
 export async function withSignal<T>(
   call: Call,
   run: (signal: AbortSignal) => Promise<T>,

@@ -17,7 +17,7 @@ export class Call {
   caller: Caller | null = null
   /** The highest permission that the request needed so far. */
   permission: Permission = 'read'
-  /** What IPAM-Revision says; -1 = whatever is applied when the answer is sent. */
+  /** Value of IPAM-Revision; -1 = the applied index at the time the response is sent. */
   revision = -1
   /** Set when the client asked for a WebSocket. */
   upgrade: Upgrade | null = null
@@ -64,7 +64,10 @@ export class Call {
     return this.#language
   }
 
-  /** Waits until this node may answer at the level asked for; read the store before the next await. @throws GatewayError, Refused */
+  /**
+   * Waits until this node can serve the requested read level. Read the store before the next await.
+   * @throws GatewayError, Refused
+   */
   async awaitRead(): Promise<void> {
     if (this.caller !== null && this.readContext.level === 'none') await this.#hearOfCaller()
     this.revision = await this.app.gateway.read(this.readContext)
@@ -93,13 +96,13 @@ export class Call {
   }
 }
 
-/** The connection behind a request to upgrade it, and what it sent already beyond the request. */
+/** The socket of an upgrade request, and any bytes already received after its headers. */
 export type Upgrade = { readonly socket: Duplex; readonly head: Buffer }
 
-/** A request as node:http makes it for us, with room for the call it belongs to and what Express's Router adds. */
+/** Our IncomingMessage subclass, with slots for its Call and the params that Express's Router sets. */
 export class RoutedRequest extends IncomingMessage {
   call: Call | null = null
   params: Record<string, string> = {}
-  /** When it came, if the node was still starting then. */
+  /** Arrival time, if the request was held while the node was starting. */
   heldSinceMs: number | null = null
 }

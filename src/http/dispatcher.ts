@@ -18,7 +18,7 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
     prepare?.(call)
     app.cors?.mark(call)
     const { headersMax } = app.options
-    // Names and values. Node drops further headers, so a condition might be missing.
+    // rawHeaders holds names and values. Node silently drops excess headers, which could lose a precondition.
     if (request.rawHeaders.length > 2 * headersMax) {
       fail(call, tooManyHeaders(headersMax))
       return
@@ -39,14 +39,14 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
   }
 }
 
-/** Whether a route does, rather than every path alike. Browsers ask before a request of another site's page. */
+/** Whether the path has its own OPTIONS route. CORS preflights always get the generic response. */
 function answersOptions(mounted: Mounted, { headers }: RoutedRequest, path: string): boolean {
   if (headers['access-control-request-method'] !== undefined) return false
   const [bare = ''] = path.split('?', 1)
   return mounted.patterns.some(({ method, pattern }) => method === 'OPTIONS' && pattern.test(bare))
 }
 
-/** Requests without a route count too, by address, as nobody has checked who sent them. */
+/** Unrouted requests are rate-limited too, by address, as they were never authenticated. */
 async function failBehind(gate: Gate, call: Call, failure: unknown): Promise<void> {
   try {
     await gate.pass(call, () => null)

@@ -94,7 +94,7 @@ export class Endpoint {
   }
 }
 
-/** The schema of all query parameters, those of every read included. */
+/** The route's query schema, including the parameters common to all reads. */
 export function queryOf(route: Route) {
   const own = route.query?.properties ?? {}
   if (!route.reads && route.query === null) return null

@@ -1,4 +1,4 @@
-// The API, and the files of the console.
+// The HTTP API and the console's static files.
 export { isLoopback } from './access/loopback.js'
 export type {
   HttpOptions,

@@ -1,5 +1,5 @@
 // The listening sockets and their connections. Opened once, early, so that requests can wait while the node starts.
-// Limits slow and idle clients; closing finishes what was begun.
+// Times out slow and idle clients; shutdown lets in-flight requests finish.
 import { createServer, type ServerOptions, type ServerResponse } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import { type AddressInfo, Server as NetServer, type Socket } from 'node:net'
@@ -12,15 +12,15 @@ import type { HttpSurroundings } from './ports.js'
 import { refuseUnparsed } from './unparsed.js'
 import { type ApiServer, createUpgrader } from './upgrade.js'
 
-/** How often slow connections are looked for. */
+/** How often to check for slow connections. */
 const CONNECTION_CHECK_MS = 1000
-/** While closing: how often connections are looked for that have become idle. */
+/** During shutdown: how often to close connections that have become idle. */
 const SWEEP_MS = 50
-/** While closing: how long a silent connection may still send a request. */
+/** During shutdown: how long a connection has to send its first request. */
 const SILENT_MS = 500
 /** A turn of the event loop shorter than this counts as quiet. */
 const QUIET_TURN_MS = 0.5
-/** If no quiet turn comes within this time, some connections may break. */
+/** How long to wait for a quiet turn before closing anyway, which may reset some connections. */
 const QUIET_WITHIN_MS = 3000
 const REST_MS = 1
 
@@ -33,19 +33,19 @@ export type Handler = (
 
 export type ListenerDependencies = Pick<HttpSurroundings, 'log' | 'clock'> & {
   readonly metrics: HttpMetrics
-  /** IPAM-* headers for answers to unreadable requests: name, value … */
+  /** IPAM-* headers for responses to unparsable requests, as a flat name/value list. */
   readonly standing: () => readonly string[]
 }
 
 export class Listener {
-  /** Closing: no new connections, answers close theirs. */
+  /** Shutting down: no new connections, and each response closes its connection. */
   draining = false
   readonly #sockets = new Set<Socket>()
   readonly #servers: readonly ApiServer[]
   #closing: readonly Promise<void>[] = []
   /** Connections accepted since the start. */
   #accepted = 0
-  /** Encrypted connections that have not asked anything yet. */
+  /** TLS connections that have not sent a request yet. */
   readonly #silent = new Set<Socket>()
 
   constructor(
@@ -93,12 +93,12 @@ export class Listener {
       for (const socket of this.#sockets) if (socket.bytesRead === 0) socket.destroy()
       for (const socket of this.#silent) socket.destroy()
     }
-    // What has arrived is read first.
+    // setImmediate lets pending input be read first.
     const cancelSilent = clock.after(SILENT_MS, () => setImmediate(cutSilent))
     const stopSweeping = this.#sweepIdle()
     const cancel = clock.after(closeTimeoutMs, () => {
       log.warn({ waitedMs: closeTimeoutMs }, 'requests still running, cut')
-      // Upgraded ones too, which node's server does not know.
+      // Includes upgraded sockets, which Node's server no longer tracks.
       for (const socket of this.#sockets) socket.destroy()
     })
     await Promise.all(this.#closing)
@@ -108,8 +108,8 @@ export class Listener {
   }
 
   /**
-   * Closes the listening sockets right after the system had no new connection for us: those still waiting then are reset.
-   * The system gives one per turn, so turns must be short, and requests wait meanwhile.
+   * Closes the listening sockets right after the accept queue was seen empty, as connections still queued get reset.
+   * Only one is accepted per event loop turn, so requests are held meanwhile to keep the turns short.
    */
   #closeBetweenConnections(): Promise<void> {
     const { clock } = this.dependencies
@@ -127,7 +127,7 @@ export class Listener {
             resetPriority()
             resolve()
           } else if (isShort) attempt()
-          // A process that has just slept is seldom interrupted.
+          // A process that has just slept is less likely to be preempted.
           else clock.after(REST_MS, attempt)
         })
       }
@@ -149,7 +149,7 @@ export class Listener {
       requestTimeout: options.requestTimeoutMs,
       // Node would silently drop a second Authorization or Host; joined, they are invalid.
       joinDuplicateHeaders: true,
-      // We answer it ourselves.
+      // We handle a missing Host header ourselves.
       requireHostHeader: false,
     }
     const server = tls === null ? createServer(http) : this.#createTlsServer(http, tls)
@@ -208,7 +208,7 @@ export class Listener {
     const sweep = () => {
       if (isOver) return
       for (const server of this.#servers) server.closeIdleConnections()
-      // What has arrived is read first: a connection with an unread request is not idle, and closing it would break it.
+      // setImmediate lets pending input be read first, so a connection with an unread request is not closed as idle.
       cancel = this.dependencies.clock.after(SWEEP_MS, () => setImmediate(sweep))
     }
     sweep()
@@ -233,7 +233,7 @@ function listenOn(server: ApiServer, { host, port }: ListenAddress) {
   })
 }
 
-/** Where the system allows it (to root), nobody takes the processor from us for a moment. @returns what ends it */
+/** Raises the process priority to avoid preemption, if permitted (root). @returns a function that restores it */
 function hurry(): () => void {
   const before = getPriority()
   try {
@@ -246,8 +246,8 @@ function hurry(): () => void {
 
 function closeOne(server: ApiServer): Promise<void> {
   return new Promise(resolve => {
-    // Node's HTTP server ends idle connections before it closes its socket, and whoever connects meanwhile is reset.
-    // An error means only that it never listened.
+    // Close the listening socket first: http.Server.close() ends idle connections before doing so, and clients that
+    // connect in between are reset. An error only means that the server never listened.
     NetServer.prototype.close.call(server, () => resolve())
     server.close()
   })

@@ -1,4 +1,4 @@
-// Counters of the HTTP room. Tallies are looked up once for each route and status, not once a request.
+// HTTP metrics. Tallies are cached per route and status, avoiding a label lookup on each request.
 import { Counter, Gauge, type Metric, type Registry } from 'prom-client'
 import { type Tally, TallyHistogram } from '../lib/index.js'
 
@@ -77,7 +77,7 @@ export class HttpMetrics {
     })
   }
 
-  /** @param route the path pattern, never the path: labels must stay few */
+  /** @param route the path pattern, never the actual path, to keep label cardinality low */
   answered(
     children: RouteMetrics,
     method: string,

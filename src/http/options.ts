@@ -1,4 +1,4 @@
-// The limits and habits of the HTTP server; config fills them.
+// HTTP server options and limits, filled in from the configuration.
 import { tmpdir } from 'node:os'
 import { ACCESS_TTL_SECONDS } from '../auth/index.js'
 import type { Allowance } from './limits/rule.js'
@@ -10,62 +10,62 @@ export type ListenAddress = {
   readonly port: number
 }
 
-/** The longest page that may be asked for; part of the OpenAPI document, and so no option. */
+/** Maximum page size. Not configurable, as it is part of the OpenAPI document. */
 export const PAGE_LIMIT_MAX = 1000
 
-/** A login that fails is counted on all nodes. */
+/** Failed logins are counted cluster-wide. */
 export type LoginLimits = {
   /** Failures for one name from one address within `windowMs`; then 429. */
   readonly failuresMax: number
   readonly windowMs: number
-  /** Failures of one account in a row, from any address; then it is locked. */
+  /** Consecutive failures, from any address, after which the account is locked. */
   readonly lockAfter: number
   readonly lockMs: number
 }
 
-/** Requests of one user, or of one address that shows no good token, to /ipam. */
+/** Rate limits for /ipam, per user, or per address if there is no valid token. */
 export type IpamLimits = {
   readonly perMinute: number
-  /** Of these, the dashboard. */
+  /** Additional limit for the dashboard. */
   readonly dashboardPerMinute: number
   readonly reservationsPerHour: number
   readonly sharesPerHour: number
   readonly rulesPerHour: number
   readonly webhooksPerHour: number
-  /** Of these, operations on many resources. */
+  /** Additional limit for bulk operations. */
   readonly bulkPerHour: number
-  /** Of these, reads that need a sign-in. */
+  /** Additional limit for reads that require sign-in. */
   readonly queriesPerHour: number
 }
 
-/** Counted by this node alone, in memory. */
+/** Rate limits are counted per node, in memory. */
 export type LimitOptions = {
-  /** false: nothing is limited but failed logins. */
+  /** If false, only failed logins are limited. */
   readonly enabled: boolean
-  /** Requests of one client to the office surface. */
+  /** Per-client limit for the office surface. */
   readonly api: Allowance
-  /** Of these, searches. */
+  /** Additional limit for searches. */
   readonly search: Allowance
-  /** Of these, exports. */
+  /** Additional limit for exports. */
   readonly download: Allowance
   readonly ipam: IpamLimits
   /** How long a request to `/api` waits for its turn before 429. */
   readonly waitMs: number
   readonly waitersMax: number
-  /** Clients remembered under each limit; the oldest go. */
+  /** Clients tracked per limit; the oldest are evicted. */
   readonly keysMax: number
 }
 
 export type ReportOptions = {
-  /** Font for what the built-in ones lack; null: the first well-known one found. */
+  /** Fallback font for glyphs the built-in fonts lack; null = the first well-known font found. */
   readonly fontPath: string | null
-  /** PDFs made at one time, each in a thread of its own. */
+  /** Maximum PDFs generated concurrently, each in its own thread. */
   readonly pdfsMax: number
-  /** Rows of a PDF; further ones are left out, and it says so. */
+  /** Maximum rows in a PDF; the rest are omitted, with a notice. */
   readonly pdfRowsMax: number
 }
 
-/** PEM texts, read again for each connection. `ca`: only clients with a certificate that it has signed are served. */
+/** PEM strings, reloaded by `renewCertificate`. If `ca` is set, clients must present a certificate signed by it. */
 export type HttpTls = { readonly cert: string; readonly key: string; readonly ca: string | null }
 
 export type HttpOptions = {
@@ -78,42 +78,42 @@ export type HttpOptions = {
   readonly locale: 'en' | 'zh'
   readonly login: LoginLimits
   readonly limits: LimitOptions
-  /** Origins whose pages may use this server from browsers; `*` = every one; empty = only its own. */
+  /** Origins allowed by CORS; `*` = any; empty = same-origin only. */
   readonly corsOrigins: readonly string[]
-  /** Names under which clients reach this server, beside `publicUrl`'s. */
+  /** Accepted Host names, in addition to that of `publicUrl`. */
   readonly hosts: readonly string[]
-  /** As https://ipam.example.com; null: taken from each request. */
+  /** E.g. https://ipam.example.com; null = derived from each request. */
   readonly publicUrl: string | null
-  /** Proxies whose X-Forwarded-For is believed. */
+  /** Proxies whose X-Forwarded-For is trusted. */
   readonly trustedProxies: readonly string[]
-  /** How long an access token holds. */
+  /** Lifetime of an access token. */
   readonly accessTtlSeconds: number
-  /** How long after its start a node asks the leader before it accepts a token at level none. */
+  /** For this long after startup, a node waits to hear from the leader before accepting a token at level none. */
   readonly tokenNewsMs: number
   readonly bodyBytesMax: number
   readonly headerBytesMax: number
-  /** A request with more is refused. */
+  /** Requests with more headers are rejected. */
   readonly headersMax: number
-  /** Further ones are closed at once. */
+  /** Excess connections are closed immediately. */
   readonly connectionsMax: number
-  /** An idle connection is kept that long for the client's next request. */
+  /** How long an idle keep-alive connection stays open. */
   readonly keepAliveMs: number
-  /** The whole head of a request must have arrived within it. */
+  /** Time allowed for receiving a request's headers. */
   readonly headersTimeoutMs: number
-  /** The whole request, body included, must have arrived within it. */
+  /** Time allowed for receiving a whole request, including the body. */
   readonly requestTimeoutMs: number
-  /** A connection without traffic for this long is cut; longer than any request may take. */
+  /** Socket inactivity timeout; longer than any request may take. */
   readonly stallMs: number
-  /** How long `close` waits for requests begun before it cuts them. */
+  /** How long `close` waits for in-flight requests before dropping them. */
   readonly closeTimeoutMs: number
-  /** How long an outcome is waited for when the client does not say (Request-Timeout). */
+  /** How long to wait for an outcome if the client sends no Request-Timeout. */
   readonly outcomeTimeoutMs: number
   /** Entries in a page when only a cursor is given. */
   readonly pageLimit: number
-  /** A client that reads nothing of a long answer for this long is cut. */
+  /** A client that stops reading a long response for this long is disconnected. */
   readonly answerStallMs: number
   readonly readAhead: ReadAheadOptions
-  /** Lists streamed at one time. */
+  /** Maximum lists streamed concurrently. */
   readonly listsMax: number
   readonly reports: ReportOptions
   readonly watchersMax: number
@@ -164,7 +164,7 @@ export const defaultHttpOptions: HttpOptions = {
   closeTimeoutMs: 10_000,
   outcomeTimeoutMs: 10_000,
   pageLimit: 100,
-  // The kernel asks for more when a third of its buffer is free; at 20 kB/s that takes a minute.
+  // A socket becomes writable only once a third of its kernel buffer is free; at 20 kB/s that takes a minute.
   answerStallMs: 120_000,
   readAhead: { aheadAfterMs: 10_000, directory: tmpdir() },
   listsMax: 32,

@@ -1,4 +1,4 @@
-// What HTTP needs from the node. Raft has a small type of its own here, so that nothing is imported from it.
+// What the HTTP layer needs from the node. It declares its own small Raft types to avoid importing that module.
 import type { Registry } from 'prom-client'
 import type { KeyRing, PasswordHasher, RandomBytes, Sealer, VerifiedTokens } from '../auth/index.js'
 import type { GatewayView } from '../gateway/index.js'
@@ -20,7 +20,7 @@ export type HttpClock = {
   after(delayMs: number, callback: () => void): () => void
 }
 
-/** The part of RaftStatus that people are shown. */
+/** The subset of RaftStatus exposed by the API. */
 export type RaftStatusView = {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
   readonly term: number
@@ -68,9 +68,9 @@ export type ClusterFacts = {
   readonly mode: 'cluster' | 'standalone'
   readonly nodeId: number
   readonly clusterId: number
-  /** Of all known nodes, members or not. */
+  /** Addresses of all known nodes, whether or not they are members. */
   addressBook(): readonly MemberAddress[]
-  /** null when the node was not met since this process started. */
+  /** null if there has been no contact with that node since this process started. */
   programOf(nodeId: number): { readonly program: string; readonly commandVersion: number } | null
   /** Milliseconds since another node was last heard; null = never. */
   heardMs(nodeId: number): number | null
@@ -101,12 +101,12 @@ export type HttpSurroundings = {
   readonly waitsFor: () => string
   readonly log: HttpLog
   readonly clock: HttpClock
-  /** http adds its own metrics; whoever made the registry adds the process's. */
+  /** The HTTP layer registers its own metrics; the registry's creator adds the process metrics. */
   readonly registry: Registry
   readonly version: string
 }
 
-/** Sends a test and reports the result. */
+/** Sends a test webhook or email and reports the result. */
 export type TrialsView = {
   /** @param webhook its `secret` is encrypted @returns `error` as a clause; null = accepted */
   webhook(
@@ -121,7 +121,7 @@ export type TrialsView = {
   mail(signal: AbortSignal): Promise<string | null>
 }
 
-/** What it needs to serve. */
+/** What the server needs to handle requests. */
 export type HttpDependencies = {
   /** The cluster's time, milliseconds since 1970. */
   readonly timeMs: () => number
@@ -130,7 +130,7 @@ export type HttpDependencies = {
   readonly raft: RaftView
   readonly cluster: ClusterFacts
   readonly trials: TrialsView
-  /** The first that fails is the reason given. */
+  /** The first failing check is reported as the reason. */
   readonly checks: readonly ReadinessCheck[]
   readonly identity: IdentityTools
 }

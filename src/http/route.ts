@@ -1,4 +1,4 @@
-// One endpoint as data: what it is called, what it takes, what it answers. Validation and the OpenAPI document are made of it.
+// Declarative route definitions: path, inputs and responses. They drive validation and the OpenAPI document.
 import type { Static, TObject, TProperties, TSchema } from '@sinclair/typebox'
 import type { Permission as LedgerPermission } from '../ledger/index.js'
 import type { UuidKind } from '../lib/index.js'
@@ -6,26 +6,26 @@ import type { Call } from './call.js'
 import type { QueryParser } from './request/query.js'
 import type { Shown } from './request/sent-back.js'
 
-/** OPTIONS: where the answer says more than which methods there are. */
+/** OPTIONS needs a route only if it returns more than the allowed methods. */
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'OPTIONS'
-/** What a token must allow; `open` needs none. */
+/** The permission a token must grant; `open` requires no token. */
 export type Permission = 'open' | LedgerPermission
 
 export type Answer = {
   readonly status: number
   /** JSON text; null = no body. */
   readonly body: string | null
-  /** More headers: name, value, name, value … */
+  /** Extra headers, as a flat name/value list. */
   readonly headers?: readonly string[]
 }
 
 export type AnswerNote = {
   readonly description: string
-  /** Of JSON. */
+  /** Schema of the JSON body. */
   readonly schema?: TSchema
-  /** Text instead of JSON, or as the client's choice. */
+  /** Media type of a text body, sent instead of JSON or offered as an alternative. */
   readonly type?: string
-  /** Files that the client may choose instead. */
+  /** Media types of files the client may request instead. */
   readonly files?: readonly string[]
 }
 
@@ -46,14 +46,14 @@ export type EarlyAnswer = {
   readonly type?: string
 }
 
-/** Ids of `/ipam` differ in every cluster. @param id the ledger's number */
+/** Makes an `/ipam` UUID; these differ between clusters. @param id the ledger's numeric id */
 export type MakeUuid = (kind: UuidKind, id: number) => string
-/** Works when all examples of the documentation are run from its top, on a new system. */
+/** Examples must work when the documentation is run from top to bottom on a fresh system. */
 export type Example<Value> = Value | ((uuid: MakeUuid) => Value)
 
-/** For surfaces whose clients expect other rules than those of schemas, which then only describe. */
+/** Custom parsing, for surfaces whose clients expect different rules. The schemas then serve only as documentation. */
 export type Reader = {
-  /** @param search what stands behind the `?` @throws ApiError 400 */
+  /** @param search the text after `?` @throws ApiError 400 */
   readonly query: QueryParser
   /** @throws ApiError 400 */
   readonly body: (sent: unknown) => unknown
@@ -75,18 +75,18 @@ type Described = {
   readonly tagged?: boolean
   /** Concerns only this node: no command, no read level. */
   readonly direct?: true
-  /** Needs admin from beyond loopback also where auth.core is open. */
+  /** Non-loopback clients need an admin token, even with `auth.core: open`. */
   readonly guarded?: true
   readonly unlimited?: true
-  /** One more limit of its surface, by name. */
+  /** Name of an additional rate limit of the route's surface. */
   readonly limit?: string
-  /** How the changed thing is shown, if no GET route has the same path. */
+  /** The updated resource's representation, if no GET route has the same path. */
   readonly shown?: Shown
   /** Its answer while the node starts; other routes wait. */
   readonly whileStarting?: (starting: Starting) => EarlyAnswer
   /** Its body is a file, which the handler reads by itself. */
   readonly file?: true
-  /** Takes query and body by rules of its own. */
+  /** Replaces schema validation of the query and body. */
   readonly reader?: Reader
   /** Takes If-Match. */
   readonly conditional?: boolean

@@ -1,4 +1,4 @@
-// The HTTP server: listens from the beginning, lets requests wait while the node starts, and serves them from then on.
+// The HTTP server. Listens immediately, holds requests while the node starts, then serves them.
 import type { AddressInfo } from 'node:net'
 import { App } from './app.js'
 import { createDispatcher } from './dispatcher.js'
@@ -18,7 +18,10 @@ import { Surfaces } from './surfaces.js'
 import { WaitingRoom } from './waiting-room.js'
 
 export type HttpServer = {
-  /** Resolves once every address is bound; requests wait from then on. @returns what was bound, in the order of the options */
+  /**
+   * Resolves once every address is bound; requests are held until `serve`.
+   * @returns the bound addresses, in the order of the options
+   */
   listen(): Promise<readonly AddressInfo[]>
   /** To be called once, when the node has started. */
   serve(dependencies: HttpDependencies): void
@@ -26,7 +29,7 @@ export type HttpServer = {
   renewCertificate(): void
   /** `/readyz` fails, and each connection is closed with its next answer. */
   drain(): void
-  /** Stops accepting, answers what was begun, ends watches; cuts what is left after `closeTimeoutMs`. */
+  /** Stops accepting, finishes in-flight requests and ends watches; drops what remains after `closeTimeoutMs`. */
   close(): Promise<void>
 }
 

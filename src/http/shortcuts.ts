@@ -1,4 +1,4 @@
-// Finds most routes by a few map look-ups: Express's Router tries its routes one after another.
+// Fast path that finds most routes with a few map lookups, as Express's Router tries routes one by one.
 import type { RoutedRequest } from './call.js'
 import type { Endpoint } from './endpoint.js'
 
@@ -6,14 +6,14 @@ type Target = { readonly endpoint: Endpoint; readonly param: string | null }
 
 /** A parameter without escapes. Others are left to the Router. */
 const PLAIN = /^[\w.~-]+$/
-/** One parameter, in the last place or the one before it. */
+/** Exactly one parameter, in the last or second-to-last segment. */
 const ONE_PARAMETER = /^([^:]*\/):(\w+)((?:\/[^:/]+)?)$/
 
 export class Shortcuts {
   /** Method and path, with `:` for the parameter. The first route wins. */
   readonly #targets = new Map<string, Target>()
 
-  /** Paths with more parameters, or with one further in front, are left to the Router. */
+  /** Paths with several parameters, or one in an earlier segment, are left to the Router. */
   add(method: string, path: string, endpoint: Endpoint): void {
     if (path.includes('*')) return
     const bare = withoutSlash(path)
@@ -51,7 +51,7 @@ export class Shortcuts {
   }
 }
 
-/** One at the end makes no difference, as for the Router. */
+/** A trailing slash is ignored, as in the Router. */
 function withoutSlash(path: string): string {
   return path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path
 }

@@ -1,4 +1,4 @@
-// What a surface is: where it is mounted, how it words errors, and its routes.
+// A surface is one of the server's APIs: its mount points, error format and routes.
 import type { TSchema } from '@sinclair/typebox'
 import type { ApiError } from './answer/api-error.js'
 import type { Call } from './call.js'
@@ -21,16 +21,16 @@ export type Surface = {
   readonly routes: readonly Route[]
   /** How refusals write ids; a function where they depend on the cluster. */
   readonly spell: IdSpelling | ((call: Call) => IdSpelling)
-  /** `always`: also with auth.core open. */
+  /** `always` requires sign-in even with `auth.core: open`. */
   readonly signIn: 'always' | 'as-configured'
   readonly limits?: (options: LimitOptions) => readonly LimitRule[]
-  /** Of every answer: name, value … */
+  /** Added to every response, as a flat name/value list. */
   readonly headers?: readonly string[]
-  /** Also takes `Authorization: Token …`, and says 403 to who is not signed in, as Django's REST framework does. */
+  /** Also accepts `Authorization: Token …` and returns 403 instead of 401, like Django REST framework. */
   readonly takesTokenScheme?: true
   /** Messages follow Accept-Language; otherwise English. */
   readonly speaksLanguages: boolean
-  /** Differences from the general table. */
+  /** Overrides for the statuses in the refusal table. */
   readonly statuses: StatusOverrides
   /** Schema of `envelope`. */
   readonly errorSchema: TSchema

@@ -1,4 +1,4 @@
-// All surfaces of one server side by side: which of them a path belongs to, and how its routes are run.
+// Mounts all surfaces, maps a path to its surface, and runs its routes.
 import { Router } from 'express'
 import type { Call, RoutedRequest } from './call.js'
 import { Endpoint } from './endpoint.js'
@@ -11,10 +11,7 @@ import type { Surface } from './surface.js'
 
 export type Mounted = {
   readonly surface: Surface
-  /**
-   * Most routes are found by `Shortcuts`, the rest by Express's Router. `done`: no route matched, or the path is
-   * malformed.
-   */
+  /** Routes through `Shortcuts`, then Express's Router. Calls `done` if nothing matches or the path is malformed. */
   readonly run: (call: Call, done: (error?: unknown) => void) => void
   readonly patterns: readonly { readonly pattern: RegExp; readonly method: string }[]
   /** Limits for requests without a route; null = none. */
@@ -26,7 +23,7 @@ export class Surfaces {
   readonly #byPrefix: readonly { readonly prefix: string; readonly mounted: Mounted }[]
   readonly #fallback: Mounted
 
-  /** @param surfaces the last of them answers where no prefix matches */
+  /** @param surfaces the last one is the fallback when no prefix matches */
   constructor(surfaces: readonly Surface[], limits: Limits) {
     const mounted = surfaces.map(surface => mount(surface, limits))
     this.#fallback = mounted.at(-1) as Mounted
@@ -76,7 +73,7 @@ function mount(surface: Surface, limits: Limits): Mounted {
   const shortcuts = new Shortcuts()
   for (const endpoint of endpoints)
     for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
-  // Most nodes never need these two, so a start does not wait for them.
+  // Built lazily to speed up startup, as most nodes never need them.
   let router: Handle | null = null
   let patterns: Mounted['patterns'] | null = null
   return {
@@ -110,7 +107,7 @@ function routerOf(endpoints: readonly Endpoint[]): Handle {
   return router as unknown as Handle
 }
 
-/** Of a route that changes something. */
+/** The GET representation of the resource that a PUT or PATCH route updates. */
 function shownOf({ routes }: Surface, route: Route): Shown | null {
   if (route.method !== 'PUT' && route.method !== 'PATCH') return null
   if (route.shown !== undefined) return route.shown

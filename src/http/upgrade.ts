@@ -1,5 +1,5 @@
-// Requests to upgrade the connection: WebSocket goes through the same pipeline as every request; anything else
-// (Java's and curl's offers of HTTP/2) is served as the plain HTTP/1.1 request that it also is.
+// Upgrade requests. WebSocket goes through the normal pipeline; any other upgrade (such as HTTP/2 from Java or curl) is
+// ignored and served as plain HTTP/1.1.
 import { type Server, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { Server as TlsServer } from 'node:tls'

@@ -1,5 +1,5 @@
-// Where requests wait while the node starts: it listens already, and cannot answer yet. Each waits for as long as its client
-// allows; probes are answered at once.
+// Holds requests while the node is listening but still starting. Each waits up to its own timeout; probes are answered
+// immediately.
 import type { ServerResponse } from 'node:http'
 import { corsOf } from './access/cors.js'
 import { ApiError } from './answer/api-error.js'
@@ -14,7 +14,7 @@ import { requestIdOf, timeoutMsOf } from './request/request-headers.js'
 import type { EarlyAnswer, Starting } from './route.js'
 import type { Surfaces } from './surfaces.js'
 
-/** Clients may pipeline requests. */
+/** The connection limit is not enough, as clients may pipeline requests. */
 const HELD_MAX = 20_000
 const JSON_TYPE = 'application/json; charset=utf-8'
 
@@ -75,13 +75,13 @@ export class WaitingRoom {
     return { why: waitsFor(), mode: node.mode, version, uptimeMs, timeMs: clock.wallMs() }
   }
 
-  /** The node answers now: whoever waits is served, in the order in which they came. */
+  /** Called once the node has started: serves the held requests in arrival order. */
   release(handler: Handler): void {
     for (const { request, response, prepare } of this.#takeAll())
       handler(request, response, prepare)
   }
 
-  /** The node will never answer. */
+  /** Called on shutdown: rejects all held requests. */
   close(): void {
     for (const { request, response } of this.#takeAll())
       this.#refuse(request, response, 'it is stopping')

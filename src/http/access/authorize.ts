@@ -1,5 +1,5 @@
-// Decides whether a request is allowed. Before a token is refused by this node's state, the newest state is read.
-// `Call.awaitRead` and the ledger check again.
+// Decides whether a request is allowed. Before rejecting a token on possibly stale state, it catches up with the
+// leader. `Call.awaitRead` and the ledger check again.
 import { type AuthenticationFailure, authenticate, permits } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
 import type { Permission as LedgerPermission } from '../../ledger/index.js'
@@ -14,12 +14,12 @@ import { isLoopback } from './loopback.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
 import { tokenError, unauthorized } from './token-errors.js'
 
-/** Wait for the leader when a `direct` route checks who asks. */
+/** How long a `direct` route waits for the leader when verifying the caller. */
 const DIRECT_PROOF_MS = 500
 const BEARER = /^bearer(?: +(.*))?$/i
 const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
-/** @returns null when nothing is to be awaited @throws, or rejects with, ApiError 401, 403; Refused; GatewayError */
+/** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; GatewayError */
 export function authorize(call: Call, route: Route): Promise<void> | null {
   const bearer = bearerOf(call)
   if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseForeignPage(call)
@@ -52,7 +52,7 @@ async function continueSession(
   await renewSession(call)
 }
 
-/** Who is signed in with this browser. @returns null when nobody is */
+/** @returns the user of the browser session, or null if not signed in */
 export async function sessionCaller(call: Call): Promise<Caller | null> {
   const token = sessionTokenOf(call)
   if (token === null) return null
@@ -64,7 +64,7 @@ export async function sessionCaller(call: Call): Promise<Caller | null> {
   }
 }
 
-/** Other schemes may be for a proxy. */
+/** Ignores other Authorization schemes, which may be meant for a proxy. */
 function bearerOf({ request, surface }: Call): string | null {
   const header = request.headers.authorization
   const schemes = surface.takesTokenScheme ? BEARER_OR_TOKEN : BEARER
@@ -72,7 +72,9 @@ function bearerOf({ request, surface }: Call): string | null {
   return found === null ? null : (found[1] ?? '').trim()
 }
 
-/** Routes that every role may use need no token with auth.core open. */
+/**
+ * With `auth.core: open`, only surfaces that always require sign-in, and guarded routes called remotely, need a token.
+ */
 function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || call.app.options.auth === 'required') return true
   return route.guarded === true && !isLoopback(clientAddressOf(call) ?? '')
@@ -116,8 +118,8 @@ function mayBeNews(failure: AuthenticationFailure): boolean {
 }
 
 /**
- * No command or read checks these routes later, so the newest state is read now. Without a leader, status questions are
- * still answered.
+ * No later command or read verifies the caller on these routes, so catch up with the leader now. GET requests, such as
+ * status, still work without a leader.
  */
 async function proveDirect(call: Call, route: Route): Promise<void> {
   if (route.method !== 'GET') return call.awaitNewest()

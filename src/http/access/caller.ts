@@ -1,4 +1,4 @@
-// The user behind a request: determined when it arrives, and checked again against the state that answers it.
+// The user behind a request: identified on arrival, and checked again against the state that serves the request.
 import type { Authenticated, IdentityView, KeyRing } from '../../auth/index.js'
 import {
   type Origin,
@@ -13,14 +13,14 @@ import { Refused } from '../answer/fail.js'
 import type { Call } from '../call.js'
 import { clientAddressOf } from './client-address.js'
 
-/** Whoever holds a good token. */
+/** The holder of a valid token. */
 export type Caller = Authenticated
 
 const USER_AGENT_CHARS_MAX = 256
-/** What history calls requests without sign-in. */
+/** The actor recorded in history for unauthenticated requests. */
 const ANONYMOUS = 'system'
 
-/** @param actor instead of the caller's name */
+/** @param actor overrides the caller's name */
 export function originOf(call: Call, actor = call.caller?.user.username ?? ANONYMOUS): Origin {
   return {
     actor,
@@ -34,7 +34,7 @@ export function principalOf({ caller, permission }: Call): Principal | null {
   return caller === null ? null : { ...caller.principal, permission }
 }
 
-/** By id, as names may be reused. No name begins with this sign. */
+/** Scoped by user id, as names may be reused. No user name starts with `#`. */
 export function idempotencyScope({ caller }: Call): string {
   return caller === null ? ANONYMOUS : `#${caller.user.id}`
 }
@@ -45,7 +45,7 @@ export function requireStanding(call: Call): void {
   if (refusal !== null) throw new Refused(refusal)
 }
 
-/** Whether a stream may continue: its user and his token are still valid. */
+/** Whether a stream may continue: its user and token are still valid. */
 export function mayGoOn(call: Call): boolean {
   const expiresMs = call.caller?.expiresMs ?? null
   if (expiresMs !== null && expiresMs <= call.app.nowMs()) return false
@@ -68,7 +68,7 @@ function holders(permission: Permission): number {
   return Object.values(rolePermissions).filter(permissions => permissions.has(permission)).length
 }
 
-/** For `authenticate`, always of the current state. */
+/** A view for `authenticate` that always reads the current state. */
 export function identityView(store: StoreView, keys: KeyRing): IdentityView {
   const identities = () => store.reads.identities()
   return {

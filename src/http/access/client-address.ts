@@ -1,7 +1,7 @@
-// The client's address: that of the connection, or the one that a trusted proxy names.
+// The client's address: the socket's peer, or the address forwarded by a trusted proxy.
 import type { Call } from '../call.js'
 
-/** IPv4 in its own notation; null when the connection is gone. */
+/** IPv4-mapped addresses are returned as plain IPv4; null if the connection is closed. */
 export function clientAddressOf({ app, request }: Call): string | null {
   const peer = unmapped(request.socket.remoteAddress ?? null)
   const forwarded = app.proxies === null ? undefined : request.headers['x-forwarded-for']

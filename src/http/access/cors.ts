@@ -1,5 +1,5 @@
-// Which pages of other sites may use this server from their visitors' browsers (the Fetch standard's CORS protocol).
-// Cookies are never in play: a page shows a token like any other program.
+// CORS: which other origins may call this server from a browser. Cookies are never allowed; a cross-origin page sends a
+// token like any other client.
 import type { Call } from '../call.js'
 
 const ANY = '*'
@@ -16,7 +16,7 @@ const EXPOSED = [
   ...['X-RateLimit-Reset', 'X-Request-Id'],
 ].join(', ')
 
-/** null: pages of other sites are refused. */
+/** @returns null if no cross-origin requests are allowed */
 export function corsOf(origins: readonly string[]): Cors | null {
   return origins.length === 0 ? null : new Cors(origins)
 }
@@ -24,7 +24,7 @@ export function corsOf(origins: readonly string[]): Cors | null {
 export class Cors {
   readonly #origins: ReadonlySet<string>
 
-  /** @param origins as browsers write them; `*` = every one */
+  /** @param origins as sent in the Origin header; `*` = any */
   constructor(origins: readonly string[]) {
     this.#origins = new Set(origins)
   }
@@ -34,20 +34,20 @@ export class Cors {
     return this.#origins.has(ANY) || this.#origins.has(origin)
   }
 
-  /** For every request, so that an allowed page can also read errors. */
+  /** Adds the CORS headers. Called for every request, so that an allowed origin can also read errors. */
   mark(call: Call): void {
     const headers = this.headersFor(call.request.headers.origin)
     if (headers.length > 0) call.addHeaders(...headers)
   }
 
-  /** Name, value, name, value …; empty for who may not read the answer. */
+  /** A flat name/value list; empty if the origin is not allowed. */
   headersFor(origin: string | undefined): readonly string[] {
     if (origin === undefined || !this.allows(origin)) return []
     const shown = this.#origins.has(ANY) ? ANY : origin
     return ['Access-Control-Allow-Origin', shown, 'Access-Control-Expose-Headers', EXPOSED]
   }
 
-  /** More headers of the answer to OPTIONS. @param methods of the path */
+  /** Extra headers for a preflight response. @param methods the methods the path supports */
   preflight({ request: { headers } }: Call, methods: readonly string[]): readonly string[] {
     if (headers['access-control-request-method'] === undefined || !this.allows(headers.origin))
       return []

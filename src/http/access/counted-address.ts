@@ -1,13 +1,13 @@
-// The address under which a client's requests are counted.
+// The address key used to rate-limit a client.
 import { parseAddress } from '../../ledger/index.js'
 
-/** One household or office has a /64 of IPv6 and could count as 2^64 addresses. */
+/** IPv6 clients are grouped by /64, or one home or office could pose as 2^64 clients. */
 const IPV6_SHARED_BITS = 64n
-/** ::ffff:0:0/96 (RFC 4291, 2.5.5.2): all of IPv4 would count as one /64. */
+/** ::ffff:0:0/96 (RFC 4291, 2.5.5.2) is treated as IPv4, or all of IPv4 would fall into one /64. */
 const MAPPED_PREFIX = 0xffffn
 const IPV4_BITS = 32n
 
-/** @param text as the socket names it @returns one text for all that count together; empty when it is unknown */
+/** @param text as reported by the socket @returns a key shared by addresses counted together; empty if unknown */
 export function countedAddress(text: string | null): string {
   const address = text === null ? null : parseAddress(text.split('%', 1)[0] ?? '')
   if (address === null) return ''

@@ -1,11 +1,11 @@
-// Keeps pages of other sites from using their visitor's browser against this server.
+// Protection against cross-site request forgery.
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 
 /**
- * Without a token, being able to connect may be enough: so a page of another site must not write or watch, unless
- * http.cors_origins names it. Programs send neither header, and no browser adds a bearer token by itself. @throws
- * ApiError 403
+ * Without a token, network access alone may grant rights, so cross-origin pages must not write or watch unless listed
+ * in http.cors_origins. Non-browser clients send neither header, and browsers never add a bearer token on their own.
+ * @throws ApiError 403
  */
 export function refuseForeignPage(call: Call): void {
   const site = call.request.headers['sec-fetch-site']

@@ -4,8 +4,9 @@ import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 
 /**
- * A foreign page can point its own name at this machine, and its visitor's browser then treats this server as that
- * page's own (DNS rebinding). That does not work with an address, or a name without a dot. @throws ApiError 403
+ * Prevents DNS rebinding, where an attacker points their own domain at this machine so that browsers treat it as
+ * same-origin. IP addresses and dotless names cannot be abused that way.
+ * @throws ApiError 403
  */
 export function requireKnownHost({ request, app }: Call): void {
   const { host } = request.headers
@@ -22,7 +23,7 @@ export function requireKnownHost({ request, app }: Call): void {
   )
 }
 
-/** Small letters, without the port, the brackets of IPv6 and the dot of the root. */
+/** Lowercases the host and strips the port, IPv6 brackets and trailing dot. */
 function nameIn(host: string): string {
   const name = host.startsWith('[') ? host.slice(1, host.indexOf(']')) : host.split(':', 1)[0]
   return (name ?? '').toLowerCase().replace(/\.$/, '')

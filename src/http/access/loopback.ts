@@ -1,4 +1,4 @@
-// Which listen addresses only this machine can reach.
+// Detects loopback addresses.
 import { BlockList, isIP } from 'node:net'
 
 const loopback = new BlockList()

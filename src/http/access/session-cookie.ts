@@ -1,4 +1,4 @@
-// Who is signed in to the console: an access token in a cookie that no script can read, renewed while it is in use.
+// Console sessions: an access token in an HttpOnly cookie, renewed while in use.
 import type { IssuedToken } from '../../auth/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -13,7 +13,7 @@ export function sessionTokenOf(call: Call): string | null {
   return found === undefined ? null : found.slice(start.length)
 }
 
-/** @param token null: the browser forgets it */
+/** @param token null clears the cookie */
 export function sessionHeaders(call: Call, token: IssuedToken | null): string[] {
   const { publicPath, options } = call.app
   const isEncrypted = options.tls !== null || options.publicUrl?.startsWith('https:') === true
@@ -28,7 +28,7 @@ export function sessionHeaders(call: Call, token: IssuedToken | null): string[] 
   return ['Set-Cookie', cookie.join('; ')]
 }
 
-/** Header of requests that the console sends by itself: they do not keep a session alive. */
+/** Marks the console's background requests, which do not keep a session alive. */
 const BACKGROUND = 'ipam-background'
 
 /** Renews the token in the second half of its life. */

@@ -1,5 +1,5 @@
-// Checks name and password: a limited number at a time, with the same work for unknown names, and failures counted
-// over all nodes.
+// Password sign-in. Concurrent checks are limited, unknown names take the same work as known ones, and failures are
+// counted cluster-wide.
 import { createHash } from 'node:crypto'
 import { type IssuedToken, issueAccessToken, newestKey } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
@@ -46,8 +46,9 @@ type Attempt = {
 }
 
 /**
- * Checks the limits before hashing and again afterwards, so that many guesses at once gain nothing. @returns whether
- * an active user has this password; failures are counted @throws ApiError 429; TooBusyError
+ * Checks the limits both before and after hashing, so that parallel guessing gains nothing. Failures are counted.
+ * @returns whether an active user has this password
+ * @throws ApiError 429; TooBusyError
  */
 export async function checkPassword(call: Call, attempt: Attempt): Promise<boolean> {
   const { user, password } = attempt
@@ -60,7 +61,7 @@ export async function checkPassword(call: Call, attempt: Attempt): Promise<boole
   return false
 }
 
-/** The answer tells neither whether the user exists nor which limit was reached. @throws ApiError 429 */
+/** The response reveals neither whether the user exists nor which limit was hit. @throws ApiError 429 */
 function refuseTooMany(call: Call, { username, user }: Attempt): void {
   const { app } = call
   const { failuresMax, windowMs, lockAfter, lockMs } = app.options.login
@@ -78,7 +79,7 @@ function refuseTooMany(call: Call, { username, user }: Attempt): void {
     throw tooManyAttempts(call)
 }
 
-/** Unknown names are locked too: a lock must not tell that a user exists. @returns failures in the window */
+/** Unknown names are locked too, so a lockout does not reveal that a user exists. @returns failures in the window */
 async function countFailure(call: Call, { username, user }: Attempt): Promise<number> {
   const { windowMs, lockAfter, lockMs } = call.app.options.login
   const command = { type: 'login.fail', lockAfter, lockMs } as const
@@ -97,9 +98,9 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
 }
 
 /**
- * Also renews a hash with old parameters.
- * @returns the user as he is now.
- * @throws ApiError 401 when password or user changed meanwhile
+ * Also rehashes the password if its hash uses outdated parameters.
+ * @returns the updated user
+ * @throws ApiError 401 if the password or user changed in the meantime
  */
 async function recordLogin(call: Call, user: User, password: string): Promise<User> {
   const { id: userId, username, passwordHash, epoch } = user
@@ -116,7 +117,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
   throw invalidCredentials()
 }
 
-/** Waits for the first signing key and user, which the leader makes when the cluster begins. */
+/** Waits for the first signing key and user, which the leader creates at cluster bootstrap. */
 async function untilPossible(call: Call): Promise<void> {
   const { app } = call
   if (usableKey(app) !== null) return
@@ -129,7 +130,7 @@ async function untilPossible(call: Call): Promise<void> {
   try {
     await withSignal(call, signal => orAborted(possible, signal))
   } catch (error) {
-    // Timeout: the next step says what is missing.
+    // On timeout, `signingKey` reports what is missing.
     if (!(error instanceof GatewayError)) throw error
   } finally {
     unsubscribe()
@@ -182,7 +183,7 @@ function hashed(text: string): string {
   return createHash('sha256').update(text).digest('base64url')
 }
 
-/** Of ASCII letters only, as the ledger compares names. */
+/** Folds only ASCII letters, matching how the ledger compares names. */
 function lowerCase(username: string): string {
   return username.replace(/[A-Z]/g, letter => letter.toLowerCase())
 }

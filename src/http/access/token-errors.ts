@@ -29,7 +29,7 @@ export const tokenErrors: {
   },
 }
 
-/** The reason why in detail is for the log. */
+/** The detailed reason is only logged, not sent to the client. */
 export function tokenError({ code }: AuthenticationFailure): ApiError {
   return new ApiError(code === 'address-not-allowed' ? 403 : 401, code, tokenErrors[code].english)
 }
@@ -44,10 +44,10 @@ export function unauthorized(permission: Permission): ApiError {
 }
 
 const REALM = 'Bearer realm="ipam"'
-/** No token was sent. */
+/** Failures in which no token was sent, so the challenge has no error code. */
 const bare: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])
 
-/** WWW-Authenticate of a 401 (RFC 9110, 15.5.2), and of a 403 the permission needed. */
+/** The WWW-Authenticate header for a 401 (RFC 9110, 15.5.2); for a 403, it names the required permission. */
 export function challengeOf({ status, reason, fields }: ApiError): readonly string[] {
   if (status === 401)
     return ['WWW-Authenticate', bare.has(reason) ? REALM : `${REALM}, error="invalid_token"`]

@@ -1,5 +1,5 @@
-// Finds the client in X-Forwarded-For: read from its end, the first address that is no trusted proxy. What stands
-// before it was written by the client.
+// Finds the client in X-Forwarded-For: the rightmost address that is not a trusted proxy. Anything to its left is
+// client-controlled.
 import { BlockList, isIP } from 'node:net'
 
 const HOPS_MAX = 32
@@ -7,7 +7,7 @@ const HOPS_MAX = 32
 export class TrustedProxies {
   readonly #ranges = new BlockList()
 
-  /** @param ranges addresses and CIDRs, checked by the configuration */
+  /** @param ranges addresses and CIDRs, already validated with the configuration */
   constructor(ranges: readonly string[]) {
     for (const range of ranges) {
       const [address = '', length] = range.split('/')
@@ -17,7 +17,7 @@ export class TrustedProxies {
     }
   }
 
-  /** @param peer the other end of the connection. @param forwarded the header as it came */
+  /** @param peer the socket's remote address @param forwarded the raw X-Forwarded-For header */
   clientBehind(peer: string, forwarded: string): string {
     let client = peer
     for (const hop of forwarded.split(',').slice(-HOPS_MAX).reverse()) {
@@ -29,7 +29,7 @@ export class TrustedProxies {
     return client
   }
 
-  /** An address of one link (`fe80::1%eth0`) counts without its zone. */
+  /** Ignores the zone of a link-local address (`fe80::1%eth0`). */
   trusts(client: string): boolean {
     const [address = ''] = client.split('%', 1)
     return this.#ranges.check(address, familyOf(address))
@@ -40,7 +40,7 @@ function familyOf(address: string): 'ipv4' | 'ipv6' {
   return address.includes(':') ? 'ipv6' : 'ipv4'
 }
 
-/** `192.0.2.1:4711` and `[2001:db8::1]:4711` are written by some proxies. */
+/** Some proxies write `192.0.2.1:4711` or `[2001:db8::1]:4711`. */
 function withoutPort(text: string): string {
   const bracketed = /^\[([^\]]+)\](?::\d+)?$/.exec(text)
   if (bracketed !== null) return bracketed[1] ?? ''

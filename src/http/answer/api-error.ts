@@ -47,14 +47,14 @@ export function invalid(field: string, value: unknown, why: string): ApiError {
   return new ApiError(400, 'invalid', message, { field, value: shown(value) }, [], why)
 }
 
-/** The same without the value. */
+/** Like `invalid`, but does not echo the value. */
 export function invalidSecret(field: string, why: string): ApiError {
   return new ApiError(400, 'invalid', `Invalid value for ${field}: ${why}.`, { field }, [], why)
 }
 
 const QUOTED_CHARS_MAX = 100
 
-/** The value for programs: a text as it is, anything else as JSON. */
+/** The error's `value` field: short strings unchanged, anything else as truncated JSON. */
 function shown(value: unknown): string {
   return typeof value === 'string' && value.length <= QUOTED_CHARS_MAX ? value : quoted(value)
 }

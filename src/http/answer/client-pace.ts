@@ -1,10 +1,10 @@
 // Writes a long answer at the client's pace. Only a client that reads nothing at all is disconnected.
 import type { Call } from '../call.js'
 
-/** A slow client would seem stalled on larger pieces. */
+/** With larger chunks, a slow client would appear stalled. */
 const CHUNK_BYTES = 64 << 10
 
-/** Resolves once the client has room for more, or is gone: `response.destroyed` tells. */
+/** Resolves once the client can accept more, or has disconnected (check `response.destroyed`). */
 export async function writeAtPace(call: Call, piece: string | Uint8Array): Promise<void> {
   const { response } = call
   const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece

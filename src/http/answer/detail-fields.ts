@@ -1,4 +1,4 @@
-// Details of VRFs, numbers and their pools in answers: only where there is something to say.
+// Optional response fields of VRFs, numbers and number pools; omitted when empty.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { Details } from '../../ledger/index.js'
 

@@ -1,4 +1,4 @@
-// The one way from a throw to an answer: a refusal, a missing outcome, a client's mistake, or a bug.
+// Turns every thrown error into a response: ledger refusals, gateway failures, client errors and bugs.
 import { TooBusyError } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
 import type { Refusal } from '../../ledger/index.js'
@@ -17,7 +17,7 @@ export class Refused extends Error {
   override readonly name = 'Refused'
   constructor(
     readonly refusal: Refusal,
-    /** More headers: name, value … */
+    /** Extra headers, as a flat name/value list. */
     readonly headers: readonly string[] = [],
   ) {
     super(refusal.code)
@@ -43,7 +43,7 @@ function answerError(call: Call, error: unknown): void {
   if (apiError.status === 500)
     call.app.log.error({ error, requestId: call.requestId, url: loggedUrl(call) }, 'request failed')
   if (call.response.headersSent) {
-    // Cut, so that half an answer does not look complete.
+    // Drop the connection, so that a partial response does not look complete.
     call.response.destroy()
     return
   }
@@ -75,7 +75,7 @@ function isInvalid({ reason }: ApiError): boolean {
   return reason === 'invalid' || reason === 'body-missing'
 }
 
-/** While the search index is built. */
+/** Retry-After while the search index is being built. */
 const FINDER_RETRY_SECONDS = 2
 
 function toApiError(call: Call, error: unknown): ApiError {

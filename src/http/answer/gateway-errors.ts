@@ -1,4 +1,4 @@
-// What is answered when the cluster could not decide. All of it is worth another try; Retry-After says when.
+// Responses for when the cluster could not decide a request. All are retryable and carry Retry-After.
 import type { GatewayError } from '../../gateway/index.js'
 
 export const gatewayErrors: {

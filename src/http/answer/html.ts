@@ -1,4 +1,4 @@
-// Text in HTML pages.
+// HTML escaping.
 
 /** For element content and quoted attributes. */
 export function escaped(text: string): string {

@@ -1,8 +1,8 @@
-// Writing JSON by schema.
+// Schema-based JSON serialization.
 import type { TSchema } from '@sinclair/typebox'
 import fastJson from 'fast-json-stringify'
 
-/** Compiled on first use: all of them would take a third of the start. */
+/** Compiled on first use: compiling every schema up front would take a third of startup time. */
 export function jsonWriter(schema: TSchema): (value: unknown) => string {
   let write: ((value: unknown) => string) | null = null
   return value => {

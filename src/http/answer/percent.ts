@@ -5,7 +5,7 @@ export function percentTenths(part: bigint, whole: bigint): number {
   return rounded(part, whole, 1000n) / 10
 }
 
-/** The same with two decimals. */
+/** Like `percentTenths`, with two decimals. */
 export function percentHundredths(part: bigint, whole: bigint): number {
   return rounded(part, whole, 10_000n) / 100
 }

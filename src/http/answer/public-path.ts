@@ -1,11 +1,11 @@
-// Links to this server when a proxy serves it under a path, as in https://tools.example.com/net/ipam: they begin with that path.
+// Prefixes links when a proxy serves this server under a path, as in https://tools.example.com/net/ipam.
 
-/** @returns the path of `http.public_url` without a slash at its end, as `/net/ipam`; empty when there is none */
+/** @returns the path of `http.public_url` without a trailing slash, e.g. `/net/ipam`; empty if there is none */
 export function publicPathOf(publicUrl: string | null): string {
   return publicUrl === null ? '' : new URL(publicUrl).pathname.replace(/\/+$/, '')
 }
 
-/** Puts the path before what `Location` and `Link` name. @param headers name, value, name, value … */
+/** Prefixes the URLs in `Location` and `Link`. @param headers a flat name/value list */
 export function linkedHeaders(headers: readonly string[], publicPath: string): readonly string[] {
   if (publicPath === '') return headers
   return headers.map((text, index) => {
@@ -16,7 +16,7 @@ export function linkedHeaders(headers: readonly string[], publicPath: string): r
   })
 }
 
-/** The same for links and assets of an HTML page. */
+/** Prefixes the links and asset URLs in an HTML page. */
 export function linkedPage(html: string, publicPath: string): string {
   return publicPath === '' ? html : html.replaceAll(/ (href|src)="\//g, ` $1="${publicPath}/`)
 }

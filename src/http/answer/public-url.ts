@@ -1,12 +1,12 @@
-// Where people reach this server from outside, for links that leave it.
+// This server's external URL, for links that are used elsewhere.
 
 import { comesThroughProxy } from '../access/client-address.js'
 import type { Call } from '../call.js'
 
-/** Checked, as the client controls it and links are made of it. */
+/** The host is validated because the client controls it and it ends up in links. */
 const HOST = /^(?:[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,253})|\[[0-9A-Fa-f:.]{2,45}\])(?::\d{1,5})?$/
 
-/** `http.public_url`, else the address that the client used. Without a slash at its end. */
+/** `http.public_url`, or else the address the client used. No trailing slash. */
 export function publicUrlOf(call: Call): string {
   const { publicUrl } = call.app.options
   if (publicUrl !== null) return publicUrl.replace(/\/+$/, '')
@@ -16,7 +16,7 @@ export function publicUrlOf(call: Call): string {
   return `http${scheme}://${named !== undefined && HOST.test(named) ? named : localHost(call)}`
 }
 
-/** What the nearest proxy has added. */
+/** The value appended by the nearest proxy. */
 function lastOf(list: string | undefined): string {
   return list?.split(',').at(-1)?.trim() ?? ''
 }

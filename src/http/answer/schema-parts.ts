@@ -1,4 +1,4 @@
-// Pieces of schemas that every surface writes alike: texts, times, revisions, names.
+// Schema fragments shared by all surfaces: strings, times, revisions, names.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NameCodes } from '../../ledger/index.js'
 import { SAYS } from '../request/validation.js'
@@ -11,7 +11,7 @@ const HOSTNAME_CHARS_MAX = 255
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
 const DESCRIPTION_CHARS_MAX = 4096
 const HOLDER_CHARS_MAX = 255
-/** What a four-octet number can be; the formats narrow it. */
+/** The largest 32-bit number; individual formats allow less. */
 const NUMBER_MAX = 4_294_967_295
 const HOURS_MAX = 24 * 366 * 100
 /** Code points in the name of a pool or VRF. */
@@ -63,7 +63,7 @@ export const revision = Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTE
 export const idText = (example: string) =>
   Type.String({ minLength: 1, maxLength: 64, examples: [example] })
 
-/** Any script and sign; a name of dots alone would be lost in paths, where programs resolve it. */
+/** Any non-control characters. `.` and `..` are excluded because clients normalize them away in URL paths. */
 export const poolName = Type.String({
   ...line(1, NAME_CHARS_MAX),
   pattern: '^(?!\\.{1,2}$)[^\\p{Cc}\\p{Cs}]*$',
@@ -71,7 +71,7 @@ export const poolName = Type.String({
   examples: ['datacenter-mgmt'],
 })
 
-/** Whom something is handed out for. */
+/** Who an allocation is for. */
 export const holder = Type.String({
   ...line(0, HOLDER_CHARS_MAX),
   nullable: true,
@@ -92,14 +92,14 @@ export const adminValue = Type.String({
 })
 export const rangeNumber = Type.Integer({ minimum: 0, maximum: NUMBER_MAX })
 
-/** As its pool writes it. */
+/** A number in its pool's notation. */
 export const numberText = Type.String({
   minLength: 1,
   maxLength: 200,
   examples: ['65000:1000'],
 })
 
-/** What errors carry for programs, on every surface. */
+/** Machine-readable error fields common to all surfaces. */
 export const errorFields = {
   reason: Type.Optional(Type.String({ description: 'The kind of error, for programs.' })),
   field: Type.Optional(Type.String({ description: 'Which field or parameter was wrong.' })),
@@ -115,7 +115,7 @@ export const errorFields = {
 
 export const listOf = <Item extends TSchema>(item: Item) => Type.Array(item)
 
-/** A name of one of the ledger's lists (src/ledger/records/names.ts). */
+/** An enum schema for one of the ledger's name lists (src/ledger/records/names.ts). */
 export const nameIn = <Name extends string>(
   list: NameCodes<Name>,
   notes: { readonly description?: string } = {},

@@ -1,9 +1,9 @@
-// helmet's headers, worked out once: they are the same for every answer of a kind.
+// helmet's security headers, computed once for API responses and once for pages.
 import helmet from 'helmet'
 
 type HelmetOptions = NonNullable<Parameters<typeof helmet>[0]>
 
-/** HSTS is left to whoever ends TLS; the others are for old browsers. */
+/** HSTS is left to the TLS terminator; the others only matter to old browsers. */
 const notOurs: HelmetOptions = {
   strictTransportSecurity: false,
   originAgentCluster: false,
@@ -14,7 +14,7 @@ const notOurs: HelmetOptions = {
   xXssProtection: false,
 }
 
-/** For JSON: nothing in it is to be run, framed or embedded. */
+/** For JSON responses, which must not be executed, framed or embedded. */
 export function apiHeaders(): string[] {
   return listed({
     ...notOurs,
@@ -26,7 +26,7 @@ export function apiHeaders(): string[] {
   })
 }
 
-/** For pages: own scripts and styles only (Swagger UI and the console set some inline), requests to this server. */
+/** For pages: same-origin scripts, styles and requests only, plus inline styles for Swagger UI and the console. */
 export function pageHeaders(): string[] {
   return listed({
     ...notOurs,

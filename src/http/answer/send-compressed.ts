@@ -1,4 +1,4 @@
-// Large answers that pages draw from: a tenth of the bytes, for clients that understand Brotli.
+// Brotli compression for the large responses that pages render from; cuts them to about a tenth.
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 import type { Call } from '../call.js'
@@ -6,11 +6,11 @@ import type { Answer } from '../route.js'
 import { sendText } from './send.js'
 
 const compress = promisify(brotliCompress)
-/** A megabyte of JSON takes some milliseconds, in a thread of its own. */
+/** At this quality a megabyte of JSON takes a few milliseconds, off the main thread. */
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
 const WORTH_IT = 10_000
 
-/** @returns what the handler returns: null when it has been sent */
+/** @returns the handler's result: null if the response has already been sent */
 export async function compressed(call: Call, body: string): Promise<Answer | null> {
   const headers = ['Vary', 'Accept-Encoding']
   if (body.length < WORTH_IT || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))

@@ -9,7 +9,7 @@ export function send(call: Call, answer: Answer): void {
   sendText(call, answer.status, answer.body, JSON_TYPE, answer.headers)
 }
 
-/** @param body null = none, and then no content type @param fixed another list than the API's, for pages */
+/** @param body null = no body and no Content-Type @param fixed replaces the API's fixed headers, for pages */
 export function sendText(
   call: Call,
   status: number,
@@ -30,7 +30,7 @@ export function sendText(
   countAnswer(call, status)
 }
 
-/** The headers of every answer: name, value, name, value … @param caching null: the answer says it itself */
+/** Headers common to all responses, as a flat name/value list. @param caching null if the caller sets Cache-Control */
 export function headOf(
   call: Call,
   fixed = call.app.fixedHeaders,
@@ -55,7 +55,7 @@ export function headOf(
   return head
 }
 
-/** To be called once for each answer, when it has been handed over. */
+/** Records metrics. Call once per response, after writing it. */
 export function countAnswer(call: Call, status: number): void {
   const { app, endpoint } = call
   const elapsedMs = app.clock.monotonicMs() - call.startedMs

@@ -22,7 +22,7 @@ export function wholeSeconds(isoTime: string): string {
   return isoTime.replace(/\.\d+Z$/, 'Z')
 }
 
-/** As Go prints durations of whole seconds: 15s, 2m5s, 2h30m15s. */
+/** Formats whole seconds like a Go duration: 15s, 2m5s, 2h30m15s. */
 export function goDuration(elapsedMs: number): string {
   const total = Math.floor(elapsedMs / 1000)
   const hours = Math.floor(total / 3600)

@@ -1,4 +1,4 @@
-// What a thing looks like in answers: each of its fields once, with its schema and where its value comes from.
+// A view defines a response object: each field is declared once, with its schema and a getter.
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import { jsonWriter } from './json-writer.js'
 import {
@@ -8,7 +8,7 @@ import {
 } from './schema-parts.js'
 import { timestamp, timestampOrNull } from './timestamps.js'
 
-/** @param context what else the value depends on. @returns undefined: the field is left out */
+/** @param context extra data the value depends on @returns undefined to omit the field */
 type ValueOf<Source, Context> = (source: Source, context: Context) => unknown
 
 export type ViewFields<Source, Context = undefined> = {
@@ -21,13 +21,13 @@ type Shown<Source, Context> = [Context] extends [undefined]
 
 export type View<Source, Context = undefined> = {
   readonly schema: TObject
-  /** An object, to stand inside another answer. */
+  /** Renders to an object, for nesting in another response. */
   readonly show: (...shown: Shown<Source, Context>) => { readonly [name: string]: unknown }
-  /** JSON. */
+  /** Renders to JSON text. */
   readonly text: (...shown: Shown<Source, Context>) => string
 }
 
-/** @param title of the component in the OpenAPI document; null: it is none */
+/** @param title the OpenAPI component name; null to inline the schema */
 export function view<Source, Context = undefined>(
   title: string | null,
   fields: ViewFields<Source, Context>,
@@ -44,8 +44,8 @@ export function view<Source, Context = undefined>(
 }
 
 /**
- * Compiled into an object literal, as the writer of its JSON is compiled too: a loop over the fields would take a
- * quarter longer for each thing of a list.
+ * Generates a function that returns an object literal, much as the JSON writer is generated. Looping over the fields
+ * would take 25% longer per list item.
  */
 function literalOf<Source, Context>(fields: ViewFields<Source, Context>): ValueOf<Source, Context> {
   const values = Object.values(fields).map(([, value]) => value)
@@ -60,7 +60,7 @@ function literalOf<Source, Context>(fields: ViewFields<Source, Context>): ValueO
   return compiled(...values)
 }
 
-/** A time, of milliseconds since 1970. */
+/** A timestamp field, from a getter that returns epoch milliseconds. */
 export function time<Source, Context>(of: (source: Source, context: Context) => number) {
   return [
     Type.String(timePattern),

@@ -38,7 +38,7 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
   ),
 )
 
-/** For new things, null has nothing to delete. */
+/** Drops null values, as there is nothing to delete on creation. */
 export function newCustomFields(given: CustomFieldChanges = {}): CustomFields {
   const said = Object.entries(given).filter(([, value]) => value !== null)
   return Object.fromEntries(said) as CustomFields
@@ -71,7 +71,7 @@ export const factsTaken = {
   custom_fields: Type.Optional(customFields),
 }
 
-/** Lines of text that every surface takes, shows and gives back: as clients and history call them. */
+/** Single-line text fields shared by all surfaces: API and history name → ledger name. */
 export const factNames = { device_type: 'deviceType', location: 'location' } as const
 type Line = keyof typeof factNames
 const lineNames = Object.keys(factNames) as readonly Line[]
@@ -82,7 +82,7 @@ type FactsTaken = { readonly [Name in Line]?: string | null } & {
   readonly custom_fields?: CustomFieldChanges
 }
 
-/** Only the given fields; an empty text means none. */
+/** Returns only the fields present; an empty string becomes null. */
 export function readFacts(body: FactsTaken): AllocationFacts {
   const { mac_address, assigned_to, custom_fields } = body
   const said = lineNames.filter(name => body[name] !== undefined)
@@ -99,14 +99,14 @@ export const shownLines = {
   location: stringOrNull,
 } satisfies { readonly [Name in Line]: unknown }
 
-/** @param details null: nothing is said */
+/** @param details null if none are set */
 export function linesOf(details: AllocationDetails | null): {
   readonly [Name in Line]: string | null
 } {
   return { device_type: details?.deviceType ?? null, location: details?.location ?? null }
 }
 
-/** Of a new allocation: null and absent mean the same. @returns an empty object when nothing is given */
+/** For a new allocation, where null and absent mean the same. @returns an empty object if nothing is given */
 export function readNewFacts(body: FactsTaken): AllocationFacts {
   const { customFields: given, ...facts } = readFacts(body)
   const said = Object.entries(facts).filter(([, fact]) => fact !== null)

@@ -1,4 +1,4 @@
-// When something is full if it goes on being taken as it was: arithmetic alone (docs/forecast.md).
+// Forecasts exhaustion by extrapolating past usage. Pure arithmetic; see docs/forecast.md.
 import { linearRegression } from 'simple-statistics'
 
 /** Days that a forecast looks back on, today included. */
@@ -9,21 +9,21 @@ const HIGH_POINTS = 50
 const MEDIUM_POINTS = 20
 /** A hundred years. */
 const DAYS_MAX = 36_525
-/** Rounding errors: 2.0000000000000004 a day is 2 a day. */
+/** Floating-point tolerance, so that 2.0000000000000004 a day counts as 2. */
 const SLACK = 1e-9
 
 /** What happened on one day. */
 export type Day = {
   /** Days since 1970-01-01. */
   readonly day: number
-  /** Allocations, whatever their size. */
+  /** Number of allocations, regardless of size. */
   readonly hostsAllocated: number
   readonly addressesAllocated: number
   readonly addressesReleased: number
 }
 
 export type Series = {
-  /** Days with anything, in order, none after `today`. */
+  /** Days with activity, in order, none after `today`. */
   readonly days: readonly Day[]
   /** Days since 1970-01-01. */
   readonly today: number
@@ -34,9 +34,9 @@ export type Series = {
 
 export type Confidence = 'high' | 'medium' | 'low'
 export type Forecast = {
-  /** Allocations that it is made of. */
+  /** Number of allocations the forecast is based on. */
   readonly points: number
-  /** Addresses. */
+  /** Growth in addresses per day. */
   readonly perDay: number
   /** null: usage does not grow, or it will not be full in a hundred years. */
   readonly daysLeft: number | null

@@ -1,4 +1,4 @@
-// What a client asks of a number pool, as the ledger's commands.
+// Builds ledger commands from number pool requests.
 import type { Command, NumberKind, RouteFormat } from '../../ledger/index.js'
 
 type NewNumberPool = {
@@ -36,7 +36,7 @@ export function allocateNumber<Pool>(pool: Pool, body: NewNumber) {
     pool,
     value: body.value ?? null,
     description: body.description ?? null,
-    // An empty name is no name: shell scripts send one for an unset variable.
+    // Treat an empty string as absent: shell scripts send one for an unset variable.
     owner: body.allocated_to || null,
     ...(body.name ? { name: body.name } : {}),
   } satisfies Omit<Command<'number.allocate'>, 'pool'> & { pool: Pool }

@@ -1,7 +1,7 @@
-// How the numbers of a pool are written all together.
+// Formats a number pool's range.
 import { formatNumber, type NumberPool } from '../../ledger/index.js'
 
-/** `65000:{1000-1999}`, or `{100-199}` where numbers stand alone. */
+/** `65000:{1000-1999}`, or `{100-199}` for plain numbers. */
 export function rangeText(pool: NumberPool): string {
   return formatNumber(pool, pool.rangeStart).replace(
     /\d+$/,

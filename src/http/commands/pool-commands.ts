@@ -1,4 +1,4 @@
-// What a client asks of a pool of addresses, as the ledger's commands: for the pools surface and for transactions.
+// Builds ledger commands from address pool requests, for the pools surface and for transactions.
 import { type Command, type Family, type PlacementStrategy, parseCidr } from '../../ledger/index.js'
 import { ApiError, invalid, quoted } from '../answer/api-error.js'
 import { ttlMs } from '../answer/timestamps.js'
@@ -9,7 +9,7 @@ type NewPool = {
   readonly strategy?: PlacementStrategy
 }
 
-/** @param cidr as `checkedCidr` gave it */
+/** @param cidr as returned by `checkedCidr` */
 export function createPool<Place>(body: NewPool, cidr: Place) {
   return {
     type: 'pool.create' as const,
@@ -21,8 +21,9 @@ export function createPool<Place>(body: NewPool, cidr: Place) {
 }
 
 /**
- * @param place what stands before field names in errors: 'steps[3].create_pool.'
- * @returns the CIDR as given @throws ApiError 400 when it is none, or of another family than pool_type says
+ * @param place prefix for field names in errors, e.g. 'steps[3].create_pool.'
+ * @returns the CIDR unchanged
+ * @throws ApiError 400 if it is invalid or its family does not match pool_type
  */
 export function checkedCidr(cidr: string, poolType: string | undefined, place: string): string {
   const parsed = parseCidr(cidr)
@@ -53,7 +54,7 @@ export function allocateBlock<Pool>(pool: Pool, body: NewBlock) {
     pool,
     prefixLength: body.prefix_length,
     description: body.description ?? null,
-    // An empty name is no name: shell scripts send one for an unset variable.
+    // Treat an empty string as absent: shell scripts send one for an unset variable.
     owner: body.allocated_to || null,
     ttlMs: ttlMs(body.ttl_hours ?? null),
   } satisfies Omit<Command<'block.allocate'>, 'pool'> & { pool: Pool }

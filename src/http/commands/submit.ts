@@ -1,4 +1,4 @@
-// From a command to its outcome, for every write.
+// Submits a command and waits for its outcome. Every write goes through here.
 import type { Allocation, Command, Network, Outcome, Result, Vrf } from '../../ledger/index.js'
 import { idempotencyScope, originOf, principalOf } from '../access/caller.js'
 import { Refused } from '../answer/fail.js'
@@ -12,8 +12,8 @@ export type Decided = {
 }
 
 /**
- * @param body as the client sent it, for its Idempotency-Key
- * @param part of a request that needs several commands, from 0: each has its own answer under the key
+ * @param body as sent by the client; hashed for the Idempotency-Key
+ * @param part 0-based index, for requests that need several commands; each has its own idempotency record
  * @throws Refused, GatewayError, ApiError 400
  */
 export async function submit(
@@ -45,7 +45,7 @@ function submitOnce(
   })
 }
 
-/** If-Match may list several revisions: the current one, if it is among them. */
+/** If-Match may list several revisions. After a mismatch, returns the current revision if it is one of them. */
 function otherRevision(call: Call, command: Command, outcome: Outcome): number | null {
   if (outcome.ok || outcome.refusal.code !== 'revision-mismatch') return null
   if (!('ifRevision' in command) || call.header('if-match') === undefined) return null
@@ -54,8 +54,8 @@ function otherRevision(call: Call, command: Command, outcome: Outcome): number |
 }
 
 /**
- * A command of the server itself: no permission, no idempotency key.
- * @param actor name in history; default: the caller
+ * Submits a command on the server's own behalf, with no permission check or idempotency key.
+ * @param actor the name recorded in history; default: the caller
  */
 export async function submitOwn(call: Call, command: Command, actor?: string): Promise<Decided> {
   const outcome = await call.app.gateway.submit(command, {

@@ -95,7 +95,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
     event: 'vrf_deleted',
     details: image => `Deleted VRF ${image.name}`,
   },
-  // In the history of an address: it is, or was, the gateway of the network.
+  // `ofAddress` applies when the address is, or was, the network's gateway.
   'network.created': {
     office: 'CREATE',
     ofAddress: 'gateway',
@@ -302,7 +302,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
   'history.pruned': { office: 'PRUNE' },
 }
 
-/** In the office surface's audit log. A reservation is something that happens to an address. */
+/** Entity names in the office surface's audit log, which files reservations under their address. */
 export const officeEntities: { readonly [Kind in EntityKind]: string } = {
   cluster: 'cluster',
   vrf: 'vrf',

@@ -21,8 +21,9 @@ export class Gate {
   ) {}
 
   /**
-   * Failed sign-ins count as well, by address. @param signIn finds out who asks @throws what it throws; ApiError 429;
-   * ClientGone
+   * Authenticates, then applies the limits. Failed authentication counts too, by address.
+   * @param signIn identifies the caller
+   * @throws whatever `signIn` throws; ApiError 429; ClientGone
    */
   async pass(call: Call, signIn: () => Promise<void> | null): Promise<void> {
     try {

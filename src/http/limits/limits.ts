@@ -20,7 +20,7 @@ export class Limits {
     this.#room = new WaitingRoom(options.waitersMax)
   }
 
-  /** @returns null where nothing limits the route. @throws Error when it names a limit that its surface has not */
+  /** @returns null if the route has no limits @throws Error if it names a limit that its surface does not define */
   gateOf(surface: Surface, route: Route): Gate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || route.unlimited === true || !enabled) return null

@@ -7,7 +7,7 @@ const TIMER_SLACK_MS = 2
 
 type Line = { readonly opensMs: number; readonly waiting: ((turn: Promise<Standing>) => void)[] }
 
-/** Places for all who wait, under whatever rule. */
+/** Caps the number of queued requests across all rules. */
 export class WaitingRoom {
   #taken = 0
 
@@ -27,7 +27,7 @@ export class WaitingRoom {
 }
 
 export class Lines {
-  /** One line for each key with waiting requests. */
+  /** One queue per key that has waiting requests. */
   readonly #lines = new Map<string, Line>()
 
   constructor(
@@ -36,7 +36,7 @@ export class Lines {
     readonly clock: Pick<HttpClock, 'monotonicMs' | 'after'>,
   ) {}
 
-  /** @returns allowed at once or when its turn comes; refused when that would take longer than `patienceMs` */
+  /** @returns allowed, immediately or after queueing; refused if the wait would exceed `patienceMs` */
   async take(key: string, patienceMs: number): Promise<Standing> {
     const line = this.#lines.get(key)
     if (line !== undefined) return this.#join(line, patienceMs)
@@ -64,7 +64,7 @@ export class Lines {
     return new Promise(resolve => line.waiting.push(resolve))
   }
 
-  /** Everybody in the line fits into the new window. */
+  /** Releases the whole queue, which never exceeds one window's allowance. */
   #open(key: string, line: Line): void {
     this.#lines.delete(key)
     for (const resolve of line.waiting) {

@@ -1,4 +1,4 @@
-// A limit as data: a surface has a table of them.
+// Declarative rate limit rules; each surface has a table of them.
 
 import { clientAddressOf } from '../access/client-address.js'
 import { countedAddress } from '../access/counted-address.js'
@@ -14,8 +14,8 @@ export type LimitRule = Allowance & {
   /** Requests with the same key count together. */
   readonly key: (call: Call) => string
   /**
-   * `all`: every route but `unlimited` ones, and unknown paths. `named`: routes with this `limit`. Or those for which
-   * the function says yes.
+   * Where the rule applies. `all`: unknown paths and every route that is not `unlimited`. `named`: routes whose `limit`
+   * names this rule. Or a predicate.
    */
   readonly routes: 'all' | 'named' | ((route: Route) => boolean)
   /** 429 at once instead of waiting. */
@@ -26,7 +26,7 @@ export type LimitRule = Allowance & {
 
 export type RefusalWords = { readonly message: string; readonly fields: ErrorFields }
 
-/** The user, or the address without a valid token. */
+/** Keys by user, or by address if there is no valid token. */
 export function callerKey(call: Call): string {
   return call.caller === null
     ? `address ${countedAddress(clientAddressOf(call))}`

@@ -1,4 +1,4 @@
-// Counts requests by key in windows of time; above a number of keys the oldest are forgotten.
+// Fixed-window request counters per key. Beyond `keysMax`, the least recently used keys are evicted.
 import type { RateLimiterRes } from 'rate-limiter-flexible'
 import RateLimiterMemory from 'rate-limiter-flexible/lib/RateLimiterMemory.js'
 import type { HttpClock } from '../ports.js'
@@ -6,10 +6,10 @@ import type { Allowance } from './rule.js'
 
 export type Standing = {
   readonly allowed: boolean
-  /** Of the window. */
+  /** Requests allowed per window. */
   readonly points: number
   readonly remaining: number
-  /** Until the window is over. */
+  /** Time until the window resets. */
   readonly resetMs: number
 }
 
@@ -20,7 +20,7 @@ export class Windows {
 
   constructor(
     readonly allowance: Allowance,
-    /** A forgotten key starts again at 0. */
+    /** An evicted key starts again at 0. */
     readonly keysMax: number,
     readonly clock: Pick<HttpClock, 'monotonicMs'>,
   ) {

@@ -10,7 +10,7 @@ export const changesOfAddress = {
   beforeMs: null,
 } as const
 
-/** Call `awaitRead` first. @param name left out: the default VRF @throws ApiError 404 */
+/** Call `awaitRead` first. @param name undefined = the default VRF @throws ApiError 404 */
 export function inVrf({ app }: Call, name: string | undefined): { readonly vrfId?: number } {
   if (name === undefined) return {}
   return { vrfId: (app.store.reads.vrfNamed(name) ?? notFound('VRF', name)).id }

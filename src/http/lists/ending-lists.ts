@@ -1,4 +1,4 @@
-// Leases and reservations, the next to end first.
+// Lists leases and reservations by expiry, soonest first.
 import { Type } from '@sinclair/typebox'
 import { invalid } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -27,7 +27,7 @@ export type EndingQuery = {
   readonly cursor?: string
 }
 
-/** @param page sorted by (expiresMs, id), of what ends by `untilMs` @throws ApiError 400 */
+/** @param page returns items expiring by `untilMs`, sorted by (expiresMs, id) @throws ApiError 400 */
 export function answerEnding<Item extends Ending>(
   call: Call,
   query: EndingQuery,

@@ -33,7 +33,7 @@ type Source<T> = {
   /** Synchronous, in id order. */
   page(page: { afterId: number; limit: number }): readonly T[]
   idOf(item: T): number
-  /** One element as JSON text; null when it is gone since it was read. */
+  /** Renders one item as JSON; null if it was deleted after being read. */
   render(item: T): string | null
 }
 
@@ -66,7 +66,10 @@ export async function answerList<T>(
   return null
 }
 
-/** For a list inside an object. Length and items come from one synchronous turn or one transaction, so they agree. */
+/**
+ * Like `answerList`, for a list nested in an object. The count and items are consistent, as they come from one
+ * synchronous turn or one transaction.
+ */
 export async function answerInnerList<T>(
   call: Call,
   query: Paging,
@@ -83,7 +86,7 @@ export async function answerInnerList<T>(
   return null
 }
 
-/** Of a list that is read a page at a time only. */
+/** For lists that are always paginated. */
 export function answerPage<T>(call: Call, query: Paging, source: Source<T>): Answer {
   return pageAnswer(call, query, source, body => `[${body}]`)
 }
@@ -164,7 +167,7 @@ async function* innerListText<T>(source: InnerListSource<T>, signal: AbortSignal
 const JSON_TYPE = 'application/json; charset=utf-8'
 
 /**
- * Sends pieces at the client's pace. On failure the connection is cut, so that a part does not look complete.
+ * Streams chunks with backpressure. On failure, drops the connection so a partial response does not look complete.
  * @param type Content-Type
  */
 export async function stream(

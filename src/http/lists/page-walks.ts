@@ -1,5 +1,5 @@
-// Numbered pages of a list that changes: the next page continues behind the last row that this client was shown, so
-// that no row is missed or shown twice.
+// Stable page-number pagination over a changing list: each page continues after the last row this client received, so
+// no row is skipped or repeated.
 import { parse, stringify } from 'lossless-json'
 import { clientAddressOf } from '../access/client-address.js'
 import type { Call } from '../call.js'
@@ -13,18 +13,18 @@ type Page = { readonly body: Body; readonly list: string; readonly rows: readonl
 type Shown = {
   /** JSON of the last page that had rows. */
   readonly text: string
-  /** Rows up to the end of that page; null = as its number says. */
+  /** Row offset of the end of that page; null = derive it from the page number. */
   readonly end: number | null
-  /** Revision of the state; null when the page continued behind another one. */
+  /** The revision it was read at; null if the page was adjusted to follow the previous one. */
   readonly revision: number | null
   readonly untilMs: number
 }
 type Asked = { readonly query: Query; readonly page: number; readonly handle: Handle }
 
-/** After this, pages are counted by number alone. */
+/** After this long, paging falls back to plain offsets. */
 const KEPT_MS = 15 * 60_000
 const KEPT_CHARS_MAX = 16_000_000
-/** The last row shown is searched this far around its old place, first near, then further. */
+/** Search radii, in rows, for finding the last row shown around its old position; tried in order. */
 const REACHES = [50, 1000]
 
 export class PageWalks {
@@ -63,7 +63,7 @@ export class PageWalks {
   }
 }
 
-/** By user or address, as clients send no id of their own. */
+/** Clients send no id, so they are told apart by user, address and User-Agent. */
 function keyOf(call: Call, query: Query, page: number): string {
   const { request, caller } = call
   const [path] = (request.url ?? '').split('?', 1)
@@ -73,7 +73,7 @@ function keyOf(call: Call, query: Query, page: number): string {
 
 type Next = { readonly body: string; readonly kept: Omit<Shown, 'untilMs'> }
 
-/** @param before the previous page as it was shown @param plain this page by its number alone */
+/** @param before the previous page as it was sent @param plain this page by plain offset */
 async function continued(before: Shown, plain: string, asked: Asked): Promise<Next> {
   const byNumber = { body: plain, kept: { text: plain, end: null, revision: null } }
   const [old, page] = [pageOf(before.text), pageOf(plain)]
@@ -93,9 +93,9 @@ async function continued(before: Shown, plain: string, asked: Asked): Promise<Ne
 type List = { readonly asked: Asked; readonly page: Page }
 
 /**
- * Finds where the list continues after rows that were shown.
- * @param end their number at that time
- * @returns null when none of them is found near
+ * Finds the offset just after the rows already shown.
+ * @param end the offset at which they ended when they were sent
+ * @returns null if none of them is found nearby
  */
 async function placeBehind(
   shown: readonly string[],
@@ -158,11 +158,11 @@ function textOf(
   return stringify({ ...body, [list]: rows, pagination }) ?? ''
 }
 
-/** Ids of other things in a row. */
+/** Foreign keys, which do not identify the row. */
 const OTHERS_ID = /^(?:user|resource|subnet)_id$/
 const ID_FIELD = /^(?:end_ip_address|ip_address|attempt_number|.+_id)$/
 
-/** Identifies a row although its content changes. Free addresses have no id. */
+/** A row identity that survives changes to its content. Free addresses have no id. */
 function idOf(row: Row): string {
   const isAddress = 'subnet_id' in row && 'ip_address' in row && 'mac_address' in row
   if ('id' in row && !isAddress) return String(row.id)

@@ -1,4 +1,4 @@
-// Reads a list to its end although the client is slow: the rest waits in a temporary file. A long scan would keep the
+// Finishes reading a list even if the client is slow, spilling the rest to a temporary file. A long scan would keep the
 // database's write-ahead log from being reset.
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, unlink } from 'node:fs/promises'
@@ -17,7 +17,7 @@ export type ReadAheadOptions = {
 }
 
 const CHUNK_BYTES = 64 << 10
-/** Free disk space is checked after this much. */
+/** Free disk space is checked each time this many bytes have been written. */
 const ROOM_BYTES = 64 << 20
 
 /** Yields the same content, possibly chunked differently. @throws NoRoomError, and whatever `pieces` throws */

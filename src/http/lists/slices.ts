@@ -1,4 +1,4 @@
-// Goes over many things in memory in slices, so that other requests are answered in between.
+// Iterates over large in-memory collections in time slices, so that other requests are served in between.
 
 import type { Network, Vrf } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
@@ -7,7 +7,7 @@ import { ClientGone } from '../request/body.js'
 
 /** Longest slice. */
 const SLICE_MS = 4
-/** Items between two clock checks; some take 50 µs. */
+/** Items between clock checks; a single item can take 50 µs. */
 const ITEMS_UNWATCHED = 16
 
 /** Other requests are served between slices, so the state may change meanwhile. @throws ClientGone */
@@ -29,7 +29,7 @@ export async function visitInSlices<T>(
   }
 }
 
-/** As one walk, so that a slice ends after many small VRFs, too. */
+/** One flat iteration, so that time slicing also works across many small VRFs. */
 export function* networksOf(
   reads: Reads,
   vrfs: readonly Vrf[],

@@ -1,4 +1,4 @@
-// Sorts tens of thousands of things in slices, so that other requests are answered in between.
+// Sorts tens of thousands of items in time slices, so that other requests are served in between.
 import type { Call } from '../call.js'
 import { visitInSlices } from './slices.js'
 
@@ -7,7 +7,7 @@ const RUN = 64
 /** Steps of merging between two yields. */
 const STEPS = 32
 
-/** Stable; others are served in between. @throws ClientGone */
+/** A stable merge sort that yields to the event loop. @throws ClientGone */
 export async function sortInSlices<T>(
   call: Call,
   items: readonly T[],

@@ -22,7 +22,7 @@ export function listed(text: string | undefined): string[] {
     .filter(part => part !== '')
 }
 
-/** `key=` is kept as `key`. */
+/** `key=` is stored as `key`. */
 function withoutEmptyValue(tag: string): string {
   return tag.indexOf('=') === tag.length - 1 ? tag.slice(0, -1) : tag
 }

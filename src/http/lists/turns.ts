@@ -14,7 +14,7 @@ export class Turns {
     this.#begunMs = clock.monotonicMs()
   }
 
-  /** @returns null while this turn may go on, else what to await. @throws the signal's reason */
+  /** @returns null while the time slice lasts, otherwise a promise to await @throws the signal's reason */
   over(): Promise<void> | null {
     if (this.clock.monotonicMs() - this.#begunMs < TURN_MS) return null
     return this.#next()

@@ -1,4 +1,4 @@
-// /ui: the web console. Its files are made by the build; every path that is no file is a view of its one page.
+// /ui: serves the built web console. It is a single-page app, so any path that is not a file gets index.html.
 import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
@@ -11,7 +11,7 @@ import { defineRoute, type Route } from '../route.js'
 
 const directory = join(programRoot ?? '.', 'dist', 'web')
 const compress = promisify(brotliCompress)
-/** Brotli's best level takes ten times as long for little more. */
+/** Brotli's highest level takes ten times as long for little gain. */
 const QUALITY = 9
 const PAGE = 'index.html'
 const HTML = 'text/html; charset=utf-8'
@@ -28,7 +28,7 @@ const packed: ReadonlySet<string> = new Set(['.png', '.woff2'])
 
 type File = { readonly type: string; readonly plain: Buffer; readonly small: Buffer | null }
 
-/** Read when they are first asked for, and kept: some hundred kilobytes. */
+/** Loaded on first request and cached; a few hundred kilobytes in total. */
 const files = new Map<string, Promise<File>>()
 let names: Promise<ReadonlySet<string>> | null = null
 
@@ -58,7 +58,7 @@ export const consoleRoutes: readonly Route[] = [
   }),
 ]
 
-/** Not cached, as it names the files of this version. */
+/** Not cacheable, as it references this version's assets. */
 async function sendPage(call: Call): Promise<void> {
   const { plain } = await fileNamed(PAGE)
   const { publicPath, fixedPageHeaders } = call.app

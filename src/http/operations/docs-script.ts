@@ -1,7 +1,7 @@
-// The script that starts Swagger UI. It follows the document's links: what an answer tells (the id of what was made)
-// is filled in at the endpoints that need it next.
+// The script that starts Swagger UI. It follows OpenAPI links, so a value from a response (such as a new id) is
+// prefilled in the endpoints that need it next.
 
-/** @param documentUrl of the OpenAPI document */
+/** @param documentUrl URL of the OpenAPI document */
 export const docsScript = (documentUrl: string) => `'use strict'
 
 const followLinks = {

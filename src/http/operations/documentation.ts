@@ -23,7 +23,7 @@ const swaggerFolder = dirname(
   createRequire(import.meta.url).resolve('swagger-ui-dist/package.json'),
 )
 
-/** The files of Swagger UI that the page needs, and what they are. */
+/** The Swagger UI files the page needs, with their content types. */
 const assets: { readonly [file: string]: string } = {
   'swagger-ui.css': 'text/css; charset=utf-8',
   'swagger-ui-bundle.js': SCRIPT,

@@ -1,4 +1,4 @@
-// The groups of the documentation in the order in which one needs them, and what each surface is for.
+// The documentation's endpoint groups in reading order, and an introduction to the surfaces.
 import type { Surface, TagNote } from '../surface.js'
 
 export const groups: readonly string[] = [
@@ -25,7 +25,10 @@ Every answer carries IPAM-Revision (the log index at which it was decided), IPAM
 
 const SURFACE = /^\/(?:api\/v1|api|ipam)(?=\/)/
 
-/** Each group with where its endpoints are, and what its surface says of it. @param order others follow as their routes do */
+/**
+ * Describes each group by its base path and its surface's note.
+ * @param order groups not listed here follow in route order
+ */
 export function groupNotes(surfaces: readonly Surface[], order: readonly string[]): TagNote[] {
   const notes = surfaces.flatMap(surface => surface.tags)
   const routes = surfaces.flatMap(surface => surface.routes)

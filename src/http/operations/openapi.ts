@@ -59,7 +59,7 @@ export type DocumentInfo = {
   readonly title: string
   readonly version: string
   readonly description: string
-  /** In the order in which one needs them. */
+  /** In reading order. */
   readonly groups: readonly string[]
 }
 
@@ -117,7 +117,7 @@ class Examples {
       if (exampleId !== undefined) this.#ids.set(paths[0].replace(/\/$/, ''), exampleId)
   }
 
-  /** @returns the field `example`, or nothing */
+  /** @returns `{ example }`, or `{}` if there is none */
   of(example: Example<unknown> | undefined): { example?: unknown } {
     if (example === undefined) return {}
     return { example: typeof example === 'function' ? example(this.uuid) : example }

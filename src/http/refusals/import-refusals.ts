@@ -1,4 +1,4 @@
-// Refusals of what is asked of imports.
+// Refusals about imports.
 import type { ImportState } from '../../ledger/index.js'
 import type { Refusals } from './refusal-table.js'
 

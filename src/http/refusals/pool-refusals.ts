@@ -1,4 +1,4 @@
-// Refusals about pools of addresses and of numbers. The pools surface's words come first, and then what they leave out.
+// Refusals about address and number pools. Messages start with the pools surface's wording, followed by details.
 import type { PoolKind } from '../../ledger/index.js'
 import { counted, type Refusals } from './refusal-table.js'
 

@@ -1,4 +1,4 @@
-// What is known of each refusal, in one place: its HTTP status, what it says to people, and what programs need of it.
+// Types and helpers for the refusal table, which gives each refusal a status, messages and machine-readable fields.
 import type { ClaimHolder, PoolKind, Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { wholeSeconds } from '../answer/timestamps.js'
@@ -12,7 +12,7 @@ export type IdSpelling = {
   other(noun: OtherNoun, id: number): string | number
 }
 
-/** Things that not every surface has. */
+/** Entity types that only some surfaces have. */
 export type OtherNoun =
   | 'user'
   | 'tag'
@@ -26,7 +26,7 @@ type Known<One extends Refusal> = {
   readonly english: (refusal: One, spell: IdSpelling) => string
   /** Without values, which are in the fields. */
   readonly chinese: string
-  /** More for programs. */
+  /** Extra machine-readable fields. */
   readonly fields?: (refusal: One, spell: IdSpelling) => ErrorFields
 }
 

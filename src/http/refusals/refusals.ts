@@ -1,4 +1,4 @@
-// Every refusal of the ledger. A new code does not compile until it stands here, or with the others of its kind.
+// Every ledger refusal. A new code does not compile until it is listed here or in one of the per-topic tables.
 import type { Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
@@ -74,14 +74,14 @@ export const refusals: RefusalTable = {
 /** Statuses of a surface that differ from the table. */
 export type StatusOverrides = { readonly [Code in Refusal['code']]?: number }
 
-/** A bulk's status is that of the step that was refused. */
+/** A bulk operation takes the status of its refused step. */
 export function statusOf(refusal: Refusal, overrides: StatusOverrides): number {
   if (refusal.code === 'step-refused') return statusOf(refusal.refusal, overrides)
   return overrides[refusal.code] ?? refusals[refusal.code].status
 }
 
 export function messageOf(refusal: Refusal, spell: IdSpelling): string {
-  // The types guarantee that the row fits.
+  // The cast is safe: the table's type ties each entry to its code.
   return refusals[refusal.code].english(refusal as never, spell)
 }
 

@@ -1,4 +1,4 @@
-// Refusals about countries, regions and hosts. What is not found begins with the ipam surface's words.
+// Refusals about countries, regions and hosts. The "not found" messages start with the ipam surface's wording.
 import type { Refusals } from './refusal-table.js'
 
 export const regionRefusals = {

@@ -17,7 +17,7 @@ export function acceptQuality(accept: string | undefined, type: string): number 
   return quality
 }
 
-/** Whether a page is preferred to JSON; programs that accept anything get JSON. */
+/** Whether the client prefers HTML to JSON; clients that accept anything get JSON. */
 export function prefersHtml(accept: string | undefined): boolean {
   return acceptQuality(accept, 'text/html') > acceptQuality(accept, 'application/json')
 }

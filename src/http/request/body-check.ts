@@ -1,5 +1,5 @@
-// Checks a body against its route's schema. If it is not valid, null for optional fields and values as GET showed
-// them are dropped first.
+// Validates a body against its route's schema. On failure, retries after dropping nulls in optional fields and values
+// echoed back unchanged from GET.
 import type { TSchema } from '@sinclair/typebox'
 import type { Call } from '../call.js'
 import { type Shown, withoutSentBack } from './sent-back.js'
@@ -7,10 +7,10 @@ import { type Check, compileCheck, FILTERS, wrongFields } from './validation.js'
 
 export class BodyCheck {
   readonly #check: Check
-  /** An update without fields is fine if all of them were dropped. */
+  /** Allows an empty update, for when every field was dropped. */
   readonly #checkRest: Check
 
-  /** @param shown null when GET shows nothing of the kind */
+  /** @param shown null if the resource has no GET representation */
   constructor(
     readonly schema: TSchema,
     readonly shown: Shown | null,
@@ -19,7 +19,7 @@ export class BodyCheck {
     this.#checkRest = compileCheck({ ...schema, minProperties: 0 }, 'body')
   }
 
-  /** @returns the body without these fields @throws ApiError 400 */
+  /** @returns the validated body, without the dropped fields @throws ApiError 400 */
   async taken(call: Call, body: unknown): Promise<unknown> {
     try {
       this.#check(body)
@@ -51,8 +51,8 @@ function isObject(value: unknown): value is JsonObject {
 }
 
 /**
- * Drops null from optional fields that do not allow it, and empty filters. @returns the same value when there are
- * none
+ * Drops empty filters, and nulls in optional fields that are not nullable.
+ * @returns the same object if nothing was dropped
  */
 export function withoutNulls(schema: TSchema, value: unknown): unknown {
   if (Array.isArray(value)) {

@@ -39,7 +39,7 @@ function checkType(request: IncomingMessage): void {
     )
 }
 
-/** The second one is for updates: null deletes a field (RFC 7396). */
+/** merge-patch is for updates, where null deletes a field (RFC 7396). */
 const jsonTypes: ReadonlySet<string> = new Set(['application/json', 'application/merge-patch+json'])
 
 function isJsonType(type: string): boolean {
@@ -54,7 +54,7 @@ function isJsonType(type: string): boolean {
 
 /** @throws ApiError 413, ClientGone */
 export function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
-  // It may have disconnected during sign-in; no event will tell then.
+  // The client may have disconnected during authentication, in which case no further event fires.
   if (request.destroyed) throw new ClientGone('The client closed the connection.')
   return new Promise((resolve, reject) => {
     let chunks: Buffer[] = []
@@ -73,7 +73,7 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
       if (size > bytesMax) tooLarge([])
       else resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks.splice(0)))
     })
-    // Without a listener for it no 'error' is emitted, and 'close' comes after it anyway.
+    // No 'error' listener is needed: without one the event is not emitted, and 'close' follows anyway.
     request.on('close', () => {
       // After the whole body, 'close' only means that the connection ended.
       if (!request.complete) reject(new ClientGone('The client closed the connection.'))

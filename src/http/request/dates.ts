@@ -1,4 +1,4 @@
-// Days and times as filters take them: YYYY-MM-DD, or a full ISO 8601 time where history is asked.
+// Dates and times in filters: YYYY-MM-DD, or a full ISO 8601 timestamp for history queries.
 import { Type } from '@sinclair/typebox'
 import { invalid } from '../answer/api-error.js'
 import { SAYS } from './validation.js'
@@ -6,9 +6,9 @@ import { SAYS } from './validation.js'
 export const DAY_MS = 86_400_000
 const DAY = '\\d{4}-\\d{2}-\\d{2}'
 const CLOCK = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2})'
-/** A plus that was not encoded comes out of a query as a space. */
+/** An unencoded `+` in a query string is decoded as a space. */
 const ASKED_CLOCK = CLOCK.replace('[+-]', '[+ -]')
-/** Without a fraction, the whole second is meant. */
+/** A time without a fraction covers the whole second. */
 const SECOND_MS = 1000
 const DAY_CLAUSE = 'it must be a day like 2024-01-31'
 const END_CLAUSE = 'it must be a time like 2026-12-31T23:59:59Z'
@@ -39,7 +39,7 @@ export const endText = (description: string) =>
 
 const TIME_MS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999)
 
-/** @throws ApiError 400 when there is no such time, or it has passed */
+/** @throws ApiError 400 if the time is invalid or not in the future */
 export function timeToCome(field: string, text: string, nowMs: number): number {
   midnight(field, text.slice(0, 'YYYY-MM-DD'.length), END_CLAUSE)
   const timeMs = Date.parse(text)
@@ -57,7 +57,7 @@ export function dayName(day: number): string {
   return new Date(day * DAY_MS).toISOString().slice(0, 10)
 }
 
-/** @returns its first millisecond @throws ApiError 400 */
+/** @returns the first millisecond of the day or time @throws ApiError 400 */
 export function beginOf(field: string, text: string): number {
   const dayMs = midnight(field, text.slice(0, 'YYYY-MM-DD'.length), TIME_CLAUSE)
   if (!text.includes('T')) return dayMs
@@ -66,14 +66,14 @@ export function beginOf(field: string, text: string): number {
   return timeMs
 }
 
-/** @returns the first millisecond after it @throws ApiError 400 */
+/** @returns the first millisecond after the day or time @throws ApiError 400 */
 export function endOf(field: string, text: string): number {
   const beginMs = beginOf(field, text)
   if (!text.includes('T')) return beginMs + DAY_MS
   return beginMs + (text.includes('.') ? 1 : SECOND_MS)
 }
 
-/** Date.parse accepts 2024-02-30 as a day in March. */
+/** Validates by round trip, as Date.parse accepts 2024-02-30 as a day in March. */
 function midnight(field: string, text: string, clause: string): number {
   const timeMs = Date.parse(`${text}T00:00:00Z`)
   if (Number.isNaN(timeMs) || new Date(timeMs).toISOString().slice(0, 10) !== text)

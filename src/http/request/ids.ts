@@ -1,4 +1,4 @@
-// Ids as the core surface spells them: the ledger's integers behind a prefix, `net-12`, `alloc-7`, `vrf-1`.
+// The core surface's id format: the ledger's integer with a prefix, e.g. `net-12`, `alloc-7`, `vrf-1`.
 import type { PoolKind } from '../../ledger/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { IdSpelling } from '../refusals/refusal-table.js'
@@ -11,7 +11,7 @@ export const spell = {
   other: (noun: string, id: number) => `${noun}-${id}`,
 } satisfies IdSpelling
 
-/** The ledger's integers as they are, as the office surface gives them. */
+/** The office surface's id format: bare integers, except for VRFs. */
 export const plainIds: IdSpelling = {
   vrf: id => `vrf-${id}`,
   network: id => id,
@@ -40,12 +40,12 @@ export function parseId(noun: Noun, text: string): number | null {
   return text.startsWith(prefix) && DIGITS.test(digits) ? Number(digits) : null
 }
 
-/** @throws ApiError 404 when it is no such id */
+/** @throws ApiError 404 if the text is not an id of that kind */
 export function requireId(noun: Noun, text: string): number {
   return parseId(noun, text) ?? notFound(noun, text)
 }
 
-/** The id, or the step of a transaction that stands for it. @throws ApiError 404 */
+/** Parses an id, or passes through a reference to a transaction step. @throws ApiError 404 */
 export function idOrStep<Ref>(noun: Noun, id: string | Ref): number | Ref {
   return typeof id === 'string' ? requireId(noun, id) : id
 }

@@ -1,4 +1,4 @@
-// Finds the first wrong character of a JSON text, which JSON.parse does not always name.
+// Locates a JSON syntax error, as JSON.parse does not always report the position.
 
 const WHITESPACE = /[ \t\n\r]*/y
 const LITERAL = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y
@@ -7,7 +7,7 @@ const SPACE_CODE = 0x20
 
 type Expected = 'value' | 'key' | 'colon' | 'after'
 
-/** @returns offset of the first character that cannot be part of JSON; the text's length when it ends too early. */
+/** @returns the offset of the first invalid character, or the text's length if it ends too early */
 export function jsonErrorPosition(text: string): number {
   const open: ('{' | '[')[] = []
   let at = 0
@@ -56,13 +56,13 @@ function skip(pattern: RegExp, text: string, at: number): number | null {
   return pattern.test(text) ? pattern.lastIndex : null
 }
 
-/** @returns offset behind the closing quote of the string that begins at `at`; null when it is no valid string. */
+/** @returns the offset after the closing quote of the string starting at `at`; null if the string is invalid */
 function stringEnd(text: string, at: number): number | null {
   const stop = stringStop(text, at)
   return text[stop] === '"' ? stop + 1 : null
 }
 
-/** @returns offset of the closing quote, or of what cannot be in a string; the text's length when it never ends. */
+/** @returns the offset of the closing quote or first invalid character; the text's length if unterminated */
 function stringStop(text: string, at: number): number {
   let position = at + 1
   while (position < text.length) {

@@ -1,11 +1,11 @@
-// Which of our languages a client reads best (RFC 9110, 12.5.4).
+// Accept-Language negotiation (RFC 9110, 12.5.4).
 
 export type Language = 'en' | 'zh'
 
-/** A sentence in each of them. */
+/** A message in every supported language. */
 export type Wording = { readonly [L in Language]: string }
 
-/** @param header Accept-Language @param locale used when it names none of ours */
+/** @param header Accept-Language @param locale the fallback if it lists no supported language */
 export function languageOf(header: string | undefined, locale: Language): Language {
   let best: Language = locale
   let bestQuality = 0

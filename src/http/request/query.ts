@@ -1,4 +1,5 @@
-// Query strings by schema: each parameter at most once, none unknown (a mistyped filter must not become no filter).
+// Parses query strings by schema. Repeated and unknown parameters are rejected, so that a mistyped filter is not
+// silently ignored.
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import type { ReadContext, ReadLevel } from '../../gateway/index.js'
 import { ApiError, invalid, quoted } from '../answer/api-error.js'
@@ -9,7 +10,7 @@ export type QueryParser = (search: string) => Query
 
 export const noQuery: Query = {}
 
-/** @returns a parser of what stands behind the `?` (empty string = nothing). @throws ApiError 400 from the parser */
+/** @returns a parser for the (possibly empty) text after `?`, which throws ApiError 400 */
 export function compileQuery(schema: TObject | null): QueryParser {
   const properties = schema?.properties ?? {}
   const check: Check | null = schema === null ? null : compileCheck(schema, 'query')
@@ -19,7 +20,7 @@ export function compileQuery(schema: TObject | null): QueryParser {
     for (const [name, text] of new URLSearchParams(search)) {
       const property = Object.hasOwn(properties, name) ? properties[name] : undefined
       if (property === undefined) throw unknownParameter(name, Object.keys(properties))
-      // Forms send empty fields too: an empty filter is none.
+      // Forms also submit empty fields; treat them as absent.
       if (text.trim() === '') continue
       if (Object.hasOwn(query, name))
         throw invalid(name, text, 'the parameter may be given only once')
@@ -49,7 +50,7 @@ function parseValue(name: string, text: string, schema: TSchema): string | numbe
     if (text === 'false' || text === '0') return false
     throw invalid(name, text, 'it must be true or false')
   }
-  // Enum values are accepted in any case.
+  // Enum values are case-insensitive.
   const words: readonly string[] = schema.enum ?? []
   return words.find(word => word.toLowerCase() === text.trim().toLowerCase()) ?? text
 }

@@ -1,4 +1,4 @@
-// What request headers mean: X-Request-Id, Request-Timeout, Idempotency-Key, If-Match, If-None-Match.
+// Parses X-Request-Id, Request-Timeout, Idempotency-Key, If-Match and If-None-Match.
 import { createHash } from 'node:crypto'
 import type { IdempotencyKey } from '../../ledger/index.js'
 import { ApiError, invalid } from '../answer/api-error.js'
@@ -22,7 +22,7 @@ export function requestIdOf(given: string | string[] | undefined): string {
   return `${requestPrefix}-${(++requestsNamed).toString(36)}`
 }
 
-/** Request-Timeout, less what the request has waited for the node to start. @throws ApiError 400 */
+/** Applies Request-Timeout, minus any time spent waiting for the node to start. @throws ApiError 400 */
 export function takeTimeout(call: Call): void {
   const { request, app } = call
   const timeoutMs = timeoutMsOf(request.headers['request-timeout'])
@@ -32,7 +32,7 @@ export function takeTimeout(call: Call): void {
   call.timeoutMs = Math.max(0, call.timeoutMs - waitedMs)
 }
 
-/** Seconds, fractions allowed. @returns null when the client does not say. @throws ApiError 400 */
+/** Parses seconds, fractions allowed. @returns null if the header is absent @throws ApiError 400 */
 export function timeoutMsOf(given: string | string[] | undefined): number | null {
   if (given === undefined) return null
   const text = String(given)
@@ -46,10 +46,7 @@ export function timeoutMsOf(given: string | string[] | undefined): number | null
   return seconds * 1000
 }
 
-/**
- * The Idempotency-Key with its scope, and what was asked for, both hashed: the ledger keeps them.
- * @throws ApiError 400
- */
+/** Hashes the scoped Idempotency-Key and the request, for the ledger to store. @throws ApiError 400 */
 export function idempotencyOf(call: Call, scope: string, body: unknown): IdempotencyKey | null {
   const key = call.header('idempotency-key')
   if (key === undefined) return null
@@ -65,8 +62,8 @@ export function idempotencyOf(call: Call, scope: string, body: unknown): Idempot
 }
 
 /**
- * Passwords are left out of this fast hash, or a backup would allow guessing them. So a key used again with only
- * another password gets the first answer instead of 422.
+ * Passwords are excluded from this fast hash, or they could be brute-forced from a backup. As a result, reusing a key
+ * with only a different password replays the first response instead of returning 422.
  */
 function withoutSecrets({ endpoint }: Call, body: unknown): unknown {
   const fields = endpoint?.secretFields ?? []
@@ -91,12 +88,12 @@ export function canonicalJson(value: unknown): string {
 
 const ENTITY_TAGS = /^(?:W\/)?"[\x21\x23-\x7e]*"(?:\s*,\s*(?:W\/)?"[\x21\x23-\x7e]*")*$/
 
-/** Our ETags: a revision, perhaps with that of something shown with it. */
+/** Our ETags: a revision, optionally followed by the revision of an embedded entity. */
 const OWN_TAG = /^"(\d{1,15})(?:-\d{1,15})?"$/
 
 /**
- * The revision that If-Match insists on, the first of several (`submit` tries the others); null = none (no header, or `*`).
- * @throws ApiError 400 when it is no list of entity tags, 412 when none of them can ever match
+ * The first revision listed in If-Match (`submit` tries the others); null for `*` or no header.
+ * @throws ApiError 400 if the header is malformed, 412 if none of its tags could ever match
  */
 export function ifMatchRevision(call: Call): number | null {
   const tags = ifMatchTags(call)

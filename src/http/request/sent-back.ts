@@ -1,4 +1,4 @@
-// Accepts what GET showed: an update may contain read-only fields if their values are unchanged.
+// Lets clients send back what GET returned: an update may include read-only fields if they are unchanged.
 import type { TSchema } from '@sinclair/typebox'
 import { ApiError, invalid } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -8,7 +8,7 @@ type Json = { readonly [field: string]: unknown }
 
 export type Shown = {
   readonly schema: TSchema
-  /** @param body what was sent: lists need not be longer */
+  /** @param body the request body; lists in the result need be no longer than those in it */
   readonly read: (call: Call, body: Json) => Promise<object> | object
 }
 
@@ -30,10 +30,10 @@ const CLAUSE = 'it cannot be changed: leave it out, or send it as it is'
 
 /**
  * Drops read-only fields that were sent back unchanged.
- * @param wrong fields that the route's schema does not accept
- * @returns `left`: the body without them; `changed`: what must still be checked, as maps may have old entries. null
- * when GET shows none of the wrong fields
- * @throws ApiError 400 naming changed read-only fields
+ * @param wrong fields that the route's schema rejects
+ * @returns `left`: the body without them; `changed`: the part still to validate, excluding unchanged map entries. null
+ * if GET returns none of the rejected fields
+ * @throws ApiError 400 naming any read-only fields that were changed
  */
 export async function withoutSentBack(
   call: Call,
@@ -55,7 +55,7 @@ export async function withoutSentBack(
   return { left: Object.fromEntries(said), changed: Object.fromEntries(changed) }
 }
 
-/** New entries of a map. */
+/** The entries of a map that are new or changed. */
 function newEntries(given: unknown, shown: unknown): unknown {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) return given
   const entries = Object.entries(given)
@@ -75,7 +75,7 @@ function unchangeable(body: Json, fields: readonly string[]): ApiError {
   return new ApiError(400, 'invalid', message, error.fields, [], CLAUSE).withClauses(() => clauses)
 }
 
-/** `updated_at` may be older, as the client's own last change has renewed it. */
+/** `updated_at` may be stale, as the client's own previous update has advanced it. */
 function isAsShown(field: string, body: Json, present: Json): boolean {
   const [given, shown] = [body[field], present[field]]
   if (isSame(given, shown)) return true
@@ -86,7 +86,7 @@ function isAsShown(field: string, body: Json, present: Json): boolean {
   )
 }
 
-/** Equal as JSON, with times in any notation, as clients parse and rewrite them. */
+/** Deep JSON equality that compares timestamps by value, as clients parse and reformat them. */
 export function isSame(given: unknown, shown: unknown): boolean {
   if (given === shown) return true
   // Fields that GET omits may be sent as null.
@@ -103,7 +103,7 @@ export function isSame(given: unknown, shown: unknown): boolean {
 
 const TIME = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?(?:Z|[+-]\d{2}:\d{2})$/
 
-/** Since 1970; times are shown to the second. */
+/** Epoch seconds, the precision at which times are shown. */
 function secondOf(value: unknown): number | null {
   if (typeof value !== 'string' || !TIME.test(value)) return null
   const timeMs = Date.parse(value)

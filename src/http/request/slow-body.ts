@@ -1,4 +1,4 @@
-// A file may take longer to arrive than node:http allows a request, which has one limit for all of them.
+// Exempts file uploads from node:http's server-wide request timeout, as they may take longer.
 import type { Socket } from 'node:net'
 import type { Call } from '../call.js'
 

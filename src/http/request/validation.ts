@@ -1,17 +1,17 @@
-// Checks values against TypeBox schemas with Ajv and says what is wrong in words that name field and value.
+// Validates values against TypeBox schemas with Ajv, producing messages that name the field and value.
 import type { TSchema } from '@sinclair/typebox'
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
 import { ApiError, type Clauses, invalid, invalidSecret, quoted } from '../answer/api-error.js'
 
-/** Our own schema keyword: what a pattern or range wants, as a clause. */
+/** Custom schema keyword: the error clause for a failed pattern or range. */
 export const SAYS = 'says'
-/** Our own schema keyword: fields are filters, and an empty text means none. */
+/** Custom schema keyword: the fields are filters, so an empty string counts as absent. */
 export const FILTERS = 'filters'
 
 const MISSING = 'it is missing'
 const UNKNOWN = 'it is not known here'
 
-// TypeBox makes valid schemas; to check them against the meta-schema would hold up a node's first request.
+// TypeBox produces valid schemas, and checking them against the meta-schema would delay a node's first request.
 const ajv = new Ajv({
   verbose: true,
   strict: true,
@@ -38,7 +38,7 @@ export function compileCheck(schema: TSchema, whole: string): Check {
   }
 }
 
-/** What is wrong with each field of an object, as far as it can be said field by field. */
+/** An error clause for each invalid field of an object; omits errors that span fields. */
 function clausesOf(schema: TSchema, value: unknown): Clauses {
   const { properties = {}, required = [], additionalProperties } = schema
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return {}
@@ -56,7 +56,7 @@ function clausesOf(schema: TSchema, value: unknown): Clauses {
   return clauses
 }
 
-/** Fields of an object that its schema does not know or take. */
+/** The fields of an object that are unknown to its schema or invalid. */
 export function wrongFields(schema: TSchema, value: object): string[] {
   const { properties = {}, additionalProperties } = schema
   return Object.entries(value).flatMap(([field, given]) => {

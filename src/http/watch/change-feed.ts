@@ -15,7 +15,7 @@ type TailRow = { readonly position: ChangePosition; readonly event: WatchEvent |
 
 export type FeedPage = {
   readonly events: readonly WatchEvent[]
-  /** Everything up to here was returned or is not shown. */
+  /** Every change up to here has been returned or is hidden from watchers. */
   readonly position: ChangePosition
   /** False when there was nothing more. */
   readonly more: boolean
@@ -42,7 +42,7 @@ export class ChangeFeed {
     this.#watchers.clear()
   }
 
-  /** @param wake called whenever there may be more. Returns a function that ends it. */
+  /** @param wake called whenever there may be new events @returns a function that unsubscribes */
   subscribe(wake: () => void): () => void {
     if (this.#watchers.size === 0) {
       this.#tail = []
@@ -52,7 +52,7 @@ export class ChangeFeed {
     return () => this.#watchers.delete(wake)
   }
 
-  /** The next events after a position, a page of them. @throws what keptCheck throws when history has a gap there */
+  /** The next page of events after a position. @throws whatever `keptCheck` throws if that history was pruned */
   after(position: ChangePosition): FeedPage {
     if (isAfter(this.#tailStart, position)) return this.#fromStore(position)
     const first = this.#firstAfter(position)

@@ -1,4 +1,4 @@
-// A watch as server-sent events (WHATWG HTML, 9.2): ids are `revision.n`, so that a browser resumes by itself.
+// A watch as server-sent events (WHATWG HTML, 9.2). Ids are `revision.n`, so browsers resume automatically.
 import type { ChangePosition } from '../../store/index.js'
 import { headOf } from '../answer/send.js'
 import type { Call } from '../call.js'
@@ -18,7 +18,7 @@ export function openEventStream(call: Call, position: ChangePosition): WatchSink
   // Proxies that buffer answers would hold events back.
   head.push('Content-Type', EVENT_STREAM, 'X-Accel-Buffering', 'no')
   response.writeHead(200, head)
-  // An id without data is no event, but browsers resume from it.
+  // An id without data fires no event, but browsers resume from it.
   response.write(`retry: ${RETRY_MS}\nid: ${positionId(position)}\n\n`)
   return {
     write: (events, taken) => {

@@ -23,7 +23,7 @@ export function positionId({ revision, n }: ChangePosition): string {
   return `${revision}.${Math.min(n, ID_WHOLE_REVISION)}`
 }
 
-/** @returns the position after which events are due. @throws ApiError 400, and 410 when history no longer reaches back there */
+/** @returns the position after which to send events @throws ApiError 400, or 410 if that history was pruned */
 export function startPosition(app: App, start: WatchStart): ChangePosition {
   const position = positionOf(app, start)
   requireKept(app, position)

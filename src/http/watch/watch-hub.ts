@@ -1,4 +1,4 @@
-// All watchers of one server: begins them, bounds them, ends them when the server closes.
+// Tracks a server's watchers: starts them, limits their number, and ends them on shutdown.
 import { GatewayError } from '../../gateway/index.js'
 import type { ChangePosition } from '../../store/index.js'
 import { ApiError } from '../answer/api-error.js'
@@ -20,10 +20,10 @@ export class WatchHub {
   }
 
   /**
-   * Checks before `open`, so that a refusal is an ordinary answer.
-   * @param open makes the sink; null when the connection is already gone
-   * @param mayGoOn asked repeatedly; false ends the watch
-   * @returns call it when the connection is gone
+   * Runs all checks before `open`, so that a refusal is an ordinary HTTP response.
+   * @param open creates the sink; returns null if the connection is already closed
+   * @param mayGoOn polled; false ends the watch
+   * @returns a function to call when the connection closes
    * @throws ApiError 400, 410, 503
    */
   begin(

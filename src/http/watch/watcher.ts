@@ -11,7 +11,7 @@ export type WatchSink = {
   heartbeat(position: ChangePosition): void
   /** Sends the reason if the client still reads, then closes. */
   end(reason: WatchEnd): void
-  /** Closes without a word. */
+  /** Closes without sending a reason. */
   drop(): void
 }
 

@@ -25,8 +25,8 @@ const handshakes = new WebSocketServer({
 })
 
 /**
- * Completes the handshake and begins a watch on it; what `begin` throws is still answered as plain HTTP.
- * @param begin starts the watch on the sink that `open` gives; returns a function to call when the connection is gone
+ * Completes the handshake and starts a watch. Errors thrown by `begin` are still answered as plain HTTP.
+ * @param begin starts the watch on the sink from `open`; returns a function to call when the connection closes
  */
 export function acceptWebSocket(
   call: Call,
