@@ -1,4 +1,4 @@
-// How people write addresses in a cell: one, with its mask, a range, several, or something that only looks like one.
+// Parses an address cell: a single address, an address with a mask, a range, a list, or a lookalike.
 import {
   addressBits,
   explainAddress,
@@ -29,7 +29,7 @@ const NO_RESULT = 'the cell has a formula without a result; put the address itse
 /** `10.0.0.10-20`, `10.0.0.10 – 10.0.0.20`, `10.0.0.10 bis .20` */
 const RANGE =
   /^([0-9a-f.:]+)(\/\d{1,3})?\s*(?:-|–|—|\.\.\.?|…|\s(?:bis|to|até|à|a)\s)\s*([0-9a-f.:]+)(\/\d{1,3})?$/i
-/** `20. Oct`, `1,01E+11`, `2026-10-20` */
+/** Addresses mangled by a spreadsheet: `20. Oct`, `1,01E+11`, `2026-10-20`. */
 const DAMAGE = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
 const HAS_ADDRESS = /\d+\.\d+\.\d+\.\d+/
 
@@ -66,7 +66,7 @@ function readOne(text: string): Spelled {
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
-/** Where the host bits are zero and there is room for hosts. */
+/** Treats the address as a network if its host bits are zero and the prefix has room for hosts; otherwise null. */
 export function asNetwork(ip: string, prefixLength: number): Spelled | null {
   const cidr = parseCidr(`${ip}/${prefixLength}`)
   if ('reason' in cidr || prefixLength > addressBits(cidr.family) - 2) return null
@@ -75,7 +75,7 @@ export function asNetwork(ip: string, prefixLength: number): Spelled | null {
     : null
 }
 
-/** One address, canonical; null when it is none. */
+/** @returns the address in canonical form, or null if invalid */
 export function readAddress(text: string): string | null {
   const bare = text.replace(/^[[(](.*)[\])]$/, '$1').replace(/%.*$/, '')
   const decimal = /^\d{3}(\.\d{3}){3}$/.test(bare)
@@ -92,7 +92,7 @@ export function readAddress(text: string): string | null {
     : formatAddress(address.family, address.value)
 }
 
-/** `24`, `/24`, `255.255.255.0`. null when it is none, or of another family than the address. */
+/** Parses `24`, `/24` or `255.255.255.0`. @returns null if invalid for the address's family */
 export function readMask(text: string, ip: string): number | null {
   const bits = addressBits(ip.includes(':') ? 6 : 4)
   const bare = text.trim().replace(/^\//, '')
@@ -112,7 +112,7 @@ function readRange(match: RegExpExecArray, text: string): Spelled {
   return rangeOf(first, last, mask === undefined ? null : readMask(mask, first))
 }
 
-/** Both ends are in it. */
+/** Both ends are inclusive. */
 export function rangeOf(first: string, last: string, prefixLength: number | null): Spelled {
   const from = parseAddress(first)
   const to = parseAddress(last)
@@ -123,7 +123,7 @@ export function rangeOf(first: string, last: string, prefixLength: number | null
   return { kind: 'range', first, last, prefixLength }
 }
 
-/** The end may say only what differs: `20`, `.20`, `1.20`. */
+/** The end of a range may be abbreviated to its last octets: `20`, `.20`, `1.20`. */
 function endOf(first: string, text: string): string | null {
   const whole = readAddress(text)
   if (whole !== null) return whole
@@ -158,7 +158,7 @@ function unclear(reason: string): Spelled {
   return { kind: 'unclear', result: 'refused', reason }
 }
 
-/** Full-width digits and signs, and blanks around a slash. */
+/** Normalizes full-width characters and removes spaces around a slash. */
 function tidy(text: string): string {
   return text
     .normalize('NFKC')

@@ -18,7 +18,7 @@ import type { AddressItem, Fields, Rows } from './rows.js'
 import { textOf } from './sheet.js'
 import { type Status, statusOf } from './status-words.js'
 
-/** A row that says nothing in any of these is one of a free address. */
+/** A row with all of these columns empty is taken to be a free address. */
 const facts: readonly Meaning[] = [
   'hostname',
   'mac',
@@ -32,14 +32,14 @@ const facts: readonly Meaning[] = [
   'clientId',
 ]
 
-/** What is known of a table beside its columns. */
+/** Table-wide context. */
 type Around = {
-  /** Of the network in the title. */
+  /** Prefix length of the network named in the table's title. */
   readonly prefixLength: number | null
   readonly dayOrder: DayOrder | null
 }
 
-/** Addresses in sequence that a DHCP server hands out. */
+/** A run of consecutive DHCP addresses. */
 type Run = { row: number; first: string; last: string; rows: number; item: AddressItem }
 
 export class AddressLines {
@@ -165,7 +165,7 @@ export class AddressLines {
     }
   }
 
-  /** With the day until which it is meant, if there is one. */
+  /** Adds the address with its expiry date, if any. */
   #add(line: Line, item: AddressItem, notes: readonly string[]): void {
     const cell = line.cell('expires')
     const end = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.around.dayOrder)
@@ -179,7 +179,7 @@ export class AddressLines {
   #item(line: Line, ip: string, prefixLength: number | null) {
     const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
     const device = line.maybe('device')
-    // Where no column is for host names, devices are what has the addresses.
+    // Without a host name, the device name is used instead.
     const isNamed = this.columns.has('hostname') && line.text('hostname') !== ''
     const customFields: Fields = {
       ...line.customFields,
@@ -228,7 +228,7 @@ export class AddressLines {
     return isUsed ? null : 'the row has nothing but the address, which is taken for free'
   }
 
-  /** From the column of masks, that of networks, or the title. */
+  /** The prefix length from the mask column, the network column or the title, in that order. */
   #lengthBeside(line: Line, ip: string): number | null {
     const mask = line.text('mask')
     const network = line.text('network').split('/')
@@ -243,12 +243,12 @@ function isGateway(line: Line): boolean {
   return line.is('gateway') || line.is('isGateway') || statusOf(line.text('status')) === 'gateway'
 }
 
-/** DHCP servers write it into the column of ends, or that of states. */
+/** DHCP servers mark reservations in either the expiry or the status column. */
 function isReserved(line: Line): boolean {
   return /reserv/i.test(`${line.text('expires')} ${line.text('status')}`)
 }
 
-/** Where ranges have their end in a column of its own. */
+/** Handles tables that give the end of a range in a separate column. */
 function withLast(spelled: Spelled[], line: Line): Spelled[] {
   const last = readAddress(line.text('last'))
   const [first] = spelled

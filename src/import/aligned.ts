@@ -1,11 +1,11 @@
-// A table whose columns stand below one another, as terminals show them.
+// Reads space-aligned tables, as printed in a terminal.
 import { meaningOf } from './header-words.js'
 import type { SheetRow } from './sheet.js'
 
-/** Rows by which columns are found. */
+/** Rows sampled to detect the columns. */
 const SAMPLE_ROWS = 2000
 
-/** null: it is none. */
+/** @returns null if the text is not an aligned table */
 export function readAligned(text: string): SheetRow[] | null {
   const lines = text.split('\n')
   const head = lines.findIndex(line => headWords(line) >= 2)
@@ -18,7 +18,7 @@ export function readAligned(text: string): SheetRow[] | null {
   }))
 }
 
-/** Lines of words without headers, as a router lists its neighbours. null: it is none */
+/** Reads headerless, space-separated rows, such as a router's neighbour table. @returns null if not a table */
 export function readSpaced(text: string): SheetRow[] | null {
   const rows = text.split('\n').map((line, at) => ({
     row: at + 1,
@@ -31,12 +31,12 @@ export function readSpaced(text: string): SheetRow[] | null {
   return isTable ? rows : null
 }
 
-/** Words between wide gaps that are headers we know. */
+/** Counts the known headers in a line, splitting at wide gaps. */
 function headWords(line: string): number {
   return line.split(/\s{2,}/).filter(word => meaningOf(word) !== null).length
 }
 
-/** Where a word of the head begins and every other row has a gap before it. */
+/** Column starts: offsets where a header word begins and all rows have whitespace just before. */
 function startsOf(head: string, lines: readonly string[]): number[] {
   const starts: number[] = []
   for (const { index } of head.matchAll(/\S+/g)) {

@@ -1,23 +1,23 @@
-// A sheet as tables: each begins with a row of headers, and what stands above it says what it is about.
+// Splits a sheet into tables. Each starts with a header row, and the text above it is its title.
 import { readAddresses } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
 import { leading, type Meaning, meaningOf } from './header-words.js'
 import { type Cell, isEmpty, isEmptyRow, type Sheet, type SheetRow, textOf } from './sheet.js'
 
-/** `use` null: nobody knows what it is, and it is left out. */
+/** `use` is null for an unrecognized column, which is skipped. */
 export type Column = { readonly use: ColumnUse | null; readonly title: string }
 export type Block = {
   readonly titles: readonly SheetRow[]
-  /** null: there is no row of headers. */
+  /** null if there is no header row. */
   readonly head: SheetRow | null
   readonly columns: readonly Column[]
   readonly rows: readonly SheetRow[]
 }
-/** By the title of a column, as somebody chose them. */
+/** The user's column mappings, keyed by column title. */
 export type ChosenUses = { readonly [title: string]: ColumnUse }
 
 const TITLES_MAX = 20
-/** Rows by which a column is known that has no header, or none that is known. */
+/** Rows sampled to guess the meaning of a column whose header is missing or unknown. */
 const SAMPLE_ROWS = 100
 
 export function blocksOf({ rows }: Sheet, chosen: ChosenUses): Block[] {
@@ -43,7 +43,7 @@ function useOf(title: string, chosen: ChosenUses): ColumnUse | null {
   return (Object.hasOwn(chosen, title) ? chosen[title] : undefined) ?? meaningOf(title)
 }
 
-/** At least two known words, one of them of what the table is about, and nothing that is an address. */
+/** A header row has at least two known headers, including a key column (`leading`), and no addresses. */
 function isHead({ cells }: SheetRow, chosen: ChosenUses): boolean {
   if (cells.some(startsAsAddress)) return false
   const known = new Set(cells.map(cell => useOf(textOf(cell), chosen)).filter(use => use !== null))
@@ -51,7 +51,7 @@ function isHead({ cells }: SheetRow, chosen: ChosenUses): boolean {
   return !cells.some(isAddress)
 }
 
-/** Of hundreds of thousands of rows nearly all are known by this not to be headers. */
+/** A cheap test that rules out nearly all data rows, of which there may be hundreds of thousands. */
 function startsAsAddress(cell: Cell): boolean {
   return typeof cell === 'string' && /^\s*\d+\.\d+\./.test(cell)
 }
@@ -60,7 +60,7 @@ function isAddress(cell: Cell | undefined): boolean {
   return readAddresses(cell).some(one => one.kind !== 'unclear')
 }
 
-/** One known word with an address below it. */
+/** Fallback: a single known header with an address below it. */
 function isLonelyHead(row: SheetRow, next: SheetRow | undefined, chosen: ChosenUses): boolean {
   return row.cells.some(
     (cell, at) =>
@@ -68,7 +68,7 @@ function isLonelyHead(row: SheetRow, next: SheetRow | undefined, chosen: ChosenU
   )
 }
 
-/** The rows directly above a further head that have one entry each. */
+/** Where a later table's titles start: the single-cell rows directly above its header. */
 function titlesFrom(filled: readonly SheetRow[], head: number): number {
   let start = head
   while (start > 0 && head - start < TITLES_MAX) {
@@ -80,7 +80,7 @@ function titlesFrom(filled: readonly SheetRow[], head: number): number {
   return start
 }
 
-/** The first of two columns of one meaning counts, unless nothing is in it; the other is shown as one that is not known. */
+/** Of two columns with the same meaning, the first wins unless it is empty; the other is reported as unknown. */
 function columnsOf(head: SheetRow, rows: readonly SheetRow[], chosen: ChosenUses): Column[] {
   const titles = titlesOf(head, rows)
   const uses = titles.map(title => useOf(title, chosen))
@@ -106,7 +106,7 @@ function columnsOf(head: SheetRow, rows: readonly SheetRow[], chosen: ChosenUses
 const isFilled = (rows: readonly SheetRow[], at: number) =>
   rows.some(({ cells }) => !isEmpty(cells[at]))
 
-/** One for each column that has something: two of one name are told apart. */
+/** A unique title for each non-empty column; duplicates are numbered. */
 function titlesOf({ cells }: SheetRow, rows: readonly SheetRow[]): string[] {
   const width = rows.reduce((most, row) => Math.max(most, row.cells.length), 0)
   const seen = new Map<string, number>()
@@ -120,7 +120,7 @@ function titlesOf({ cells }: SheetRow, rows: readonly SheetRow[]): string[] {
   })
 }
 
-/** By what most of their cells are. Words in the row above the first address may be headers nobody knows. */
+/** Guesses each column's meaning from its cells. The row above the first address may hold unrecognized headers. */
 function headless(filled: readonly SheetRow[], chosen: ChosenUses): Block {
   const first = filled.slice(0, TITLES_MAX).findIndex(({ cells }) => cells.some(isAddress))
   const above = filled[first - 1]
@@ -144,7 +144,7 @@ const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
 const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
 
 type Look = readonly [Meaning, (text: string) => boolean]
-/** What no other column looks like. */
+/** Unambiguous patterns, trusted even under an unknown header. */
 const surely: readonly Look[] = [['mac', text => MAC.test(text)]]
 const looks: readonly Look[] = [
   ['address', text => /^\d+(\.\d+){3}/.test(text) || isAddress(text)],
@@ -157,7 +157,7 @@ function guess(rows: readonly SheetRow[], at: number, among: readonly Look[]): M
   const texts = rows.slice(0, SAMPLE_ROWS).map(({ cells }) => textOf(cells[at]))
   const said = texts.filter(text => text !== '')
   const found = among.find(([, fits]) => said.filter(fits).length > said.length / 2)?.[0] ?? null
-  // Machines have names of their own; a word that is in all rows is something else.
+  // Host names are mostly unique, so a column of repeated values is something else.
   const isOften = found === 'hostname' && new Set(said).size <= said.length / 2
   return isOften ? null : found
 }

@@ -1,12 +1,12 @@
-// What whoever imports says of the file, where it may be taken in more than one way.
+// The user's choices for interpreting an ambiguous file.
 import type { DayOrder } from './date-cell.js'
 import type { Meaning } from './header-words.js'
 import type { Encoding } from './text.js'
 
-/** `field`: a custom field of the column's name; `none`: it is left out. */
+/** `field`: import as a custom field named after the column; `none`: skip. */
 export type ColumnUse = Meaning | 'field' | 'none'
 
-/** A cell put right. `column` is the header, as the columns of a reading name it. */
+/** A user's correction to a cell. `column` is its title in `Reading.columns`. */
 export type MendedCell = {
   readonly sheet: string | null
   readonly row: number
@@ -15,15 +15,15 @@ export type MendedCell = {
 }
 
 export type Choices = {
-  /** null: found out. */
+  /** null = auto-detect. */
   readonly encoding: Encoding | null
-  /** By the header as the columns of a reading name it. */
+  /** Keyed by the titles in `Reading.columns`. */
   readonly columns: { readonly [header: string]: ColumnUse }
   readonly cells: readonly MendedCell[]
   readonly dayOrder: DayOrder | null
-  /** Current leases of a DHCP server become allocations that end when they do. */
+  /** Import active DHCP leases as allocations with the same expiry. */
   readonly leases: boolean
-  /** By which leases and days are over. */
+  /** The time against which leases and expiry dates are checked. */
   readonly nowMs: number
 }
 

@@ -1,4 +1,4 @@
-// Days and times as people, spreadsheets and DHCP servers write them.
+// Parses dates and times as written by people, spreadsheets and DHCP servers.
 import { type Cell, textOf } from './sheet.js'
 import { wordOf } from './words.js'
 
@@ -6,7 +6,7 @@ import { wordOf } from './words.js'
 export const dayOrders = ['day-first', 'month-first'] as const
 export type DayOrder = (typeof dayOrders)[number]
 
-/** `ms` null: it never ends. A day without a time is meant to its end; a time without a zone is one of UTC. */
+/** `ms` is null for "never". A date without a time means the end of that day; a time without a zone is UTC. */
 export type Moment = { readonly ms: number | null } | { readonly fault: string }
 
 const DAY_MS = 86_400_000
@@ -16,7 +16,7 @@ const NUMBERS =
   /^(\d{1,4})([./-])(\d{1,2})\2(\d{1,4})(?:[\sT,]+(\d{1,2}):(\d{2})(?::(\d{2})(?:\.\d+)?)?\s*(am|pm)?\s*(z|[+-]\d{2}:?\d{2})?)?$/i
 const WITH_NAME =
   /^(?:\p{L}+,?\s+)?(?:(\d{1,2})\.?[\s-]+(\p{L}+)\.?|(\p{L}+)\.?\s+(\d{1,2}),?)[\s-]+(\d{4})$/u
-/** Beginnings in English, German, French, Spanish and Italian. */
+/** Month name prefixes in English, German, French, Spanish and Italian. */
 const months =
   'jan|ene|gen,feb|fév|fev,mar|mär|mrz,apr|avr|abr,may|mai|mag,jun|juin|giu,jul|juil|lug,aug|aoû|ago,sep|set,oct|okt|ott,nov,dec|dez|déc|dic'
     .split(',')
@@ -44,7 +44,7 @@ export function readMoment(cell: Cell | undefined, order: DayOrder | null): Mome
   return momentOf(day, timeOf(match)) ?? fault
 }
 
-/** What the cells of one column say all together; null: nothing. */
+/** Infers the day/month order from a column's cells; null if all are ambiguous. */
 export function orderIn(cells: readonly (Cell | undefined)[]): DayOrder | null {
   for (const cell of cells) {
     const [, first = '', sign, second = ''] = NUMBERS.exec(textOf(cell)) ?? []
@@ -57,14 +57,14 @@ export function orderIn(cells: readonly (Cell | undefined)[]): DayOrder | null {
 
 type Day = { readonly year: number; readonly month: number; readonly day: number }
 
-/** null: it may be either. */
+/** @returns null if the day/month order is ambiguous */
 function dayOf([, one = '', sign, two = '', three = '']: RegExpExecArray, order: DayOrder | null) {
   const [first, second, third] = [Number(one), Number(two), Number(three)]
   if (one.length === 4) return { year: first, month: second, day: third }
   const year = third < 100 ? 2000 + third : third
   const dayFirst: Day = { year, month: second, day: first }
   const monthFirst: Day = { year, month: first, day: second }
-  // With dots it is always the day.
+  // Dotted dates are always day-first.
   if (sign === '.' || first > 12 || first === second) return dayFirst
   if (second > 12) return monthFirst
   return order === null ? null : order === 'day-first' ? dayFirst : monthFirst
@@ -75,7 +75,7 @@ function hasRealTime([, , , , , hour = '0', minute = '0', second = '0']: RegExpE
   return Number(hour) * 60 + Number(minute) <= 24 * 60 && Number(minute) < 60 && Number(second) < 61
 }
 
-/** Of the day, ms; without one, its end. */
+/** Time of day in ms; the end of the day if none is given. */
 function timeOf([, , , , , hour, minute, second, half, zone]: RegExpExecArray): number {
   if (hour === undefined) return DAY_MS
   const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0)

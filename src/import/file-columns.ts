@@ -1,11 +1,11 @@
-// The columns of a file, all of its tables together: what each is taken for, and what its rows have in them.
+// The columns of all tables in a file: how each is interpreted, and each row's cells for the preview.
 import type { ColumnUse } from './choices.js'
 import { type SheetRow, textOf } from './sheet.js'
 
-/** `use` null: nobody knows it, or nothing of ours has it; it is left out. */
+/** `use` is null if the column is unrecognized or has no matching field; it is then skipped. */
 export type FileColumn = { readonly title: string; use: ColumnUse | null }
 
-/** More are named among what is left out, and not shown. */
+/** Columns shown in the preview. Further ones are still listed if they are skipped. */
 const SHOWN_MAX = 40
 const SHOWN_CHARACTERS_MAX = 200
 
@@ -13,7 +13,7 @@ export class FileColumns {
   readonly all: FileColumn[] = []
   readonly #places = new Map<string, number>()
 
-  /** @returns its place in `all` */
+  /** @returns its index in `all` */
   add(title: string, use: ColumnUse | null): number {
     const known = this.#places.get(title)
     if (known === undefined) {
@@ -34,7 +34,7 @@ export class FileColumns {
   }
 }
 
-/** In the order of the file's columns. @param places of the row's cells among these; -1: it has no header */
+/** A row's cells in the file's column order. @param places each cell's column index; -1 if it has no header */
 export function shownCells({ cells }: SheetRow, places: readonly number[]): string[] {
   const shown: string[] = []
   for (const [at, place] of places.entries())

@@ -1,4 +1,4 @@
-// Makes texts of a file fit what the product keeps of them, and says what was changed.
+// Cleans and truncates imported text to fit the stored fields, noting what was changed.
 import type { Fields, Item } from './rows.js'
 
 const HOSTNAME_MAX = 255
@@ -13,7 +13,7 @@ const FIELDS_MAX = 50
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
 const HOSTNAME = new RegExp(`^${LABEL}(?:\\.${LABEL})*\\.?$`)
 
-/** Of a VRF or a number. */
+/** For the name of a VRF or a number. */
 const NAME_MAX = 100
 const FIELD_NAME_MAX = 100
 const FIELD_VALUE_MAX = 1000
@@ -83,7 +83,7 @@ function fitFields(fields: Fields, notes: string[]): Fields {
   return Object.fromEntries(fit.filter(([, value]) => value !== ''))
 }
 
-/** Two texts about one thing, the second below the first. */
+/** Joins two texts with a newline, skipping a null or duplicate. */
 export function joined(first: string | null, second: string | null): string | null {
   if (first === null || second === null || first === second) return first ?? second
   return `${first}\n${second}`
@@ -97,11 +97,11 @@ export function short(text: string): string {
 function cut(what: string, text: string | null, max: number, notes: string[]): string | null {
   if (text === null || text.length <= max) return text
   notes.push(`the ${what} is cut at ${max} characters`)
-  // Half of a pair is no character.
+  // Do not leave half a surrogate pair.
   return text.slice(0, max).replace(/\p{Cs}$/u, '')
 }
 
-/** Without control characters and halves of pairs, in one line. */
+/** Collapses text to one line, without control characters or lone surrogates. */
 function line(text: string | null): string | null {
   return (
     text

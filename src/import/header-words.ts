@@ -1,4 +1,4 @@
-// What people and programs call columns. One more word is one more word here, compared without case, blanks and signs.
+// Known column headers; add new synonyms here. Matching ignores case, spaces and punctuation.
 
 export type Meaning =
   | 'address'
@@ -81,10 +81,10 @@ const meanings: ReadonlyMap<string, Meaning> = new Map(
   ),
 )
 
-/** In the order in which people may choose among them. */
+/** In the order they are offered to the user. */
 export const meaningNames = Object.keys(words) as readonly Meaning[]
 
-/** Columns by which a row of words is known to be the head of a table. */
+/** Key columns: a header row must have at least one. */
 export const leading: ReadonlySet<Meaning> = new Set([
   'address',
   'first',
@@ -98,7 +98,7 @@ export function meaningOf(header: string): Meaning | null {
   return meanings.get(simplified(header)) ?? null
 }
 
-/** `MAC-Adresse*` and `mac_adresse` are one. */
+/** Normalizes a header, so that `MAC-Adresse*` matches `mac_adresse`. */
 export function simplified(header: string): string {
   return header
     .normalize('NFKC')

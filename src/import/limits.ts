@@ -1,12 +1,12 @@
-// What a file may have beside its size; beyond it the whole file is refused at once.
+// Import limits other than file size. Exceeding one rejects the whole file immediately.
 
-/** What a workbook may be when unpacked. */
+/** Maximum uncompressed size of a workbook. */
 export const UNPACKED_BYTES_MAX = 256 * 1024 * 1024
 /** A million addresses, and their networks. */
 export const ROWS_MAX = 1_100_000
-/** Of these, all that are no single addresses: a plan keeps them in memory as they are. */
+/** Limit for rows other than single addresses, which a plan keeps uncompressed in memory. */
 export const OTHER_ROWS_MAX = 100_000
-/** Rows of a workbook's sheet, the empty ones below its last entry included. */
+/** Rows per sheet, including trailing empty ones. */
 export const SHEET_ROWS_MAX = 200_000
 export const COLUMNS_MAX = 1000
 export const SHEETS_MAX = 200

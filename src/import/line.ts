@@ -1,4 +1,4 @@
-// One row of a table, asked by what its columns mean.
+// One table row, with cells accessed by column meaning.
 import type { Column } from './blocks.js'
 import { type Meaning, simplified } from './header-words.js'
 import type { Fields } from './rows.js'
@@ -6,16 +6,16 @@ import { type Cell, type SheetRow, textOf } from './sheet.js'
 import { readVlan, type Vlan } from './vlan-cell.js'
 import { wordOf } from './words.js'
 
-/** Names that other programs give to the table that has no name. */
+/** Other programs' names for the default VRF. */
 const noVrf: ReadonlySet<string> = new Set(['', 'global', 'default'])
 const yes: ReadonlySet<string> = new Set(
   'yes y ja j true wahr vrai 1 x ✓ ✔ oui sí si sì sim 是'.split(' '),
 )
 
-/** What phpIPAM calls the states of addresses. */
+/** phpIPAM's headers for the status column. */
 const ownStates: ReadonlySet<string> = new Set(['ipstate', 'tag'])
 
-/** What a cell that is merged over several rows says of all of them. */
+/** Columns in which a vertically merged cell applies to every row it spans. */
 const shared: ReadonlySet<Meaning> = new Set([
   'network',
   'mask',
@@ -26,7 +26,7 @@ const shared: ReadonlySet<Meaning> = new Set([
   'section',
 ])
 
-/** null: the default one. */
+/** @returns null for the default VRF */
 export function vrfOf(name: string): string | null {
   return noVrf.has(wordOf(name)) ? null : name
 }
@@ -35,7 +35,7 @@ export class Columns {
   readonly #at: ReadonlyMap<string, number>
   /** Columns that become custom fields. */
   readonly fields: readonly (readonly [title: string, at: number])[]
-  /** It writes its texts as in a page, lists only addresses that somebody has, and says nothing of most of their states. */
+  /** phpIPAM exports HTML-escape their text, list only used addresses, and mostly leave the status empty. */
   readonly isPhpipam: boolean
 
   constructor(columns: readonly Column[]) {
@@ -57,7 +57,7 @@ export class Columns {
 
 export class Line {
   readonly row: number
-  /** Asked for again and again. */
+  /** Cached, as cells are read repeatedly. */
   readonly #texts = new Map<Meaning, string>()
 
   constructor(
@@ -81,7 +81,7 @@ export class Line {
     return Object.fromEntries(said.filter(([, text]) => text !== ''))
   }
 
-  /** '' where there is nothing. */
+  /** @returns '' if the cell is empty or the column is missing */
   text(meaning: Meaning): string {
     if (!this.columns.has(meaning)) return ''
     let text = this.#texts.get(meaning)

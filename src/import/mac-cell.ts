@@ -1,11 +1,11 @@
 // MAC addresses as devices, spreadsheets and DHCP servers write them.
 import { parseMac } from '../ledger/index.js'
 
-/** `note`: why there is none though the cell says something. */
+/** `note` explains why a non-empty cell yielded no MAC. */
 export function readMac(text: string): { readonly mac: string | null; readonly note?: string } {
   if (text === '') return { mac: null }
   const digits = text.replace(/[:.\-\s]/g, '')
-  // Windows puts the type of the hardware in front: 01 is Ethernet.
+  // Windows prepends the hardware type; 01 is Ethernet.
   const bare = /^01[0-9a-f]{12}$/i.test(digits) ? digits.slice(2) : digits
   const mac = /^[0-9a-f]{12}$/i.test(bare) ? parseMac(bare) : null
   if (mac === '00:00:00:00:00:00') return { mac: null }

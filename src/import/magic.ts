@@ -1,4 +1,4 @@
-// Files known by their first bytes.
+// File type detection by magic bytes.
 
 /** Some programs write a web page or XML, and call it .xls. */
 const SHEET_IN_TEXT =
@@ -14,7 +14,7 @@ export function workbookKindOf(bytes: Buffer): 'xlsx' | 'xls' | 'html' | null {
   return SHEET_IN_TEXT.test(start) ? 'html' : null
 }
 
-/** People choose the wrong file, and rename one to what was asked for. */
+/** Unsupported file types that users upload by mistake, or rename to a supported extension. */
 export const foreignKinds: readonly { readonly start: Buffer; readonly name: string }[] = [
   { start: Buffer.from('%PDF-'), name: 'a PDF' },
   { start: Buffer.from('\x89PNG', 'latin1'), name: 'a picture' },

@@ -12,10 +12,10 @@ export function describe(line: Line): string | null {
   return joined(line.maybe('description'), line.maybe('comment'))
 }
 
-/** These are said by what the row becomes. */
+/** Statuses that need no tag, as they are implied by how the row is imported. */
 const silent: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 
-/** Names that are unknown here stay as tags, so that nothing is lost. */
+/** Values with no matching field are kept as tags, so that nothing is lost. */
 export function tagsOf(line: Line): string[] {
   const status = statusOf(line.text('status'))
   const kept = silent.has(status) ? null : (status ?? line.maybe('status'))
@@ -102,7 +102,7 @@ export function readRangeLine(line: Line, rows: Rows): void {
   else if (range.kind === 'unclear') rows.refuse(row, 'range', `${from}-${to}`, range.reason)
 }
 
-/** A list of networks may name their ends, too. */
+/** Whether the range spans the whole network; network lists may include first and last address columns. */
 function isWhole(cidr: string, from: string, to: string): boolean {
   const ends = parseCidr(cidr)
   if ('reason' in ends) return false
@@ -133,7 +133,7 @@ export function readVlanLine(line: Line, rows: Rows): void {
   })
 }
 
-/** Also as `1.10`: two halves of 16 bits (RFC 5396). */
+/** Also accepts asdot notation such as `1.10`: two 16-bit halves (RFC 5396). */
 const ASN = /^(?:as|asn)?\s*(?:(\d{1,5})\.)?(\d{1,10})$/i
 const ASN_MAX = 2 ** 32 - 1
 

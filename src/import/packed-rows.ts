@@ -1,5 +1,5 @@
-// The rows of a file, compressed a few at a time. As objects, a million of them would take a gigabyte, and their garbage
-// collection would hold up the node's heartbeats.
+// A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
+// delay the node's heartbeats.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { Item, ReadRow, WantedRow } from './rows.js'
 

@@ -1,4 +1,4 @@
-// From the bytes of a file to rows, whatever program or person made it.
+// Detects a file's format and parses it into rows.
 import type { Choices } from './choices.js'
 import type { FileColumn } from './file-columns.js'
 import { tableFormats, textFormats } from './formats/formats.js'
@@ -12,13 +12,13 @@ import { decode, type Encoding, type Text } from './text.js'
 import { readWorkbook } from './workbook.js'
 
 export type Reading = {
-  /** What the file was taken for, such as `netsh` or `table`. */
+  /** The detected format, such as `netsh` or `table`. */
   readonly kind: string
-  /** null: of a workbook. */
+  /** null for a workbook. */
   readonly encoding: Encoding | null
-  /** What is to be known of the file as a whole. */
+  /** Notes about the file as a whole. */
   readonly notes: readonly string[]
-  /** Of the tables in it; empty: there are none. */
+  /** Empty if the file has no tables. */
   readonly columns: readonly FileColumn[]
 }
 
@@ -52,7 +52,7 @@ function readingOf(kind: string, encoding: Encoding | null, rows: Rows): Reading
   return { kind, encoding, notes, columns: columns.shown }
 }
 
-/** @throws FileRefused when the file says nothing of addresses */
+/** @throws FileRefused if the file yielded no rows */
 function checkFound({ count, notes }: Rows): void {
   if (count > 0) return
   const why = notes.at(-1) ?? 'There are only headers in it.'

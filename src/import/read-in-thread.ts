@@ -1,4 +1,4 @@
-// Reads a file where it can hold up nobody, however it was made.
+// Parses a file in a worker thread, so that even a malicious file cannot block the node.
 import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
 import { startWorker } from '../lib/index.js'
@@ -12,7 +12,7 @@ import { FileRefused, tooLarge } from './refusal.js'
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 const START_MS_MAX = 60_000
 
-/** @throws FileRefused, or an Error of ours */
+/** @throws FileRefused, or an internal Error */
 export async function readInThread(
   bytes: Uint8Array,
   choices: Choices = noChoices,
@@ -29,7 +29,7 @@ export async function readInThread(
       const timer = setTimeout(() => failed.abort(tooSlow()), ms)
       return answerOf<Answer>(worker, failed.signal).finally(() => clearTimeout(timer))
     }
-    // Until the thread has started, which is not the file's fault.
+    // Wait for startup separately, so that it does not count against the file's time limit.
     await within(START_MS_MAX)
     const answer = await within<ReadAnswer>(msMax)
     if ('reason' in answer) throw new FileRefused(answer.reason, answer.message)
@@ -39,7 +39,7 @@ export async function readInThread(
   }
 }
 
-/** To the next question. @throws the signal's reason */
+/** Requests the worker's next message. @throws the signal's reason */
 async function answerOf<Answer>(worker: Worker, signal: AbortSignal): Promise<Answer> {
   try {
     const answer = once(worker, 'message', { signal })

@@ -1,4 +1,4 @@
-// The thread in which one file is read.
+// Worker thread that parses one file.
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Choices } from './choices.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
@@ -10,7 +10,7 @@ export type ReadAnswer =
   | { readonly reading: Reading; readonly batches: readonly RowBatch[] }
   | { readonly reason: FileFault; readonly message: string }
 
-/** One for each question. The first says that the thread is ready: the file's time counts from then on. */
+/** One reply per request. The first signals readiness, which starts the file's time limit. */
 function* answers(): Generator<'ready' | ReadAnswer> {
   yield 'ready'
   yield read()

@@ -1,4 +1,4 @@
-// A file that cannot be imported at all, said in words for whoever sent it.
+// The error for a file that cannot be imported at all, with a user-facing message.
 
 export type FileFault =
   | 'file-empty'

@@ -1,4 +1,4 @@
-// What every format is read into: rows that say what they want to be, in words of our own.
+// The common row model that every format is parsed into.
 import type { NumberKind, PlacementStrategy } from '../ledger/index.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
@@ -10,7 +10,7 @@ export const rowTypes = ['vrf', 'network', 'address', 'range', 'reservation', 'n
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
 
-/** What may be said besides of a VRF, a number or its pool. */
+/** Optional details of a VRF, number or number pool. */
 export type MoreSaid = {
   readonly title?: string | null
   readonly tags?: readonly string[]
@@ -21,7 +21,7 @@ export type VrfItem = {
   readonly name: string
   readonly description: string | null
 } & MoreSaid
-/** `vrf` null: the default one. */
+/** A null `vrf` means the default VRF. */
 export type NetworkItem = {
   readonly type: 'network'
   readonly vrf: string | null
@@ -30,7 +30,7 @@ export type NetworkItem = {
   readonly gateway: string | null
   readonly vlanId: number | null
   readonly location: string | null
-  /** How long a released address is kept back. */
+  /** How long a released address is held before reuse. */
   readonly holdHours?: number | null
   readonly tags: readonly string[]
   readonly customFields: Fields
@@ -39,15 +39,15 @@ export type AddressItem = {
   readonly type: 'address'
   readonly vrf: string | null
   readonly ip: string
-  /** As the file has it beside the address: of the network that it wants. */
+  /** Prefix length of the address's network, according to the file. */
   readonly prefixLength: number | null
-  /** The length stands behind the address itself, and is kept where its network has another. */
+  /** The length was written on the address itself, and is preserved if its network's length differs. */
   readonly hasOwnMask?: boolean
-  /** The file calls it the gateway of its network. */
+  /** The file marks this address as its network's gateway. */
   readonly isGateway: boolean
-  /** Left out where it lies in no network that is there already: zone files name other people's machines. */
+  /** Skip the address if it is in no known network, as zone files also list external hosts. */
   readonly knownOnly: boolean
-  /** Of its network. */
+  /** The VLAN of the address's network. */
   readonly vlanId: number | null
   /** null: never. */
   readonly expiresMs: number | null
@@ -66,7 +66,7 @@ export type RangeItem = {
   readonly first: string
   readonly last: string
 } & Omit<AddressItem, 'type' | 'vrf' | 'ip' | 'isGateway' | 'knownOnly' | 'vlanId'>
-/** A CIDR that `network` gave out as a whole; other networks may lie in it. */
+/** A CIDR allocated as a whole from `network`; it may contain other networks. */
 export type BlockItem = {
   readonly type: 'block'
   readonly network: string
@@ -88,7 +88,7 @@ export type ReservationItem = {
   readonly description: string | null
   /** Absent or null: never. */
   readonly expiresMs?: number | null
-  /** Absent or null: whoever imports. */
+  /** Defaults to the importing user. */
   readonly holder?: string | null
 }
 /** Unlike a reserved address, it needs no network. */
@@ -109,7 +109,7 @@ export type PoolItem = {
 export type NumberItem = {
   readonly type: 'number'
   readonly kind: NumberKind
-  /** Absent or null: whichever has it. */
+  /** Defaults to the pool whose range contains the number. */
   readonly pool?: string | null
   readonly value: string
   readonly name: string | null
@@ -128,7 +128,7 @@ export type Item =
   | PoolItem
   | NumberItem
 
-/** `row` as a spreadsheet or an editor shows it, from 1 on. */
+/** `row` is 1-based, as shown in a spreadsheet or editor. */
 export type Place = { readonly row: number; readonly sheet: string | null }
 export type Wanted = Place & { readonly item: Item; readonly notes: readonly string[] }
 export type Unwanted = Place & {
@@ -137,7 +137,7 @@ export type Unwanted = Place & {
   readonly value: string
   readonly reason: string
 }
-/** What a row of a table has in the columns of the file; null: it is in no table. */
+/** The row's original cells; null if it is not from a table. */
 type Shown = { cells: readonly string[] | null }
 export type WantedRow = Wanted & Shown
 export type ReadRow = WantedRow | (Unwanted & Shown)
@@ -184,10 +184,10 @@ const emptyRange = {
   customFields: {},
 } as const
 
-/** What becomes of a lease that nobody has asked for. */
+/** The reason given for skipping a lease when lease import is off. */
 const LEASE = 'a lease of a DHCP server, which ends by itself; only its reservations are taken'
 
-/** Passes on the rows of one file; what the product could not keep as it is is fitted here, for all formats alike. */
+/** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class Rows {
   count = 0
   #otherCount = 0
@@ -219,7 +219,7 @@ export class Rows {
     this.add(row, { ...emptyAddress, ...said }, notes)
   }
 
-  /** What a DHCP server has given to a machine for a while. @param said `expiresMs` null: for ever */
+  /** Adds a DHCP lease. A null `expiresMs` means it never expires. */
   lease(
     row: number,
     said: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,

@@ -1,4 +1,4 @@
-// A text with separators as a sheet. Which separator it is, is what most rows agree on.
+// Parses delimited text into a sheet, choosing the delimiter that gives the most consistent column count.
 import { parse } from 'csv-parse/sync'
 import { readAligned, readSpaced } from './aligned.js'
 import { CELL_CHARACTERS_MAX, COLUMNS_MAX, ROWS_MAX } from './limits.js'
@@ -6,7 +6,7 @@ import { FileRefused, tooLarge } from './refusal.js'
 import type { Sheet, SheetRow } from './sheet.js'
 
 const separators = [',', ';', '\t', '|'] as const
-/** Enough to know the separator by. */
+/** Sample size for delimiter detection. */
 const SAMPLE_CHARACTERS = 64 * 1024
 /** What Excel and PowerShell write above a table. */
 const ABOVE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
@@ -15,7 +15,7 @@ const ABOVE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
 export function readSeparated(text: string): Sheet {
   const start = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
   const above = ABOVE.exec(text.slice(start + 1))
-  // Rows keep their numbers.
+  // Leave an empty line in its place to preserve row numbers.
   const rest = above === null ? text : `\n${text.slice(start + 1 + above[0].length)}`
   const skipped = above === null ? 0 : text.slice(0, start + 1).split('\n').length - 1
   const separator = above?.[1] ?? separatorOf(rest)
@@ -27,7 +27,7 @@ export function readSeparated(text: string): Sheet {
   }
 }
 
-/** null: there is none. */
+/** @returns null if no delimiter is found */
 function separatorOf(text: string): string | null {
   const cut = text.length > SAMPLE_CHARACTERS ? text.lastIndexOf('\n', SAMPLE_CHARACTERS) : -1
   const sample = cut < 0 ? text.slice(0, SAMPLE_CHARACTERS) : text.slice(0, cut)
@@ -40,7 +40,7 @@ function separatorOf(text: string): string | null {
   return best
 }
 
-/** How many rows have the number of cells that most have, more than one. */
+/** The number of rows that have the most common cell count, ignoring single-cell rows. */
 function agreement(sample: string, separator: string): number {
   if (!sample.includes(separator)) return 0
   const counts = new Map<number, number>()
@@ -50,7 +50,7 @@ function agreement(sample: string, separator: string): number {
   return Math.max(0, ...counts.values())
 }
 
-/** It may end within quotes. */
+/** The sample may end inside a quoted cell, so retry with a closing quote. */
 function splitSample(sample: string, separator: string): SheetRow[] {
   try {
     return split(sample, separator)

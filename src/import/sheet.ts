@@ -1,22 +1,22 @@
-// Cells as every table gives them, whatever file it comes from.
+// The sheet and cell model shared by all tabular formats.
 import { wordOf } from './words.js'
 
-/** A number or a date as a workbook keeps it: in a column of addresses it is damage that the spreadsheet program did. */
+/** Numbers and dates come from workbooks. In an address column they mean the spreadsheet mangled the value. */
 export type Cell = string | number | Date | null
 export type Sheet = {
-  /** null: of a file with one table. */
+  /** null for a file with a single table. */
   readonly name: string | null
   readonly rows: readonly SheetRow[]
 }
 export type SheetRow = {
-  /** As the spreadsheet shows it. */
+  /** The row number shown in the spreadsheet. */
   readonly row: number
   readonly cells: readonly Cell[]
-  /** What merged cells that begin in a row above have here, by the place in the row. */
+  /** Values of merged cells that start in an earlier row, by column index. */
   readonly above?: ReadonlyMap<number, Cell> | null
 }
 
-/** What people and programs write where there is nothing. */
+/** Placeholders that mean "empty". */
 const nothing: ReadonlySet<string> = new Set(
   ' na n/a n.a #n/a none null nil undefined <empty> k.a n.v kein keine aucun aucune ninguno ninguna nessuno 无 ?'.split(
     ' ',
@@ -33,7 +33,7 @@ export function isNothing(text: string): boolean {
 const BLANKS = /[\u00a0\u202f\u200b\ufeff]/g
 const WRAPPED = /^['=]/
 
-/** Trimmed; '' where there is nothing. */
+/** The trimmed text; '' for an empty cell or a placeholder. */
 export function textOf(cell: Cell | undefined): string {
   if (typeof cell === 'string') {
     const text = cell.replace(BLANKS, ' ').trim()
@@ -45,7 +45,7 @@ export function textOf(cell: Cell | undefined): string {
   return Number.isNaN(cell.getTime()) ? '' : cell.toISOString().replace(/T00:00:00.000Z$/, '')
 }
 
-/** `="10.0.0.1"` keeps a spreadsheet program from changing it; `'=…` keeps it from calculating. */
+/** Removes spreadsheet escapes: `="10.0.0.1"` prevents reformatting, and `'=…` prevents evaluation. */
 function unwrapped(text: string): string {
   const formula = /^="(.*)"$/s.exec(text)
   if (formula !== null) return (formula[1] ?? '').replaceAll('""', '"').trim()

@@ -1,6 +1,6 @@
 // Binary search.
 
-/** Where the value stands, or would stand, in a sorted list. */
+/** The index of the value in a sorted list, or its insertion point. */
 export function firstAtOrAfter<One, Key extends number | bigint>(
   sorted: readonly One[],
   value: Key,

@@ -1,4 +1,4 @@
-// What people and programs say of an address's state. One more word is one more word here.
+// Known words for an address's status; add new synonyms here.
 import { wordOf } from './words.js'
 
 export type Status =
@@ -32,7 +32,7 @@ const statuses: ReadonlyMap<string, Status> = new Map(
   ),
 )
 
-/** null: a word of the user's own. */
+/** @returns null for an unrecognized word */
 export function statusOf(text: string): Status | null {
   const word = wordOf(text)
   return statuses.get(word) ?? statuses.get(word.replace(/[-_]/g, ' ')) ?? null

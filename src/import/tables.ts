@@ -1,4 +1,4 @@
-// Tables of any program or person: what a table is about follows from its columns.
+// Reads generic tables, inferring from the columns what each one lists.
 import { AddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
 import type { MendedCell } from './choices.js'
@@ -20,7 +20,7 @@ import { readTitles } from './titles.js'
 
 type Subject = {
   readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
-  /** What its rows keep; other columns are left out. */
+  /** The columns imported for this kind of table; others are skipped. */
   readonly keeps: ReadonlySet<string>
 }
 
@@ -29,7 +29,7 @@ const subject = (is: Subject['is'], keeps: string): Subject => ({
   is,
   keeps: new Set(keeps.split(' ')),
 })
-/** The first of these columns that a table has says what it is about. */
+/** The first of these columns found in a table determines its kind. */
 const subjects: readonly (readonly [Meaning, Subject])[] = [
   ['first', subject('range', `first last network mask section ${always}`)],
   [
@@ -58,7 +58,7 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
   }
 }
 
-/** @returns false when it is about nothing that we keep */
+/** @returns false if the table lists nothing importable */
 function readBlock(block: Block, mended: readonly MendedCell[], rows: Rows): boolean {
   const { titles, head } = block
   const about = subjects.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
@@ -104,7 +104,7 @@ function readLines(
   for (const line of lines) read[is](new Line(columns, line), rows)
 }
 
-/** With cells that somebody has put right. */
+/** Applies the user's cell corrections. */
 function mend({ columns, rows }: Block, mended: readonly MendedCell[]): SheetRow[] {
   const byRow = new Map<number, MendedCell[]>()
   for (const one of mended) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])

@@ -1,4 +1,4 @@
-// From bytes to text: a mark decides, then what is valid, then what programs write without saying so.
+// Decodes bytes to text, detecting the encoding by BOM, then by validity, then by heuristics for legacy encodings.
 import { isUtf8 } from 'node:buffer'
 import { stripVTControlCharacters } from 'node:util'
 import { FileRefused } from './refusal.js'
@@ -17,16 +17,16 @@ export const encodings = [
 ] as const
 export type Encoding = (typeof encodings)[number]
 export type Text = {
-  /** Lines end in \n, whoever wrote it. */
+  /** Line endings are normalized to \n. */
   readonly text: string
   readonly encoding: Encoding
   readonly guessed: boolean
 }
 
-/** A few zeros stand behind texts of fixed width; a program or a picture has many. */
+/** Maximum fraction of NULs: fixed-width text may be padded with a few, while binary files have many. */
 const ZEROS_MAX = 0.1
 
-/** @param wanted what the client says it is; null: found out */
+/** @param wanted the encoding given by the client; null = auto-detect */
 export function decode(bytes: Uint8Array, wanted: Encoding | null = null): Text {
   const marked = markOf(bytes)
   const encoding = wanted ?? marked ?? guess(bytes)
@@ -39,7 +39,7 @@ export function decode(bytes: Uint8Array, wanted: Encoding | null = null): Text 
   return { text: tidy(written), encoding, guessed }
 }
 
-/** Without colours of a terminal and fences of a chat, from which a table may have been copied. Rows keep their numbers. */
+/** Strips ANSI colours and Markdown code fences from pasted tables, preserving line numbers. */
 function tidy(written: string): string {
   return stripVTControlCharacters(written)
     .replaceAll('\0', '')
@@ -54,7 +54,7 @@ function markOf([first, second, third]: Uint8Array): Encoding | null {
   return null
 }
 
-/** Text in UTF-16 has a zero in every other byte, unless it is of other alphabets, and those are written with a mark. */
+/** Latin text in UTF-16 has a zero in every other byte; UTF-16 in other scripts is expected to have a BOM. */
 function guess(bytes: Uint8Array): Encoding {
   const start = bytes.subarray(0, 1000)
   const zeros = (offset: number) => start.filter((byte, at) => byte === 0 && at % 2 === offset)
@@ -64,7 +64,7 @@ function guess(bytes: Uint8Array): Encoding {
   return isUtf8(bytes) || isMostlyUtf8(bytes) ? 'utf-8' : guessOfCountry(bytes)
 }
 
-/** One damaged sign does not make the others wrong. */
+/** Tolerates a few corrupt characters in otherwise valid UTF-8. */
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   const text = new TextDecoder().decode(bytes)
   const damaged = text.split('\ufffd').length - 1
@@ -72,7 +72,7 @@ function isMostlyUtf8(bytes: Uint8Array): boolean {
   return whole > 3 * damaged
 }
 
-/** In Latin letters, signs beyond ASCII stand alone; Chinese has them in pairs, Cyrillic in whole words. */
+/** Non-ASCII bytes appear singly in Latin text, in pairs in Chinese, and as whole words in Cyrillic. */
 function guessOfCountry(bytes: Uint8Array): Encoding {
   const runs = Buffer.from(bytes)
     .toString('latin1')
@@ -83,7 +83,7 @@ function guessOfCountry(bytes: Uint8Array): Encoding {
   return isInPairs ? 'gb18030' : 'windows-1251'
 }
 
-/** What stands from 0x80 to 0x9F; Node's own decoder takes these for control characters, as in ISO 8859-1. */
+/** Windows-1252 characters 0x80 to 0x9F, which Node's decoder treats as ISO 8859-1 control characters. */
 const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
 
 function fromWindows(bytes: Uint8Array): string {

@@ -1,4 +1,4 @@
-// What stands above a table: of which network it is, its gateway, and its VLAN.
+// Extracts the network, gateway and VLAN from the title rows above a table.
 import { readAddress } from './address-cell.js'
 import { cidrOf } from './other-lines.js'
 import type { Rows } from './rows.js'
@@ -19,7 +19,7 @@ const DESCRIPTION_MAX = 200
 
 type Title = { readonly row: number; readonly text: string }
 
-/** Adds the network that the titles name, if they do. @returns its prefix length */
+/** Adds the network named in the titles, if any. @returns its prefix length */
 export function readTitles(titles: readonly SheetRow[], rows: Rows): number | null {
   const texts = titles.map(({ row, cells }) => ({ row, text: cells.map(textOf).join(' ').trim() }))
   const at = texts.findIndex(({ text }) => networkIn(text) !== null)
@@ -48,7 +48,7 @@ function networkIn(text: string): string | null {
   return address === undefined ? null : cidrOf(`${address}/${mask}`)
 }
 
-/** The nearest one above the network that is no remark. */
+/** The nearest title above the network that is not a remark. */
 function titleOf(above: readonly Title[]): string | null {
   return above.findLast(({ text }) => text !== '' && !REMARK.test(text))?.text ?? null
 }

@@ -1,4 +1,4 @@
-// Whether a ZIP file stays small when it is unpacked: what it says of itself is not believed.
+// Guards against ZIP bombs by measuring the real uncompressed size instead of trusting the declared one.
 import { inflateRawSync } from 'node:zlib'
 import { FileRefused } from './refusal.js'
 

@@ -4,7 +4,7 @@ import { short } from './fitting.js'
 export type Vlan = {
   readonly id: number | null
   readonly name: string | null
-  /** Why there is none though the cell says something. */
+  /** Why a non-empty cell yielded no VLAN. */
   readonly note?: string
 }
 

@@ -1,17 +1,17 @@
-// Words that have a meaning in tables, however they are typed.
+// Normalizes keywords in table cells.
 
 const ASCII = /^[ -~]*$/
 const DOT = 46
 const MARK = 33
 
-/** `Free.`, `FREE` and `ｆｒｅｅ` are one. */
+/** `Free.`, `FREE` and `ｆｒｅｅ` all become `free`. */
 export function wordOf(text: string): string {
   const word = (ASCII.test(text) ? text : text.normalize('NFKC')).trim().toLowerCase()
   const last = word.charCodeAt(word.length - 1)
   return last === DOT || last === MARK ? word.replace(/[.!]+$/, '') : word
 }
 
-/** Below the rows of a table: what they add up to. */
+/** Labels of a table's totals row. */
 const totals: ReadonlySet<string> = new Set(
   'total|totals|sum|grand total|summe|gesamt|gesamtsumme|somme|suma|totale|合计|总计|小计'.split(
     '|',

@@ -1,23 +1,23 @@
-// XLSX, XLS, ODS, and the HTML and XML that programs save as .xls, as sheets. Formulas are never calculated: what the program
-// that saved them last showed is what counts.
+// Reads XLSX, XLS, ODS, and HTML or XML saved as .xls, into sheets. Formulas are never evaluated; their cached results
+// are used.
 import { createRequire } from 'node:module'
 import { COLUMNS_MAX, SHEET_ROWS_MAX, SHEETS_MAX, UNPACKED_BYTES_MAX } from './limits.js'
 import { FileRefused } from './refusal.js'
 import type { Cell, Sheet } from './sheet.js'
 import { checkUnpacked } from './unpacked-size.js'
 
-/** Loaded for a workbook only: it takes as long as reading a thousand lines of text. */
+/** Loaded lazily, as loading takes as long as parsing a thousand lines of text. */
 const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)('node-xlsx')
 
 type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
-/** As SheetJS keeps them: `f` is the formula, `w` what was shown. */
+/** A SheetJS cell: `f` is the formula, `w` the displayed text. */
 type OwnCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
 type OwnSheet = { readonly [name: string]: unknown }
-/** What is known of a sheet beside its cells. */
+/** A sheet's first row and its merged cells. */
 type Layout = { readonly top: number; readonly merged: ReadonlyMap<number, Map<number, Cell>> }
 
-/** One of these is in every workbook that is a ZIP file. */
+/** Every ZIP-based workbook contains one of these. */
 const inside = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
 
 /** @throws FileRefused */
@@ -28,7 +28,7 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
       throw new FileRefused('file-unknown', 'This is a ZIP file, but no workbook.')
   }
   const layouts: Layout[] = []
-  // Asked for the range of each sheet before its cells are taken: the only place where all of it is to be seen.
+  // The `range` callback runs before each sheet's cells are extracted, and is the only hook that sees the raw sheet.
   const range = (sheet: OwnSheet) => {
     layouts.push(layoutOf(sheet, layouts.length))
     return undefined
@@ -50,7 +50,7 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
   })
 }
 
-/** Also puts what was shown into cells that have no value of their own, so that they are not passed over. @throws FileRefused */
+/** Also replaces error cells with their formula or displayed text, so they are not skipped. @throws FileRefused */
 function layoutOf(sheet: OwnSheet, count: number): Layout {
   if (count >= SHEETS_MAX)
     throw new FileRefused('file-too-large', `The workbook has more than ${SHEETS_MAX} sheets.`)
@@ -66,7 +66,7 @@ function layoutOf(sheet: OwnSheet, count: number): Layout {
   return { top: s.r, merged: mergedOf(sheet, { s, e }) }
 }
 
-/** Of cells that lie over several rows: what the rows below the first one have there, by their place in the row. */
+/** The values that vertically merged cells give to the rows below their first, by row and column index. */
 function mergedOf(sheet: OwnSheet, area: Area): Map<number, Map<number, Cell>> {
   const merged = new Map<number, Map<number, Cell>>()
   for (const { s, e } of (sheet['!merges'] ?? []) as readonly Area[]) {

@@ -21,7 +21,7 @@ export const awsSubnets: TextFormat = {
   },
 }
 
-/** VPCs may have the same networks, so that each has a VRF of its own where there are several. */
+/** VPCs may overlap, so each gets its own VRF if there are several. */
 function readSubnet(subnet: Resource, row: number, inVrf: boolean, rows: Rows): void {
   const text = String(subnet?.CidrBlock ?? subnet?.ResourceCidr ?? '')
   const cidr = cidrOf(text)

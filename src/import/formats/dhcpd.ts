@@ -1,4 +1,4 @@
-// ISC DHCP: its configuration, and its file of leases.
+// ISC DHCP configuration and lease files.
 import { readAddress } from '../address-cell.js'
 import { readMac } from '../mac-cell.js'
 import { FileRefused } from '../refusal.js'
@@ -9,7 +9,7 @@ import { addScope, type Scope } from './scopes.js'
 type Statement = {
   readonly row: number
   readonly words: readonly string[]
-  /** null: it ends with a semicolon. */
+  /** The statement's block; null if it ends with a semicolon. */
   readonly inside: readonly Statement[] | null
 }
 
@@ -26,7 +26,7 @@ export const dhcpdLeases: TextFormat = {
   kind: 'dhcpd-leases',
   isIt: text => /^\s*lease\s+[\d.]+\s*\{/m.test(text),
   read(text, rows) {
-    // The file grows at its end: the last entry of an address or a host counts.
+    // The file is append-only, so the last entry for an address or host wins.
     const leases = new Map<string, Statement>()
     const fixed = new Map<string, Statement>()
     for (const statement of parse(text)) {
@@ -53,7 +53,7 @@ function readLease(ip: string, lease: Statement, rows: Rows): void {
   })
 }
 
-/** `ends 2 2026/12/22 10:00:00` in UTC, `ends epoch 1790000000`, `ends never`; null: never */
+/** Parses `ends 2 2026/12/22 10:00:00` (UTC), `ends epoch 1790000000` or `ends never` (null). */
 function endOf([, first = '', day = '', time = '']: readonly string[]): number | null {
   if (first === 'epoch') return Number(day) * 1000
   const ms = Date.parse(`${day.replaceAll('/', '-')}T${time}Z`)
@@ -104,7 +104,7 @@ function find({ inside }: Statement, word: string): Statement | null {
   return inside?.find(({ words }) => words[0] === word) ?? null
 }
 
-/** Words in quotes are one; comments begin with #. @throws FileRefused */
+/** A quoted string is one word; comments start with #. @throws FileRefused */
 function parse(text: string): Statement[] {
   const root: Statement[] = []
   const open = [root]

@@ -1,4 +1,4 @@
-// One format that is no plain table: how it is known, and how it is read.
+// Interfaces for detecting and reading formats other than plain tables.
 import type { Rows } from '../rows.js'
 import { isEmptyRow, type SheetRow } from '../sheet.js'
 
@@ -14,10 +14,10 @@ export type TableFormat = {
   read(lines: readonly SheetRow[], rows: Rows): void
 }
 
-/** Titles may stand above it. */
+/** How far to search for the header, as title rows may precede it. */
 const HEAD_ROWS_MAX = 20
 
-/** The first row that is one, not far from the start. */
+/** The first header row near the start of the file, or null. */
 export function headOf(
   lines: readonly SheetRow[],
   isHead: (line: SheetRow) => boolean,

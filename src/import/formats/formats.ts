@@ -1,4 +1,4 @@
-// All formats beside plain tables. The first that knows a file reads it.
+// All formats other than plain tables. The first one to recognize a file reads it.
 import { awsSubnets } from './aws.js'
 import { dhcpdConf, dhcpdLeases } from './dhcpd.js'
 import type { TableFormat, TextFormat } from './format.js'

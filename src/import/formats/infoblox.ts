@@ -1,4 +1,4 @@
-// Infoblox NIOS: one file with many kinds of objects; a row `header-NAME` gives columns to the rows `NAME`.
+// Infoblox NIOS CSV, which mixes object types: a `header-NAME` row defines the columns of the `NAME` rows.
 import { rangeOf, readAddress } from '../address-cell.js'
 import { vrfOf } from '../line.js'
 import { readMac } from '../mac-cell.js'
@@ -52,7 +52,7 @@ export const infoblox: TableFormat = {
   },
 }
 
-/** `_new_address` is what is to be afterwards, and wins. */
+/** A `_new_` column, such as `_new_address`, holds the updated value and overrides the plain one. */
 function fieldsOf(names: readonly string[], texts: readonly string[]): Fields {
   const fields = new Map<string, string>()
   for (const [at, name] of names.entries()) fields.set(name, texts[at] ?? '')
@@ -128,7 +128,7 @@ const record: Reader = (fields, row, rows) => {
   if (ip !== null) rows.address(row, { ip, hostname, knownOnly: true })
 }
 
-/** The host itself has the address already; this only says more of it. */
+/** Skipped: the host record already lists the address, and this row only adds details. */
 const hostAddress: Reader = (fields, row, rows) => {
   const text = fields.get('address') ?? ''
   rows.leaveOut(row, 'address', text, `it belongs to the host ${fields.get('parent') ?? ''}`.trim())

@@ -1,4 +1,4 @@
-// JSON: lists of things as any API answers them, read as tables.
+// Generic JSON: an array of objects, as any API might return, read as a table.
 import { FileRefused } from '../refusal.js'
 import type { Rows } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
@@ -13,14 +13,14 @@ export const json: TextFormat = {
   read: (text, rows) => readThings(parseJson(text), rows),
 }
 
-/** As people paste it: with comments, a comma too many, or one thing a line. @throws FileRefused */
+/** Lenient parsing: allows comments, trailing commas, or one object per line. @throws FileRefused */
 export function parseJson(text: string): unknown {
   const tidied = text.replace(/^\s*\/\/[^\n]*$/gm, '').replace(/,(\s*[}\]])/g, '$1')
   for (const attempt of [text, tidied, `[${text.trim().replace(/\}\s*\n\s*\{/g, '},{')}]`]) {
     try {
       return JSON.parse(attempt)
     } catch {
-      // The next spelling may be it.
+      // Try the next variant.
     }
   }
   throw new FileRefused('file-not-readable', 'The JSON is damaged or was cut off.')
@@ -51,7 +51,7 @@ function isThing(value: unknown): value is Thing {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Of a thing within a thing, what people call it. */
+/** Flattens a value to a cell; a nested object becomes its display name. */
 function textIn(value: unknown): Cell {
   if (value === null || value === undefined) return null
   if (Array.isArray(value)) return value.map(textIn).join(', ')

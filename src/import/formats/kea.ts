@@ -1,4 +1,4 @@
-// Kea's lease file: all of it are leases, and the last row of an address is the one that holds.
+// Kea's lease file. Every row is a lease, and the last row for an address wins.
 import { readAddress } from '../address-cell.js'
 import { simplified } from '../header-words.js'
 import { readMac } from '../mac-cell.js'
@@ -10,7 +10,7 @@ const isHead = ({ cells }: SheetRow) => {
   const words = cells.map(cell => simplified(textOf(cell)))
   return words.includes('address') && words.includes('validlifetime')
 }
-/** As `kea-admin lease-dump` writes 0. */
+/** State 0 (in use), including the way `kea-admin lease-dump` writes it. */
 const IN_USE = /^(?:0(?:\.0)?|default|)$/
 
 export const keaLeases: TableFormat = {

@@ -1,4 +1,4 @@
-// What NetBox's API answers, as `ipam import --from-netbox` collects it: a list for each endpoint, without what is empty.
+// NetBox API data as collected by `ipam import --from-netbox`: one list per endpoint, with empty values omitted.
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../other-lines.js'
 import type { Fields, Rows } from '../rows.js'
@@ -119,7 +119,7 @@ function ends(text = ''): readonly [ip: string | null, prefixLength: number | nu
   return [readAddress(address), length === undefined ? null : Number(length)]
 }
 
-/** @param links to other objects: key of the tag → slug */
+/** @param links references to other objects, stored as tags: tag key → slug */
 function factsOf(
   { vrf, description, tags = [], tenant, status, custom_fields: fields = {} }: Thing,
   links: { readonly [key: string]: string | undefined },
@@ -139,7 +139,7 @@ function factsOf(
   }
 }
 
-/** Lists and links within custom fields, as text. */
+/** Converts lists and object references in custom fields to JSON text. */
 function plain(value: unknown): string | number | boolean {
   if (typeof value === 'number' || typeof value === 'boolean') return value
   return typeof value === 'string' ? value : JSON.stringify(value)

@@ -1,4 +1,4 @@
-// `netsh dhcp server … scope … show clients 1`, and `show reservedip`: what a Windows DHCP server shows of its leases.
+// Windows DHCP lease listings: `netsh dhcp server … scope … show clients 1` and `show reservedip`.
 import { readAddress } from '../address-cell.js'
 import { type DayOrder, orderIn, readMoment } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
@@ -7,7 +7,7 @@ import type { TextFormat } from './format.js'
 
 const IP = '(\\d{1,3}(?:\\.\\d{1,3}){3})'
 const ID = '([0-9a-f]{2}(?:-[0-9a-f]{2})+)'
-/** Host names have dashes too: read from the left. */
+/** Fields are matched from the left, as host names may contain dashes too. */
 const CLIENT = new RegExp(
   `^\\s*${IP}\\s*-\\s*${IP}\\s*-\\s*${ID}\\s*-\\s*(.*?)\\s*-\\s*([NDBUR])\\s*(?:-\\s*(.*))?$`,
   'i',

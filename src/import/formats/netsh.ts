@@ -1,4 +1,4 @@
-// `netsh dhcp server dump`: the commands by which a Windows DHCP server would be set up again.
+// `netsh dhcp server dump`: the script that recreates a Windows DHCP server's configuration.
 import { readAddress } from '../address-cell.js'
 import { readMac } from '../mac-cell.js'
 import type { TextFormat } from './format.js'

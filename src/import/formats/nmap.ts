@@ -1,4 +1,4 @@
-// What nmap has found: machines that answered.
+// nmap scan results; imports the hosts that responded.
 import { readAddress } from '../address-cell.js'
 import { readMac } from '../mac-cell.js'
 import type { TextFormat } from './format.js'

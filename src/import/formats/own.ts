@@ -1,4 +1,4 @@
-// What `ipam export` writes, as CSV, as a workbook or as JSON: every field comes back as it was.
+// Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { readMoment } from '../date-cell.js'
@@ -10,7 +10,7 @@ import type { Cell, Sheet, SheetRow } from '../sheet.js'
 import type { TableFormat, TextFormat } from './format.js'
 import { parseJson } from './json.js'
 
-/** One of its records. @returns null where it says nothing */
+/** Reads a field of one record. @returns null if it is empty */
 type Get = (field: string) => string | null
 
 export function isOwnTable(lines: readonly SheetRow[]): boolean {
@@ -59,13 +59,13 @@ export const ownJson: TextFormat = {
   },
 }
 
-/** The text itself: a description may be "none". */
+/** The raw text, without placeholder detection: a description may really be "none". */
 function plain(cell: Cell | undefined): string | null {
   if (cell === null || cell === undefined || cell === '') return null
   return cell instanceof Date ? cell.toISOString() : String(cell)
 }
 
-/** In CSV an apostrophe keeps a spreadsheet from calculating. */
+/** Removes the apostrophe that the CSV export adds to escape formulas. */
 function unescaped(cell: Cell | undefined): string | null {
   const text = plain(cell)
   return text !== null && /^'+[=+\-@\t\r]/.test(text) ? text.slice(1) : text
@@ -87,14 +87,14 @@ function readEntry(row: number, get: Get, rows: Rows): void {
   }
 }
 
-/** Somebody has changed the file, and it cannot be what it says. */
+/** An invalid value, which means the file was edited after the export. */
 class Damaged extends Error {}
 
 function typeOf(entry: string): RowType {
   return rowTypes.find(type => type === entry) ?? 'address'
 }
 
-/** What only somebody can make who says so. */
+/** An entry that is skipped because it must be created explicitly. */
 type NotTaken = { readonly type: RowType; readonly value: string; readonly reason: string }
 
 /** @throws Damaged */

@@ -1,4 +1,4 @@
-// A network as DHCP servers keep it: what they hand out, what not, and what belongs to one machine.
+// A DHCP scope: a network with its dynamic ranges, exclusions and reservations.
 import { type Family, formatAddress, parseAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../other-lines.js'
@@ -45,7 +45,7 @@ export function addScope(scope: Scope, rows: Rows): void {
   for (const range of scope.ranges) addRange(scope, range, rows)
 }
 
-/** Less what is excluded, and what belongs to one machine. */
+/** Adds a range, minus the exclusions, reservations and gateway. */
 function addRange(scope: Scope, range: Ends, rows: Rows): void {
   const whole = pieceOf(range)
   if (whole === null) {

@@ -1,4 +1,4 @@
-// Rows of a few tables out of what mysqldump writes.
+// Extracts the rows of selected tables from mysqldump output.
 
 export class Record {
   constructor(
@@ -15,7 +15,7 @@ export class Record {
 const STATEMENT = /^\s*(?:CREATE TABLE|INSERT INTO)\s+`?(\w+)`?\s*\(?/gim
 const VALUE = /\s*(?:'((?:[^'\\]|\\[\s\S]|'')*)'|([^,()']+))\s*([,)])/y
 
-/** In the order of the file; a table that is not wanted is passed over. */
+/** The records of the wanted tables, in file order. */
 export function tablesOf(text: string, wanted: readonly string[]): Map<string, Record[]> {
   const tables = new Map<string, Record[]>()
   const columns = new Map<string, string[]>()
@@ -68,7 +68,7 @@ function unquoted(text: string): string {
   return text.replaceAll("''", "'").replace(/\\([\s\S])/g, (_, one: string) => escapes[one] ?? one)
 }
 
-/** Positions must rise. */
+/** Maps offsets to line numbers; must be called with increasing offsets. */
 function rowCounter(text: string): (at: number) => number {
   let row = 1
   let seen = 0

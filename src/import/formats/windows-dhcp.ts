@@ -1,4 +1,4 @@
-// The file of PowerShell's Export-DhcpServer.
+// The XML written by PowerShell's Export-DhcpServer.
 import { readAddress } from '../address-cell.js'
 import { readMoment } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
@@ -41,7 +41,7 @@ export const windowsDhcp: TextFormat = {
   },
 }
 
-/** Those of reservations are among the reservations. */
+/** Skips leases that belong to reservations, which are imported separately. */
 function readLease(lease: Element, rows: Rows): void {
   const ip = readAddress(lease.textOf('IPAddress'))
   const state = lease.textOf('AddressState')

@@ -1,4 +1,4 @@
-// An XML text as a tree. Entities that the file defines itself are not known, so that none can grow.
+// Parses XML into a tree. Custom entities are not supported, which rules out entity expansion attacks.
 import { SaxesParser } from 'saxes'
 import { FileRefused } from '../refusal.js'
 
@@ -9,7 +9,7 @@ export class Element {
   text = ''
 
   constructor(
-    /** Without a prefix. */
+    /** Without the namespace prefix. */
     readonly name: string,
     readonly attributes: Readonly<Record<string, string>>,
     readonly row: number,
@@ -19,12 +19,12 @@ export class Element {
     return this.children.filter(child => child.name === name)
   }
 
-  /** '' where there is none. */
+  /** Text of the first child with that name, or ''. */
   textOf(name: string): string {
     return this.all(name)[0]?.text.trim() ?? ''
   }
 
-  /** Wherever below, in order. */
+  /** Descendants with that name, in document order. */
   *below(name: string): Generator<Element> {
     for (const child of this.children) {
       if (child.name === name) yield child

@@ -1,4 +1,4 @@
-// Zone files of DNS servers (RFC 1035, 5): which names addresses have.
+// DNS zone files (RFC 1035, 5), read for the host names of addresses.
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import type { TextFormat } from './format.js'
@@ -53,7 +53,7 @@ function full(name: string, origin: string): string {
   return origin === '' ? name : `${name}.${origin}`
 }
 
-/** The address that a name under in-addr.arpa or ip6.arpa stands for; parts with a slash are of RFC 2317. */
+/** The address for an in-addr.arpa or ip6.arpa name, skipping RFC 2317 classless delegation labels. */
 function reversed(name: string): string | null {
   const [, labels = '', tree] = /^(.*)\.(in-addr|ip6)\.arpa$/i.exec(name) ?? []
   const parts = labels

@@ -1,17 +1,17 @@
-// Which row of a file has which address.
+// An index from address to the file row that contains it.
 import type { Address, AddressRange, Family } from '../../ledger/index.js'
 import { firstAtOrAfter } from '../sorted.js'
 
 const PAGE_BITS = 12n
 const IN_PAGE = (1n << PAGE_BITS) - 1n
 
-/** By the high bits of an address, then by the low ones: small maps of small integers, none of which takes long to grow. */
+/** Keyed by an address's high bits, then its low bits. Many small integer maps avoid long rehashing pauses. */
 type Pages = Map<bigint, Map<number, number>>
 
 export class AddressIndex {
   readonly #spaces = new Map<string, { readonly pages: Pages; sorted: bigint[] | null }>()
 
-  /** @returns the first row that has the address: `at` itself, unless one came before it */
+  /** @returns the first row with this address: `at`, unless an earlier row has it */
   add(vrf: string, { family, value }: Address, at: number): number {
     const space = this.#spaceOf(vrf, family)
     let page = space.pages.get(value >> PAGE_BITS)
@@ -26,7 +26,7 @@ export class AddressIndex {
     return first ?? at
   }
 
-  /** In order. */
+  /** The indexed addresses in the range, in ascending order. */
   within(vrf: string, family: Family, { first, last }: AddressRange): bigint[] {
     const space = this.#spaceOf(vrf, family)
     space.sorted ??= [...space.pages.keys()].sort(ascending)

@@ -1,4 +1,4 @@
-// Addresses, reservations and ranges of a file: each in its network, and nothing given twice.
+// Plans a file's addresses, reservations and ranges: finds each one's network and detects duplicates.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Address,
@@ -41,14 +41,14 @@ export class Addresses {
     this.networks = prefixes.networks
   }
 
-  /** Makes an address known before its turn, so that ranges above it in the file leave it out. @returns a network that it needs */
+  /** Indexes an address early, so that ranges above it in the file exclude it. @returns any new network it needs */
   foresee(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
     const { first, home, planned } = this.#place(wanted, vrf, item)
     if (home !== null) this.#index.add(vrf, first, at)
     return planned
   }
 
-  /** @param at its place among the rows */
+  /** @param at the row's index */
   plan(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
     const { first, home, planned } = this.#place(wanted, vrf, item)
     if (home === null) return [plannedRow(wanted, leftOut('it lies in no network that is known'))]
@@ -64,7 +64,7 @@ export class Addresses {
     return planned
   }
 
-  /** Finds its network, or plans one. */
+  /** Finds the item's network, or plans a new one. */
   #place(wanted: WantedRow, vrf: string, item: Item) {
     const first = addressFrom(item.type === 'range' ? item.first : item.ip)
     const home = this.networks.at(vrf, first)
@@ -76,7 +76,7 @@ export class Addresses {
     return { first, home: this.networks.at(vrf, first), planned }
   }
 
-  /** As large as a range needs it. */
+  /** Plans a new network for the item, widened if necessary to fit a range. */
   #propose(
     { row, sheet }: WantedRow,
     vrf: string,
@@ -128,7 +128,7 @@ export class Addresses {
     return filling(allocation, item, this.taking)
   }
 
-  /** What is a network's gateway has no allocation; the file may say so, or the network. */
+  /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
   #gateway(item: AddressItem, address: Address, home: Home): Verdict | null {
     const cidr = () => formatCidr(home.cidr)
     if ('known' in home) {
@@ -153,7 +153,7 @@ export class Addresses {
     return same(`it becomes the gateway of ${cidr()}, and no host`)
   }
 
-  /** @returns a row for each piece that is left between addresses with rows of their own */
+  /** Splits the range around addresses that have their own rows. @returns one row per piece */
   #range(wanted: WantedRow, vrf: string, item: RangeItem, home: Home): PlannedRow[] {
     const { family, value } = addressFrom(item.first)
     const range = { first: value, last: addressFrom(item.last).value }
@@ -173,7 +173,7 @@ export class Addresses {
     })
   }
 
-  /** null: it can lie there. */
+  /** @returns why the range does not fit in the network, or null if it does */
   #faultOf(vrf: string, range: AddressRange, home: Home): string | null {
     const cidr = formatCidr(home.cidr)
     if (!rangeContains(networkRange(home.cidr), range))
@@ -206,7 +206,7 @@ export class Addresses {
   }
 }
 
-/** In the field from which NetBox's clients and files get it back. */
+/** Stores a mask that differs from the network's in `mask_length`, which the NetBox API and export read back. */
 function withMask(item: AddressItem, network: Cidr): AddressItem {
   const { hasOwnMask, prefixLength, customFields } = item
   if (!hasOwnMask || prefixLength === null || prefixLength === network.prefixLength) return item
@@ -222,7 +222,7 @@ function filling(allocation: Allocation, item: AddressItem, taking: Taking): Ver
   return kept.length === 0 ? same() : leftOut(`it is there already: ${kept.join('; ')}`)
 }
 
-/** The same said twice is said once. */
+/** An exact duplicate counts as unchanged; a conflicting one is refused. */
 function twice(seen: WantedRow, { row, item }: WantedRow): Verdict {
   if (isDeepStrictEqual(seen.item, item)) return same(`row ${seen.row} says the same`)
   const names = [nameIn(seen.item), nameIn(item)]

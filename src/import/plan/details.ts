@@ -1,8 +1,8 @@
-// Title, tags and custom fields of a VRF, a number or its pool, as commands take them.
+// Converts the title, tags and custom fields of a VRF, number or number pool to command form.
 import type { DetailChanges } from '../../ledger/index.js'
 import type { MoreSaid } from '../rows.js'
 
-/** @returns nothing where the file says nothing: nodes of an older version know no details */
+/** @returns `{}` if the file has no details, as nodes on older versions do not support them */
 export function detailsOf({ title = null, tags = [], customFields = {} }: MoreSaid): {
   readonly details?: DetailChanges
 } {

@@ -1,4 +1,4 @@
-// What a file changes of something that is there: by default only what is empty; nothing that somebody wrote is written over.
+// Compares a row with an existing object. By default only empty fields are filled, and nothing is overwritten.
 import type { Allocation, Command, CustomFields, Network } from '../../ledger/index.js'
 import { formatAddress, parseAddress } from '../../ledger/index.js'
 import type { AddressItem, NetworkItem } from '../rows.js'
@@ -8,7 +8,7 @@ export type Difference<Set> = {
   /** null: nothing is to be changed. */
   readonly set: Set | null
   readonly changes: readonly FieldChange[]
-  /** `hostname is a here and b in the file` */
+  /** Differences left unchanged, e.g. `hostname is a here and b in the file`. */
   readonly kept: readonly string[]
 }
 

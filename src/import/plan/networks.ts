@@ -1,4 +1,4 @@
-// The networks of a file beside those that are there: which one an address will lie in.
+// Combines a file's new networks with the existing ones, to find the network an address will belong to.
 import {
   type Address,
   type AddressRange,
@@ -16,10 +16,10 @@ import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
 import type { State } from './types.js'
 
-/** Of a file that says nothing of the network of its addresses. */
+/** Default prefix lengths, for addresses whose network the file does not give. */
 const USUAL_LENGTH = { 4: 24, 6: 64 } as const
 
-/** A network that the import will make; its command may still learn the gateway. */
+/** A network the import will create. A later row may still add a gateway to its command. */
 export type NewNetwork = {
   readonly cidr: Cidr
   command: NetworkStep
@@ -31,10 +31,10 @@ export type Home =
 export class Networks {
   /** By VRF, then by CIDR. */
   readonly #new = new Map<string, Map<string, NewNetwork>>()
-  /** Lengths that new networks have, longest first. */
+  /** Prefix lengths of the new networks, longest first. */
   readonly #lengths = { 4: [] as number[], 6: [] as number[] }
 
-  /** First addresses of new networks in order, by VRF and family; made when a range asks. */
+  /** New networks sorted by first address, per VRF and family; built on the first range lookup. */
   readonly #sorted = new Map<string, NewNetwork[]>()
   #count = 0
 
@@ -58,7 +58,7 @@ export class Networks {
     return this.#new.get(vrf)?.get(cidr) ?? null
   }
 
-  /** A new network that begins in the range, within another one. */
+  /** Finds a new network nested in `outer` that starts within the range. */
   inside(vrf: string, outer: Cidr, { first, last }: AddressRange): NewNetwork | null {
     const key = `${vrf} ${outer.family}`
     let sorted = this.#sorted.get(key)
@@ -76,7 +76,7 @@ export class Networks {
     }
   }
 
-  /** The most specific one, of the file or of the state. */
+  /** The most specific network containing the address, new or existing. */
   at(vrf: string, address: Address): Home | null {
     const known = this.state.networkAt(vrf, address)
     const own = this.#new.get(vrf)
@@ -92,7 +92,7 @@ export class Networks {
 
 const firstOf = ({ cidr }: NewNetwork) => cidr.first
 
-/** The network that an address without one is to have. */
+/** The network to create for an address that has none. */
 export function usualNetwork(address: Address, length: number | null): Cidr {
   const { family } = address
   const isHost = length !== null && length > addressBits(family) - 2

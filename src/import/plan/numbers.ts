@@ -1,4 +1,4 @@
-// Numbers of a file, and the pools that hand them out.
+// Plans a file's numbers and number pools.
 import { isReservedNumber, type NumberKind, type RouteFormat } from '../../ledger/index.js'
 import type { NumberItem, PoolItem, WantedRow } from '../rows.js'
 import { detailsOf } from './details.js'
@@ -6,7 +6,7 @@ import type { Numbers, PlannedRow, State } from './types.js'
 import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
 
 const usual = { type: 'pool', description: null, administrator: null, format: null } as const
-/** Made for numbers that no pool has. Those of routes depend on whose they are. */
+/** Default pools for numbers outside any pool. RTs and RDs have none, as theirs depend on the administrator field. */
 const usualPools: { readonly [Kind in NumberKind]?: PoolItem } = {
   vlan: { ...usual, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
   asn: { ...usual, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
@@ -14,9 +14,9 @@ const usualPools: { readonly [Kind in NumberKind]?: PoolItem } = {
 
 export class NumberPlan {
   readonly #state: State
-  /** Of the file, by name. */
+  /** Names of the pools this import creates. */
   readonly #pools = new Set<string>()
-  /** Rows by what they are about. */
+  /** Kind and value → the first row with that number. */
   readonly #seen = new Map<string, number>()
 
   constructor(state: State) {
@@ -37,7 +37,7 @@ export class NumberPlan {
     return add({ phase: 'network', command })
   }
 
-  /** @returns the row, behind that of the pool that it makes necessary */
+  /** @returns the planned row, preceded by one for its pool if that must be created */
   number(wanted: WantedRow, item: NumberItem): PlannedRow[] {
     const { kind, value, name: called, description, owner } = item
     const key = `${kind} ${value}`
@@ -49,7 +49,7 @@ export class NumberPlan {
     if (pool?.has(number)) return [plannedRow(wanted, same(`pool ${pool.pool} has given it out`))]
     if (isReservedNumber({ kind }, number))
       return [plannedRow(wanted, refused('it is a reserved AS number, which nobody may use'))]
-    // What is written alike is one number, whichever pool it comes from.
+    // A value must be unique across all pools of its kind.
     const isGiven = (one: Numbers) => one.has(number) && one.text(number) === value
     const other = this.#state.numbers(kind).find(isGiven)
     if (other !== undefined)

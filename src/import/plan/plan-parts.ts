@@ -1,18 +1,18 @@
-// A plan as the ledger keeps it, in parts: rows packed for whoever looks at them, steps in the order in which they are taken.
+// A plan split into parts for storage in the ledger: compressed rows for the preview, and steps in execution order.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { IMPORT_PARTS_MAX, type ImportStep, PART_CHARACTERS_MAX } from '../../ledger/index.js'
 import { tooLarge } from '../refusal.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
 export const PART_ROWS = 500
-/** Few, as other writes wait while they are taken; more where there would be too many parts. */
+/** Kept small, as other writes wait while a part is applied. Raised if there would otherwise be too many parts. */
 const PART_STEPS = 100
-/** The rest is for the networks that addresses need, and for parts that are full early. */
+/** Leaves headroom for implicitly created networks and for parts that hit the size limit early. */
 const PARTS_AIMED_AT = 0.8 * IMPORT_PARTS_MAX
 const FAST = { level: 1 }
 
 export type ShownRow = Omit<PlannedRow, 'step'>
-/** In the order of `results`, of each part. */
+/** Row counts per part, in the order of `results`. */
 export type Counts = readonly (readonly number[])[]
 
 export class PlanParts {
@@ -22,7 +22,7 @@ export class PlanParts {
   #openRows: ShownRow[] = []
   #rowCount = 0
   readonly #steps: { readonly [Phase in Step['phase']]: StepParts }
-  /** By rank. They are written last, as later rows may still add to them. */
+  /** Network steps by rank. Serialized last, as later rows may still modify them. */
   readonly #networks: { readonly row: number; readonly step: Step }[][] = []
   #stepParts: readonly Uint8Array[] = []
 
@@ -31,7 +31,7 @@ export class PlanParts {
     this.#steps = { vrf: parts(), network: parts(), address: parts(), number: parts() }
   }
 
-  /** Takes a whole plan; yields now and then, so that others can have their turn. @throws FileRefused */
+  /** Consumes a whole plan, yielding regularly so that other work can run. @throws FileRefused */
   *fill(plan: Iterable<PlannedRow | null>): Generator<void> {
     for (const row of plan) {
       if (row !== null) this.#add(row)

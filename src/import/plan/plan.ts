@@ -1,4 +1,4 @@
-// Compares the rows of a file with the state, and says of each what an import would do. Writes nothing.
+// Compares a file's rows with the current state and decides what an import would do for each. Writes nothing.
 
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
@@ -16,12 +16,12 @@ import { add, change, leftOut, plannedRow, refused, same, type Verdict } from '.
 
 const usualOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
-/** Planned ahead, in this order, as other rows lie in them wherever they stand in the file. */
+/** Planned first, in this order, as other rows depend on them regardless of their position in the file. */
 const early: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'pool']
 
 /**
- * Rows in the order of the file; those that it makes necessary stand where they are first needed. Nothing is kept of an
- * address but its row's number. Yields null while it works ahead, so that others can have their turn.
+ * Yields rows in file order, with implicitly created objects inserted where first needed. Only the row number is kept
+ * for each address. Yields null during the early passes, so that other work can run.
  */
 export function* makePlan(
   rows: PackedRows,
@@ -53,7 +53,7 @@ class Planner {
   readonly #networks: Networks
   readonly #prefixes: Prefixes
   readonly #addresses: Addresses
-  /** Rows of networks by what they are about. */
+  /** VRF and CIDR → the first row with that network. */
   readonly #seen = new Map<string, number>()
   readonly #numbers: NumberPlan
 
@@ -68,7 +68,7 @@ class Planner {
     this.#addresses = new Addresses(rows, this.#prefixes, options.existing)
   }
 
-  /** @returns the row, behind those that it makes necessary */
+  /** @returns the planned row, preceded by rows for anything that must be created first */
   plan(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
     if (item.type === 'vrf') return [plannedRow(wanted, this.#vrf(item))]
@@ -92,7 +92,7 @@ class Planner {
     }
   }
 
-  /** @returns what a single address makes necessary */
+  /** @returns rows for the VRF and network that must be created for a single address */
   foresee(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
     if (!('ip' in item)) return []

@@ -1,4 +1,4 @@
-// What only our own exports say of whole CIDRs: pools of addresses, blocks that were given out, reserved CIDRs.
+// Plans entries found only in our own exports: address pools, allocated blocks and reserved CIDRs.
 import {
   type AddressRange,
   type Cidr,
@@ -19,7 +19,7 @@ import { add, leftOut, refused, same, type Verdict } from './verdict.js'
 export class Prefixes {
   /** By VRF and network. */
   readonly #blocks = new Map<string, Ranges>()
-  /** Rows by the name of their pool. */
+  /** Pool name → row number. */
   readonly #pools = new Map<string, number>()
 
   constructor(
@@ -27,7 +27,7 @@ export class Prefixes {
     readonly networks: Networks,
   ) {}
 
-  /** A pool is made in one step with its network, and taken back with it. */
+  /** A pool is created, and undone, in the same step as its network. */
   pool(row: number, vrf: string, { name, network, strategy, description }: IpPoolItem): Verdict {
     if (this.state.network(vrf, network)?.pool?.name === name) return same()
     if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
@@ -43,7 +43,7 @@ export class Prefixes {
     return { result: 'add', reason: `its pool ${name}`, step: null }
   }
 
-  /** New networks inside it are no obstacle: they are made after it. */
+  /** New networks inside the block do not conflict, as they are created after it. */
   block(row: number, vrf: string, item: BlockItem): Verdict {
     const [cidr, around] = [cidrFrom(item.cidr), cidrFrom(item.network)]
     const range = networkRange(cidr)
@@ -65,13 +65,13 @@ export class Prefixes {
     return add(blockStep(vrf, item, around))
   }
 
-  /** @returns the row of a new block that has some of these addresses of the network; null: none has */
+  /** @returns the row of a new block in this network that overlaps the range, or null */
   blockAt(vrf: string, network: Cidr, range: AddressRange): number | null {
     if (this.#blocks.size === 0) return null
     return this.#blocks.get(`${vrf} ${formatCidr(network)}`)?.rowAt(range) ?? null
   }
 
-  /** It may lie in no network, and around addresses that are reserved themselves. */
+  /** A reserved CIDR needs no enclosing network, and may contain addresses that are already reserved. */
   reservation(vrf: string, item: ReservedCidrItem): Verdict {
     const cidr = cidrFrom(item.cidr)
     if (this.state.isReserved(vrf, cidr)) return same()

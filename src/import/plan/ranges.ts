@@ -1,4 +1,4 @@
-// Ranges of a file: around single addresses that have rows of their own, and never two over one another.
+// A file's ranges: overlap detection, and splitting around addresses that have their own rows.
 import type { AddressRange } from '../../ledger/index.js'
 import { firstAtOrAfter } from '../sorted.js'
 
@@ -8,14 +8,14 @@ export class Ranges {
   /** In address order, never overlapping. */
   readonly #taken: Taken[] = []
 
-  /** @returns the row of a range that has some of these addresses; null when none has, and they are taken now */
+  /** Claims the range if it is free. @returns null on success, otherwise the row of the overlapping range */
   take(range: Taken): number | null {
     const other = this.rowAt(range)
     if (other === null) this.#taken.splice(this.#placeOf(range), 0, range)
     return other
   }
 
-  /** The same without taking them. */
+  /** @returns the row of an overlapping range, or null */
   rowAt(range: AddressRange): number | null {
     const next = this.#taken[this.#placeOf(range)]
     return next !== undefined && next.first <= range.last ? next.row : null
@@ -26,7 +26,7 @@ export class Ranges {
   }
 }
 
-/** What is left of a range without some addresses. @param holes in order */
+/** Splits a range around the given addresses. @param holes sorted ascending */
 export function without({ first, last }: AddressRange, holes: readonly bigint[]): AddressRange[] {
   const pieces: AddressRange[] = []
   let from = first

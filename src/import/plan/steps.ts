@@ -1,4 +1,4 @@
-// From a row to the ledger's step for it. What a file does not say is left out.
+// Builds the ledger step for a row, omitting fields the file does not set.
 import { randomUUID } from 'node:crypto'
 import type { Cidr, ImportCommand } from '../../ledger/index.js'
 import type {
@@ -15,14 +15,14 @@ export function networkStep(made: NewNetwork): Step {
   return {
     phase: 'network',
     rank: 2 * made.cidr.prefixLength,
-    // A later row may turn out to be its gateway, or its pool.
+    // A getter, as a later row may still add a gateway or a pool.
     get command() {
       return made.command
     },
   }
 }
 
-/** After its network, and before those inside it. */
+/** Ranked after its parent network and before the networks inside it. */
 export function blockStep(vrf: string, item: BlockItem, around: Cidr): Step {
   const { network, cidr } = item
   const command = withClaim({ type: 'block.place', vrf, network, cidr }, item)

@@ -1,4 +1,4 @@
-// What is given out already, in words, and a new network among it.
+// Detects and describes conflicts with addresses that are already taken.
 import {
   type AddressRange,
   type Allocation,
@@ -11,7 +11,7 @@ import {
 import type { Holder, State } from './types.js'
 import { refused, same, type Verdict } from './verdict.js'
 
-/** @returns null: nothing speaks against it */
+/** Checks a new network against existing allocations. @returns null if there is no conflict */
 export function amongTaken(state: State, vrf: string, cidr: Cidr): Verdict | null {
   const range = networkRange(cidr)
   for (const value of [range.first, range.last]) {
@@ -37,7 +37,7 @@ export const holderWords = {
   hold: 'kept back for a while after its release',
 } as const
 
-/** Of a range or block of which somebody has some addresses, or just these. */
+/** For a range or block that overlaps `holder`: unchanged if it matches an allocation exactly, otherwise refused. */
 export function inTheWay(holder: Holder, family: Family, range: AddressRange): Verdict {
   if (holder.kind !== 'allocation')
     return refused(

@@ -1,4 +1,4 @@
-// What a plan is made of, and what it asks of the state that it is made against.
+// Types of an import plan, and the view of the state it is computed against.
 import type {
   Address,
   AddressRange,
@@ -14,14 +14,13 @@ export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
 export type RowResult = (typeof results)[number]
 
 export type Step = {
-  /** Steps are taken in this order: what comes later lies in what came before. */
+  /** Phases run in this order, as later ones depend on earlier ones. */
   readonly phase: 'vrf' | 'network' | 'address' | 'number'
-  /** Among networks the lowest comes first; absent: 0. */
+  /** Order within the network phase, lowest first; default 0. */
   readonly rank?: number
   readonly command: ImportCommand
 }
 
-/** A fact that is to be another one. */
 export type FieldChange = {
   readonly field: string
   /** null: it was empty. */
@@ -35,13 +34,13 @@ export type PlannedRow = Place & {
   readonly result: RowResult
   readonly reason: string | null
   readonly changes: readonly FieldChange[]
-  /** As the file has them, in the order of its columns; null: it is no row of a table. */
+  /** The original cells in column order; null if the row is not from a table. */
   readonly cells: readonly string[] | null
   /** null: nothing is to be done. */
   readonly step: Step | null
 }
 
-/** Who has an address or some of a range. */
+/** What occupies an address or part of a range. */
 export type Holder =
   | { readonly kind: 'allocation'; readonly allocation: Allocation }
   | { readonly kind: 'gateway' | 'reservation' | 'hold'; readonly range: AddressRange }
@@ -52,32 +51,32 @@ export type Numbers = {
   readonly first: number
   readonly last: number
   has(value: number): boolean
-  /** As people write that number: `65000:100`. */
+  /** Formats a number, e.g. `65000:100`. */
   text(value: number): string
 }
 
-/** The state as it is; asked again and again while a plan is made. */
+/** The current state, queried repeatedly during planning. */
 export interface State {
   hasVrf(name: string): boolean
   hasIpPool(name: string): boolean
-  /** Whether exactly that CIDR is. */
+  /** Whether exactly that CIDR is reserved. */
   isReserved(vrf: string, cidr: Cidr): boolean
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
-  /** The most specific one. */
+  /** The most specific network containing the address. */
   networkAt(vrf: string, address: Address): Network | null
-  /** Who has addresses of the range directly in the network, in order, at most `limit`. */
+  /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
   numbers(kind: NumberKind): readonly Numbers[]
 }
 
-/** Where something is there already, and says something else than the file. */
+/** How to handle an existing object that differs from the file. */
 export const takings = ['fill', 'overwrite', 'keep'] as const
-/** `fill`: only what is empty; `overwrite`: the file is right; `keep`: nothing that is there is changed. */
+/** `fill`: set only empty fields; `overwrite`: the file wins; `keep`: leave existing objects unchanged. */
 export type Taking = (typeof takings)[number]
 
 export type PlanOptions = {
-  /** Into which rows go that name none. */
+  /** The VRF for rows that do not name one. */
   readonly vrf: string
   readonly existing: Taking
 }

@@ -1,4 +1,4 @@
-// What is said of one row, and what is to be done for it.
+// The verdict on one row: its result, the reason, and the step to run.
 import type { RowType, Wanted, WantedRow } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
@@ -36,7 +36,7 @@ function told({ field, from, to }: FieldChange): string {
   return from === null ? `${field}: ${to}` : `${field}: ${to} instead of ${from}`
 }
 
-/** What the reader has to say of a row comes behind what the plan says. */
+/** The parser's notes are appended to the verdict's reason. */
 export function plannedRow(
   { row, sheet, item, notes, cells }: WantedRow,
   verdict: Verdict,
