@@ -12,7 +12,7 @@ import { formatHostPort, type HostPort, parseHostPort } from '../src/config/inde
 const NODES = [1, 2, 3] as const
 const STANDARD_PORT = 8081
 const STANDARD_PEER_PORT = 5001
-const ASK_EVERY_MS = 200
+const POLL_MS = 200
 const CLUSTER_ID_MAX = 2 ** 31
 
 const first = firstAddress()
@@ -72,7 +72,7 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) {
 if (!process.env.IPAM_ADMIN_PASSWORD) say(`sign in as admin with the password ${password}`)
 
 let announced = 0
-setInterval(() => void announceLeader(), ASK_EVERY_MS).unref()
+setInterval(() => void announceLeader(), POLL_MS).unref()
 
 async function announceLeader(): Promise<void> {
   for (const id of children.keys()) {

@@ -18,9 +18,9 @@ const isDaemon = process.argv[2] === 'serve'
 // EPIPE (`ipam list | head`) counts as success, except for a backup, which must be complete. The daemon keeps running.
 stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (isDaemon && error.code === 'EPIPE') return
-  const isEnough = error.code === 'EPIPE' && !process.argv.includes('backup')
-  if (!isEnough) stderr.write(`error: the output cannot be written: ${error.message}\n`)
-  process.exit(isEnough ? exitCodes.done : exitCodes.refused)
+  const isHarmless = error.code === 'EPIPE' && !process.argv.includes('backup')
+  if (!isHarmless) stderr.write(`error: the output cannot be written: ${error.message}\n`)
+  process.exit(isHarmless ? exitCodes.done : exitCodes.refused)
 })
 stderr.on('error', () => {
   if (!isDaemon) process.exit(exitCodes.refused)

@@ -10,12 +10,12 @@ const require = createRequire(join(root, 'package.json'))
 
 /** npm can compile these locally; the others are only available prebuilt. */
 const compiled = ['better-sqlite3', 'classic-level']
-const readyMade = ['@node-rs/argon2', '@node-rs/crc32']
+const prebuilt = ['@node-rs/argon2', '@node-rs/crc32']
 
 export async function compileAddons(steps) {
-  if (readyMade.some(name => !loads(name))) {
+  if (prebuilt.some(name => !loads(name))) {
     await steps.during('installing what is missing', () => installAgain(steps))
-    const missing = readyMade.find(name => !loads(name))
+    const missing = prebuilt.find(name => !loads(name))
     if (missing !== undefined) throw new Error(`${missing} does not work on this machine.`)
   }
   for (const name of compiled) {
@@ -31,8 +31,8 @@ export async function compileAddons(steps) {
 async function compile(steps, name, what) {
   const jobs = String(availableParallelism())
   const build = flags => {
-    const own = { CFLAGS: flags, CXXFLAGS: flags, LDFLAGS: flags, JOBS: jobs }
-    const environment = { ...own, ...process.env }
+    const defaults = { CFLAGS: flags, CXXFLAGS: flags, LDFLAGS: flags, JOBS: jobs }
+    const environment = { ...defaults, ...process.env }
     const args = ['rebuild', name, '--ignore-scripts=false', '--foreground-scripts']
     return runNpm(steps, args, { environment, what })
   }

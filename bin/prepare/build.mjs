@@ -40,8 +40,8 @@ export async function build(steps, purpose) {
 async function checkAndBuild(steps) {
   const tsc = join(root, 'node_modules', 'typescript-7', 'bin', 'tsc')
   try {
-    const memory = ['--incremental', '--tsBuildInfoFile', typeChecked]
-    await steps.run(process.execPath, [tsc, ...memory], { what: 'building' })
+    const incremental = ['--incremental', '--tsBuildInfoFile', typeChecked]
+    await steps.run(process.execPath, [tsc, ...incremental], { what: 'building' })
   } catch (error) {
     // tsc writes its build info even on errors, which would cause the next build to be skipped.
     if (existsSync(typeChecked)) utimesSync(typeChecked, 0, 0)

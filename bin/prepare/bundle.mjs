@@ -10,7 +10,7 @@ const require = createRequire(join(root, 'package.json'))
 const target = join(root, 'dist', 'program')
 const bin = join(root, 'dist', 'bin')
 /** Not bundled, as they contain native code or need their data files. */
-const apart = [
+const externals = [
   ...['better-sqlite3', 'classic-level', 'msgpackr-extract', '@node-rs/*'],
   ...['pdfkit', 'fontkit'],
 ]
@@ -54,7 +54,7 @@ const common = {
   bundle: true,
   platform: 'node',
   target: 'node20',
-  external: apart,
+  external: externals,
   sourcemap: true,
   sourcesContent: false,
   legalComments: 'none',
@@ -78,7 +78,7 @@ const parts = {
 }
 
 /** CommonJS, as Node's ESM loader would take a tenth of a short command's run time. */
-const starter = {
+const launcher = {
   ...common,
   entryPoints: ['bin/ipam.ts'],
   outdir: bin,
@@ -89,7 +89,7 @@ const starter = {
 
 export async function bundle() {
   const builds = [
-    starter,
+    launcher,
     { ...parts, entryPoints: ['bin/commands.ts'], plugins: [nodeApart] },
     { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [routerOfExpress] },
     { ...modules, entryPoints: ['bin/cluster.ts', ...threads('src')], splitting: true },

@@ -32,8 +32,8 @@ const LAST_LINES = 10
 /** @param outcome exit code or signal @param printed output of the failed tool */
 export function explain(what, outcome, printed, logFile) {
   // A failed download of prebuilt SQLite is never the cause, as it falls back to compiling.
-  const telling = printed.replace(/^prebuild-install .*$/gm, '')
-  const [, cause] = causes.find(([pattern]) => pattern.test(telling)) ?? []
+  const relevant = printed.replace(/^prebuild-install .*$/gm, '')
+  const [, cause] = causes.find(([pattern]) => pattern.test(relevant)) ?? []
   const end = printed.trimEnd().split('\n').slice(-LAST_LINES).join('\n')
   return `${what} failed: ${cause ?? `${outcome}\n${end}`}\nAll that was printed: ${logFile}`
 }

@@ -71,10 +71,10 @@ export class Steps {
       )
     })
     this.#children.delete(child)
-    const said = Buffer.concat(printed).toString()
+    const output = Buffer.concat(printed).toString()
     // npm only warns about files it could not write, and still succeeds.
-    if (outcome === null && !said.includes('TAR_ENTRY_ERROR ENOSPC')) return
-    throw new Error(explain(what, outcome ?? 'files are missing', said, logFile))
+    if (outcome === null && !output.includes('TAR_ENTRY_ERROR ENOSPC')) return
+    throw new Error(explain(what, outcome ?? 'files are missing', output, logFile))
   }
 
   end() {

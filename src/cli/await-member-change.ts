@@ -48,11 +48,11 @@ export async function awaitMemberChange(
   const { timeoutMs, onProgress } = options
   const watch = new ChangeWatch(client, change, options.wait)
   const endMs = timeoutMs === null ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
-  for (let told = ''; ; ) {
+  for (let lastClause = ''; ; ) {
     const clause = await watch.step()
     if (clause === null) return
-    if (clause !== told) onProgress(clause)
-    told = clause
+    if (clause !== lastClause) onProgress(clause)
+    lastClause = clause
     const leftMs = endMs - performance.now()
     if (leftMs <= 0) {
       const seconds = (timeoutMs ?? 0) / 1000

@@ -67,8 +67,8 @@ export class ChangeStream {
       this.#begin(stream)
       for await (const event of eventsOf(stream, () => timer.refresh())) await this.#take(event)
     } catch (error) {
-      const mayPass = error instanceof UnreachableError || isPassing(error)
-      if (!this.#wasConnected || !mayPass) throw error
+      const canRetry = error instanceof UnreachableError || isTransient(error)
+      if (!this.#wasConnected || !canRetry) throw error
     } finally {
       clearTimeout(timer)
     }
@@ -92,16 +92,16 @@ export class ChangeStream {
   }
 }
 
-function isPassing(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   return error instanceof RefusedError && error.status >= 500
 }
 
 /** Parses server-sent events (WHATWG HTML, 9.2). @param onData called for every chunk, including heartbeats */
-async function* eventsOf({ body }: Stream, onSign: () => void): AsyncIterable<ServerEvent> {
+async function* eventsOf({ body }: Stream, onData: () => void): AsyncIterable<ServerEvent> {
   const decoder = new TextDecoder()
   let text = ''
   for await (const piece of body) {
-    onSign()
+    onData()
     text += decoder.decode(piece, { stream: true })
     const blocks = text.split('\n\n')
     text = blocks.pop() ?? ''

@@ -23,12 +23,12 @@ export async function networkId(client: Client, name: string, vrf?: string): Pro
 }
 
 /** @returns the options with a network id replaced by that network's CIDR and VRF */
-export async function byCidr<Said extends Place>(client: Client, said: Said): Promise<Said> {
-  const { network } = said
-  if (network === undefined || !/^net-\d+$/.test(network)) return said
+export async function byCidr<Options extends Place>(client: Client, options: Options): Promise<Options> {
+  const { network } = options
+  if (network === undefined || !/^net-\d+$/.test(network)) return options
   const path = `/api/v1/networks/${network}`
   const { cidr, vrf } = await client.call<NetworkAnswer>({ method: 'GET', path })
-  return { ...said, network: cidr, vrf }
+  return { ...options, network: cidr, vrf }
 }
 
 type Named = {
@@ -74,11 +74,11 @@ function isNamedBy({ ip, end_ip, allocated_cidr }: AllocationAnswer, named: Name
 }
 
 function isSameAddress(one: string, other: string): boolean {
-  return spelled(one) === spelled(other)
+  return normalized(one) === normalized(other)
 }
 
 /** Normalizes IPv6 using the URL parser. The server has already rejected invalid addresses. */
-function spelled(address: string): string {
+function normalized(address: string): string {
   return address.includes(':') && URL.canParse(`http://[${address}]`)
     ? new URL(`http://[${address}]`).hostname
     : address

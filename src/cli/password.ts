@@ -25,9 +25,9 @@ export async function readNewPassword(
 export async function readAnswer(
   { stderr }: Surroundings,
   question: string,
-  usual: string,
+  fallback: string,
 ): Promise<string> {
-  if (!process.stdin.isTTY) return usual
+  if (!process.stdin.isTTY) return fallback
   const lines = createInterface({ input: process.stdin, output: process.stderr, historySize: 0 })
   return new Promise((resolve, reject) => {
     lines.once('SIGINT', () => {
@@ -35,11 +35,11 @@ export async function readAnswer(
       reject(new InterruptedError())
       lines.close()
     })
-    lines.question(`${question} (${usual}): `, answer => {
-      resolve(answer.trim() || usual)
+    lines.question(`${question} (${fallback}): `, answer => {
+      resolve(answer.trim() || fallback)
       lines.close()
     })
-    lines.once('close', () => resolve(usual))
+    lines.once('close', () => resolve(fallback))
   })
 }
 

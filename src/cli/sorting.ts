@@ -53,12 +53,12 @@ function isNumber(value: unknown): value is number | bigint {
 
 /** A sort key that orders addresses, and numbers within names (`net-9`, `net-10`), numerically. */
 function sortable(text: string): string {
-  if (/^[\da-f:.]*:[\da-f:.]*(\/|-|$)/i.test(text)) return sixOf(text)
+  if (/^[\da-f:.]*:[\da-f:.]*(\/|-|$)/i.test(text)) return ipv6Key(text)
   return text.toLowerCase().replace(/\d+/g, digits => digits.padStart(15, '0'))
 }
 
 /** Sort key for IPv6: fully expanded, and ordered after all IPv4 addresses. */
-function sixOf(text: string): string {
+function ipv6Key(text: string): string {
   const [address = '', length = ''] = text.toLowerCase().split(/[/-]/)
   const [head = '', tail] = address.split('::')
   const groups = (part: string) => (part === '' ? [] : part.split(':'))

@@ -114,7 +114,7 @@ export class Listener {
   #closeBetweenConnections(): Promise<void> {
     const { clock } = this.dependencies
     const untilMs = clock.monotonicMs() + QUIET_WITHIN_MS
-    const resetPriority = hurry()
+    const resetPriority = raisePriority()
     return new Promise(resolve => {
       const attempt = () => {
         const fromMs = clock.monotonicMs()
@@ -234,7 +234,7 @@ function listenOn(server: ApiServer, { host, port }: ListenAddress) {
 }
 
 /** Raises the process priority to avoid preemption, if permitted (root). @returns a function that restores it */
-function hurry(): () => void {
+function raisePriority(): () => void {
   const before = getPriority()
   try {
     setPriority(constants.priority.PRIORITY_HIGHEST)

@@ -30,7 +30,7 @@ const NO_RESULT = 'the cell has a formula without a result; put the address itse
 const RANGE =
   /^([0-9a-f.:]+)(\/\d{1,3})?\s*(?:-|–|—|\.\.\.?|…|\s(?:bis|to|até|à|a)\s)\s*([0-9a-f.:]+)(\/\d{1,3})?$/i
 /** Addresses mangled by a spreadsheet: `20. Oct`, `1,01E+11`, `2026-10-20`. */
-const DAMAGE = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
+const MANGLED = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
 const HAS_ADDRESS = /\d+\.\d+\.\d+\.\d+/
 
 /** An empty cell gives an empty list. */
@@ -40,7 +40,7 @@ export function readAddresses(cell: Cell | undefined): Spelled[] {
   if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
   if (text.startsWith('=')) return [unclear(NO_RESULT)]
   if (typeof cell === 'number') return [unclear(numberFault(cell))]
-  if (cell instanceof Date || DAMAGE.test(text)) return [unclear(CHANGED)]
+  if (cell instanceof Date || MANGLED.test(text)) return [unclear(CHANGED)]
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
   const parts = text
@@ -59,7 +59,7 @@ function readOne(text: string): Spelled {
   if (wild !== null) return readWild(wild[1] ?? '', text)
   const [addressText = '', mask, ...more] = text.split('/')
   const ip = readAddress(addressText)
-  if (ip === null || more.length > 0) return notOne(text)
+  if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
   if (prefixLength === null) return unclear(`'/${short(mask)}' is no length of a network`)
@@ -105,9 +105,9 @@ export function readMask(text: string, ip: string): number | null {
 
 function readRange(match: RegExpExecArray, text: string): Spelled {
   const first = readAddress(match[1] ?? '')
-  if (first === null) return notOne(text)
+  if (first === null) return notAnAddress(text)
   const last = endOf(first, match[3] ?? '')
-  if (last === null) return notOne(text)
+  if (last === null) return notAnAddress(text)
   const mask = match[2] ?? match[4]
   return rangeOf(first, last, mask === undefined ? null : readMask(mask, first))
 }
@@ -134,11 +134,11 @@ function endOf(first: string, text: string): string | null {
 
 function readWild(octets: string, text: string): Spelled {
   const ip = readAddress(`${octets}.0`)
-  if (ip === null) return notOne(text)
+  if (ip === null) return notAnAddress(text)
   return { kind: 'network', cidr: `${ip}/24`, note: `${text} is taken for the network ${ip}/24` }
 }
 
-function notOne(text: string): Spelled {
+function notAnAddress(text: string): Spelled {
   const bare = text.split('/')[0] ?? ''
   if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f:]*:[0-9a-f:]*$/i.test(bare)) {
     const why = explainAddress(bare) ?? 'it is no address'

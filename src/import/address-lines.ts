@@ -33,7 +33,7 @@ const facts: readonly Meaning[] = [
 ]
 
 /** Table-wide context. */
-type Around = {
+type TableContext = {
   /** Prefix length of the network named in the table's title. */
   readonly prefixLength: number | null
   readonly dayOrder: DayOrder | null
@@ -49,7 +49,7 @@ export class AddressLines {
 
   constructor(
     readonly columns: Columns,
-    readonly around: Around,
+    readonly around: TableContext,
     readonly rows: Rows,
   ) {
     this.#hasFacts = facts.some(meaning => columns.has(meaning))
@@ -57,14 +57,14 @@ export class AddressLines {
   }
 
   read(line: Line): void {
-    const spelled = withLast(readAddresses(line.cell('address')), line)
+    const parsed = withLast(readAddresses(line.cell('address')), line)
     const value = short(textOf(line.cell('address')))
-    if (spelled.length === 0) {
+    if (parsed.length === 0) {
       if (facts.some(meaning => line.text(meaning) !== ''))
         this.rows.leaveOut(line.row, 'address', '', 'the row has no address')
       return
     }
-    for (const one of spelled) {
+    for (const one of parsed) {
       if (one.kind === 'unclear') {
         this.rows[one.result === 'refused' ? 'refuse' : 'leaveOut'](
           line.row,
@@ -83,44 +83,44 @@ export class AddressLines {
     const { vrf, description, owner, tags, prefixLength, customFields } = run.item
     if (run.rows === 1) this.rows.add(run.row, run.item)
     else {
-      const said = { vrf, description, owner, tags, prefixLength, customFields }
-      this.rows.range(run.row, { ...said, first: run.first, last: run.last })
+      const fields = { vrf, description, owner, tags, prefixLength, customFields }
+      this.rows.range(run.row, { ...fields, first: run.first, last: run.last })
     }
   }
 
-  #take(line: Line, spelled: Exclude<Spelled, { kind: 'unclear' }>): void {
+  #take(line: Line, parsed: Exclude<Spelled, { kind: 'unclear' }>): void {
     const { row } = line
-    if (spelled.kind === 'network') {
+    if (parsed.kind === 'network') {
       const { vrf, customFields } = line
       const named = joined(line.maybe('hostname'), describe(line))
-      const said = { vrf, cidr: spelled.cidr, description: named, customFields }
+      const fields = { vrf, cidr: parsed.cidr, description: named, customFields }
       this.rows.network(
         row,
-        { ...said, vlanId: line.vlan.id, location: line.maybe('location') },
-        spelled.note === undefined ? [] : [spelled.note],
+        { ...fields, vlanId: line.vlan.id, location: line.maybe('location') },
+        parsed.note === undefined ? [] : [parsed.note],
       )
       return
     }
-    if (spelled.kind === 'address') {
-      const length = spelled.prefixLength ?? this.#lengthBeside(line, spelled.ip)
+    if (parsed.kind === 'address') {
+      const length = parsed.prefixLength ?? this.#lengthBeside(line, parsed.ip)
       const isNetwork = this.columns.has('mask') && length !== null
-      const network = isNetwork ? asNetwork(spelled.ip, length) : null
+      const network = isNetwork ? asNetwork(parsed.ip, length) : null
       if (network?.kind === 'network') this.#take(line, network)
-      else this.#takeAddress(line, spelled.ip, length)
+      else this.#takeAddress(line, parsed.ip, length)
       return
     }
     this.end()
-    const { first, last } = spelled
+    const { first, last } = parsed
     const status = statusOf(line.text('status'))
     if (status === 'free') {
       this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file says that it is free')
       return
     }
-    const prefixLength = spelled.prefixLength ?? this.#lengthBeside(line, first)
+    const prefixLength = parsed.prefixLength ?? this.#lengthBeside(line, first)
     const description = joined(line.maybe('hostname'), describe(line))
     const { vrf, customFields } = line
-    const said = { vrf, description, owner: line.maybe('owner'), tags: tagsOf(line), customFields }
-    this.rows.range(row, { ...said, first, last, prefixLength })
+    const fields = { vrf, description, owner: line.maybe('owner'), tags: tagsOf(line), customFields }
+    this.rows.range(row, { ...fields, first, last, prefixLength })
   }
 
   #takeAddress(line: Line, ip: string, prefixLength: number | null): void {
@@ -249,11 +249,11 @@ function isReserved(line: Line): boolean {
 }
 
 /** Handles tables that give the end of a range in a separate column. */
-function withLast(spelled: Spelled[], line: Line): Spelled[] {
+function withLast(parsed: Spelled[], line: Line): Spelled[] {
   const last = readAddress(line.text('last'))
-  const [first] = spelled
-  return last === null || first?.kind !== 'address' || spelled.length > 1
-    ? spelled
+  const [first] = parsed
+  return last === null || first?.kind !== 'address' || parsed.length > 1
+    ? parsed
     : [rangeOf(first.ip, last, first.prefixLength)]
 }
 

@@ -88,7 +88,7 @@ function columnsOf(head: SheetRow, rows: readonly SheetRow[], chosen: ChosenUses
   return titles.map((title, at) => {
     const use = uses[at] ?? null
     if (use === null && title !== '') {
-      const guessed = guess(rows, at, surely)
+      const guessed = guess(rows, at, unambiguous)
       if (guessed !== null && !uses.includes(guessed) && !taken.has(guessed)) {
         taken.add(guessed)
         return { use: guessed, title }
@@ -131,7 +131,7 @@ function headless(filled: readonly SheetRow[], chosen: ChosenUses): Block {
   const taken = new Set<Meaning>()
   const columns = titlesOf(head, rows).map((title, at) => {
     const own = useOf(title, chosen)
-    const use = own ?? guess(rows, at, looks)
+    const use = own ?? guess(rows, at, detectors)
     if (use === null || use === 'field' || use === 'none') return { use, title }
     if (taken.has(use)) return { use: null, title }
     taken.add(use)
@@ -143,21 +143,21 @@ function headless(filled: readonly SheetRow[], chosen: ChosenUses): Block {
 const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
 const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
 
-type Look = readonly [Meaning, (text: string) => boolean]
+type Detector = readonly [Meaning, (text: string) => boolean]
 /** Unambiguous patterns, trusted even under an unknown header. */
-const surely: readonly Look[] = [['mac', text => MAC.test(text)]]
-const looks: readonly Look[] = [
+const unambiguous: readonly Detector[] = [['mac', text => MAC.test(text)]]
+const detectors: readonly Detector[] = [
   ['address', text => /^\d+(\.\d+){3}/.test(text) || isAddress(text)],
-  ...surely,
+  ...unambiguous,
   ['hostname', text => HOSTNAME.test(text)],
   ['description', text => text.includes(' ')],
 ]
 
-function guess(rows: readonly SheetRow[], at: number, among: readonly Look[]): Meaning | null {
+function guess(rows: readonly SheetRow[], at: number, among: readonly Detector[]): Meaning | null {
   const texts = rows.slice(0, SAMPLE_ROWS).map(({ cells }) => textOf(cells[at]))
-  const said = texts.filter(text => text !== '')
-  const found = among.find(([, fits]) => said.filter(fits).length > said.length / 2)?.[0] ?? null
+  const values = texts.filter(text => text !== '')
+  const found = among.find(([, fits]) => values.filter(fits).length > values.length / 2)?.[0] ?? null
   // Host names are mostly unique, so a column of repeated values is something else.
-  const isOften = found === 'hostname' && new Set(said).size <= said.length / 2
-  return isOften ? null : found
+  const isRepetitive = found === 'hostname' && new Set(values).size <= values.length / 2
+  return isRepetitive ? null : found
 }

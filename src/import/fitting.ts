@@ -18,7 +18,7 @@ const NAME_MAX = 100
 const FIELD_NAME_MAX = 100
 const FIELD_VALUE_MAX = 1000
 
-type Said = {
+type TextFields = {
   readonly vrf?: string | null
   readonly name?: string | null
   readonly title?: string | null
@@ -36,11 +36,11 @@ export function fitted<One extends Item>(
   item: One,
 ): { readonly item: One; readonly notes: string[] } {
   const notes: string[] = []
-  const said = item as Said
-  const fit: { -readonly [Name in keyof Said]: Said[Name] } = {}
-  let description = lines(said.description ?? null)
-  if (typeof said.hostname === 'string') {
-    const hostname = said.hostname.trim()
+  const input = item as TextFields
+  const fit: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
+  let description = lines(input.description ?? null)
+  if (typeof input.hostname === 'string') {
+    const hostname = input.hostname.trim()
     if (hostname.length <= HOSTNAME_MAX && HOSTNAME.test(hostname)) fit.hostname = hostname
     else {
       fit.hostname = null
@@ -50,20 +50,20 @@ export function fitted<One extends Item>(
       }
     }
   }
-  if (said.description !== undefined || description !== null)
+  if (input.description !== undefined || description !== null)
     fit.description = cut('description', description, DESCRIPTION_MAX, notes)
-  if (said.owner !== undefined) fit.owner = cut('owner', line(said.owner), OWNER_MAX, notes)
-  if (said.location !== undefined)
-    fit.location = cut('location', line(said.location), LOCATION_MAX, notes)
-  if (said.deviceType !== undefined)
-    fit.deviceType = cut('device type', line(said.deviceType), DEVICE_TYPE_MAX, notes)
-  if (said.tags !== undefined) fit.tags = fitTags(said.tags)
-  if (said.customFields !== undefined) fit.customFields = fitFields(said.customFields, notes)
-  if (typeof said.vrf === 'string') fit.vrf = cut('VRF', line(said.vrf), NAME_MAX, notes)
-  if (typeof said.holder === 'string')
-    fit.holder = cut('owner', line(said.holder), OWNER_MAX, notes)
-  if (typeof said.title === 'string') fit.title = cut('title', line(said.title), NAME_MAX, notes)
-  if (typeof said.name === 'string') fit.name = cut('name', line(said.name), NAME_MAX, notes) ?? ''
+  if (input.owner !== undefined) fit.owner = cut('owner', line(input.owner), OWNER_MAX, notes)
+  if (input.location !== undefined)
+    fit.location = cut('location', line(input.location), LOCATION_MAX, notes)
+  if (input.deviceType !== undefined)
+    fit.deviceType = cut('device type', line(input.deviceType), DEVICE_TYPE_MAX, notes)
+  if (input.tags !== undefined) fit.tags = fitTags(input.tags)
+  if (input.customFields !== undefined) fit.customFields = fitFields(input.customFields, notes)
+  if (typeof input.vrf === 'string') fit.vrf = cut('VRF', line(input.vrf), NAME_MAX, notes)
+  if (typeof input.holder === 'string')
+    fit.holder = cut('owner', line(input.holder), OWNER_MAX, notes)
+  if (typeof input.title === 'string') fit.title = cut('title', line(input.title), NAME_MAX, notes)
+  if (typeof input.name === 'string') fit.name = cut('name', line(input.name), NAME_MAX, notes) ?? ''
   return { item: { ...item, ...fit }, notes }
 }
 

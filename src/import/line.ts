@@ -13,7 +13,7 @@ const yes: ReadonlySet<string> = new Set(
 )
 
 /** phpIPAM's headers for the status column. */
-const ownStates: ReadonlySet<string> = new Set(['ipstate', 'tag'])
+const phpipamHeaders: ReadonlySet<string> = new Set(['ipstate', 'tag'])
 
 /** Columns in which a vertically merged cell applies to every row it spans. */
 const shared: ReadonlySet<Meaning> = new Set([
@@ -42,7 +42,7 @@ export class Columns {
     const known = columns.map(({ use }, at) => [use ?? 'none', at] as const)
     this.#at = new Map(known)
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
-    const isOwn = ({ use, title }: Column) => use === 'status' && ownStates.has(simplified(title))
+    const isOwn = ({ use, title }: Column) => use === 'status' && phpipamHeaders.has(simplified(title))
     this.isPhpipam = this.has('section') || columns.some(isOwn)
   }
 
@@ -75,10 +75,10 @@ export class Line {
 
   get customFields(): Fields {
     if (this.columns.fields.length === 0) return {}
-    const said = this.columns.fields.map(
+    const entries = this.columns.fields.map(
       ([title, at]) => [title, textOf(this.source.cells[at])] as const,
     )
-    return Object.fromEntries(said.filter(([, text]) => text !== ''))
+    return Object.fromEntries(entries.filter(([, text]) => text !== ''))
   }
 
   /** @returns '' if the cell is empty or the column is missing */

@@ -13,12 +13,12 @@ export function describe(line: Line): string | null {
 }
 
 /** Statuses that need no tag, as they are implied by how the row is imported. */
-const silent: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
+const implied: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 
 /** Values with no matching field are kept as tags, so that nothing is lost. */
 export function tagsOf(line: Line): string[] {
   const status = statusOf(line.text('status'))
-  const kept = silent.has(status) ? null : (status ?? line.maybe('status'))
+  const kept = implied.has(status) ? null : (status ?? line.maybe('status'))
   const role = line.maybe('role')
   const section = line.maybe('section')
   return [

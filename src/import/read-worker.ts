@@ -28,5 +28,5 @@ function read(): ReadAnswer {
   }
 }
 
-const told = answers()
-parentPort?.on('message', () => parentPort?.postMessage(told.next().value))
+const replies = answers()
+parentPort?.on('message', () => parentPort?.postMessage(replies.next().value))

@@ -205,35 +205,35 @@ export class Rows {
 
   network(
     row: number,
-    said: Pick<NetworkItem, 'cidr'> & Partial<NetworkItem>,
+    fields: Pick<NetworkItem, 'cidr'> & Partial<NetworkItem>,
     notes?: readonly string[],
   ): void {
-    this.add(row, { ...emptyNetwork, ...said }, notes)
+    this.add(row, { ...emptyNetwork, ...fields }, notes)
   }
 
   address(
     row: number,
-    said: Pick<AddressItem, 'ip'> & Partial<AddressItem>,
+    fields: Pick<AddressItem, 'ip'> & Partial<AddressItem>,
     notes?: readonly string[],
   ): void {
-    this.add(row, { ...emptyAddress, ...said }, notes)
+    this.add(row, { ...emptyAddress, ...fields }, notes)
   }
 
   /** Adds a DHCP lease. A null `expiresMs` means it never expires. */
   lease(
     row: number,
-    said: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,
+    fields: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,
     notes?: readonly string[],
   ): void {
     const { leases, nowMs } = this.choices
-    const isOver = said.expiresMs !== null && said.expiresMs <= nowMs
-    if (!leases) this.leaveOut(row, 'address', said.ip, LEASE)
-    else if (isOver) this.leaveOut(row, 'address', said.ip, 'a lease that is over')
-    else this.address(row, { tags: ['status=dhcp'], ...said }, notes)
+    const isOver = fields.expiresMs !== null && fields.expiresMs <= nowMs
+    if (!leases) this.leaveOut(row, 'address', fields.ip, LEASE)
+    else if (isOver) this.leaveOut(row, 'address', fields.ip, 'a lease that is over')
+    else this.address(row, { tags: ['status=dhcp'], ...fields }, notes)
   }
 
-  range(row: number, said: Pick<RangeItem, 'first' | 'last'> & Partial<RangeItem>): void {
-    this.add(row, { ...emptyRange, ...said })
+  range(row: number, fields: Pick<RangeItem, 'first' | 'last'> & Partial<RangeItem>): void {
+    this.add(row, { ...emptyRange, ...fields })
   }
 
   add(row: number, item: Item, notes: readonly string[] = []): void {

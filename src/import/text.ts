@@ -28,7 +28,7 @@ const ZEROS_MAX = 0.1
 
 /** @param wanted the encoding given by the client; null = auto-detect */
 export function decode(bytes: Uint8Array, wanted: Encoding | null = null): Text {
-  const marked = markOf(bytes)
+  const marked = bomOf(bytes)
   const encoding = wanted ?? marked ?? guess(bytes)
   const written =
     encoding === 'windows-1252' ? fromWindows(bytes) : new TextDecoder(encoding).decode(bytes)
@@ -47,7 +47,7 @@ function tidy(written: string): string {
     .replace(/^[ \t]*(?:```|~~~)[ \t]*\w*[ \t]*$/gm, '')
 }
 
-function markOf([first, second, third]: Uint8Array): Encoding | null {
+function bomOf([first, second, third]: Uint8Array): Encoding | null {
   if (first === 0xef && second === 0xbb && third === 0xbf) return 'utf-8'
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   if (first === 0xfe && second === 0xff) return 'utf-16be'
@@ -61,7 +61,7 @@ function guess(bytes: Uint8Array): Encoding {
   const many = start.length / 8
   if (zeros(1).length > many) return 'utf-16le'
   if (zeros(0).length > many) return 'utf-16be'
-  return isUtf8(bytes) || isMostlyUtf8(bytes) ? 'utf-8' : guessOfCountry(bytes)
+  return isUtf8(bytes) || isMostlyUtf8(bytes) ? 'utf-8' : guessLegacy(bytes)
 }
 
 /** Tolerates a few corrupt characters in otherwise valid UTF-8. */
@@ -73,7 +73,7 @@ function isMostlyUtf8(bytes: Uint8Array): boolean {
 }
 
 /** Non-ASCII bytes appear singly in Latin text, in pairs in Chinese, and as whole words in Cyrillic. */
-function guessOfCountry(bytes: Uint8Array): Encoding {
+function guessLegacy(bytes: Uint8Array): Encoding {
   const runs = Buffer.from(bytes)
     .toString('latin1')
     .match(/[\u0080-\u00ff]+/g)

@@ -12,24 +12,24 @@ const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)
 type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
 /** A SheetJS cell: `f` is the formula, `w` the displayed text. */
-type OwnCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
-type OwnSheet = { readonly [name: string]: unknown }
+type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
+type RawSheet = { readonly [name: string]: unknown }
 /** A sheet's first row and its merged cells. */
 type Layout = { readonly top: number; readonly merged: ReadonlyMap<number, Map<number, Cell>> }
 
 /** Every ZIP-based workbook contains one of these. */
-const inside = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
+const markerFiles = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
 
 /** @throws FileRefused */
 export function readWorkbook(bytes: Buffer): Sheet[] {
   if (bytes.subarray(0, 2).toString('latin1') === 'PK') {
     const names = checkUnpacked(bytes, UNPACKED_BYTES_MAX)
-    if (!inside.some(name => names.has(name)))
+    if (!markerFiles.some(name => names.has(name)))
       throw new FileRefused('file-unknown', 'This is a ZIP file, but no workbook.')
   }
   const layouts: Layout[] = []
   // The `range` callback runs before each sheet's cells are extracted, and is the only hook that sees the raw sheet.
-  const range = (sheet: OwnSheet) => {
+  const range = (sheet: RawSheet) => {
     layouts.push(layoutOf(sheet, layouts.length))
     return undefined
   }
@@ -51,14 +51,14 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
 }
 
 /** Also replaces error cells with their formula or displayed text, so they are not skipped. @throws FileRefused */
-function layoutOf(sheet: OwnSheet, count: number): Layout {
+function layoutOf(sheet: RawSheet, count: number): Layout {
   if (count >= SHEETS_MAX)
     throw new FileRefused('file-too-large', `The workbook has more than ${SHEETS_MAX} sheets.`)
   const { s, e } = areaOf(String(sheet['!fullref'] ?? sheet['!ref'] ?? 'A1'))
   if (e.c >= COLUMNS_MAX) throw tooLarge(count, `${COLUMNS_MAX} columns`)
   if (e.r >= SHEET_ROWS_MAX) throw tooLarge(count, `${SHEET_ROWS_MAX} rows`)
   for (const name in sheet) {
-    const cell = sheet[name] as OwnCell
+    const cell = sheet[name] as RawCell
     if (cell.t !== 'e') continue
     cell.t = 's'
     cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
@@ -67,10 +67,10 @@ function layoutOf(sheet: OwnSheet, count: number): Layout {
 }
 
 /** The values that vertically merged cells give to the rows below their first, by row and column index. */
-function mergedOf(sheet: OwnSheet, area: Area): Map<number, Map<number, Cell>> {
+function mergedOf(sheet: RawSheet, area: Area): Map<number, Map<number, Cell>> {
   const merged = new Map<number, Map<number, Cell>>()
   for (const { s, e } of (sheet['!merges'] ?? []) as readonly Area[]) {
-    const cell = sheet[`${letters(s.c)}${s.r + 1}`] as OwnCell | undefined
+    const cell = sheet[`${letters(s.c)}${s.r + 1}`] as RawCell | undefined
     if (cell?.v === undefined) continue
     for (let row = s.r + 1; row <= Math.min(e.r, area.e.r); row++) {
       const cells = merged.get(row) ?? new Map<number, Cell>()

@@ -8,7 +8,7 @@ import { type Stream, UnreachableError } from '../client.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
 import { show } from '../output.js'
 
-type Taken = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
+type Download = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
 type BackupOptions = { readonly force?: boolean; readonly level: string }
 
 /** Minimum interval between progress updates. */
@@ -45,7 +45,7 @@ async function save(
   force: boolean,
   request: () => Promise<Stream>,
   surroundings: Surroundings,
-): Promise<Taken> {
+): Promise<Download> {
   // Check first, so that the server does not make its copy for nothing.
   if (!force) await refuseExisting(path)
   const part = `${path}.part`
@@ -79,7 +79,7 @@ async function receive(
   response: Stream,
   surroundings: Surroundings,
   write: (bytes: Uint8Array) => Promise<void>,
-): Promise<Taken> {
+): Promise<Download> {
   const reader = new BackupReader()
   const sha = createHash('sha256')
   const total = Number(response.header('content-length') ?? 0)
@@ -116,7 +116,7 @@ async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-function asJson(file: string, { header, bytes, sha256 }: Taken) {
+function asJson(file: string, { header, bytes, sha256 }: Download) {
   return {
     file,
     bytes,
@@ -130,7 +130,7 @@ function asJson(file: string, { header, bytes, sha256 }: Taken) {
   }
 }
 
-function describe(file: string, { header, bytes, sha256 }: Taken): string {
+function describe(file: string, { header, bytes, sha256 }: Download): string {
   return [
     `${file}: index ${header.index}, term ${header.term}, ${new Date(header.timeMs).toISOString()}, from node ${header.nodeId} of cluster ${header.clusterId}`,
     `${bytes} bytes, verified, SHA-256 ${sha256}`,

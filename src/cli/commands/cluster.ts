@@ -48,12 +48,12 @@ function describe(status: ClusterStatusAnswer): string {
   return [
     `Cluster ${status.cluster_id}: ${leader}, term ${status.term}, commit index ${status.commit_index}.`,
     `Asked node ${status.node_id} (${status.role}).`,
-    ...clockNews(status),
+    ...clockWarnings(status),
   ].join('\n')
 }
 
 /** Empty unless the clocks are skewed or all nodes have been down. */
-function clockNews({ clock }: ClusterStatusAnswer): string[] {
+function clockWarnings({ clock }: ClusterStatusAnswer): string[] {
   if (clock === undefined) return []
   const isOff = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS
   return isOff || clock.standstill_seconds > 0 ? [describeClock(clock)] : []

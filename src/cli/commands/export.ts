@@ -22,7 +22,7 @@ import { byCidr } from '../names.js'
 const PAUSE_MS = 200
 const RETRY_MS = 1000
 /** Idle timeout; there is no limit on an export's total duration. */
-const STANDSTILL_MS = 600_000
+const IDLE_TIMEOUT_MS = 600_000
 
 type Options = {
   readonly format?: string
@@ -77,15 +77,15 @@ export function exportCommand(surroundings: Surroundings): Command {
       for await (const piece of body) await surroundings.writeBytes(piece)
       return
     }
-    if (options.force !== true && (await isThere(file)))
+    if (options.force !== true && (await exists(file)))
       throw new UsageError(`${file} is there already; --force replaces it`)
-    await writeWhole(client, request, file)
+    await writeAtomic(client, request, file)
   })
 }
 
 async function download(client: Client, request: ApiRequest): Promise<Stream> {
   const stalled = new AbortController()
-  const timer = setTimeout(() => stalled.abort(), STANDSTILL_MS).unref()
+  const timer = setTimeout(() => stalled.abort(), IDLE_TIMEOUT_MS).unref()
   const { header, body } = await client.open(request, stalled.signal)
   async function* pieces(): Stream['body'] {
     for await (const piece of body) {
@@ -116,7 +116,7 @@ type Written = { readonly revision: number; readonly hash: string }
 const REVISION = /^\{"revision":\d+|^@\tIN SOA.*$/m
 
 /** Writes a temporary file and renames it, so readers never see a partial export. */
-async function writeWhole(client: Client, request: ApiRequest, path: string): Promise<Written> {
+async function writeAtomic(client: Client, request: ApiRequest, path: string): Promise<Written> {
   // Servers that load a whole directory skip dotfiles.
   const part = join(dirname(path), `.${basename(path)}.part`)
   const file = await open(part, 'w')
@@ -139,7 +139,7 @@ async function writeWhole(client: Client, request: ApiRequest, path: string): Pr
   }
 }
 
-async function isThere(path: string): Promise<boolean> {
+async function exists(path: string): Promise<boolean> {
   return access(path).then(
     () => true,
     () => false,
@@ -156,7 +156,7 @@ async function keepUpdated(
   const format = options.format ?? 'csv'
   const path = join(watch, `ipam.${format}`)
   const request = requestOf(format, options)
-  let written = await writeWhole(client, request, path)
+  let written = await writeAtomic(client, request, path)
   surroundings.stderr(`${path} is true as of revision ${written.revision}\n`)
   const runHook = () => (run === undefined ? undefined : runShell(run, surroundings))
   await runHook()
@@ -194,7 +194,7 @@ async function writeAgain(
   surroundings: Surroundings,
 ): Promise<Written | null> {
   try {
-    return await writeWhole(client, request, path)
+    return await writeAtomic(client, request, path)
   } catch (error) {
     const isTransient =
       error instanceof UnreachableError || (error instanceof RefusedError && error.status >= 500)

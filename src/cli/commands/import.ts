@@ -14,7 +14,7 @@ import { readAnswer } from '../password.js'
 const PATH = '/api/v1/imports'
 /** A large file takes a while to upload and parse. */
 const READ_MS = 20 * 60_000
-const LOOK_MS = 200
+const POLL_MS = 200
 /** Row limit for table output; other formats include every row. */
 const SHOWN_MAX = 200
 const BAR = 30
@@ -104,7 +104,7 @@ export function importCommand(surroundings: Surroundings): Command {
     if (url !== undefined) command.setOptionValue('token', undefined)
     const { client, output, ca } = contextOf(command, surroundings)
     if (options.undo !== undefined) {
-      await takeBack(client, surroundings, output, options.undo)
+      await undoImport(client, surroundings, output, options.undo)
       return
     }
     if ((file === undefined) === (url === undefined))
@@ -112,7 +112,7 @@ export function importCommand(surroundings: Surroundings): Command {
     const source =
       url === undefined
         ? { name: basename(file ?? ''), bytes: await contentOf(file ?? '') }
-        : await readNetBox({ url, token, ca: readCa(ca) }, text => tell(surroundings, text))
+        : await readNetBox({ url, token, ca: readCa(ca) }, text => showStatus(surroundings, text))
     const planned = await send(client, source, options)
     const isPreview = options.dryRun === true
     const isShown = options.yes !== true || isPreview || planned.steps === 0
@@ -152,7 +152,7 @@ function meaningIn(text: string): [header: string, meaning: string] {
   throw new UsageError(`--column ${text}: write it as HEADER=MEANING`)
 }
 
-async function takeBack(
+async function undoImport(
   client: Client,
   surroundings: Surroundings,
   output: Output,
@@ -193,7 +193,7 @@ async function showRows(client: Client, output: Output, { id, kind, summary, not
   const path = `${PATH}/${id}/rows`
   const forPeople = isForPeople(output)
   const rows = forPeople
-    ? await rowsWorthALook(client, path, summary)
+    ? await previewRows(client, path, summary)
     : await client.call<Row[]>({ method: 'GET', path, timeoutMs: READ_MS })
   await showList(output, {
     answer: { kind, summary, notes, rows },
@@ -213,7 +213,7 @@ async function showRows(client: Client, output: Output, { id, kind, summary, not
 const byUrgency: readonly Result[] = ['refused', 'change', 'add', 'left-out']
 
 /** Keeps file order for a short file. For a long one, refused rows come first. */
-async function rowsWorthALook(
+async function previewRows(
   client: Client,
   path: string,
   summary: Import['summary'],
@@ -250,10 +250,10 @@ async function follow(
   const whole = what === 'apply' ? now.steps : now.made
   while (underWay.has(now.state)) {
     progress(surroundings, what === 'apply' ? now.done : whole - now.made, whole)
-    await wait(LOOK_MS)
+    await wait(POLL_MS)
     now = await client.call<Import>({ method: 'GET', path })
   }
-  tell(surroundings, '')
+  showStatus(surroundings, '')
   return now
 }
 
@@ -261,11 +261,11 @@ const underWay: ReadonlySet<string> = new Set(['applying', 'undoing'])
 
 function progress(surroundings: Surroundings, done: number, steps: number): void {
   const full = Math.floor((done / Math.max(1, steps)) * BAR)
-  tell(surroundings, `[${'#'.repeat(full).padEnd(BAR)}] ${done} of ${steps} `)
+  showStatus(surroundings, `[${'#'.repeat(full).padEnd(BAR)}] ${done} of ${steps} `)
 }
 
 /** Overwrites the status line, if stderr is a terminal. */
-function tell({ isTerminal, stderr }: Surroundings, text: string): void {
+function showStatus({ isTerminal, stderr }: Surroundings, text: string): void {
   if (isTerminal) stderr(`\r\u001b[K${text}`)
 }
 

@@ -56,13 +56,13 @@ export function loginCommand(surroundings: Surroundings): Command {
   })
 }
 
-type Made = Pick<Profile, 'token' | 'token_id' | 'user'>
+type Credentials = Pick<Profile, 'token' | 'token_id' | 'user'>
 
 /** Creates one token per machine, so that each can be revoked separately. */
 async function signIn(
   client: Client,
   from: LoginOptions & { readonly old: Profile | null; readonly surroundings: Surroundings },
-): Promise<Made> {
+): Promise<Credentials> {
   const { old, surroundings, days } = from
   const user = from.user ?? (await readAnswer(surroundings, 'User name', old?.user ?? 'admin'))
   const password = await readPassword(surroundings, `Password for ${user}`)
@@ -84,7 +84,7 @@ async function signIn(
 }
 
 /** Keeps a given token if the server accepts it. */
-async function checked(client: Client, token: string): Promise<Made> {
+async function checked(client: Client, token: string): Promise<Credentials> {
   await client.call({ method: 'GET', path: TOKENS })
   return { token, token_id: null, user: null }
 }

@@ -37,23 +37,23 @@ function csvLine({ time, revision, action, resource, user, details = '' }: Watch
 async function describe(event: WatchEvent, { columns, paint }: Output): Promise<string> {
   const { time, revision, action, resource, user, details = '' } = event
   const colour = /(released|expired|deleted|removed)$/.test(action) ? 'bad' : 'good'
-  const said = `${lineOf(details)}${changesOf(event)}`
-  const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${lineOf(user)}  ${said}`
+  const summary = `${lineOf(details)}${changesOf(event)}`
+  const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${lineOf(user)}  ${summary}`
   // In a narrow terminal, show only the time and the description.
-  const isTight = columns !== null && line.trimEnd().length > columns && said !== ''
-  const shown = isTight ? `${time}  ${said}` : line
+  const isTight = columns !== null && line.trimEnd().length > columns && summary !== ''
+  const shown = isTight ? `${time}  ${summary}` : line
   return (await cutLine(shown.trimEnd(), columns)).replace(action, paint[colour])
 }
 
-const UNTOLD: ReadonlySet<string> = new Set(['revision', 'updated_at'])
+const HIDDEN_FIELDS: ReadonlySet<string> = new Set(['revision', 'updated_at'])
 
 /** The fields an update changed, e.g. ` (hostname: web-1 → web-2)`. */
 function changesOf({ action, before, after }: WatchEvent): string {
   if (!action.endsWith('_updated') || before === null || after === null) return ''
   const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-  const told = fields
+  const changes = fields
     .map(field => ({ field, old: formatCell(before[field]), now: formatCell(after[field]) }))
-    .filter(({ field, old, now }) => old !== now && !UNTOLD.has(field))
+    .filter(({ field, old, now }) => old !== now && !HIDDEN_FIELDS.has(field))
     .map(({ field, old, now }) => `${field}: ${old} → ${now}`)
-  return told.length === 0 ? '' : ` (${told.join(', ')})`
+  return changes.length === 0 ? '' : ` (${changes.join(', ')})`
 }

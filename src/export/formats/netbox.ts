@@ -43,7 +43,7 @@ function netbox(kinds: readonly EntryKind[], header: readonly string[], begin: (
 }
 
 export const netboxVrfs = netbox(['vrf'], ['name', 'description', 'comments'], () => ({
-  of: entry => (entry.vrf === 'default' ? [] : [[textOf(entry, 'vrf'), ...saidOf(entry)]]),
+  of: entry => (entry.vrf === 'default' ? [] : [[textOf(entry, 'vrf'), ...textCells(entry)]]),
 }))
 
 /** Includes allocated blocks, unless a network has the same CIDR: NetBox rejects duplicate prefixes. */
@@ -58,7 +58,7 @@ export const netboxPrefixes = netbox(
       // NetBox does not accept a /0 prefix.
       if (seen.has(key) || prefix.endsWith('/0')) return []
       seen.add(key)
-      return [[prefix, 'active', vrfOf(entry), ...saidOf(entry)]]
+      return [[prefix, 'active', vrfOf(entry), ...textCells(entry)]]
     }
     return {
       of(entry) {
@@ -97,7 +97,7 @@ export const netboxAddresses = netbox(
         const address = masked(entry, 'address')
         if (gateway?.[0] === address && gateway[2] === vrfOf(entry)) gateway = null
         const name = textOf(entry, 'hostname')
-        return [[address, 'active', vrfOf(entry), name, ...saidOf(entry)]]
+        return [[address, 'active', vrfOf(entry), name, ...textCells(entry)]]
       },
       rest,
     }
@@ -110,7 +110,7 @@ export const netboxRanges = netbox(
   () => ({
     of: entry => {
       const [first, last] = [masked(entry, 'address'), masked(entry, 'last_address')]
-      return [[first, last, 'active', vrfOf(entry), ...saidOf(entry)]]
+      return [[first, last, 'active', vrfOf(entry), ...textCells(entry)]]
     },
   }),
 )
@@ -127,7 +127,7 @@ function vrfOf(entry: Entry): string | null {
 }
 
 /** The description and comments cells. */
-function saidOf(entry: Entry): Cells {
+function textCells(entry: Entry): Cells {
   const text = textOf(entry, 'description') ?? ''
   const [line = ''] = text.split('\n')
   const letters = [...line]

@@ -41,7 +41,7 @@ function format(
 export const zone = format(
   ({ domain }) => domain ?? 'localdomain',
   ({ address, hostname }, zone) => {
-    const whole = wholeName(String(hostname), zone)
+    const whole = qualifiedName(String(hostname), zone)
     const name =
       whole === zone ? '@' : whole.endsWith(`.${zone}`) ? whole.slice(0, -zone.length - 1) : null
     if (name === null) return null
@@ -55,12 +55,12 @@ export const reverseZone = format(
     const parsed = parseAddress(String(address))
     const name = parsed === null ? '' : reverseName(parsed)
     if (!name.endsWith(`.${zone}`)) return null
-    const target = wholeName(String(hostname), domain)
+    const target = qualifiedName(String(hostname), domain)
     return `${name.slice(0, -zone.length - 1)}\tIN PTR\t${target}.\n`
   },
 )
 
-function wholeName(hostname: string, domain: string | null): string {
+function qualifiedName(hostname: string, domain: string | null): string {
   const name = hostname.toLowerCase().replace(/\.$/, '')
   return domain === null || name.includes('.') ? name : `${name}.${domain}`
 }

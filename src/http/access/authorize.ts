@@ -15,7 +15,7 @@ import { renewSession, sessionTokenOf } from './session-cookie.js'
 import { tokenError, unauthorized } from './token-errors.js'
 
 /** How long a `direct` route waits for the leader when verifying the caller. */
-const DIRECT_PROOF_MS = 500
+const DIRECT_VERIFY_MS = 500
 const BEARER = /^bearer(?: +(.*))?$/i
 const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
@@ -88,14 +88,14 @@ async function signIn(
 ): Promise<void> {
   call.caller = await callerOf(call, text)
   await demand(call, permission)
-  if (route.direct) await proveDirect(call, route)
+  if (route.direct) await verifyDirect(call, route)
 }
 
 async function callerOf(call: Call, text: string): Promise<Caller> {
   const { app } = call
   const bearer = { text, clientAddress: clientAddressOf(call) }
   let answer = await authenticate(bearer, app.identityKnown, app.nowMs())
-  if ('code' in answer && mayBeNews(answer)) {
+  if ('code' in answer && mayBeStale(answer)) {
     await call.awaitNewest()
     answer = await authenticate(bearer, app.identityKnown, app.nowMs())
   }
@@ -105,7 +105,7 @@ async function callerOf(call: Call, text: string): Promise<Caller> {
 }
 
 /** Whether newer state could change the result. */
-function mayBeNews(failure: AuthenticationFailure): boolean {
+function mayBeStale(failure: AuthenticationFailure): boolean {
   switch (failure.code) {
     case 'token-revoked':
     case 'user-inactive':
@@ -121,12 +121,12 @@ function mayBeNews(failure: AuthenticationFailure): boolean {
  * No later command or read verifies the caller on these routes, so catch up with the leader now. GET requests, such as
  * status, still work without a leader.
  */
-async function proveDirect(call: Call, route: Route): Promise<void> {
+async function verifyDirect(call: Call, route: Route): Promise<void> {
   if (route.method !== 'GET') return call.awaitNewest()
   const { app } = call
   if (app.raft.status().leaderId === 0) return
   try {
-    await call.awaitNewest(Math.min(call.timeoutMs, DIRECT_PROOF_MS))
+    await call.awaitNewest(Math.min(call.timeoutMs, DIRECT_VERIFY_MS))
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error
     requireStanding(call)

@@ -6,7 +6,7 @@ const ANY = '*'
 const PREFLIGHT_SECONDS = '3600'
 
 /** Request headers that we read, and those that browser libraries add. */
-const TAKEN = [
+const ALLOWED_HEADERS = [
   ...['Authorization', 'Content-Type', 'Idempotency-Key', 'If-Match', 'If-None-Match'],
   ...['Last-Event-ID', 'Request-Timeout', 'X-Request-Id', 'Cache-Control', 'X-Requested-With'],
 ].join(', ')
@@ -55,7 +55,7 @@ export class Cors {
       'Access-Control-Allow-Methods',
       methods.join(', '),
       'Access-Control-Allow-Headers',
-      TAKEN,
+      ALLOWED_HEADERS,
       'Access-Control-Max-Age',
       PREFLIGHT_SECONDS,
     ]

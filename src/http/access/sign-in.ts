@@ -20,7 +20,7 @@ export async function signIn(
   { username, password }: { readonly username: string; readonly password: string },
 ): Promise<{ readonly user: User; readonly token: IssuedToken }> {
   await call.awaitNewest()
-  await untilPossible(call)
+  await awaitBootstrap(call)
   signingKey(call)
   const known = call.app.store.reads.identities().userNamed(username)
   const isRight = await checkPassword(call, { username, user: known, password })
@@ -118,7 +118,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
 }
 
 /** Waits for the first signing key and user, which the leader creates at cluster bootstrap. */
-async function untilPossible(call: Call): Promise<void> {
+async function awaitBootstrap(call: Call): Promise<void> {
   const { app } = call
   if (usableKey(app) !== null) return
   let unsubscribe = () => {}

@@ -114,8 +114,8 @@ function overloaded(message: string): ApiError {
 }
 
 function gatewayMessage(error: GatewayError): string {
-  const said = error.message.charAt(0).toUpperCase() + error.message.slice(1)
-  const sentence = /[.!?]$/.test(said) ? said : `${said}.`
+  const capitalized = error.message.charAt(0).toUpperCase() + error.message.slice(1)
+  const sentence = /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`
   return error.outcome === 'known'
     ? `${sentence} Nothing was changed; try again.`
     : `${sentence} Whether the change was made is unknown; try again with the same Idempotency-Key.`

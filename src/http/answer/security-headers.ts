@@ -4,7 +4,7 @@ import helmet from 'helmet'
 type HelmetOptions = NonNullable<Parameters<typeof helmet>[0]>
 
 /** HSTS is left to the TLS terminator; the others only matter to old browsers. */
-const notOurs: HelmetOptions = {
+const disabled: HelmetOptions = {
   strictTransportSecurity: false,
   originAgentCluster: false,
   xDnsPrefetchControl: false,
@@ -17,7 +17,7 @@ const notOurs: HelmetOptions = {
 /** For JSON responses, which must not be executed, framed or embedded. */
 export function apiHeaders(): string[] {
   return listed({
-    ...notOurs,
+    ...disabled,
     contentSecurityPolicy: {
       useDefaults: false,
       directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] },
@@ -29,7 +29,7 @@ export function apiHeaders(): string[] {
 /** For pages: same-origin scripts, styles and requests only, plus inline styles for Swagger UI and the console. */
 export function pageHeaders(): string[] {
   return listed({
-    ...notOurs,
+    ...disabled,
     contentSecurityPolicy: {
       useDefaults: false,
       directives: {

@@ -8,12 +8,12 @@ import { sendText } from './send.js'
 const compress = promisify(brotliCompress)
 /** At this quality a megabyte of JSON takes a few milliseconds, off the main thread. */
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
-const WORTH_IT = 10_000
+const COMPRESS_MIN = 10_000
 
 /** @returns the handler's result: null if the response has already been sent */
 export async function compressed(call: Call, body: string): Promise<Answer | null> {
   const headers = ['Vary', 'Accept-Encoding']
-  if (body.length < WORTH_IT || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))
+  if (body.length < COMPRESS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))
     return { status: 200, body, headers }
   const small = await compress(body, { params })
   const type = 'application/json; charset=utf-8'

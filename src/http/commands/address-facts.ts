@@ -40,8 +40,8 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
 
 /** Drops null values, as there is nothing to delete on creation. */
 export function newCustomFields(given: CustomFieldChanges = {}): CustomFields {
-  const said = Object.entries(given).filter(([, value]) => value !== null)
-  return Object.fromEntries(said) as CustomFields
+  const present = Object.entries(given).filter(([, value]) => value !== null)
+  return Object.fromEntries(present) as CustomFields
 }
 
 export const shownCustomFields = Type.Unsafe<CustomFields>(
@@ -85,10 +85,10 @@ type FactsTaken = { readonly [Name in Line]?: string | null } & {
 /** Returns only the fields present; an empty string becomes null. */
 export function readFacts(body: FactsTaken): AllocationFacts {
   const { mac_address, assigned_to, custom_fields } = body
-  const said = lineNames.filter(name => body[name] !== undefined)
+  const present = lineNames.filter(name => body[name] !== undefined)
   return {
     ...(mac_address === undefined ? {} : { mac: mac_address || null }),
-    ...Object.fromEntries(said.map(name => [factNames[name], body[name] || null])),
+    ...Object.fromEntries(present.map(name => [factNames[name], body[name] || null])),
     ...(assigned_to === undefined ? {} : { owner: assigned_to || null }),
     ...(custom_fields === undefined ? {} : { customFields: custom_fields }),
   }
@@ -109,7 +109,7 @@ export function linesOf(details: AllocationDetails | null): {
 /** For a new allocation, where null and absent mean the same. @returns an empty object if nothing is given */
 export function readNewFacts(body: FactsTaken): AllocationFacts {
   const { customFields: given, ...facts } = readFacts(body)
-  const said = Object.entries(facts).filter(([, fact]) => fact !== null)
+  const present = Object.entries(facts).filter(([, fact]) => fact !== null)
   const customFields = given === undefined ? {} : { customFields: newCustomFields(given) }
-  return { ...Object.fromEntries(said), ...customFields }
+  return { ...Object.fromEntries(present), ...customFields }
 }

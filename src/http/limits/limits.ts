@@ -24,7 +24,7 @@ export class Limits {
   gateOf(surface: Surface, route: Route): Gate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || route.unlimited === true || !enabled) return null
-    const ours = this.#inForceOn(surface, surface.limits).filter(({ rule }) => holds(rule, route))
+    const ours = this.#inForceOn(surface, surface.limits).filter(({ rule }) => applies(rule, route))
     if (route.limit !== undefined && !ours.some(({ rule }) => rule.name === route.limit))
       throw new Error(`Route ${route.id} has limit ${route.limit}, which ${surface.name} has not.`)
     return new Gate(ours, waitMs)
@@ -60,7 +60,7 @@ export class Limits {
   }
 }
 
-function holds({ name, routes }: LimitRule, route: Route): boolean {
+function applies({ name, routes }: LimitRule, route: Route): boolean {
   if (typeof routes === 'function') return routes(route)
   return routes === 'all' || name === route.limit
 }

@@ -25,7 +25,7 @@ type Asked = { readonly query: Query; readonly page: number; readonly handle: Ha
 const KEPT_MS = 15 * 60_000
 const KEPT_CHARS_MAX = 16_000_000
 /** Search radii, in rows, for finding the last row shown around its old position; tried in order. */
-const REACHES = [50, 1000]
+const SEARCH_RADII = [50, 1000]
 
 export class PageWalks {
   /** Key: client, query and page. */
@@ -80,7 +80,7 @@ async function continued(before: Shown, plain: string, asked: Asked): Promise<Ne
   if (old === null || page === null || old.rows.length === 0) return byNumber
   const size = sizeOf(page)
   const end = before.end ?? (asked.page - 2) * size + old.rows.length
-  const from = await placeBehind(old.rows.map(idOf), end, { asked, page })
+  const from = await offsetAfter(old.rows.map(idOf), end, { asked, page })
   if (from === null) return byNumber
   const rows = await rowsAt(from, size + 1, { asked, page })
   const shown = rows.slice(0, size)
@@ -97,13 +97,13 @@ type List = { readonly asked: Asked; readonly page: Page }
  * @param end the offset at which they ended when they were sent
  * @returns null if none of them is found nearby
  */
-async function placeBehind(
+async function offsetAfter(
   shown: readonly string[],
   end: number,
   list: List,
 ): Promise<number | null> {
   let place: number | null = null
-  for (const reach of REACHES) {
+  for (const reach of SEARCH_RADII) {
     const first = Math.max(0, end - shown.length - reach)
     const wanted = end + reach - first
     const ids = (await rowsAt(first, wanted, list)).map(idOf)
@@ -159,13 +159,13 @@ function textOf(
 }
 
 /** Foreign keys, which do not identify the row. */
-const OTHERS_ID = /^(?:user|resource|subnet)_id$/
+const FOREIGN_KEY = /^(?:user|resource|subnet)_id$/
 const ID_FIELD = /^(?:end_ip_address|ip_address|attempt_number|.+_id)$/
 
 /** A row identity that survives changes to its content. Free addresses have no id. */
 function idOf(row: Row): string {
   const isAddress = 'subnet_id' in row && 'ip_address' in row && 'mac_address' in row
   if ('id' in row && !isAddress) return String(row.id)
-  const names = Object.keys(row).filter(name => ID_FIELD.test(name) && !OTHERS_ID.test(name))
+  const names = Object.keys(row).filter(name => ID_FIELD.test(name) && !FOREIGN_KEY.test(name))
   return names.map(name => String(row[name])).join(' ')
 }

@@ -8,7 +8,7 @@ import { ClientGone } from '../request/body.js'
 /** Longest slice. */
 const SLICE_MS = 4
 /** Items between clock checks; a single item can take 50 µs. */
-const ITEMS_UNWATCHED = 16
+const ITEMS_PER_CHECK = 16
 
 /** Other requests are served between slices, so the state may change meanwhile. @throws ClientGone */
 export async function visitInSlices<T>(
@@ -22,7 +22,7 @@ export async function visitInSlices<T>(
   for (const item of items) {
     visit(item)
     visited += 1
-    if (visited % ITEMS_UNWATCHED !== 0 || clock.monotonicMs() - begunMs < SLICE_MS) continue
+    if (visited % ITEMS_PER_CHECK !== 0 || clock.monotonicMs() - begunMs < SLICE_MS) continue
     await new Promise(resolve => setImmediate(resolve))
     if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
     begunMs = clock.monotonicMs()

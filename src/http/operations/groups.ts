@@ -35,8 +35,8 @@ export function groupNotes(surfaces: readonly Surface[], order: readonly string[
   const tags = routes.map(({ tag }) => tag)
   return [...new Set([...order, ...tags])].map(name => {
     const [surface] = SURFACE.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
-    const said = notes.find(note => note.name === name)?.description
+    const text = notes.find(note => note.name === name)?.description
     const place = surface === undefined ? [] : [`\`${surface}\``]
-    return { name, description: [...place, ...(said === undefined ? [] : [said])].join('. ') }
+    return { name, description: [...place, ...(text === undefined ? [] : [text])].join('. ') }
   })
 }

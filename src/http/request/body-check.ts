@@ -25,15 +25,15 @@ export class BodyCheck {
       this.#check(body)
       return body
     } catch (error) {
-      const said = withoutNulls(this.schema, body)
-      const rest = await this.#withoutSentBack(call, said)
+      const cleaned = withoutNulls(this.schema, body)
+      const rest = await this.#withoutSentBack(call, cleaned)
       if (rest !== null) {
         this.#checkRest(rest.changed)
         return rest.left
       }
-      if (said === body) throw error
-      this.#checkRest(said)
-      return said
+      if (cleaned === body) throw error
+      this.#checkRest(cleaned)
+      return cleaned
     }
   }
 
@@ -63,14 +63,14 @@ export function withoutNulls(schema: TSchema, value: unknown): unknown {
   if (!isObject(value)) return value
   const { properties = {}, required = [], [FILTERS]: isFilters = false } = schema
   const entries = Object.entries(value)
-  const said = entries.flatMap(([name, member]): [string, unknown][] => {
+  const cleaned = entries.flatMap(([name, member]): [string, unknown][] => {
     const property = Object.hasOwn(properties, name) ? properties[name] : undefined
     if (property === undefined) return [[name, member]]
     const isNothing = member === null ? property.nullable !== true : isFilters && member === ''
     if (isNothing && !required.includes(name)) return []
     return [[name, withoutNulls(property, member)]]
   })
-  const isWhole =
-    said.length === entries.length && said.every(([name, member]) => member === value[name])
-  return isWhole ? value : Object.fromEntries(said)
+  const isUnchanged =
+    cleaned.length === entries.length && cleaned.every(([name, member]) => member === value[name])
+  return isUnchanged ? value : Object.fromEntries(cleaned)
 }

@@ -7,7 +7,7 @@ export const DAY_MS = 86_400_000
 const DAY = '\\d{4}-\\d{2}-\\d{2}'
 const CLOCK = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2})'
 /** An unencoded `+` in a query string is decoded as a space. */
-const ASKED_CLOCK = CLOCK.replace('[+-]', '[+ -]')
+const QUERY_CLOCK = CLOCK.replace('[+-]', '[+ -]')
 /** A time without a fraction covers the whole second. */
 const SECOND_MS = 1000
 const DAY_CLAUSE = 'it must be a day like 2024-01-31'
@@ -22,7 +22,7 @@ export const dayText = Type.String({
 })
 
 export const momentText = Type.String({
-  pattern: `^${DAY}(?:${ASKED_CLOCK})?$`,
+  pattern: `^${DAY}(?:${QUERY_CLOCK})?$`,
   [SAYS]: TIME_CLAUSE,
   description: 'A day (UTC) or a time, included.',
   examples: ['2024-01-31', '2024-01-31T23:59:59Z'],

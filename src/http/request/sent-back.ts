@@ -48,11 +48,11 @@ export async function withoutSentBack(
   const others = fields.filter(field => !isAsShown(field, body, present))
   const readOnly = others.filter(field => !Object.hasOwn(taken.properties ?? {}, field))
   if (readOnly.length > 0) throw unchangeable(body, readOnly)
-  const said = Object.entries(body).filter(
+  const kept = Object.entries(body).filter(
     ([field]) => !fields.includes(field) || others.includes(field),
   )
-  const changed = said.map(([field, value]) => [field, newEntries(value, present[field])])
-  return { left: Object.fromEntries(said), changed: Object.fromEntries(changed) }
+  const changed = kept.map(([field, value]) => [field, newEntries(value, present[field])])
+  return { left: Object.fromEntries(kept), changed: Object.fromEntries(changed) }
 }
 
 /** The entries of a map that are new or changed. */

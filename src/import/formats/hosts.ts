@@ -3,7 +3,7 @@ import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../other-lines.js'
 import type { TextFormat } from './format.js'
 
-const OWN = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i
+const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i
 
 /** What phpIPAM writes above the hosts of a network. */
 const NETWORK = /^# (.*) \((\S+\/\d+)\) - /
@@ -14,8 +14,8 @@ function entriesOf(text: string): Entry[] | null {
   const entries: Entry[] = []
   let others = 0
   for (const [at, line] of text.split('\n').entries()) {
-    const [said = '', ...comment] = line.split('#')
-    const [address = '', ...names] = said.trim().split(/[ \t]+/)
+    const [content = '', ...comment] = line.split('#')
+    const [address = '', ...names] = content.trim().split(/[ \t]+/)
     if (address === '') continue
     const ip = readAddress(address)
     const areNames = names.length > 0 && names.every(name => /^[\w.-]+$/.test(name))
@@ -37,7 +37,7 @@ export const hosts: TextFormat = {
         const cidr = cidrOf(named)
         if (cidr !== null) rows.network(next + 1, { cidr, description })
       }
-      if (OWN.test(ip)) {
+      if (LOCAL_ADDRESS.test(ip)) {
         rows.leaveOut(row, 'address', ip, 'it means every machine itself')
         continue
       }

@@ -95,9 +95,9 @@ const hostRecord: Reader = (fields, row, rows) => {
   const { mac } = readMac(fields.get('mac_address') ?? '')
   for (const text of addresses.split(/[,;\s]+/).filter(Boolean)) {
     const ip = readAddress(text)
-    const said = { vrf: viewOf(fields), hostname: fields.get('fqdn') || null, mac, description }
+    const common = { vrf: viewOf(fields), hostname: fields.get('fqdn') || null, mac, description }
     if (ip === null) rows.refuse(row, 'address', text, 'it is no address')
-    else rows.address(row, { ip, ...said })
+    else rows.address(row, { ip, ...common })
   }
 }
 
@@ -106,19 +106,19 @@ const fixedAddress: Reader = (fields, row, rows) => {
   const ip = readAddress(text)
   if (ip === null) return rows.refuse(row, 'address', text, 'it is no address')
   const { mac } = readMac(fields.get('mac_address') ?? '')
-  const said = { vrf: viewOf(fields), ip, description: fields.get('comment') || null }
+  const common = { vrf: viewOf(fields), ip, description: fields.get('comment') || null }
   const isKept = mac === null && /^reserved$/i.test(fields.get('match_option') ?? '')
-  if (isKept) rows.add(row, { type: 'reservation', prefixLength: null, ...said })
-  else rows.address(row, { ...said, mac, hostname: fields.get('name') || null })
+  if (isKept) rows.add(row, { type: 'reservation', prefixLength: null, ...common })
+  else rows.address(row, { ...common, mac, hostname: fields.get('name') || null })
 }
 
 const dhcpRange: Reader = (fields, row, rows) => {
   const [first = '', last = ''] = [fields.get('start_address'), fields.get('end_address')]
   const range = rangeOf(first, last, null)
   const description = [fields.get('name'), fields.get('comment')].filter(Boolean).join('\n') || null
-  const said = { vrf: viewOf(fields), description, tags: ['status=dhcp'] }
-  if (range.kind === 'range') rows.range(row, { ...said, first, last })
-  else if (range.kind === 'address') rows.address(row, { ...said, ip: first })
+  const common = { vrf: viewOf(fields), description, tags: ['status=dhcp'] }
+  if (range.kind === 'range') rows.range(row, { ...common, first, last })
+  else if (range.kind === 'address') rows.address(row, { ...common, ip: first })
   else if (range.kind === 'unclear') rows.refuse(row, 'range', `${first}-${last}`, range.reason)
 }
 

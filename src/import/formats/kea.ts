@@ -25,19 +25,19 @@ export const keaLeases: TableFormat = {
       if (line.row > (head?.row ?? 0) && ip !== '' && !isTotal(ip)) last.set(ip, line)
     }
     for (const [text, { row, cells }] of last) {
-      const said = (name: string) => textOf(cells[names.indexOf(name)]).replace(/&#x2c;?/g, ',')
+      const field = (name: string) => textOf(cells[names.indexOf(name)]).replace(/&#x2c;?/g, ',')
       const ip = readAddress(text)
       if (ip === null) rows.refuse(row, 'address', text, 'it is no address')
-      else if (said('validlifetime') === '0')
+      else if (field('validlifetime') === '0')
         rows.leaveOut(row, 'address', ip, 'its lease was given back')
-      else if (!IN_USE.test(wordOf(said('state'))))
+      else if (!IN_USE.test(wordOf(field('state'))))
         rows.leaveOut(row, 'address', ip, 'it was declined, or its lease is over')
       else
         rows.lease(row, {
           ip,
-          expiresMs: Number(said('expire')) * 1000,
-          hostname: said('hostname').replace(/\.$/, '') || null,
-          mac: readMac(said('hwaddr')).mac,
+          expiresMs: Number(field('expire')) * 1000,
+          hostname: field('hostname').replace(/\.$/, '') || null,
+          mac: readMac(field('hwaddr')).mac,
         })
     }
   },

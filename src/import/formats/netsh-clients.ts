@@ -13,13 +13,13 @@ const CLIENT = new RegExp(
   'i',
 )
 const RESERVED = new RegExp(`^\\s*${IP}\\s+-\\s+${ID}-?\\s*$`, 'i')
-const SEEN_MAX = 20_000
+const SAMPLE_CHARS = 20_000
 
 export const netshClients: TextFormat = {
   kind: 'netsh',
   isIt: text =>
     text
-      .slice(0, SEEN_MAX)
+      .slice(0, SAMPLE_CHARS)
       .split('\n')
       .some(line => CLIENT.test(line) || RESERVED.test(line)),
   read(text, rows) {
@@ -37,11 +37,11 @@ function readClient(line: string, row: number, order: DayOrder | null, rows: Row
   const [, address = '', , id = '', end = '', type, name = ''] = CLIENT.exec(line) ?? []
   const ip = readAddress(address)
   if (ip === null) return
-  const said = { ip, mac: readMac(id).mac, hostname: name.trim().replace(/\.$/, '') || null }
+  const client = { ip, mac: readMac(id).mac, hostname: name.trim().replace(/\.$/, '') || null }
   const until = readMoment(end, order)
   if (/r/i.test(type ?? '') || /^inactive$/i.test(end))
-    rows.address(row, { ...said, tags: ['status=reserved'] })
-  else if ('ms' in until) rows.lease(row, { ...said, expiresMs: until.ms })
+    rows.address(row, { ...client, tags: ['status=reserved'] })
+  else if ('ms' in until) rows.lease(row, { ...client, expiresMs: until.ms })
   else if (rows.choices.leases) rows.refuse(row, 'address', ip, until.fault)
-  else rows.lease(row, { ...said, expiresMs: null })
+  else rows.lease(row, { ...client, expiresMs: null })
 }

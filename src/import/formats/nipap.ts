@@ -27,12 +27,12 @@ export const nipap: TableFormat = {
         ...(order ? { order } : {}),
         ...(customer ? { customer } : {}),
       }
-      const said = { vrf: vrf || null, description: description || null, customFields }
+      const common = { vrf: vrf || null, description: description || null, customFields }
       const ip = readAddress(prefix.split('/')[0] ?? '')
       if (type === 'host' && ip !== null)
-        rows.address(row, { ...said, ip, hostname: node || null, owner: customer || null })
+        rows.address(row, { ...common, ip, hostname: node || null, owner: customer || null })
       else
-        rows.network(row, { ...said, cidr, tags: type === 'reservation' ? [`type=${type}`] : [] })
+        rows.network(row, { ...common, cidr, tags: type === 'reservation' ? [`type=${type}`] : [] })
     }
   },
 }

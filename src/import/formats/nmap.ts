@@ -4,7 +4,7 @@ import { readMac } from '../mac-cell.js'
 import type { TextFormat } from './format.js'
 import { parseXml } from './xml.js'
 
-const UP = 'it did not answer, which says nothing about who has the address'
+const HOST_DOWN = 'it did not answer, which says nothing about who has the address'
 
 export const nmapXml: TextFormat = {
   kind: 'nmap',
@@ -15,7 +15,7 @@ export const nmapXml: TextFormat = {
       const ip = readAddress(addresses.find(({ addrtype }) => addrtype !== 'mac')?.addr ?? '')
       if (ip === null) continue
       if (host.all('status')[0]?.attributes.state !== 'up') {
-        rows.leaveOut(host.row, 'address', ip, UP)
+        rows.leaveOut(host.row, 'address', ip, HOST_DOWN)
         continue
       }
       const names = [...host.below('hostname')].map(({ attributes }) => attributes)
@@ -35,7 +35,7 @@ export const nmapGreppable: TextFormat = {
       const ip = readAddress(host?.[1] ?? '')
       if (ip === null) continue
       if (host?.[3] === 'Up') rows.address(at + 1, { ip, hostname: host[2] || null })
-      else rows.leaveOut(at + 1, 'address', ip, UP)
+      else rows.leaveOut(at + 1, 'address', ip, HOST_DOWN)
     }
   },
 }

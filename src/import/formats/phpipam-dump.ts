@@ -74,7 +74,7 @@ export const phpipamDump: TextFormat = {
   },
 }
 
-type Around = {
+type AddressContext = {
   readonly vrf: string | null
   readonly word: string
   readonly devices: ReadonlyMap<string, Record>
@@ -83,7 +83,7 @@ type Around = {
 
 function readAddressRecord(
   address: Record,
-  { vrf, word, devices, subnet }: Around,
+  { vrf, word, devices, subnet }: AddressContext,
   rows: Rows,
 ): void {
   const ip = dotted(address.get('ip_addr'))

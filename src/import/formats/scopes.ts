@@ -67,10 +67,10 @@ function addRange(scope: Scope, range: Ends, rows: Rows): void {
 }
 
 function push(row: number, { family, first, last }: Piece, rows: Rows): void {
-  const said = { description: 'DHCP', tags: ['status=dhcp'] }
+  const common = { description: 'DHCP', tags: ['status=dhcp'] }
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
-  if (from === to) rows.address(row, { ip: from, ...said })
-  else rows.range(row, { first: from, last: to, ...said })
+  if (from === to) rows.address(row, { ip: from, ...common })
+  else rows.range(row, { first: from, last: to, ...common })
 }
 
 function pieceOf({ first, last }: Ends): Piece | null {

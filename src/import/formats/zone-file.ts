@@ -4,7 +4,7 @@ import { readAddress } from '../address-cell.js'
 import type { TextFormat } from './format.js'
 
 const SOA = /^(?:\$ORIGIN|\$TTL)\s|^\S*\s[^;\n]*\bSOA\b/m
-const passed = /^(?:\d+[smhdw]?\w*|IN|CH|HS)$/i
+const TTL_OR_CLASS = /^(?:\d+[smhdw]?\w*|IN|CH|HS)$/i
 
 type Name = { row: number; ip: string; names: string[] }
 
@@ -39,7 +39,7 @@ function* records(text: string) {
     if (words[0] === '$ORIGIN') origin = (words[1] ?? '').replace(/\.$/, '')
     if (words[0]?.startsWith('$')) continue
     if (/^\S/.test(line)) owner = full(words.shift() ?? '', origin)
-    while (words[0] !== undefined && passed.test(words[0])) words.shift()
+    while (words[0] !== undefined && TTL_OR_CLASS.test(words[0])) words.shift()
     const [type = '', value = ''] = words
     const isForward = type === 'A' || type === 'AAAA'
     const ip = isForward ? readAddress(value) : type === 'PTR' ? reversed(owner) : null

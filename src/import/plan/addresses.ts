@@ -59,7 +59,7 @@ export class Addresses {
     const verdict =
       seenAt === at
         ? this.#address(vrf, item, first, home)
-        : twice(this.rows.at(seenAt) as WantedRow, wanted)
+        : duplicate(this.rows.at(seenAt) as WantedRow, wanted)
     planned.push(plannedRow(wanted, verdict))
     return planned
   }
@@ -90,8 +90,8 @@ export class Addresses {
     const text = formatCidr(cidr)
     const vlanId = item.type === 'address' ? item.vlanId : null
     const subnet = { gateway: null, vlanId, location: null, customFields: {} }
-    const said = { vrf, cidr: text, description: null, tags: [], subnet }
-    const made = { cidr, command: { type: 'subnet.create', ...said } as const }
+    const fields = { vrf, cidr: text, description: null, tags: [], subnet }
+    const made = { cidr, command: { type: 'subnet.create', ...fields } as const }
     this.networks.add(vrf, made)
     const step = networkStep(made)
     const reason = 'for addresses that lie in no network yet'
@@ -168,8 +168,8 @@ export class Addresses {
     return pieces.map(piece => {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
-      const said = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
-      return plannedRow(said, this.#piece(wanted.row, vrf, part, piece, home))
+      const fields = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
+      return plannedRow(fields, this.#piece(wanted.row, vrf, part, piece, home))
     })
   }
 
@@ -223,7 +223,7 @@ function filling(allocation: Allocation, item: AddressItem, taking: Taking): Ver
 }
 
 /** An exact duplicate counts as unchanged; a conflicting one is refused. */
-function twice(seen: WantedRow, { row, item }: WantedRow): Verdict {
+function duplicate(seen: WantedRow, { row, item }: WantedRow): Verdict {
   if (isDeepStrictEqual(seen.item, item)) return same(`row ${seen.row} says the same`)
   const names = [nameIn(seen.item), nameIn(item)]
   return refused(

@@ -20,7 +20,7 @@ export const change = (
   notes: readonly string[] = [],
 ): Verdict => ({
   result: 'change',
-  reason: [...changes.map(told), ...notes].join('; '),
+  reason: [...changes.map(changeText), ...notes].join('; '),
   step,
   changes,
 })
@@ -32,7 +32,7 @@ export const same = (reason: string | null = null): Verdict => ({
 export const leftOut = (reason: string): Verdict => ({ result: 'left-out', reason, step: null })
 export const refused = (reason: string): Verdict => ({ result: 'refused', reason, step: null })
 
-function told({ field, from, to }: FieldChange): string {
+function changeText({ field, from, to }: FieldChange): string {
   return from === null ? `${field}: ${to}` : `${field}: ${to} instead of ${from}`
 }
 
