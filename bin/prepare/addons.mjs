@@ -1,5 +1,5 @@
-// The packages with machine code. Each is loaded to see whether it works: an installation may have been interrupted, told
-// to run no scripts, or made for another version of Node or another machine.
+// Native addons. Each is test-loaded, as an install may have been interrupted, run with --ignore-scripts, or made for
+// another Node version or machine.
 import { createRequire } from 'node:module'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -8,14 +8,14 @@ import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
 
-/** npm can compile these here; the others only come ready-made. */
+/** npm can compile these locally; the others are only available prebuilt. */
 const compiled = ['better-sqlite3', 'classic-level']
-const readyMade = ['@node-rs/argon2', '@node-rs/crc32']
+const prebuilt = ['@node-rs/argon2', '@node-rs/crc32']
 
 export async function compileAddons(steps) {
-  if (readyMade.some(name => !loads(name))) {
+  if (prebuilt.some(name => !loads(name))) {
     await steps.during('installing what is missing', () => installAgain(steps))
-    const missing = readyMade.find(name => !loads(name))
+    const missing = prebuilt.find(name => !loads(name))
     if (missing !== undefined) throw new Error(`${missing} does not work on this machine.`)
   }
   for (const name of compiled) {
@@ -25,14 +25,14 @@ export async function compileAddons(steps) {
 }
 
 /**
- * SQLite is one source file. GCC divides most of the work on it among the processors with -flto; where that does not
- * work, it is compiled as usual. -O2 is what SQLite recommends: as fast as -O3, the package's choice, and done sooner.
+ * SQLite is a single source file, so -flto is used to let GCC parallelize most of the work, with a plain build as the
+ * fallback. SQLite recommends -O2: it runs as fast as the package's -O3 and compiles sooner.
  */
 async function compile(steps, name, what) {
   const jobs = String(availableParallelism())
   const build = flags => {
-    const own = { CFLAGS: flags, CXXFLAGS: flags, LDFLAGS: flags, JOBS: jobs }
-    const environment = { ...own, ...process.env }
+    const defaults = { CFLAGS: flags, CXXFLAGS: flags, LDFLAGS: flags, JOBS: jobs }
+    const environment = { ...defaults, ...process.env }
     const args = ['rebuild', name, '--ignore-scripts=false', '--foreground-scripts']
     return runNpm(steps, args, { environment, what })
   }
@@ -47,7 +47,7 @@ async function compile(steps, name, what) {
 function loads(name) {
   try {
     const addon = require(name)
-    // SQLite's machine code is loaded by the first database.
+    // The native code is not loaded until a database is opened.
     if (name === 'better-sqlite3') new addon(':memory:').close()
     return true
   } catch {

@@ -1,4 +1,4 @@
-// How people write addresses in a cell: one, with its mask, a range, several, or something that only looks like one.
+// Parses an address cell: a single address, an address with a mask, a range, a list, or a lookalike.
 import {
   addressBits,
   explainAddress,
@@ -29,8 +29,8 @@ const NO_RESULT = 'the cell has a formula without a result; put the address itse
 /** `10.0.0.10-20`, `10.0.0.10 – 10.0.0.20`, `10.0.0.10 bis .20` */
 const RANGE =
   /^([0-9a-f.:]+)(\/\d{1,3})?\s*(?:-|–|—|\.\.\.?|…|\s(?:bis|to|até|à|a)\s)\s*([0-9a-f.:]+)(\/\d{1,3})?$/i
-/** `20. Oct`, `1,01E+11`, `2026-10-20` */
-const DAMAGE = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
+/** Addresses mangled by a spreadsheet: `20. Oct`, `1,01E+11`, `2026-10-20`. */
+const MANGLED = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
 const HAS_ADDRESS = /\d+\.\d+\.\d+\.\d+/
 
 /** An empty cell gives an empty list. */
@@ -40,7 +40,7 @@ export function readAddresses(cell: Cell | undefined): Spelled[] {
   if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
   if (text.startsWith('=')) return [unclear(NO_RESULT)]
   if (typeof cell === 'number') return [unclear(numberFault(cell))]
-  if (cell instanceof Date || DAMAGE.test(text)) return [unclear(CHANGED)]
+  if (cell instanceof Date || MANGLED.test(text)) return [unclear(CHANGED)]
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
   const parts = text
@@ -59,14 +59,14 @@ function readOne(text: string): Spelled {
   if (wild !== null) return readWild(wild[1] ?? '', text)
   const [addressText = '', mask, ...more] = text.split('/')
   const ip = readAddress(addressText)
-  if (ip === null || more.length > 0) return notOne(text)
+  if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
   if (prefixLength === null) return unclear(`'/${short(mask)}' is no length of a network`)
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
-/** Where the host bits are zero and there is room for hosts. */
+/** Treats the address as a network if its host bits are zero and the prefix has room for hosts; otherwise null. */
 export function asNetwork(ip: string, prefixLength: number): Spelled | null {
   const cidr = parseCidr(`${ip}/${prefixLength}`)
   if ('reason' in cidr || prefixLength > addressBits(cidr.family) - 2) return null
@@ -75,7 +75,7 @@ export function asNetwork(ip: string, prefixLength: number): Spelled | null {
     : null
 }
 
-/** One address, canonical; null when it is none. */
+/** @returns the address in canonical form, or null if invalid */
 export function readAddress(text: string): string | null {
   const bare = text.replace(/^[[(](.*)[\])]$/, '$1').replace(/%.*$/, '')
   const decimal = /^\d{3}(\.\d{3}){3}$/.test(bare)
@@ -92,7 +92,7 @@ export function readAddress(text: string): string | null {
     : formatAddress(address.family, address.value)
 }
 
-/** `24`, `/24`, `255.255.255.0`. null when it is none, or of another family than the address. */
+/** Parses `24`, `/24` or `255.255.255.0`. @returns null if invalid for the address's family */
 export function readMask(text: string, ip: string): number | null {
   const bits = addressBits(ip.includes(':') ? 6 : 4)
   const bare = text.trim().replace(/^\//, '')
@@ -105,14 +105,14 @@ export function readMask(text: string, ip: string): number | null {
 
 function readRange(match: RegExpExecArray, text: string): Spelled {
   const first = readAddress(match[1] ?? '')
-  if (first === null) return notOne(text)
+  if (first === null) return notAnAddress(text)
   const last = endOf(first, match[3] ?? '')
-  if (last === null) return notOne(text)
+  if (last === null) return notAnAddress(text)
   const mask = match[2] ?? match[4]
   return rangeOf(first, last, mask === undefined ? null : readMask(mask, first))
 }
 
-/** Both ends are in it. */
+/** Both ends are inclusive. */
 export function rangeOf(first: string, last: string, prefixLength: number | null): Spelled {
   const from = parseAddress(first)
   const to = parseAddress(last)
@@ -123,7 +123,7 @@ export function rangeOf(first: string, last: string, prefixLength: number | null
   return { kind: 'range', first, last, prefixLength }
 }
 
-/** The end may say only what differs: `20`, `.20`, `1.20`. */
+/** The end of a range may be abbreviated to its last octets: `20`, `.20`, `1.20`. */
 function endOf(first: string, text: string): string | null {
   const whole = readAddress(text)
   if (whole !== null) return whole
@@ -134,11 +134,11 @@ function endOf(first: string, text: string): string | null {
 
 function readWild(octets: string, text: string): Spelled {
   const ip = readAddress(`${octets}.0`)
-  if (ip === null) return notOne(text)
+  if (ip === null) return notAnAddress(text)
   return { kind: 'network', cidr: `${ip}/24`, note: `${text} is taken for the network ${ip}/24` }
 }
 
-function notOne(text: string): Spelled {
+function notAnAddress(text: string): Spelled {
   const bare = text.split('/')[0] ?? ''
   if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f:]*:[0-9a-f:]*$/i.test(bare)) {
     const why = explainAddress(bare) ?? 'it is no address'
@@ -158,7 +158,7 @@ function unclear(reason: string): Spelled {
   return { kind: 'unclear', result: 'refused', reason }
 }
 
-/** Full-width digits and signs, and blanks around a slash. */
+/** Normalizes full-width characters and removes spaces around a slash. */
 function tidy(text: string): string {
   return text
     .normalize('NFKC')

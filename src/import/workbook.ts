@@ -1,35 +1,35 @@
-// XLSX, XLS, ODS, and the HTML and XML that programs save as .xls, as sheets. Formulas are never calculated: what the program
-// that saved them last showed is what counts.
+// Reads XLSX, XLS, ODS, and HTML or XML saved as .xls, into sheets. Formulas are never evaluated; their cached results
+// are used.
 import { createRequire } from 'node:module'
 import { COLUMNS_MAX, SHEET_ROWS_MAX, SHEETS_MAX, UNPACKED_BYTES_MAX } from './limits.js'
 import { FileRefused } from './refusal.js'
 import type { Cell, Sheet } from './sheet.js'
 import { checkUnpacked } from './unpacked-size.js'
 
-/** Loaded for a workbook only: it takes as long as reading a thousand lines of text. */
+/** Loaded lazily, as loading takes as long as parsing a thousand lines of text. */
 const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)('node-xlsx')
 
 type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
-/** As SheetJS keeps them: `f` is the formula, `w` what was shown. */
-type OwnCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
-type OwnSheet = { readonly [name: string]: unknown }
-/** What is known of a sheet beside its cells. */
+/** A SheetJS cell: `f` is the formula, `w` the displayed text. */
+type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
+type RawSheet = { readonly [name: string]: unknown }
+/** A sheet's first row and its merged cells. */
 type Layout = { readonly top: number; readonly merged: ReadonlyMap<number, Map<number, Cell>> }
 
-/** One of these is in every workbook that is a ZIP file. */
-const inside = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
+/** Every ZIP-based workbook contains one of these. */
+const markerFiles = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
 
 /** @throws FileRefused */
 export function readWorkbook(bytes: Buffer): Sheet[] {
   if (bytes.subarray(0, 2).toString('latin1') === 'PK') {
     const names = checkUnpacked(bytes, UNPACKED_BYTES_MAX)
-    if (!inside.some(name => names.has(name)))
+    if (!markerFiles.some(name => names.has(name)))
       throw new FileRefused('file-unknown', 'This is a ZIP file, but no workbook.')
   }
   const layouts: Layout[] = []
-  // Asked for the range of each sheet before its cells are taken: the only place where all of it is to be seen.
-  const range = (sheet: OwnSheet) => {
+  // The `range` callback runs before each sheet's cells are extracted, and is the only hook that sees the raw sheet.
+  const range = (sheet: RawSheet) => {
     layouts.push(layoutOf(sheet, layouts.length))
     return undefined
   }
@@ -50,15 +50,15 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
   })
 }
 
-/** Also puts what was shown into cells that have no value of their own, so that they are not passed over. @throws FileRefused */
-function layoutOf(sheet: OwnSheet, count: number): Layout {
+/** Also replaces error cells with their formula or displayed text, so they are not skipped. @throws FileRefused */
+function layoutOf(sheet: RawSheet, count: number): Layout {
   if (count >= SHEETS_MAX)
     throw new FileRefused('file-too-large', `The workbook has more than ${SHEETS_MAX} sheets.`)
   const { s, e } = areaOf(String(sheet['!fullref'] ?? sheet['!ref'] ?? 'A1'))
   if (e.c >= COLUMNS_MAX) throw tooLarge(count, `${COLUMNS_MAX} columns`)
   if (e.r >= SHEET_ROWS_MAX) throw tooLarge(count, `${SHEET_ROWS_MAX} rows`)
   for (const name in sheet) {
-    const cell = sheet[name] as OwnCell
+    const cell = sheet[name] as RawCell
     if (cell.t !== 'e') continue
     cell.t = 's'
     cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
@@ -66,11 +66,11 @@ function layoutOf(sheet: OwnSheet, count: number): Layout {
   return { top: s.r, merged: mergedOf(sheet, { s, e }) }
 }
 
-/** Of cells that lie over several rows: what the rows below the first one have there, by their place in the row. */
-function mergedOf(sheet: OwnSheet, area: Area): Map<number, Map<number, Cell>> {
+/** The values that vertically merged cells give to the rows below their first, by row and column index. */
+function mergedOf(sheet: RawSheet, area: Area): Map<number, Map<number, Cell>> {
   const merged = new Map<number, Map<number, Cell>>()
   for (const { s, e } of (sheet['!merges'] ?? []) as readonly Area[]) {
-    const cell = sheet[`${letters(s.c)}${s.r + 1}`] as OwnCell | undefined
+    const cell = sheet[`${letters(s.c)}${s.r + 1}`] as RawCell | undefined
     if (cell?.v === undefined) continue
     for (let row = s.r + 1; row <= Math.min(e.r, area.e.r); row++) {
       const cells = merged.get(row) ?? new Map<number, Cell>()

@@ -3,7 +3,7 @@ import { type Address, parseAddress } from '../../ledger/index.js'
 import type { Entry } from '../entry.js'
 import type { About, Format } from '../format.js'
 
-/** Until a name server has the next version. */
+/** How long a name server may cache the previous version. */
 const TTL_SECONDS = 300
 
 function headOf(zone: string, { revision }: About): string {
@@ -41,7 +41,7 @@ function format(
 export const zone = format(
   ({ domain }) => domain ?? 'localdomain',
   ({ address, hostname }, zone) => {
-    const whole = wholeName(String(hostname), zone)
+    const whole = qualifiedName(String(hostname), zone)
     const name =
       whole === zone ? '@' : whole.endsWith(`.${zone}`) ? whole.slice(0, -zone.length - 1) : null
     if (name === null) return null
@@ -55,12 +55,12 @@ export const reverseZone = format(
     const parsed = parseAddress(String(address))
     const name = parsed === null ? '' : reverseName(parsed)
     if (!name.endsWith(`.${zone}`)) return null
-    const target = wholeName(String(hostname), domain)
+    const target = qualifiedName(String(hostname), domain)
     return `${name.slice(0, -zone.length - 1)}\tIN PTR\t${target}.\n`
   },
 )
 
-function wholeName(hostname: string, domain: string | null): string {
+function qualifiedName(hostname: string, domain: string | null): string {
   const name = hostname.toLowerCase().replace(/\.$/, '')
   return domain === null || name.includes('.') ? name : `${name}.${domain}`
 }
@@ -73,10 +73,10 @@ function reverseName({ family, value }: Address): string {
   return `${parts.map(part => part.toString(family === 4 ? 10 : 16)).join('.')}.${root}`
 }
 
-/** The smallest zone that has the whole network: of 10.1.2.0/26 that is `2.1.10.in-addr.arpa`. */
+/** The smallest reverse zone containing the network, e.g. `2.1.10.in-addr.arpa` for 10.1.2.0/26. */
 export function reverseZoneOf(first: Address, prefixLength: number): string {
   const bits = first.family === 4 ? 8 : 4
   const left = Math.ceil(((first.family === 4 ? 32 : 128) - prefixLength) / bits)
-  // A name server needs a zone above the machines themselves.
+  // Drop at least one label, as the zone must be above the host records.
   return reverseName(first).split('.').slice(Math.max(left, 1)).join('.')
 }

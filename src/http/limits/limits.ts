@@ -20,11 +20,11 @@ export class Limits {
     this.#room = new WaitingRoom(options.waitersMax)
   }
 
-  /** @returns null where nothing limits the route. @throws Error when it names a limit that its surface has not */
+  /** @returns null if the route has no limits @throws Error if it names a limit that its surface does not define */
   gateOf(surface: Surface, route: Route): Gate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || route.unlimited === true || !enabled) return null
-    const ours = this.#inForceOn(surface, surface.limits).filter(({ rule }) => holds(rule, route))
+    const ours = this.#inForceOn(surface, surface.limits).filter(({ rule }) => applies(rule, route))
     if (route.limit !== undefined && !ours.some(({ rule }) => rule.name === route.limit))
       throw new Error(`Route ${route.id} has limit ${route.limit}, which ${surface.name} has not.`)
     return new Gate(ours, waitMs)
@@ -60,7 +60,7 @@ export class Limits {
   }
 }
 
-function holds({ name, routes }: LimitRule, route: Route): boolean {
+function applies({ name, routes }: LimitRule, route: Route): boolean {
   if (typeof routes === 'function') return routes(route)
   return routes === 'all' || name === route.limit
 }

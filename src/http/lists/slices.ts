@@ -1,4 +1,4 @@
-// Goes over many things in memory in slices, so that other requests are answered in between.
+// Iterates over large in-memory collections in time slices, so that other requests are served in between.
 
 import type { Network, Vrf } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
@@ -7,8 +7,8 @@ import { ClientGone } from '../request/body.js'
 
 /** Longest slice. */
 const SLICE_MS = 4
-/** Items between two clock checks; some take 50 µs. */
-const ITEMS_UNWATCHED = 16
+/** Items between clock checks; a single item can take 50 µs. */
+const ITEMS_PER_CHECK = 16
 
 /** Other requests are served between slices, so the state may change meanwhile. @throws ClientGone */
 export async function visitInSlices<T>(
@@ -22,14 +22,14 @@ export async function visitInSlices<T>(
   for (const item of items) {
     visit(item)
     visited += 1
-    if (visited % ITEMS_UNWATCHED !== 0 || clock.monotonicMs() - begunMs < SLICE_MS) continue
+    if (visited % ITEMS_PER_CHECK !== 0 || clock.monotonicMs() - begunMs < SLICE_MS) continue
     await new Promise(resolve => setImmediate(resolve))
     if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
     begunMs = clock.monotonicMs()
   }
 }
 
-/** As one walk, so that a slice ends after many small VRFs, too. */
+/** One flat iteration, so that time slicing also works across many small VRFs. */
 export function* networksOf(
   reads: Reads,
   vrfs: readonly Vrf[],

@@ -1,10 +1,10 @@
-// Zone files of DNS servers (RFC 1035, 5): which names addresses have.
+// DNS zone files (RFC 1035, 5), read for the host names of addresses.
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import type { TextFormat } from './format.js'
 
 const SOA = /^(?:\$ORIGIN|\$TTL)\s|^\S*\s[^;\n]*\bSOA\b/m
-const passed = /^(?:\d+[smhdw]?\w*|IN|CH|HS)$/i
+const TTL_OR_CLASS = /^(?:\d+[smhdw]?\w*|IN|CH|HS)$/i
 
 type Name = { row: number; ip: string; names: string[] }
 
@@ -39,7 +39,7 @@ function* records(text: string) {
     if (words[0] === '$ORIGIN') origin = (words[1] ?? '').replace(/\.$/, '')
     if (words[0]?.startsWith('$')) continue
     if (/^\S/.test(line)) owner = full(words.shift() ?? '', origin)
-    while (words[0] !== undefined && passed.test(words[0])) words.shift()
+    while (words[0] !== undefined && TTL_OR_CLASS.test(words[0])) words.shift()
     const [type = '', value = ''] = words
     const isForward = type === 'A' || type === 'AAAA'
     const ip = isForward ? readAddress(value) : type === 'PTR' ? reversed(owner) : null
@@ -53,7 +53,7 @@ function full(name: string, origin: string): string {
   return origin === '' ? name : `${name}.${origin}`
 }
 
-/** The address that a name under in-addr.arpa or ip6.arpa stands for; parts with a slash are of RFC 2317. */
+/** The address for an in-addr.arpa or ip6.arpa name, skipping RFC 2317 classless delegation labels. */
 function reversed(name: string): string | null {
   const [, labels = '', tree] = /^(.*)\.(in-addr|ip6)\.arpa$/i.exec(name) ?? []
   const parts = labels

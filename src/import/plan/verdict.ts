@@ -1,4 +1,4 @@
-// What is said of one row, and what is to be done for it.
+// The verdict on one row: its result, the reason, and the step to run.
 import type { RowType, Wanted, WantedRow } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
@@ -20,7 +20,7 @@ export const change = (
   notes: readonly string[] = [],
 ): Verdict => ({
   result: 'change',
-  reason: [...changes.map(told), ...notes].join('; '),
+  reason: [...changes.map(changeText), ...notes].join('; '),
   step,
   changes,
 })
@@ -32,11 +32,11 @@ export const same = (reason: string | null = null): Verdict => ({
 export const leftOut = (reason: string): Verdict => ({ result: 'left-out', reason, step: null })
 export const refused = (reason: string): Verdict => ({ result: 'refused', reason, step: null })
 
-function told({ field, from, to }: FieldChange): string {
+function changeText({ field, from, to }: FieldChange): string {
   return from === null ? `${field}: ${to}` : `${field}: ${to} instead of ${from}`
 }
 
-/** What the reader has to say of a row comes behind what the plan says. */
+/** The parser's notes are appended to the verdict's reason. */
 export function plannedRow(
   { row, sheet, item, notes, cells }: WantedRow,
   verdict: Verdict,
