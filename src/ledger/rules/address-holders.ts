@@ -1,4 +1,4 @@
-// Whether an address belongs to a network itself, and who has it when it is not free.
+// Checks that an address belongs directly to a network, and finds who holds a taken address.
 import { assert } from '../../lib/index.js'
 import { type Address, formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -13,8 +13,8 @@ import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
 /**
- * Whether the address is the network's own, and one that a host may have.
- * @param network its id is 0 while it is not made yet.
+ * Refuses an address that is outside the network, in a child network, or not usable by a host.
+ * @param network has id 0 if not created yet
  */
 export function checkOwnAddress(
   context: CommandContext,
@@ -38,7 +38,7 @@ export function checkOwnAddress(
   return refuse({ code: 'address-not-usable', ip, networkId, reason })
 }
 
-/** The active reservation that covers the address: its own, else that of a CIDR around it. */
+/** The address's own active reservation or, failing that, that of an enclosing CIDR. */
 export function reservationAt(
   context: CommandContext,
   node: NetworkNode,
@@ -48,7 +48,7 @@ export function reservationAt(
   return context.rows.reservationsIn(node.network.id, address, address, 2).at(-1) ?? null
 }
 
-/** Checked where a reserved address is to be given to its holder: the reservation of a CIDR around it is to end first. */
+/** Refuses to allocate a reserved address to its holder while an enclosing CIDR is still reserved. */
 export function checkUncovered(context: CommandContext, one: Reservation): Decision | null {
   const { id, vrfId, family, first, networkId } = one
   const [around] =
@@ -71,7 +71,7 @@ export function isHeldByAsker({ origin }: CommandContext, reservation: Reservati
   return origin.userId === undefined && holder === origin.actor
 }
 
-/** Who has an address of the network that is not free. */
+/** The refusal for a taken address, naming its holder. */
 export function addressTaken(
   context: CommandContext,
   node: NetworkNode,
@@ -82,7 +82,7 @@ export function addressTaken(
   return refuse({ code: 'address-taken', ip, holder: holderAt(context, node, address) })
 }
 
-/** Of an address that is reserved, or in a reserved CIDR. */
+/** The refusal for an address that is reserved or inside a reserved CIDR. */
 export function reservationTaken(reservation: Reservation, address: bigint): Decision {
   const ip = formatAddress(reservation.family, address)
   return refuse({ code: 'address-taken', ip, holder: reserverOf(reservation) })

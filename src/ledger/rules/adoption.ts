@@ -1,5 +1,5 @@
-// What a new network takes over from the one around it: the claims and reservations in its range, which move, and the
-// gateway, or the block it lies in. Where none is around it, reservations that waited for a network move in.
+// A new network adopts its parent's claims, reservations and gateway within its range, unless it is inside a block.
+// Without a parent, it adopts the reservations that were outside all networks.
 
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -28,25 +28,28 @@ import { reservationsAt } from './reservation-placement.js'
 export type Adoption = {
   /** Claims of the parent, live or held, that move to the new network, in address order. */
   readonly moved: readonly Allocation[]
-  /** Active reservations of the parent, or of no network, that move too: in address order, a CIDR before the addresses in it. */
+  /**
+   * Active reservations that move from the parent or from outside all networks.
+   * In address order, with a CIDR before the addresses in it.
+   */
   readonly reservations: readonly Reservation[]
-  /** `live`: the network is made in a live block of the parent, which stays the parent's. */
+  /** `live`: the network is created inside a live block, which stays with the parent. */
   readonly enclosure: 'none' | 'live'
 }
 
 const IN_A_BLOCK: Adoption = { moved: [], reservations: [], enclosure: 'live' }
 
-/** Where a network is to be. */
+/** Where the new network will go. */
 type Place = {
   readonly vrfId: number
   readonly cidr: Cidr
   readonly parent: NetworkNode | null
   readonly gateway: bigint | null
-  /** The reservation that becomes it: null in all but a conversion. */
+  /** The reservation being converted into this network, if any. */
   readonly converting: Reservation | null
 }
 
-/** Decides whether there may be a network at the place; writes nothing. */
+/** Checks that a network can be created at the place. Writes nothing. */
 export function planAdoption(context: CommandContext, place: Place): Adoption | Decision {
   const { vrfId, cidr, parent, gateway, converting } = place
   const refused = parent === null ? null : checkGatewayAround(parent.network, cidr, gateway)
@@ -69,7 +72,7 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   return obstacle ?? { moved: claims, reservations, enclosure: 'none' }
 }
 
-/** What cannot move: a claim that would not be usable in its new network, or a reservation of that whole network or more. */
+/** Refuses if a claim would be unusable in the new network, or a reservation covers all of it. */
 function checkMoved(
   cidr: Cidr,
   claims: readonly Allocation[],
@@ -112,8 +115,9 @@ function checkGatewayAround(around: Network, cidr: Cidr, own: bigint | null): De
 type Content = Pick<Adoption, 'reservations'> & { readonly claims: readonly Allocation[] }
 
 /**
- * Puts the new network into the address space, its parent's gateway being its own by now, and moves to it what moves.
- * @param brought what lay in networks that are gone, and is the new one's: its rows are not looked after here
+ * Adds the network to the address space and moves the planned claims and reservations to it.
+ * The parent loses its gateway if that is in the new network.
+ * @param brought contents inherited from removed networks; the caller updates their rows
  */
 export function adopt(
   context: CommandContext,
@@ -164,7 +168,7 @@ function isLiveBlock(claim: Allocation): boolean {
   return claim.kind === 'block' && claim.status === 'allocated'
 }
 
-/** A live block stays with the network it was taken from; all else must be usable where it goes. */
+/** A live block stays in its network. Other claims can move if they are usable in the new one. */
 function mayMove(claim: Allocation, usable: AddressRange): boolean {
   return !isLiveBlock(claim) && rangeContains(usable, claim)
 }

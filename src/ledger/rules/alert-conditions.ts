@@ -1,4 +1,4 @@
-// Which alerts there should be about a network or an allocation at a given time.
+// Works out which alerts a network or allocation should have at a given time.
 import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { utilizationOf } from '../address-space/utilization.js'
@@ -15,26 +15,26 @@ export type AlertCondition = Pick<
 >
 
 const DAY_MS = 86_400_000
-/** Shorter leases raise no alert before their end. */
+/** Leases up to this length raise no expiry alert. */
 const SHORT_LEASE_MS = 7 * DAY_MS
-/** How long before its end a lease comes near enough for an alert. */
+/** How long before expiry a lease raises an alert. */
 export const ENDS_SOON_MS = 7 * DAY_MS
-const ENDS_AT_ONCE_MS = DAY_MS
+const ENDS_VERY_SOON_MS = DAY_MS
 
-/** From the least to the most. */
+/** Least severe first. */
 const severities: readonly AlertSeverity[] = ['low', 'medium', 'high', 'critical']
 
 /** Below this utilization, in hundredths of a percent, a network's alert is resolved. */
-const OVER_BELOW = 7500
+const RESOLVE_BELOW = 7500
 
-/** Severities of a network's utilization in hundredths of a percent, the fullest first. */
+/** Utilization thresholds in hundredths of a percent, highest first. */
 const utilizationLevels: readonly (readonly [from: number, severity: AlertSeverity])[] = [
   [9500, 'critical'],
   [9000, 'high'],
   [8000, 'medium'],
 ]
 
-/** None of a network that is not there, or of another VRF than the default one. @param open alerts about it */
+/** Empty if the network is missing or outside the default VRF. @param open the network's open alerts */
 export function conditionsOfNetwork(
   context: CommandContext,
   networkId: number,
@@ -48,9 +48,11 @@ export function conditionsOfNetwork(
 }
 
 /**
- * @param figure its utilization, hundredths of a percent. @param alert the open one that says so: it becomes no milder while it is open,
- * and is not over before the network is well below the first level, or one that hovers at a level would mail all day
- * @param version of the rules
+ * An open alert never drops in severity, and resolves only well below the lowest threshold.
+ * Otherwise a network hovering at a threshold would send mail all day.
+ * @param figure utilization in hundredths of a percent
+ * @param alert the open utilization alert, if any
+ * @param version the rules version
  */
 export function conditionsOfUse(
   network: Network,
@@ -59,14 +61,14 @@ export function conditionsOfUse(
 ): AlertCondition[] {
   if (network.vrfId !== DEFAULT_VRF_ID || (isLink(network) && version >= 7)) return []
   const level = utilizationLevels.find(([from]) => figure >= from)?.[1] ?? null
-  const standing = figure >= OVER_BELOW ? (open?.severity ?? null) : null
+  const standing = figure >= RESOLVE_BELOW ? (open?.severity ?? null) : null
   const severity = level === null || isWorse(standing, level) ? standing : level
   if (severity === null) return []
   const about = { networkId: network.id, allocationId: null, subject: formatCidr(network) }
   return [{ kind: 'utilization', severity, ...about, figure }]
 }
 
-/** A link between two routers, or a single address: made to be full, from /30 and /126 on. */
+/** Point-to-point links and single addresses (/30 or /126 and longer), which are expected to be full. */
 export function isLink({
   family,
   prefixLength,
@@ -79,7 +81,7 @@ export function isWorse(one: AlertSeverity | null, other: AlertSeverity): boolea
   return one !== null && severities.indexOf(one) > severities.indexOf(other)
 }
 
-/** At most one of each kind; none of a claim that is over, or whose network was deleted. */
+/** At most one per kind. Empty if the claim has ended or its network was deleted. */
 export function conditionsOfAllocation(
   context: CommandContext,
   allocationId: number,
@@ -89,15 +91,15 @@ export function conditionsOfAllocation(
   return conditionsOfClaim(claim, context.timeMs)
 }
 
-/** At most one of each kind; none of a claim that is over. */
+/** At most one per kind. Empty if the claim has ended. */
 export function conditionsOfClaim(claim: Allocation, timeMs: number): AlertCondition[] {
   if (claim.status !== 'allocated' || claim.vrfId !== DEFAULT_VRF_ID) return []
   return [...expiryOf(claim, timeMs), ...conflictOf(claim)]
 }
 
 /**
- * Whether the alert is up to date. Utilization is not compared, as it changes with every allocation: the alert keeps the value
- * at which it reached its severity.
+ * Whether the alert is up to date. Utilization is not compared, as it changes with every allocation: the alert keeps
+ * the value at which it reached its severity.
  */
 export function shows(alert: Alert, condition: AlertCondition): boolean {
   return (
@@ -113,7 +115,7 @@ function expiryOf(claim: Allocation, timeMs: number): AlertCondition[] {
   if (expiresMs === null || expiresMs - allocatedMs <= SHORT_LEASE_MS) return []
   const leftMs = expiresMs - timeMs
   if (leftMs > ENDS_SOON_MS) return []
-  const severity = leftMs > ENDS_AT_ONCE_MS ? 'medium' : 'high'
+  const severity = leftMs > ENDS_VERY_SOON_MS ? 'medium' : 'high'
   return [{ kind: 'expiry', severity, ...aboutClaim(claim), figure: expiresMs }]
 }
 

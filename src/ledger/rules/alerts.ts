@@ -39,7 +39,7 @@ export function reviewAlerts(context: CommandContext, command: Command<'alerts.r
   return answer({ type: 'slice', rows: context.changesMade, more: false })
 }
 
-/** An alert that is gone, or a mail that is marked already, needs nothing. */
+/** Does nothing if the alert was deleted or the mail is already marked as sent. */
 export function markMailed(
   context: CommandContext,
   { id, number }: Command<'alert.mailed'>,
@@ -101,7 +101,7 @@ function save(
   context.record(action, 'alert', alert.id, ...images, regionIdOf(context, alert))
 }
 
-/** The region that a utilization alert is about: webhooks know only what the Change says. */
+/** A utilization alert's region. It is recorded in the Change, because that is all webhooks see. */
 function regionIdOf({ space }: CommandContext, { kind, networkId }: Alert): number | null {
   if (kind !== 'utilization') return null
   const isRegion = (space.node(networkId)?.network.region ?? null) !== null

@@ -1,4 +1,4 @@
-// What is said of an allocation besides: device, MAC addresses, custom fields, and why it was released.
+// Validates and merges allocation details: device, MAC addresses, custom fields and release reason.
 
 import { parseMac } from '../address/mac-text.js'
 import { type AllocationFacts, factLineNames, factLines } from '../allocation-facts.js'
@@ -10,13 +10,13 @@ import { changeCustomFields } from './custom-values.js'
 import { type Decision, invalid } from './decision.js'
 
 const FORMER_MACS_MAX = 8
-/** Code points. */
+/** In code points. */
 const REASON_CHARACTERS_MAX = 500
 
 type HostRule = {
   readonly field: string
   readonly charactersMax: number
-  /** It may have several lines. */
+  /** Allows multiple lines. */
   readonly isText?: true
 }
 const hostRules: { readonly [Fact in keyof HostFacts]: HostRule } = {
@@ -36,22 +36,22 @@ const NO_HOST: HostFacts = {
   notes: null,
 }
 
-/** Details before anything was said: lists and custom fields are empty, everything else is null. */
-const NOTHING_SAID = Object.fromEntries(
+/** Lists and custom fields are empty; everything else is null. */
+const EMPTY_DETAILS = Object.fromEntries(
   AllocationDetails.fields.map(([name, { form }]) => {
     if (form === 'texts') return [name, []]
     return [name, form === 'custom-fields' ? {} : null]
   }),
 ) as unknown as AllocationDetails
 
-/** After `readFacts`: `customFields` are all that there will be, no longer changes. */
+/** The output of `readFacts`, where `customFields` is the full merged set rather than a patch. */
 export type ReadFacts = Omit<AllocationFacts, 'customFields'> & {
   readonly customFields?: CustomFields
 }
 
 /**
- * Checks the facts, writes the MAC address in one way, and turns empty texts into null. @param old its custom fields; null: it is
- * new
+ * Validates the attributes, normalizes the MAC address and turns empty host fields into null.
+ * @param old the current custom fields; null for a new allocation
  */
 export function readFacts(
   context: CommandContext,
@@ -64,8 +64,8 @@ export function readFacts(
   const custom = set === undefined ? null : changeCustomFields(context, 'ip', old, set)
   if (custom !== null && 'refused' in custom) return custom
   const facts = custom === null ? others : { ...others, customFields: custom.fields }
-  const unfit = facts.host === undefined ? null : checkHost(facts.host)
-  if (unfit !== null) return { refused: unfit }
+  const hostRefusal = facts.host === undefined ? null : checkHost(facts.host)
+  if (hostRefusal !== null) return { refused: hostRefusal }
   const host = facts.host === undefined ? {} : { host: withoutEmpty(facts.host) }
   if (facts.mac === undefined || facts.mac === null) return { facts: { ...facts, ...host } }
   const mac = parseMac(facts.mac)
@@ -94,56 +94,56 @@ function checkHost(host: Partial<HostFacts>): Decision | null {
   return null
 }
 
-/** Only what was said. */
+/** Keeps only the given fields, turning empty strings into null. */
 function withoutEmpty(host: Partial<HostFacts>): Partial<HostFacts> {
-  const said = hostFacts.filter(fact => host[fact] !== undefined)
-  return Object.fromEntries(said.map(fact => [fact, host[fact] === '' ? null : host[fact]]))
+  const present = hostFacts.filter(fact => host[fact] !== undefined)
+  return Object.fromEntries(present.map(fact => [fact, host[fact] === '' ? null : host[fact]]))
 }
 
 export function checkReason(reason: string): Decision | null {
   return checkText('reason', reason, REASON_CHARACTERS_MAX)
 }
 
-/** Of a new allocation. @param facts of `readFacts` */
+/** @param facts the output of `readFacts` */
 export function newDetails(context: CommandContext, facts: ReadFacts): AllocationDetails {
   const allocatedBy = context.origin.userId ?? null
-  return { ...withFacts(NOTHING_SAID, facts), allocatedBy }
+  return { ...withFacts(EMPTY_DETAILS, facts), allocatedBy }
 }
 
-/** null while nothing is set. @param set of `readFacts`; what is left out stays */
+/** Stays null until something is set. @param set the output of `readFacts`; omitted fields are unchanged */
 export function changedDetails(
   old: AllocationDetails | null,
   set: ReadFacts,
 ): AllocationDetails | null {
-  return saidOf(set).length === 0 ? old : withFacts(old ?? NOTHING_SAID, set)
+  return detailEntries(set).length === 0 ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
 
 export function releasedDetails(old: AllocationDetails | null, reason: string): AllocationDetails {
-  return { ...(old ?? NOTHING_SAID), releaseReason: reason }
+  return { ...(old ?? EMPTY_DETAILS), releaseReason: reason }
 }
 
-/** Of an allocation that is restored: without the reason of its release. */
+/** Clears the release reason. */
 export function restoredDetails(old: AllocationDetails | null): AllocationDetails | null {
   return old === null ? null : { ...old, releaseReason: null }
 }
 
-/** What is left out stays. */
+/** Omitted fields are unchanged. */
 function withFacts(old: AllocationDetails, set: ReadFacts): AllocationDetails {
   const { mac, host } = set
   return {
     ...old,
-    ...Object.fromEntries(saidOf(set)),
+    ...Object.fromEntries(detailEntries(set)),
     ...(mac === undefined ? {} : macsAfter(old, mac)),
     ...(host === undefined ? {} : { host: hostAfter(old.host, host) }),
   }
 }
 
-/** Only what belongs to the details. */
-function saidOf(set: ReadFacts): [string, unknown][] {
-  return Object.entries(set).filter(([name, fact]) => name in NOTHING_SAID && fact !== undefined)
+/** The given entries that are fields of `AllocationDetails`. */
+function detailEntries(set: ReadFacts): [string, unknown][] {
+  return Object.entries(set).filter(([name, fact]) => name in EMPTY_DETAILS && fact !== undefined)
 }
 
-/** In a fixed order; null while there is nothing of the kind. */
+/** Keeps the keys in a fixed order. Returns null if every field is null. */
 function hostAfter(old: HostFacts | null, set: Partial<HostFacts>): HostFacts | null {
   const host: HostFacts = { ...NO_HOST, ...old, ...set }
   return hostFacts.some(fact => host[fact] !== null) ? host : null

@@ -1,4 +1,4 @@
-// Allocations: claimed, described, renewed and released.
+// Creates, updates, renews and releases allocations.
 
 import { assert } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
@@ -31,7 +31,7 @@ import { endReservation, freeReserved } from './reservation-life.js'
 import { readTags } from './tags.js'
 
 const HOUR_MS = 3_600_000
-/** Networks that a `block-in-use` names at most, the lowest ones. */
+/** A `block-in-use` refusal lists at most this many networks, lowest first. */
 const BLOCK_NETWORKS_SHOWN_MAX = 100
 
 type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags' | 'details'> & {
@@ -46,7 +46,7 @@ export function createAllocation(
   return allocateAt(context, command, choosePlace)
 }
 
-/** @param choose finds the addresses, once all else is in order */
+/** @param choose picks the addresses after all other checks pass */
 export function allocateAt(
   context: CommandContext,
   command: CreateAllocationCommand,
@@ -59,14 +59,14 @@ export function allocateAt(
   if (refused !== null) return refused
   const tagList = readTags(command.tags)
   if ('refused' in tagList) return tagList.refused
-  const said = command.facts === undefined ? null : readFacts(context, command.facts)
-  if (said !== null && 'refused' in said) return said.refused
+  const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
+  if (parsed !== null && 'refused' in parsed) return parsed.refused
   const chosen = choose(context, node, command.place)
   if ('ok' in chosen) return chosen
 
   const { hostname, description } = command
-  const owner = said?.facts.owner ?? null
-  const details = said === null ? null : newDetails(context, said.facts)
+  const owner = parsed?.facts.owner ?? null
+  const details = parsed === null ? null : newDetails(context, parsed.facts)
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs }
   const { reservation } = chosen
   if (reservation !== undefined) freeReserved(context, reservation)
@@ -77,7 +77,7 @@ export function allocateAt(
   return answer({ type: 'allocation', allocation })
 }
 
-/** A block of a network with a pool is the pool's, whoever asks for it. */
+/** A block allocated in a pool's network belongs to the pool, whichever command requested it. */
 export function claimPlace(
   context: CommandContext,
   node: NetworkNode,
@@ -119,7 +119,7 @@ export function claimPlace(
   return allocation
 }
 
-/** Ended ones may not be edited: they are history. */
+/** Ended allocations are history and cannot be edited. */
 export function updateAllocation(
   context: CommandContext,
   command: UpdateAllocationCommand,
@@ -128,7 +128,7 @@ export function updateAllocation(
   return 'ok' in found ? found : changeAllocation(context, found, command.set)
 }
 
-/** @param found live */
+/** @param found must be live */
 export function changeAllocation(
   context: CommandContext,
   found: Allocation,
@@ -136,21 +136,21 @@ export function changeAllocation(
 ): Decision {
   const tagList = readTags(set.tags ?? found.tags)
   if ('refused' in tagList) return tagList.refused
-  const said = readFacts(context, set, found.details?.customFields ?? {})
-  if ('refused' in said) return said.refused
+  const parsed = readFacts(context, set, found.details?.customFields ?? {})
+  if ('refused' in parsed) return parsed.refused
   const allocation: Allocation = {
     ...found,
     hostname: set.hostname === undefined ? found.hostname : set.hostname,
     description: set.description === undefined ? found.description : set.description,
     owner: set.owner === undefined ? found.owner : set.owner,
     tags: tagList.tags,
-    details: changedDetails(found.details, said.facts),
+    details: changedDetails(found.details, parsed.facts),
     revision: context.revision,
   }
   return changed(context, 'allocation.updated', found, allocation)
 }
 
-/** Also renews a lease whose end is due, but was not applied yet. */
+/** Also renews an overdue lease that `expire` has not processed yet. */
 export function renewAllocation(
   context: CommandContext,
   command: Command<'allocation.renew'>,
@@ -194,7 +194,7 @@ export function releaseAllocation(
   return releaseClaim(context, found, details, hold === undefined ? holdHours : 0)
 }
 
-/** Unless it is a block with networks in it. @param details what is said of it from now on */
+/** Refuses if the claim is a block that contains networks. @param details the details to store on release */
 export function releaseClaim(
   context: CommandContext,
   claim: Allocation,
@@ -210,7 +210,7 @@ export function releaseClaim(
   return answer({ type: 'allocation', allocation })
 }
 
-/** Ends a live claim, held back if its network says so. Networks made in a block stay where they are. */
+/** Ends a live claim, putting it on hold if its network has a hold period. Networks inside a block remain. */
 export function endAllocation(
   context: CommandContext,
   allocation: Allocation,
@@ -230,7 +230,7 @@ export function endAllocation(
 
 /** Ends a hold: the address may be handed out again. */
 export function endHold(context: CommandContext, allocation: Allocation): void {
-  // A deleted network is gone from memory, and its holds with it; their rows end here.
+  // If the network was deleted, its holds are already gone from memory and only the row needs updating.
   const node = context.space.node(allocation.networkId)
   const after = { ...allocation, heldUntilMs: null, revision: context.revision }
   if (node !== null) context.space.endHold(node, after)
@@ -259,7 +259,7 @@ function networkOf(context: CommandContext, allocation: Allocation): NetworkNode
   return node
 }
 
-/** @returns what it is now. */
+/** @returns `after` */
 export function replaceAllocation(
   context: CommandContext,
   action: ChangeAction,

@@ -1,4 +1,4 @@
-// Blocks of a pool by its name: the next free one by the pool's strategy, and exactly the one that is named.
+// Allocates a pool's next block according to its strategy, and releases blocks by exact CIDR.
 
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
@@ -61,7 +61,7 @@ function checkLength(network: Network, prefixLength: number): Decision | null {
   return invalid('prefix_length', prefixLength, reason)
 }
 
-/** Host bits are refused: what is to be released must be named exactly. */
+/** A block to release must be named exactly, so host bits are refused. */
 function hasHostBits(text: string, cidr: Cidr): boolean {
   return parseAddress(text.slice(0, text.indexOf('/')))?.value !== cidr.first
 }

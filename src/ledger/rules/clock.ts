@@ -9,7 +9,7 @@ import { answer, type Decision, done, invalid } from './decision.js'
 import { moveEnd } from './moving-ends.js'
 import { replaceUser } from './users.js'
 
-/** 2020: a clock that shows less was never set. */
+/** 2020-01-01. A clock showing an earlier time was never set. */
 const CLOCK_IS_SET_MS = 1_577_836_800_000
 
 export function setClock(context: CommandContext, command: Command<'clock.set'>): Decision {

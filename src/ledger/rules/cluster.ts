@@ -1,4 +1,4 @@
-// The first command of every cluster, its identity and the VRF that always exists; and whether it acts by itself.
+// Genesis, which creates the cluster's identity and default VRF, and the switch for its automatic effects.
 
 import { assert } from '../../lib/index.js'
 import { clusterImage } from '../changes/images.js'

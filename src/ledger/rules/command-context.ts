@@ -1,4 +1,4 @@
-// One command under decision: what it may read and write, and the history it leaves.
+// The context for applying one command: the state it can read and write, and the history it records.
 import type { AddressSpace } from '../address-space/address-space.js'
 import type { VrfTable } from '../address-space/vrf-table.js'
 import type { Catalogue } from '../catalogue/catalogue.js'
@@ -12,7 +12,7 @@ import type { ClusterIdentity, EndedClaim, LedgerRows } from '../ports.js'
 import type { CountryTable } from '../regions/country-table.js'
 import type { UndoList } from '../undo-list.js'
 
-/** What the ledger keeps in memory beside the sessions. */
+/** The ledger's in-memory state, apart from sessions. */
 export type LedgerState = {
   cluster: ClusterIdentity | null
   readonly vrfs: VrfTable
@@ -24,13 +24,14 @@ export type LedgerState = {
   /** Needs no undo: no bulk or transaction changes it. */
   readonly countries: CountryTable
   readonly deletions: DeletionTable
-  /** Takes back changes of `space`, `numbers` and `tagUses` when a bulk or transaction is refused halfway. */
+  /** Rolls back `space`, `numbers` and `tagUses` when a bulk or transaction is refused partway. */
   readonly undo: UndoList
 }
 
 /**
- * `revision` and `timeMs`: log index of the command, and the cluster's time as it is decided. `version`: the highest command version that was applied,
- * this command's included. A rule that changed decides as before below the version of its change, so that old logs replay.
+ * `revision` is the command's log index and `timeMs` the cluster time. `version` is the highest command version
+ * applied, including this command. A changed rule keeps its old behaviour at lower versions, so old logs replay
+ * identically.
  */
 export class CommandContext {
   readonly space: AddressSpace
@@ -39,12 +40,12 @@ export class CommandContext {
   readonly catalogue: Catalogue
   readonly tagUses: TagUses
   readonly numbers: NumberSpaces
-  /** Claims that ended in this entry. A pool that is made later in it counts them as released, as after a restart. */
+  /** Claims ended in this entry. A pool created later in the entry must count them, as it would after a restart. */
   private ended: (EndedClaim & { readonly networkId: number })[] = []
   private changeCount = 0
-  /** Earlier entries that were read: allocation → its last Change there. */
+  /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly earlier = new Map<number, ReadonlyMap<number, Change>>()
-  /** The entry's own time, which never falls. */
+  /** The entry's uncorrected timestamp, which never decreases. */
   readonly stampMs: number
 
   constructor(
@@ -64,17 +65,17 @@ export class CommandContext {
     this.stampMs = timeMs - (state.cluster?.time?.addedMs ?? 0)
   }
 
-  /** Leases and reservations that end by this time are over. It stands still for a while after the whole cluster was off. */
+  /** The expiry cutoff for leases and reservations. After cluster downtime, it lags by the downtime for a while. */
   get overMs(): number {
     return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
   }
 
-  /** Whom history names. */
+  /** Who changes are attributed to in history. */
   get origin(): Origin {
     return this.doer
   }
 
-  /** From now on the command acts in the name of that user. */
+  /** Runs the rest of the command on that user's behalf. */
   actFor(origin: Origin): void {
     this.doer = origin
   }
@@ -85,8 +86,8 @@ export class CommandContext {
   }
 
   /**
-   * Every effect is recorded, in the order of the effects. `before` null: created; `after` null: deleted.
-   * @param regionId of an address allocation the region that it lies in, if any
+   * Call for every effect, in order. `before` is null on creation, `after` on deletion.
+   * @param regionId for an address allocation, its region if any
    */
   record(
     action: ChangeAction,
@@ -104,7 +105,7 @@ export class CommandContext {
     this.state.tagUses.changed(entity, before, after)
   }
 
-  /** What happened to an allocation last; null: history has forgotten it. */
+  /** The allocation's latest Change; null if it was pruned. */
   lastChangeOf({ id, revision }: Allocation): Change | null {
     let changes = this.earlier.get(revision)
     if (changes === undefined) {
@@ -117,22 +118,22 @@ export class CommandContext {
     return changes.get(id) ?? null
   }
 
-  /** A claim directly in a network ended, and is not held back. */
+  /** Notes a claim that ended without a hold. */
   noteEnded(claim: EndedClaim & { readonly networkId: number }): void {
     this.ended.push(claim)
   }
 
-  /** Takes back `noteEnded`, as the claim was restored. */
+  /** Undoes `noteEnded` for a restored claim. */
   forgetEnded(id: number): void {
     this.ended = this.ended.filter(claim => claim.id !== id)
   }
 
-  /** Those of that network, in (revision, id) order. */
+  /** The network's claims that ended in this entry, in (revision, id) order. */
   endedIn(networkId: number): readonly EndedClaim[] {
     return this.ended.filter(claim => claim.networkId === networkId).sort((a, b) => a.id - b.id)
   }
 
-  /** Runs effects that are kept when `run` returns true, and leave no trace in rows, memory and history otherwise. */
+  /** Rolls back rows, memory and history if `run` returns false. */
   atomically(run: () => boolean): void {
     const changeCount = this.changeCount
     this.rows.atomically(() => {

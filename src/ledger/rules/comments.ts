@@ -1,4 +1,4 @@
-// What people say of regions and hosts.
+// Comments on regions and hosts.
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { COMMENTS_MAX } from '../regions/commands.js'

@@ -1,5 +1,5 @@
-// The table of countries. The first edit gives rows to the default countries, too; their times stay 0, so that their
-// ETags stay.
+// Edits the country table.
+// The first edit also stores the default countries, keeping their timestamps at 0 so their ETags do not change.
 
 import { assert } from '../../lib/index.js'
 import type { Command } from '../commands.js'
@@ -34,7 +34,7 @@ export function createCountry(
     checkRoom(countries.size) ??
     checkFacts(context, facts, null)
   if (refused !== null) return refused
-  giveRows(context)
+  storeDefaults(context)
   const { timeMs, revision } = context
   const id = context.rows.nextId('country')
   const country = { id, code, ...facts, createdMs: timeMs, updatedMs: timeMs, revision }
@@ -56,7 +56,7 @@ export function updateCountry(
   const { timeMs: updatedMs, revision } = context
   const country = { ...found, ...facts, updatedMs, revision }
   if (changesNothing(context, found, country)) return answer({ type: 'country', country: found })
-  giveRows(context)
+  storeDefaults(context)
   save(context, country)
   const images = [imageOf(Country, found), imageOf(Country, country)] as const
   context.record('country.updated', 'country', country.id, ...images)
@@ -71,7 +71,7 @@ export function deleteCountry(
   const found = findCountry(context, command)
   if ('ok' in found) return found
   const { id } = found
-  giveRows(context)
+  storeDefaults(context)
   context.rows.countries.delete(id)
   context.state.countries.delete(id)
   context.record('country.deleted', 'country', id, imageOf(Country, found), null)
@@ -87,8 +87,8 @@ function findCountry(
   return checkRevision(ifRevision, country.revision) ?? country
 }
 
-/** Gives rows to the default countries, if they have none. */
-function giveRows(context: CommandContext): void {
+/** Stores the default countries on the table's first edit. */
+function storeDefaults(context: CommandContext): void {
   const { rows, state } = context
   const { countries } = state
   if (countries.isEdited) return
@@ -106,13 +106,13 @@ function save({ rows, state }: CommandContext, country: Country): void {
   state.countries.put(country)
 }
 
-/** Before its range, which could not be free. */
+/** Checked before the range, since a full table has no free range either. */
 function checkRoom(countries: number): Decision | null {
   if (countries < COUNTRIES_MAX) return null
   return refuse({ code: 'too-many-countries', max: COUNTRIES_MAX })
 }
 
-/** @param id its own; null: not made yet */
+/** @param id the country's id; null for a new one */
 function checkFacts(
   context: CommandContext,
   facts: CountryFacts,

@@ -10,7 +10,7 @@ import { answer, type Decision, done, invalid, refuse } from './decision.js'
 import { changeDetails, withoutDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 
-/** Code points. */
+/** In code points. */
 const NAME_CHARACTERS_MAX = 100
 const OPTION_CHARACTERS_MAX = 100
 const ENTITIES: readonly FieldEntity[] = ['ip', 'subnet']

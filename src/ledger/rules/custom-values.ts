@@ -1,26 +1,27 @@
-// Values of custom fields as a command carries them, against what the catalogue says of their names.
+// Validates custom field values against their definitions in the catalogue.
 import type { CustomField, FieldEntity } from '../catalogue/nouns.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid } from './decision.js'
 
-/** Of one allocation or network. */
+/** Per allocation or network. */
 const FIELDS_MAX = 50
 /** Code points, as in a definition. */
 const NAME_CHARACTERS_MAX = 100
 const VALUE_CHARACTERS_MAX = 1000
-/** JavaScript loses a member of this name in many ways of copying an object. */
-const NAME_NEVER_TAKEN = '__proto__'
+/** Many ways of copying a JavaScript object lose a property with this name. */
+const FORBIDDEN_NAME = '__proto__'
 
 type Value = CustomFields[string]
 
-/** Before it a command gave all fields that there were to be. */
+/** Before this version, a command replaced all custom fields instead of patching them. */
 const VERSION_OF_SINGLE_CHANGES = 7
 
 /**
- * What an entity has after a command that carries fields. @param entityType null: no definition is for it @param old what it has, null of a new one; a value of before may
- * stay, whatever its definition says by now @returns `refused` names `custom_fields.<name>`
+ * Applies a command's changes to an entity's custom fields. A refusal names `custom_fields.<name>`.
+ * @param entityType null if no definitions apply
+ * @param old the current values, or null for a new entity; they stay valid even if their definition changed
  */
 export function changeCustomFields(
   context: CommandContext,
@@ -46,13 +47,14 @@ function changesNothing(old: CustomFields, set: CustomFieldChanges): boolean {
 }
 
 function merged(old: CustomFields, set: CustomFieldChanges): CustomFields {
-  const said = Object.entries({ ...old, ...set }).filter(([, value]) => value !== null)
-  return Object.fromEntries(said) as CustomFields
+  const remaining = Object.entries({ ...old, ...set }).filter(([, value]) => value !== null)
+  return Object.fromEntries(remaining) as CustomFields
 }
 
 /**
- * For a command that carries them. A name without a definition may have any text, number or boolean.
- * @param old values that are not looked at @returns null when all is well; else `custom_fields.<name>` is refused.
+ * A field without a definition accepts any string, number or boolean.
+ * @param old existing values, which are not checked again
+ * @returns a refusal naming `custom_fields.<name>`, or null
  */
 export function checkCustomFields(
   context: CommandContext,
@@ -85,7 +87,7 @@ function definitionsOf(
 }
 
 function checkFieldName(name: string): Decision | null {
-  if (name === NAME_NEVER_TAKEN) return invalid('custom_fields', name, 'is no name of a field')
+  if (name === FORBIDDEN_NAME) return invalid('custom_fields', name, 'is no name of a field')
   return checkLine('custom_fields', name, NAME_CHARACTERS_MAX)
 }
 
@@ -123,7 +125,7 @@ function checkOption(field: string, value: Value, options: readonly string[]): D
     : invalid(field, value, `must be one of ${options.join(', ')}`)
 }
 
-/** Of the Gregorian calendar, whose rules also hold for the years before it (ISO 8601). */
+/** Uses the proleptic Gregorian calendar (ISO 8601). */
 function isDay(value: Value): boolean {
   const parts = /^(\d{4})-(\d{2})-(\d{2})$/.exec(String(value))
   if (parts === null) return false

@@ -1,4 +1,4 @@
-// Which rule decides which command. An unknown command throws: this node must not skip what others apply.
+// Dispatches each command to its rule. An unknown command throws, since this node must not skip what others apply.
 import { AssertionError } from '../../lib/index.js'
 import { COMMAND_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
@@ -186,7 +186,7 @@ const rules: Rules = {
 
 /** @throws when this program does not know the version or the type of the command. */
 export function decide(context: CommandContext, version: number, command: Command): Decision {
-  // Not `assert`: its message would be put together for every command.
+  // Avoids `assert`, which would build the message for every command.
   if (!(version >= 1 && version <= COMMAND_VERSION)) {
     throw new AssertionError(
       `command version ${version} is not known to this program, which knows versions up to ${COMMAND_VERSION}`,
@@ -194,7 +194,7 @@ export function decide(context: CommandContext, version: number, command: Comman
   }
   if (!Object.hasOwn(rules, command.type))
     throw new AssertionError(`unknown command: ${JSON.stringify(command)}`)
-  // The table's type says that the rule is one for this very command.
+  // The cast is safe because `Rules` pairs each command type with its rule.
   const rule = rules[command.type] as (context: CommandContext, command: Command) => Decision
   return rule(context, command)
 }

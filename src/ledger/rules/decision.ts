@@ -1,4 +1,4 @@
-// What a rule gives back: a result or a refusal, before the log index is put to it.
+// A rule's return value: a result or a refusal, before the log index is attached.
 import type { Refusal, Result } from '../outcomes.js'
 
 export type Decision =
@@ -7,7 +7,7 @@ export type Decision =
 
 const NOTHING: Decision = { ok: true, result: { type: 'none' } }
 
-/** Done, and there is nothing to show. */
+/** Success with no result. */
 export function done(): Decision {
   return NOTHING
 }

@@ -4,16 +4,16 @@ import type { Allocation, Deletion } from '../entities.js'
 import { replaceAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 
-/** Claims that a deletion ends itself: with its own rows it stays within what one command may write. */
+/** Claims ended by the delete command itself. Leaves room for its own rows within the command's row limit. */
 export const ENDED_AT_ONCE_MAX = 900
 
-/** The claims that are left of a deletion are ended by `sweep`. */
+/** Leaves the deleted pool's remaining claims to `sweep`. */
 export function waitForSweep(context: CommandContext, deletion: Deletion): void {
   context.rows.saveDeletion(deletion)
   context.state.deletions.add(deletion)
 }
 
-/** It went from memory with its network, and so did any hold: its address is free at once. */
+/** Updates only the row, as the block is already gone from memory. No hold applies. */
 export function endDeletedBlock(
   context: CommandContext,
   block: Allocation,
@@ -24,7 +24,7 @@ export function endDeletedBlock(
   replaceAllocation(context, 'allocation.released', block, after)
 }
 
-/** A lease of a deleted pool that runs out before `sweep` comes to it was over already. */
+/** If a deleted pool's lease expires before `sweep` reaches it, it counts as released at the deletion. */
 export function endOverdueBlock(context: CommandContext, block: Allocation): void {
   const deletion = context.state.deletions.ofNetwork(block.networkId)
   assert(deletion !== null, `live allocation ${block.id} lies in no network`)

@@ -1,4 +1,4 @@
-// What the leader reports of its attempts. Two leaders may report the same ones, in any order: each counts once.
+// Records webhook delivery attempts. Two leaders may report the same attempts in any order; each counts once.
 import type { Command } from '../commands.js'
 import {
   ATTEMPTS_MAX,
@@ -13,7 +13,7 @@ import { answer, type Decision } from './decision.js'
 import { checkReports } from './delivery-checks.js'
 import { changeWebhook } from './webhooks.js'
 
-/** `rows` of the answer: attempts that count. */
+/** The result's `rows` is the number of attempts recorded. */
 export function recordDeliveries(
   context: CommandContext,
   { reports }: Command<'deliveries.record'>,
@@ -31,12 +31,12 @@ export function recordDeliveries(
   return answer({ type: 'slice', rows, more: false })
 }
 
-/** What becomes of one webhook, from attempt to attempt. */
+/** Applies the reported attempts to one webhook. */
 class Report {
   private webhook: Webhook
   private pendingCount: number
   private counted = 0
-  /** First attempts count in order: once too many events wait, none of the later ones count. */
+  /** First attempts are recorded in order, so once the retry queue is full all later ones are ignored. */
   private isFull = false
 
   constructor(
@@ -82,12 +82,12 @@ class Report {
     if (!isDelivered(attempt)) this.giveUp()
   }
 
-  /** Kept to be shown; a success ends the failures in a row. */
+  /** Stores the attempt for display. A success resets the consecutive failure count. */
   private keep(attempt: ReportedAttempt): void {
     const { rows, timeMs: attemptedMs } = this.context
-    const { retryMs: _, ...said } = attempt
+    const { retryMs: _, ...fields } = attempt
     const id = rows.nextId('delivery')
-    rows.webhooks.insertAttempt({ id, webhookId: this.webhook.id, ...said, attemptedMs })
+    rows.webhooks.insertAttempt({ id, webhookId: this.webhook.id, ...fields, attemptedMs })
     this.counted += 1
     if (isDelivered(attempt))
       this.webhook = { ...this.webhook, failures: 0, lastDeliveryMs: attemptedMs }

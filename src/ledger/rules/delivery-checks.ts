@@ -14,7 +14,7 @@ import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'
 
-/** Code points. */
+/** In code points. */
 const ERROR_CHARACTERS_MAX = 500
 const STATUS_CODE_MAX = 999
 
@@ -53,7 +53,7 @@ function checkPosition(
   return isThere ? null : invalid(field, `${revision}.${n}`, 'must be a place in history')
 }
 
-/** Attempts out of order would be taken for ones reported before. */
+/** Out-of-order attempts would be mistaken for duplicates. */
 function checkOrder(attempts: readonly ReportedAttempt[]): Decision | null {
   const at = attempts.findIndex(({ position }, index) => {
     const before = attempts[index - 1]?.position

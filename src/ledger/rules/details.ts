@@ -1,4 +1,4 @@
-// Details of VRFs, tags, numbers and their pools, as a command gives or changes them.
+// Validates and merges the details of VRFs, tags, numbers and number pools.
 import { type DetailChanges, type Details, NO_DETAILS } from '../details.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -6,7 +6,7 @@ import { changeCustomFields } from './custom-values.js'
 import type { Decision } from './decision.js'
 import { readTags } from './tags.js'
 
-/** @param old null: there are none. `details` is null when nothing is left to say. */
+/** Empty details are null, both in `old` and in the result. */
 export function changeDetails(
   context: CommandContext,
   old: Details | null,
@@ -21,10 +21,10 @@ export function changeDetails(
   const refused = newTitle === null ? null : checkLine('title', newTitle, NAME_CHARACTERS_MAX)
   if (refused !== null) return { refused }
   const details = { title: newTitle, tags: tagList.tags, customFields: custom.fields }
-  return { details: saysNothing(details) ? null : details }
+  return { details: isEmpty(details) ? null : details }
 }
 
-/** What an update sets besides: of things whose other fields are set as they come. */
+/** The update's other fields, for entities that copy them as given. */
 export function withoutDetails<Set extends DetailChanges>(
   set: Set,
 ): Omit<Set, keyof DetailChanges> {
@@ -32,6 +32,6 @@ export function withoutDetails<Set extends DetailChanges>(
   return others
 }
 
-function saysNothing({ title, tags, customFields }: Details): boolean {
+function isEmpty({ title, tags, customFields }: Details): boolean {
   return title === null && tags.length === 0 && Object.keys(customFields).length === 0
 }

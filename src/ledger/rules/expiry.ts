@@ -1,4 +1,4 @@
-// Ends due leases, then holds, then reservations, a slice at a time.
+// Ends due leases, then holds, then reservations, in batches.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { endAllocation, endHold } from './allocations.js'
@@ -8,7 +8,7 @@ import { answer, type Decision } from './decision.js'
 import { endOverdueBlock } from './deletions.js'
 import { expireReservation } from './reservations.js'
 
-/** Nothing ends while the cluster's time is being corrected. A hold that begins in this slice does not end in it. */
+/** Nothing ends while the cluster's time is being corrected. A hold that begins in this batch does not end in it. */
 export function decideExpire(context: CommandContext, command: Command<'expire'>): Decision {
   const { rowsMax } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
@@ -16,7 +16,7 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   const { rows, overMs: timeMs, state } = context
   const isMoving = (state.cluster?.time?.movingMs ?? 0) !== 0
   if (isMoving) return answer({ type: 'slice', rows: 0, more: false })
-  // One more than may be written, to know whether another slice is due.
+  // Read one extra row to find out whether another batch is needed.
   const limit = rowsMax + 1
   const ends: (() => void)[] = []
   for (const lease of rows.expiredClaims(timeMs, limit)) ends.push(() => endLease(context, lease))
@@ -33,7 +33,7 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   return answer({ type: 'slice', rows: Math.min(due, rowsMax), more: due > rowsMax })
 }
 
-/** In a deleted pool it ended with the pool; `sweep` writes that. */
+/** A lease in a deleted pool ended with the pool, and is recorded as `sweep` would record it. */
 function endLease(context: CommandContext, lease: Allocation): void {
   if (context.space.node(lease.networkId) === null) endOverdueBlock(context, lease)
   else endAllocation(context, lease, 'expired')

@@ -1,4 +1,4 @@
-// Saved filters: what somebody searches for again and again, under a name. The oldest goes when there would be too many.
+// Saved filters are named searches. At the limit, the user's oldest one is deleted.
 
 import type { Command } from '../commands.js'
 import { CRITERIA_BYTES_MAX, SAVED_FILTERS_MAX } from '../personal/commands.js'
@@ -21,7 +21,7 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
   if (refused !== null) return refused
   const read = readJsonObject(command.criteria)
   if ('reason' in read) return invalid('criteria', '', read.reason)
-  // Escaped half characters may make it longer than what was sent.
+  // Escaping lone surrogates can make this longer than the input.
   const criteria = JSON.stringify(read.object)
   const tooMuch = checkBytes('criteria', criteria, CRITERIA_BYTES_MAX)
   if (tooMuch !== null) return tooMuch
@@ -34,9 +34,9 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
 
 export function deleteFilter(context: CommandContext, { id }: Command<'filter.delete'>): Decision {
   const thing = context.rows.personal.filters.byKey(id)
-  const sought = findToDelete(context, { noun: 'filter', id, thing })
-  if ('refused' in sought) return sought.refused
-  remove(context, sought.found)
+  const lookup = findToDelete(context, { noun: 'filter', id, thing })
+  if ('refused' in lookup) return lookup.refused
+  remove(context, lookup.found)
   return done()
 }
 

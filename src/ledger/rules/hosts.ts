@@ -23,7 +23,7 @@ const HOSTNAME = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?
 
 export type HostPlace = { readonly allocation: Allocation; readonly region: NetworkNode }
 
-/** The names in lower case, at the lowest free addresses in their order. */
+/** Lowercases the names and assigns them the lowest free addresses, in order. */
 export function createHosts(context: CommandContext, command: Command<'hosts.create'>): Decision {
   const { description } = command
   const found = findRegion(context, command.regionId)
@@ -31,8 +31,8 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   const { node } = found
   const tagList = readTags(command.tags)
   if ('refused' in tagList) return tagList.refused
-  const said = readFacts(context, command.facts)
-  if ('refused' in said) return said.refused
+  const parsed = readFacts(context, command.facts)
+  if ('refused' in parsed) return parsed.refused
   const names = readNames(command.hostnames)
   if ('ok' in names) return names
   const refused = checkMayAllocate(node) ?? checkNamesFree(context, node, names, null)
@@ -42,11 +42,11 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
     const [wanted, free] = [String(names.length), String(freeUsable(node))]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
   }
-  const { owner = null } = said.facts
+  const { owner = null } = parsed.facts
   const facts = { description, owner, tags: tagList.tags, ttlMs: null }
   const allocations = addresses.map((first, at) => {
     const place = { first, last: first, kind: 'address', prefixLength: null } as const
-    const details = newDetails(context, said.facts)
+    const details = newDetails(context, parsed.facts)
     return claimPlace(context, node, place, { ...facts, hostname: names[at] ?? null, details })
   })
   return answer({ type: 'bulk', allocations })
@@ -88,8 +88,8 @@ export function readHostname(text: string): string | Decision {
 }
 
 /**
- * Refuses names that another live host of the region has, or that are given twice; case is ignored.
- * @param own allocation that may have it already; null: it is not made yet
+ * Refuses names that are repeated or used by another live host in the region, ignoring case.
+ * @param own the allocation being renamed; null for a new one
  */
 export function checkNamesFree(
   context: CommandContext,
@@ -104,13 +104,13 @@ export function checkNamesFree(
     if (allocationId !== undefined) {
       return refuse({ code: 'hostname-taken', hostname, regionId, allocationId })
     }
-    // A host of this command, which has no id yet.
+    // Hosts in this command have no id yet.
     taken.set(hostname, 0)
   }
   return null
 }
 
-/** Name in lower case → allocation, of all but one; O(hosts of the region). */
+/** Maps lowercase hostnames to allocation ids, skipping `except`. O(hosts in the region). */
 function namesIn(
   { rows }: CommandContext,
   region: NetworkNode,
@@ -139,7 +139,7 @@ function readNames(hostnames: readonly string[]): readonly string[] | Decision {
   return names
 }
 
-/** At most `count`, fewer when there are no more. */
+/** Up to `count` addresses. */
 function lowestFree(node: NetworkNode, count: number): bigint[] {
   const addresses: bigint[] = []
   for (const { first, last } of freeAddresses(node, 0n, count)) {

@@ -1,4 +1,4 @@
-// The leader goes on with an import: the next steps, or the last ones back.
+// Applies or undoes the next batch of an import's steps, as proposed by the leader.
 import type { Command } from '../commands.js'
 import { rolePermissions } from '../identity/nouns.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
@@ -10,17 +10,17 @@ import { answer, type Decision } from './decision.js'
 import { takeStep } from './import-steps.js'
 import { takeBack } from './import-undo.js'
 
-/** Changes after which a command ends early: making networks moves what lies in them. */
-const CHANGES_ENOUGH = 500
-/** These say that somebody has done the same meanwhile. */
-const thereAlready: ReadonlySet<Refusal['code']> = new Set([
+/** A batch stops early after this many changes, since creating a network also moves its contents. */
+const BATCH_CHANGES = 500
+/** These refusals mean that someone else has created the entity in the meantime. */
+const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
   'vrf-exists',
   'network-exists',
   'subnet-exists',
   'pool-exists',
 ])
 
-/** `rows` of the answer: steps that were gone over; `more`: the import is not at its end. */
+/** The result's `rows` is 1 if a batch ran, else 0. `more` means the import is not finished. */
 export function advanceImport(
   context: CommandContext,
   command: Command<'import.advance'>,
@@ -31,7 +31,7 @@ export function advanceImport(
   if (found === null || !isUnderWay) return answer({ type: 'slice', rows: 0, more: false })
   if (found.part !== command.part || found.step !== command.step)
     return answer({ type: 'slice', rows: 0, more: true })
-  if (!mayGoOn(context, found)) {
+  if (!isStillPermitted(context, found)) {
     imports.save({ ...found, state: 'stopped', revision: context.revision })
     return answer({ type: 'slice', rows: 0, more: false })
   }
@@ -55,7 +55,7 @@ export function advanceImport(
   return answer({ type: 'slice', rows: 1, more: !isOver })
 }
 
-function mayGoOn({ identities }: CommandContext, { actorId }: Import): boolean {
+function isStillPermitted({ identities }: CommandContext, { actorId }: Import): boolean {
   if (actorId === null) return true
   const user = identities.user(actorId)
   return user?.isActive === true && rolePermissions[user.role].has('update')
@@ -69,11 +69,11 @@ function apply(context: CommandContext, found: Import, part: ImportPart): Import
   const madeBefore = done.length
   let next = found.step
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
-  for (; next < last && context.changesMade < CHANGES_ENOUGH; next++) {
+  for (; next < last && context.changesMade < BATCH_CHANGES; next++) {
     const { row, command } = steps[next] as ImportStep
     const { decision, deed } = takeStep(context, command)
     if (deed !== null) done.push({ row, ...deed })
-    const isThere = decision.ok || thereAlready.has(decision.refusal.code)
+    const isThere = decision.ok || alreadyExists.has(decision.refusal.code)
     if (deed === null && isThere) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
   }
@@ -98,7 +98,7 @@ function undo(context: CommandContext, found: Import, part: ImportPart): Import 
   const news = JSON.parse(part.news) as ImportNews
   const kept = [...news.kept]
   const madeBefore = done.length
-  while (done.length > 0 && context.changesMade < CHANGES_ENOUGH) {
+  while (done.length > 0 && context.changesMade < BATCH_CHANGES) {
     const deed = done.pop() as ImportDeed
     const refusal = takeBack(context, deed)
     if (refusal !== null) kept.push([deed.row, refusal])
@@ -110,7 +110,7 @@ function undo(context: CommandContext, found: Import, part: ImportPart): Import 
   })
   return {
     ...found,
-    // Makes a repeated command differ from the next one.
+    // Advancing `step` distinguishes the next command from a duplicate of this one.
     ...(done.length === 0 ? { part: found.part - 1, step: 0 } : { step: found.step + 1 }),
     made: found.made - (madeBefore - done.length),
     kept: found.kept + kept.length - news.kept.length,

@@ -1,4 +1,4 @@
-// Steps of an import that take addresses: for hosts and ranges, as a block, or as a reservation.
+// Import steps that claim addresses: hosts, ranges, blocks and reservations.
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -54,7 +54,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   if (refused !== null) return refused
   const importer = context.origin
   const holder = step.holder === undefined ? importer : originNamed(context, step.holder)
-  // Only one holder's reservations may lie inside each other; history names the importer all the same.
+  // Check as the holder, since only one holder's reservations may nest. History still names the importer.
   context.actFor(holder)
   const found = findPlace(context, { mayWait: 'cidr' in step, ...site })
   context.actFor(importer)
@@ -63,7 +63,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   return answer({ type: 'reservation', reservation })
 }
 
-/** Where there is no such user, the name alone is kept, and an admin can end the reservation. */
+/** For an unknown user only the name is stored; an admin can still cancel the reservation. */
 function originNamed({ identities }: CommandContext, actor: string): Origin {
   const user = identities.userNamed(actor)
   const origin = { actor, clientAddress: null, userAgent: null }

@@ -1,4 +1,4 @@
-// One step of an import: what it does, and how that is taken back.
+// Runs one import step and works out how to undo it.
 
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
@@ -16,15 +16,15 @@ import { createPool } from './pools.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { createVrf } from './vrfs.js'
 
-type Back = Command<'subnet.update'> | UpdateAllocationCommand
+type UndoCommand = Command<'subnet.update'> | UpdateAllocationCommand
 
-/** @returns besides how it is taken back; null: it changed nothing */
+/** `deed` is the undo record, or null if nothing changed. */
 export function takeStep(
   context: CommandContext,
   command: ImportCommand,
 ): { readonly decision: Decision; readonly deed: Doing | null } {
   const { revision } = context
-  const back = backOf(context, command)
+  const back = undoCommandFor(context, command)
   const decision = decideImported(context, command)
   if (!decision.ok) return { decision, deed: null }
   if (back !== null) {
@@ -33,7 +33,7 @@ export function takeStep(
   }
   const deed = madeBy(decision.result, revision)
   if (command.type !== 'subnet.create' || command.pool === undefined) return { decision, deed }
-  // If somebody has taken the pool's name meanwhile, the network stays without it, and the row says why.
+  // If the pool name has been taken since, the network is kept without a pool and the row reports why.
   const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
   return { decision: createPool(context, pool), deed }
 }
@@ -91,8 +91,8 @@ function madeBy(result: Result, revision: number): Doing | null {
   }
 }
 
-/** The command that restores what the thing is now; null: the step makes something new. */
-function backOf(context: CommandContext, command: ImportCommand): Back | null {
+/** The command that would restore the entity's current state; null if the step creates a new one. */
+function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCommand | null {
   if (command.type === 'allocation.update') {
     const before = context.rows.allocation(command.id)
     return before === null ? null : { ...command, set: allocationAsWas(before, command.set) }
@@ -102,7 +102,7 @@ function backOf(context: CommandContext, command: ImportCommand): Back | null {
     return before === undefined ? null : { ...command, set: networkAsWas(before, command.set) }
   }
   if (command.type !== 'subnet.create') return null
-  // A network without the facet gets it.
+  // On an existing network, `subnet.create` only adds the facet, so its undo is an update.
   const vrf = context.vrfs.named(command.vrf)
   const cidr = parseCidr(command.cidr)
   if (vrf === null || 'reason' in cidr) return null
@@ -137,7 +137,7 @@ function networkAsWas(
   return { ...only(was, set), ...fieldsAsWas(customFields, set.customFields) }
 }
 
-/** Of the facts those that are to be set. */
+/** Picks the fields that are named in `set`. */
 function only<Facts extends object>(facts: Facts, set: object): Partial<Facts> {
   const named = Object.entries(facts).filter(([name]) => name in set)
   return Object.fromEntries(named) as Partial<Facts>

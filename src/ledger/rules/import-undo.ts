@@ -1,4 +1,4 @@
-// Takes back one thing that an import did, unless somebody has touched it since.
+// Undoes one import step, unless the entity was modified since.
 import type { ImportDeed } from '../imports/steps.js'
 import type { Refusal } from '../outcomes.js'
 import { releaseClaim, updateAllocation } from './allocations.js'
@@ -12,7 +12,7 @@ import { endCancelled } from './reservations.js'
 import { updateSubnet } from './subnets.js'
 import { deleteVrf } from './vrfs.js'
 
-/** These mean that the thing is gone already, which is fine. */
+/** These refusals mean that the entity is already gone, which counts as success. */
 const gone: ReadonlySet<Refusal['code']> = new Set([
   'allocation-not-found',
   'allocation-ended',
@@ -20,15 +20,15 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
   'vrf-not-found',
 ])
 
-/** @returns why it stays; null: it is as it was before */
+/** @returns why the step cannot be undone, or null on success */
 export function takeBack(context: CommandContext, deed: ImportDeed): Refusal | null {
-  const decision = decideBack(context, deed)
+  const decision = decideUndo(context, deed)
   if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
   return decision.refusal
 }
 
-/** null: there is nothing left to take back */
-function decideBack(context: CommandContext, deed: ImportDeed): Decision | null {
+/** null if there is nothing left to undo. */
+function decideUndo(context: CommandContext, deed: ImportDeed): Decision | null {
   const { rows, numbers } = context
   const { revision: ifRevision } = deed
   if ('back' in deed) {

@@ -1,5 +1,5 @@
-// Imports: planned by a node that read a file, then applied by the leader, a few steps in one entry, and taken back as long as
-// nobody has touched what they made. Their rows are no part of history: what they do is.
+// An import is planned by the node that read the file, then applied by the leader a few steps per entry.
+// Its changes can be undone unless modified since. History records those changes, not the import itself.
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
 import { type Import, type ImportState, partId } from '../imports/nouns.js'
@@ -17,7 +17,7 @@ export function createImport(context: CommandContext, command: Command<'import.c
     return invalid('parts', partCount, `must be from 1 to ${IMPORT_PARTS_MAX}`)
   const refused = checkBytes('about', about, ABOUT_BYTES_MAX) ?? checkPart(command)
   if (refused !== null) return refused
-  // Asked again by a node that got no answer.
+  // A retry from a node that got no response.
   if (rows.imports.imports.byKey(uid) !== null) return done()
   while (rows.imports.imports.count() >= IMPORTS_MAX) {
     const oldest = rows.imports.imports.oldestAtRest()
@@ -72,7 +72,7 @@ export function deleteImport(context: CommandContext, { uid }: Command<'import.d
   return done()
 }
 
-/** In the name of whoever asks. */
+/** Starts the apply or undo on the caller's behalf. */
 function begin(context: CommandContext, found: Import, state: ImportState): void {
   const { rows, origin, revision } = context
   const { actor, clientAddress } = origin
@@ -85,7 +85,7 @@ function remove({ rows }: CommandContext, uid: string): void {
   rows.imports.parts.deleteOf(uid)
 }
 
-/** Somebody else's is not found, but by an admin. */
+/** Only admins can find another user's import. */
 function findImport(
   { rows, origin, identities }: CommandContext,
   uid: string,

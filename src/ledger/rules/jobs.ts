@@ -1,4 +1,4 @@
-// Tags of many resources: at once, or as a job that the leader goes on with, a slice at a time.
+// Bulk tagging, either immediate or as a job that the leader runs in batches.
 
 import type { Command } from '../commands.js'
 import { rolePermissions } from '../identity/nouns.js'
@@ -10,7 +10,7 @@ import { answer, type Decision, invalid, refuse } from './decision.js'
 import { notSignedIn } from './ownership.js'
 import { readTagWork, tagResource } from './tag-work.js'
 
-/** The user who made the job may not tag any more. */
+/** The error when the job's creator has lost permission to tag. */
 const NOT_PERMITTED = 'Not permitted'
 
 export function applyTags(context: CommandContext, command: Command<'tags.apply'>): Decision {
@@ -47,7 +47,7 @@ export function createTagJob(context: CommandContext, command: Command<'job.crea
   return answer({ type: 'job', job })
 }
 
-/** `rows` of the answer: how many resources were handled; `more`: the job is not done. */
+/** The result's `rows` counts the resources processed. `more` means the job is not finished. */
 export function advanceJob(context: CommandContext, command: Command<'job.advance'>): Decision {
   const { id, from, count } = command
   const isSlice = Number.isInteger(count) && count >= 1 && count <= TAGGED_AT_ONCE_MAX
@@ -64,7 +64,7 @@ export function advanceJob(context: CommandContext, command: Command<'job.advanc
   return answer({ type: 'slice', rows: done.length, more })
 }
 
-/** In the name of the user who made the job, if that user still may. */
+/** Acts on behalf of the job's creator, if they still have permission. */
 function tagSlice(context: CommandContext, job: TagJob, count: number): (string | null)[] {
   const from = job.outcomes.length
   const items = job.items.slice(from, from + count)
@@ -84,7 +84,7 @@ function saveProgress(context: CommandContext, before: TagJob, after: TagJob, mo
   }
   const completed = { ...after, completedMs, revision }
   rows.jobs.save(completed)
-  // The slices have left no Change: this one begins where the last one ended.
+  // Progress is not recorded in history, so `before` must match the image from `job.created`.
   const images = [imageOf(TagJob, { ...before, outcomes: [] }), imageOf(TagJob, completed)] as const
   context.record('job.completed', 'job', completed.id, ...images)
 }

@@ -1,11 +1,11 @@
-// Whether an allocation is so new that its addresses may be free again at once, without a hold.
+// Checks whether an allocation is new enough to be released without a hold.
 import type { Allocation } from '../entities.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
 const JUST_NOW_MS = 10 * 60_000
 
-/** @param hours for which its network holds addresses back; 0: there is no hold to skip */
+/** @param hours the network's hold period; 0 means there is no hold to skip */
 export function checkJustMade(
   context: CommandContext,
   allocation: Allocation,
@@ -15,12 +15,12 @@ export function checkJustMade(
   if (hours === 0) return null
   const change =
     context.timeMs - allocatedMs <= JUST_NOW_MS ? context.lastChangeOf(allocation) : null
-  const isOwn = change?.action === 'allocation.created' && isAsker(context, change.origin)
+  const isOwn = change?.action === 'allocation.created' && isCaller(context, change.origin)
   return isOwn ? null : refuse({ code: 'hold-due', id, hours })
 }
 
 /** Signed-in users are compared by id, as names can be reused. */
-function isAsker({ origin }: CommandContext, maker: CommandContext['origin']): boolean {
+function isCaller({ origin }: CommandContext, maker: CommandContext['origin']): boolean {
   return (
     maker.userId === origin.userId && (maker.userId !== undefined || maker.actor === origin.actor)
   )

@@ -52,7 +52,7 @@ function countFailure(
   return failures.count
 }
 
-/** Ordered by value, not by place in memory, so that a restarted node forgets the same one. */
+/** Compares values rather than insertion order, so a restarted node evicts the same entry. */
 function oldest(identities: Identities): LoginFailures {
   return [...identities.allLoginFailures()].reduce((a, b) => {
     if (a.sinceMs !== b.sinceMs) return a.sinceMs < b.sinceMs ? a : b
@@ -61,8 +61,8 @@ function oldest(identities: Identities): LoginFailures {
 }
 
 /**
- * Attempts on a locked account do not count, or anybody could lock its owner out for ever. @returns until when it is
- * locked
+ * Attempts on a locked account do not count, or anyone could lock its owner out forever.
+ * @returns when the lock ends
  */
 function countAtUser(
   context: CommandContext,

@@ -1,4 +1,5 @@
-// The address book of the cluster: who is to be a member, where, and with which data. Raft's configuration follows it.
+// The cluster's address book lists the intended members with their addresses and data directories.
+// The Raft configuration follows it.
 
 import { assert } from '../../lib/index.js'
 import { memberImage } from '../changes/images.js'
@@ -16,7 +17,7 @@ import { type Decision, done, invalid, refuse } from './decision.js'
 
 const ADDRESS_LENGTH_MAX = 300
 
-/** The first data directory met under the new id is bound to it later (`member.update`). */
+/** `member.update` later binds the new id to the first data directory seen with it. */
 export function addMember(context: CommandContext, command: AddMemberCommand): Decision {
   const { nodeId, raftAddress, apiAddress, replaces } = command
   const book = new Book(context)
@@ -92,7 +93,7 @@ export function removeMember(context: CommandContext, command: RemoveMemberComma
     if (refused !== null) return refused
     if (book.members.length === 1) return refuse({ code: 'last-member', nodeId })
   } else {
-    // It was leaving only to be replaced by this node, and stays now.
+    // The replacement is cancelled, so the old node stays.
     book.put(staying(replaced), 'member.changed')
   }
   book.put({ ...member, leaving: true, ...forced }, 'member.leaving')
@@ -120,7 +121,7 @@ function staying(member: Member): Member {
   return rest
 }
 
-/** The leader says so when it sees that Raft has let the node go. */
+/** Proposed by the leader once the node is out of the Raft configuration. */
 export function forgetMember(
   context: CommandContext,
   { nodeId }: Command<'member.forget'>,
@@ -139,7 +140,7 @@ export function forgetMember(
   return done()
 }
 
-/** @param allowed who may have that address already */
+/** @param allowed ids of the nodes that may already have this address */
 function checkAddresses(
   book: Book,
   allowed: readonly (number | null)[],
@@ -157,7 +158,7 @@ function checkAddresses(
   return refuse({ code: 'member-address-taken', raftAddress, nodeId: holder.nodeId })
 }
 
-/** The address book under change; every change of it is recorded. */
+/** Edits the address book, recording every change in history. */
 class Book {
   constructor(readonly context: CommandContext) {}
 

@@ -1,4 +1,4 @@
-// Moves the ends of leases, holds and shares after the time was corrected, each with its Change.
+// Shifts the expiry of leases, holds and shares after a clock correction, recording a Change for each.
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { End } from '../clock/nouns.js'
@@ -10,12 +10,12 @@ import { Reservation } from '../reservations/nouns.js'
 import type { CommandContext } from './command-context.js'
 import { recordAllocation } from './region-checks.js'
 
-/** When a claim ends next: its lease, or the time that it is held back. */
+/** When the claim's lease or hold expires. */
 export function endOf({ status, expiresMs, heldUntilMs }: Allocation): number | null {
   return status === 'allocated' ? expiresMs : heldUntilMs
 }
 
-/** Call it wherever an end is set: it is in the corrected time already, and must not be moved. */
+/** Call whenever an expiry is set. It is already in corrected time and must not be shifted. */
 export function noteEnd(
   { rows, state }: CommandContext,
   end: End,
@@ -29,7 +29,7 @@ export function noteEnd(
   else rows.ends.add('recent', end)
 }
 
-/** One that is not there any more has no end to move. */
+/** Does nothing if the entity is gone. */
 export function moveEnd(context: CommandContext, { kind, id }: End, byMs: number): void {
   const { rows, identities, revision } = context
   const moved = (endMs: number) => Math.max(0, Math.min(TIME_MS_MAX, endMs + byMs))

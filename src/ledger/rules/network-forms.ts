@@ -1,4 +1,4 @@
-// Resize, split, merge and move: which networks there are to be instead of those that are there.
+// Works out the target networks for a resize, split, merge or move.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -43,7 +43,7 @@ export function splitNetwork(context: CommandContext, command: Command<'network.
       `must make 2 to ${SPLIT_PARTS_MAX} parts of a /${prefixLength}`,
     )
   const size = 1n << BigInt(addressBits(family) - command.prefixLength)
-  // A link-local gateway stays that of all parts.
+  // Every part keeps a link-local gateway.
   const gateway = gatewayOf(network)
   const targets = Array.from({ length: 2 ** bits }, (_, at) => {
     const cidr = { family, first: first + BigInt(at) * size, prefixLength: command.prefixLength }
@@ -106,7 +106,7 @@ export function moveNetwork(context: CommandContext, command: Command<'network.m
   return one(refit(context, tree, targets))
 }
 
-/** The first of them is the answer. */
+/** Returns the first network as the result, or passes on a refusal. */
 function one(networks: readonly Network[] | Decision): Decision {
   if ('ok' in networks) return networks
   return answer({ type: 'network', network: networks[0] as Network })
@@ -121,7 +121,7 @@ function find(
   return checkRevision(ifRevision, node.network.revision) ?? node
 }
 
-/** From the largest on. */
+/** Largest first. */
 function inTreeOrder(nodes: readonly NetworkNode[]): NetworkNode[] {
   return [...nodes].sort((a, b) => a.network.prefixLength - b.network.prefixLength)
 }

@@ -1,4 +1,4 @@
-// Networks: made with what lies in their range, edited, and deleted when no live claim is left.
+// Creates, updates and deletes networks. A new one adopts the claims in its range; deletion requires no live claims.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -17,7 +17,7 @@ import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
 export type Site = { readonly vrfId: number; readonly cidr: Cidr }
-/** A network that may be made, and what it takes over. */
+/** A validated new network and what it will adopt. */
 export type NetworkPlan = Site & { readonly adoption: Adoption }
 type NetworkFacts = Pick<Network, 'description' | 'tags' | 'holdHours' | 'subnet' | 'region'>
 
@@ -42,8 +42,8 @@ export function createNetwork(
 }
 
 /**
- * Decides whether there may be a network at the site, with that gateway; writes nothing. Whatever makes networks asks here.
- * @param converting the reservation of just that CIDR that is to become it, and is to be freed before it is made
+ * Checks that a network with this gateway can be created at the site; writes nothing. Call it before creating one.
+ * @param converting the reservation of this exact CIDR being converted; free it before creating the network
  */
 export function planNetwork(
   context: CommandContext,
@@ -128,13 +128,13 @@ export function deleteNetwork(
   return done()
 }
 
-/** Somebody has addresses of it, or is to have them. */
+/** The refusal for a network that has allocations or reservations. */
 export function networkInUse(id: number, allocations: number, reservations: number): Decision {
   const inUse = { code: 'network-in-use', id, allocations } as const
   return refuse(reservations === 0 ? inUse : { ...inUse, reservations })
 }
 
-/** Deletes a network whose claims need not be there any more; its pool goes first. */
+/** Deletes a network without checking for claims. Its pool is deleted first. */
 export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network
@@ -148,7 +148,7 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   context.record('network.deleted', 'network', id, imageOf(Network, last), null)
 }
 
-/** What the parent has around the network: a block it was made in, live or held back by now, or nothing. */
+/** Whether the network is inside a live or held block of its parent. */
 export function enclosureOf(context: CommandContext, node: NetworkNode): 'none' | 'live' | 'held' {
   if (node.parent === null) return 'none'
   const { first, last } = node.range

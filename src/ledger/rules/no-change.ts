@@ -1,4 +1,4 @@
-// Whether an edit changes nothing: then nothing is written, and the thing keeps its revision.
+// Detects no-op edits, which write nothing and keep the entity's revision.
 import type { CommandContext } from './command-context.js'
 
 /** Before this version each edit got a revision. */
@@ -14,7 +14,7 @@ export function changesNothing(
   return version >= SINCE_VERSION && isSame(before, after, NOT_COMPARED)
 }
 
-/** Of plain data, in whatever order its fields stand. */
+/** Deep equality for plain data, ignoring key order. */
 function isSame(one: unknown, other: unknown, except?: ReadonlySet<string>): boolean {
   if (Object.is(one, other)) return true
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)

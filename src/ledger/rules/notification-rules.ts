@@ -1,4 +1,4 @@
-// Notification rules: made, changed, deleted. What they say of resources is decided where they are reviewed.
+// Creates, updates and deletes notification rules. They are evaluated in rule-review.ts.
 
 import type { Command } from '../commands.js'
 import { RULE_RESOURCES_MAX, RULES_MAX } from '../personal/commands.js'
@@ -42,27 +42,27 @@ export function createRule(context: CommandContext, command: Command<'rule.creat
 
 export function updateRule(context: CommandContext, { id, set }: Command<'rule.update'>): Decision {
   const { rows, timeMs } = context
-  const sought = findOwn(context, { noun: 'rule', id, thing: rows.personal.rules.byKey(id) })
-  if ('refused' in sought) return sought.refused
-  const old = sought.found
+  const lookup = findOwn(context, { noun: 'rule', id, thing: rows.personal.rules.byKey(id) })
+  if ('refused' in lookup) return lookup.refused
+  const old = lookup.found
   const rule = { ...old, ...set, updatedMs: timeMs }
   const refused = checkFacts(rule) ?? (namesResources(set) ? checkResources(context, rule) : null)
   if (refused !== null) return refused
   if (changesNothing(context, old, rule)) return answer({ type: 'rule', rule: old })
-  if (tellsAnew(old, rule)) rows.personal.crossings.endAllOf(id)
+  if (resetsCrossings(old, rule)) rows.personal.crossings.endAllOf(id)
   return answer({ type: 'rule', rule: replaceRule(context, old, rule) })
 }
 
 export function deleteRule(context: CommandContext, { id }: Command<'rule.delete'>): Decision {
   const { personal } = context.rows
-  const sought = findToDelete(context, { noun: 'rule', id, thing: personal.rules.byKey(id) })
-  if ('refused' in sought) return sought.refused
+  const lookup = findToDelete(context, { noun: 'rule', id, thing: personal.rules.byKey(id) })
+  if ('refused' in lookup) return lookup.refused
   personal.rules.delete(id)
-  context.record('rule.deleted', 'rule', id, imageOf(NotificationRule, sought.found), null)
+  context.record('rule.deleted', 'rule', id, imageOf(NotificationRule, lookup.found), null)
   return done()
 }
 
-/** @returns what it is from now on. */
+/** @returns the updated rule */
 export function replaceRule(
   context: CommandContext,
   before: NotificationRule,
@@ -84,8 +84,8 @@ function namesResources({ resourceType, resourceIds }: RuleSet): boolean {
   return resourceType !== undefined || resourceIds !== undefined
 }
 
-/** Forgets which resources it has reported, as it was switched on again or is about others. */
-function tellsAnew(old: NotificationRule, rule: NotificationRule): boolean {
+/** Whether to forget past crossings, because the rule was re-enabled or its threshold or resources changed. */
+function resetsCrossings(old: NotificationRule, rule: NotificationRule): boolean {
   return (
     (rule.isActive && !old.isActive) ||
     rule.threshold !== old.threshold ||
@@ -111,7 +111,7 @@ function checkFacts({ name, threshold, channels, resourceIds, resourceType }: Fa
     : null
 }
 
-/** Those that are named must be there then; later they may go. */
+/** Listed resources must exist now, but may be deleted later. */
 function checkResources(
   context: CommandContext,
   { resourceType, resourceIds }: Facts,

@@ -1,4 +1,4 @@
-// Notifications: raised by a rule, read and deleted by whom they are for. The oldest goes when there would be too many.
+// Rules raise notifications, and recipients read or delete them. At the limit, a user's oldest one is deleted.
 
 import type { Command } from '../commands.js'
 import { NOTIFICATIONS_MAX } from '../personal/commands.js'
@@ -14,9 +14,9 @@ export function readNotification(
 ): Decision {
   const { rows, timeMs, revision } = context
   const thing = rows.personal.notifications.byKey(id)
-  const sought = findOwn(context, { noun: 'notification', id, thing })
-  if ('refused' in sought) return sought.refused
-  const { found } = sought
+  const lookup = findOwn(context, { noun: 'notification', id, thing })
+  if ('refused' in lookup) return lookup.refused
+  const { found } = lookup
   if (isRead === (found.readMs !== null))
     return answer({ type: 'notification', notification: found })
   const notification = { ...found, readMs: isRead ? timeMs : null, revision }
@@ -31,13 +31,13 @@ export function deleteNotification(
   { id }: Command<'notification.delete'>,
 ): Decision {
   const thing = context.rows.personal.notifications.byKey(id)
-  const sought = findToDelete(context, { noun: 'notification', id, thing })
-  if ('refused' in sought) return sought.refused
-  remove(context, sought.found)
+  const lookup = findToDelete(context, { noun: 'notification', id, thing })
+  if ('refused' in lookup) return lookup.refused
+  remove(context, lookup.found)
   return done()
 }
 
-/** Unread, from now on. */
+/** Creates an unread notification. */
 export function raiseNotification(
   context: CommandContext,
   about: Omit<Notification, 'id' | 'createdMs' | 'readMs' | 'revision'>,

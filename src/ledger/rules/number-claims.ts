@@ -1,4 +1,4 @@
-// How a claim on a number ends: by its release, or with its pool.
+// Ends a number claim when it is released or its pool is deleted.
 import { numberImage } from '../changes/images.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
 import type { CommandContext } from './command-context.js'

@@ -1,4 +1,4 @@
-// Number pools: route targets and distinguishers, VLAN ids, AS numbers; made, described, and deleted with their numbers.
+// Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
 import type { Command } from '../commands.js'
 import { type Deletion, NumberPool } from '../entities.js'
@@ -27,8 +27,8 @@ export function createNumberPool(
   if (holder !== null) {
     return refuse({ code: 'pool-exists', kind: 'number', pool: name, id: holder.id })
   }
-  const said = changeDetails(context, null, command.details)
-  if ('refused' in said) return said.refused
+  const merged = changeDetails(context, null, command.details)
+  if ('refused' in merged) return merged.refused
   const pool: NumberPool = {
     id: context.rows.nextId('number-pool'),
     name,
@@ -41,7 +41,7 @@ export function createNumberPool(
     createdMs: context.timeMs,
     updatedMs: context.timeMs,
     revision: context.revision,
-    details: said.details,
+    details: merged.details,
   }
   context.rows.numberPools.save(pool)
   context.numbers.addPool(pool)
@@ -60,9 +60,9 @@ export function updateNumberPool(
   if (refused !== null) return refused
   const description = set.description === undefined ? found.description : set.description
   const { timeMs: updatedMs, revision } = context
-  const said = changeDetails(context, found.details, set)
-  if ('refused' in said) return said.refused
-  const { details } = said
+  const merged = changeDetails(context, found.details, set)
+  if ('refused' in merged) return merged.refused
+  const { details } = merged
   const pool: NumberPool = { ...found, description, updatedMs, revision, details }
   if (changesNothing(context, found, pool)) return present(context, found)
   context.rows.numberPools.save(pool)
@@ -72,7 +72,7 @@ export function updateNumberPool(
   return present(context, pool)
 }
 
-/** Its numbers are released; those that are left to `sweep` stay taken in the space until it comes to them. */
+/** Releases the pool's numbers. Any left for `sweep` stay taken until it reaches them. */
 export function deleteNumberPool(
   context: CommandContext,
   command: Command<'number-pool.delete'>,
@@ -119,7 +119,7 @@ function checkFormat({ kind, format }: Command<'number-pool.create'>): Decision 
   }
 }
 
-/** Of a format that was checked. */
+/** Call after `checkFormat`. */
 function checkAdministrator(command: Command<'number-pool.create'>): Decision | null {
   const { kind, format, administrator } = command
   const field = 'admin_value'

@@ -1,4 +1,4 @@
-// Numbers of a pool: the lowest that no pool of its space has handed out, or one that is named.
+// Allocates, updates and releases numbers. Unless one is specified, the lowest that no pool in the space holds is used.
 
 import { assert } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
@@ -24,8 +24,8 @@ export function allocateNumber(
   const { name = null } = command
   const refused = checkName(name)
   if (refused !== null) return refused
-  const said = changeDetails(context, null, command.details)
-  if ('refused' in said) return said.refused
+  const merged = changeDetails(context, null, command.details)
+  if ('refused' in merged) return merged.refused
   const number: NumberClaim = {
     id: context.rows.nextId('number'),
     poolId: pool.id,
@@ -37,7 +37,7 @@ export function allocateNumber(
     allocatedMs: context.timeMs,
     releasedMs: null,
     revision: context.revision,
-    details: said.details,
+    details: merged.details,
   }
   context.rows.insertNumberClaim(number)
   context.numbers.claim(pool, value)
@@ -52,9 +52,9 @@ export function updateNumber(context: CommandContext, command: Command<'number.u
   const { name = claim.name, description = claim.description, owner = claim.owner } = command.set
   const refused = checkName(name)
   if (refused !== null) return refused
-  const said = changeDetails(context, claim.details, command.set)
-  if ('refused' in said) return said.refused
-  const { details } = said
+  const merged = changeDetails(context, claim.details, command.set)
+  if ('refused' in merged) return merged.refused
+  const { details } = merged
   const { revision } = context
   const number: NumberClaim = { ...claim, name, description, owner, details, revision }
   if (changesNothing(context, claim, number)) return answer({ type: 'number', number: claim, pool })

@@ -1,4 +1,4 @@
-// Things that belong to one user. For others they do not exist, except for admins who revoke or delete them.
+// Ownership checks. A user's items appear not to exist to others, except that admins may revoke or delete them.
 import { rolePermissions } from '../identity/nouns.js'
 import type { PersonalRefusal } from '../personal/outcomes.js'
 import type { CommandContext } from './command-context.js'
@@ -6,15 +6,15 @@ import { type Decision, refuse } from './decision.js'
 
 type Noun = Extract<PersonalRefusal, { readonly code: 'personal-not-found' }>['noun']
 
-/** What the command is about. */
+/** The item that a command targets. */
 export type Subject<Thing> = {
   readonly noun: Noun
   readonly id: number
-  /** null: there is none of that id. */
+  /** null if the id does not exist. */
   readonly thing: Thing | null
 }
 
-/** A user who has signed in with a role that may administer. */
+/** Whether the caller is signed in and has the admin permission. */
 export function isAdmin({ identities, origin }: CommandContext): boolean {
   const user = origin.userId === undefined ? null : identities.user(origin.userId)
   return user !== null && rolePermissions[user.role].has('admin')
@@ -24,7 +24,7 @@ export function notSignedIn(): Decision {
   return refuse({ code: 'not-signed-in' })
 }
 
-/** The thing, if it is of whoever asks; else a refusal. */
+/** Returns the item if the caller owns it, otherwise a refusal. */
 export function findOwn<Thing extends { readonly userId: number }>(
   { origin }: CommandContext,
   { noun, id, thing }: Subject<Thing>,
@@ -34,7 +34,7 @@ export function findOwn<Thing extends { readonly userId: number }>(
   return { refused: refuse({ code: 'personal-not-found', noun, id }) }
 }
 
-/** The same for revoking and deleting, where admins find everybody's. */
+/** Like `findOwn`, but admins may revoke or delete anyone's item. */
 export function findToDelete<Thing extends { readonly userId: number }>(
   context: CommandContext,
   subject: Subject<Thing>,

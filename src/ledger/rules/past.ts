@@ -8,32 +8,32 @@ import type { CommandContext } from './command-context.js'
 
 type Places = { readonly rows: LedgerRows; readonly space: AddressSpace }
 
-/** A claim with more later claims on its addresses is kept without looking at them all. */
+/** An ended claim that overlaps more current claims than this is kept without checking them all. */
 const CLAIMS_LOOKED_AT_MAX = 100
 
-/** Where to go on; `found`: there is something to forget at its beginning, `end`: nothing more is over in the range. */
+/** `range` is where to resume. `found`: it starts with a deletable claim. `end`: the scan is complete. */
 export type PastSearch = {
   readonly range: PastRange
   readonly state: 'found' | 'under-way' | 'end'
 }
 
-/** @param limit rows that are looked at. @returns how many went */
+/** Scans up to `limit` rows and returns how many were deleted. */
 export function forgetPast(
   { rows, space }: CommandContext,
   range: PastRange,
   limit: number,
 ): number {
-  const looked = rows.pastAllocations(range, limit)
-  const forgotten = looked.filter(claim => !isRemembered({ rows, space }, claim))
+  const scanned = rows.pastAllocations(range, limit)
+  const forgotten = scanned.filter(claim => !isRemembered({ rows, space }, claim))
   for (const { id } of forgotten) rows.forgetAllocation(id)
-  return forgotten.length + rows.forgetOthers(range.beforeRevision, limit - looked.length)
+  return forgotten.length + rows.forgetOthers(range.beforeRevision, limit - scanned.length)
 }
 
 export function searchPast({ rows, space }: Places, range: PastRange, limit: number): PastSearch {
-  const looked = rows.pastAllocations(range, limit)
-  const first = looked.find(claim => !isRemembered({ rows, space }, claim))
-  const next = first ?? looked.at(-1)
-  if (next === undefined || (first === undefined && looked.length < limit))
+  const scanned = rows.pastAllocations(range, limit)
+  const first = scanned.find(claim => !isRemembered({ rows, space }, claim))
+  const next = first ?? scanned.at(-1)
+  if (next === undefined || (first === undefined && scanned.length < limit))
     return { range: { ...range, fromRevision: range.beforeRevision, fromId: 0 }, state: 'end' }
   const fromId = first === undefined ? next.id + 1 : next.id
   const state = first === undefined ? 'under-way' : 'found'
@@ -41,8 +41,8 @@ export function searchPast({ rows, space }: Places, range: PastRange, limit: num
 }
 
 /**
- * A pool that goes by age needs the last release of each address. What lies in a live block is released again with it; a block that
- * was restored has lost its last release, so nothing may depend on what is known there.
+ * A `least_recently_released` pool needs each address's last release. Addresses in live blocks are ignored: they will
+ * be released again, and a restored block has lost its last release, so nothing may depend on it.
  */
 function isRemembered({ rows, space }: Places, claim: PastAllocation): boolean {
   const choice = space.node(claim.networkId)?.choice

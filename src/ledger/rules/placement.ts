@@ -27,9 +27,9 @@ import { checkPrefixLength } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'
 
-/** Free addresses of one network: usable ones, or a block of its pool. */
+/** The chosen addresses: usable ones in a network, or a block of its pool. */
 export type Chosen = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
-  /** The address is not free, but the asker's own by this. */
+  /** Set if the caller had reserved the address. */
   readonly reservation?: Reservation
 }
 
@@ -74,7 +74,7 @@ function chooseBlock(node: NetworkNode, prefixLength: number): Chosen | Decision
   return freeBlock(node, prefixLength) ?? noSpace(node, `/${prefixLength}`, node.space.freeCount)
 }
 
-/** By the strategy of its pool; the lowest one where there is none. null when no such block is free. */
+/** Picks by the pool's strategy, or the lowest block if there is no pool. null if none is free. */
 export function freeBlock(node: NetworkNode, prefixLength: number): Chosen | null {
   const { choice, network, space } = node
   const sizeLog2 = hostBits(network.family, prefixLength)
@@ -106,7 +106,7 @@ function chooseNamed(context: CommandContext, node: NetworkNode, text: string): 
   return checkUncovered(context, reservation) ?? { ...chosen, reservation }
 }
 
-/** Whatever lies between its ends must be free, too, so that no child network is in it. */
+/** The whole range must be free, which also rules out child networks inside it. */
 function chooseRange(
   context: CommandContext,
   node: NetworkNode,

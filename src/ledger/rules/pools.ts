@@ -1,4 +1,4 @@
-// Pools of addresses: a facet of a network, added to an existing one or created with it, edited, and deleted with it.
+// Creates, updates and deletes address pools. A pool is a facet of a new or existing network.
 
 import { assert } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
@@ -79,7 +79,10 @@ export function updatePool(context: CommandContext, command: Command<'pool.updat
   return answer({ type: 'pool', network: after, figures: poolFigures(node) })
 }
 
-/** Its blocks are released and its network goes with it, unless that is a subnet or a region too; the blocks' networks stay and move up. */
+/**
+ * Releases the pool's blocks and deletes its network, unless that is also a subnet or region.
+ * Networks inside the blocks remain and move up.
+ */
 export function deletePool(context: CommandContext, command: Command<'pool.delete'>): Decision {
   const { name, ifRevision } = command
   const found = findPool(context, name)
@@ -101,7 +104,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   return done()
 }
 
-/** The network stays. All its blocks end in the command, since none may be left of an existing network. */
+/** Removes the pool but keeps the network. All blocks must end now, as `sweep` only handles deleted networks. */
 function takePool(context: CommandContext, node: NetworkNode): Decision {
   const { rows, space, timeMs, revision } = context
   const { network, range } = node
@@ -140,7 +143,7 @@ export function findPool(context: CommandContext, name: string): PoolNode | Deci
   return { node, pool }
 }
 
-/** The blocks that are there become the pool's, and get ids of its kind. */
+/** Existing blocks join the pool and get block ids. */
 function givePool(
   context: CommandContext,
   network: Network,

@@ -1,4 +1,4 @@
-// Preferences: one JSON object of each user, which he changes by merging another into it.
+// Each user's preferences are one JSON object, updated by merge patch.
 
 import type { Command } from '../commands.js'
 import type { PlainRows } from '../kinds.js'

@@ -7,7 +7,7 @@ import type { IdentityRefusal } from '../identity/outcomes.js'
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
 /**
- * The HTTP surfaces also use this check for reads.
+ * The HTTP APIs also use this check for reads.
  * @param timeMs the time of the log entry or of the read
  * @returns null if allowed
  */

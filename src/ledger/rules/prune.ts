@@ -1,4 +1,4 @@
-// Deletes what is older than its retention or exceeds its limit, a slice at a time: history, then idempotency keys,
+// Deletes what is older than its retention or exceeds its limit, in batches: history, then idempotency keys,
 // then released things that no history mentions.
 import { isoTime } from '../changes/iso-time.js'
 import { COMMAND_ROWS_MAX, type PruneCommand } from '../commands.js'

@@ -1,4 +1,4 @@
-// A step of a transaction with the results of earlier steps put where it refers to them.
+// Resolves a transaction step's references to the results of earlier steps.
 
 import { unreachable } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -28,7 +28,7 @@ export type StepCommand =
   | Command<'number.allocate'>
   | Command<'number.release'>
 
-/** What a field takes from a result; null when the result has no such thing. */
+/** Extracts a referenced value from a result. `read` returns null if the result has none. */
 type Wanted<Value> = { readonly what: string; read(result: Result): Value | null }
 
 const networkId: Wanted<number> = {

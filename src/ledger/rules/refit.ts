@@ -19,7 +19,7 @@ import { recordAllocation } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
 import { reservationsAt } from './reservation-placement.js'
 
-/** Read at once; more would hold up the log. */
+/** The most claims and reservations to read in one command; more would stall the log. */
 const CLAIMS_MAX = 65_536
 
 /** A network's desired state; `id` is 0 for a new one. */
@@ -64,7 +64,7 @@ export function refit(
   return refused ?? write(context, olds, parts)
 }
 
-/** A link-local gateway that came to lie inside its network would take an address that nobody has checked. */
+/** Refuses if a link-local gateway would end up inside its network, where it would take an unchecked address. */
 function checkLinkLocal(olds: readonly NetworkNode[], targets: readonly Target[]): Decision | null {
   const taken = new Set(olds.map(({ network }) => gatewayOf(network)))
   for (const target of targets) {
@@ -105,7 +105,7 @@ function contentOf(context: CommandContext, olds: readonly NetworkNode[]): Conte
   return { claims, reservations }
 }
 
-/** In another VRF the same addresses may be somebody else's. */
+/** Refuses a move if the addresses are already taken in the target VRF. */
 function checkNothingThere(
   target: Target,
   { moved: [claim], reservations: [reservation] }: Adoption,

@@ -1,4 +1,4 @@
-// What rules about regions share: names, who may allocate in one, and how an allocation's Change says where it lies.
+// Shared region helpers: validating names, checking that allocation is allowed, and recording the region in history.
 import type { NetworkNode } from '../address-space/network-node.js'
 import { regionOf } from '../address-space/region-table.js'
 import { allocationImage } from '../changes/images.js'
@@ -12,7 +12,7 @@ import { type Decision, invalid, refuse } from './decision.js'
 const NAME_CHARACTERS_MAX = 100
 const MARKUP = /[<>&"']/
 
-/** The name of a country or region: without characters that HTML would need to escape. @param field name of the refusal */
+/** Country and region names may not contain characters that need HTML escaping. @param field named in the refusal */
 export function checkPlainName(
   field: string,
   name: string,
@@ -33,7 +33,7 @@ export function checkMayAllocate(node: NetworkNode): Decision | null {
   return refuse({ code: 'region-reserved', id: network.id, name: network.region.name })
 }
 
-/** The Change of an address also names its region. */
+/** Records an allocation's Change, including its region unless it is a block. */
 export function recordAllocation(
   context: CommandContext,
   action: ChangeAction,

@@ -1,4 +1,4 @@
-// The end of a region: its network is deleted, with what is in it only if that is asked for.
+// Retires a region by deleting its network. Its contents are released only with `cascade`.
 import type { NetworkNode } from '../address-space/network-node.js'
 import { hostsIn, withNetworksInside } from '../address-space/region-figures.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -13,8 +13,8 @@ import { findRegion } from './regions.js'
 import { endCancelled } from './reservations.js'
 
 /**
- * Networks inside move up, and keep their reservations and blocks. A region has 256 addresses, so that all its hosts and reservations are
- * within what one command may write.
+ * Nested networks move up, keeping their reservations and blocks.
+ * A region has only 256 addresses, so its hosts and reservations fit within a command's row limit.
  */
 export function retireRegion(context: CommandContext, command: Command<'region.retire'>): Decision {
   const { id, reason, cascade } = command
@@ -38,7 +38,7 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
   return answer({ type: 'region-retired', hosts: hosts.length })
 }
 
-/** Blocks always stand in the way: they are not released along with a region. */
+/** Blocks always prevent retirement, since `cascade` does not release them. */
 function checkUnused(node: NetworkNode, cascade: boolean): Decision | null {
   const { id } = node.network
   if (cascade) return node.liveBlocks === 0 ? null : networkInUse(id, node.liveBlocks, 0)

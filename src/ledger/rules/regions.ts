@@ -1,4 +1,4 @@
-// Regions: a facet of a network 10.X.Y.0/24, added to an existing one or created with it, and edited.
+// Creates and updates regions. A region is a facet of a new or existing 10.X.Y.0/24 network.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { Cidr } from '../address/range.js'
@@ -24,11 +24,11 @@ const STATUSES: readonly RegionStatus[] = ['Active', 'Reserved']
 /** In code points. */
 const OWNER_CHARACTERS_MAX = 100
 
-/** A region that may be made: at an existing network, or with a new one. */
+/** A validated region, on an existing or new network. */
 export type RegionPlan = {
   readonly place: { readonly node: NetworkNode } | { readonly network: NetworkPlan }
   readonly region: RegionFacet
-  /** null, and no tags: nothing was said. */
+  /** A null description or empty tags leave the network's current value. */
   readonly description: string | null
   readonly tags: readonly string[]
 }
@@ -42,8 +42,8 @@ export function createRegion(context: CommandContext, command: Command<'region.c
 }
 
 /**
- * Decides whether there may be a region at the CIDR of the default VRF; writes nothing.
- * @param converting a reservation that the region is made of: it is no obstacle, and is to have ended when `makeRegion` is called
+ * Checks that a region can be created at the CIDR in the default VRF. Writes nothing.
+ * @param converting the reservation being converted; ignored here, and must be freed before `makeRegion`
  */
 export function planRegion(
   context: CommandContext,
@@ -67,7 +67,7 @@ export function planRegion(
   return 'ok' in network ? network : { ...plan, place: { network } }
 }
 
-/** Makes what was planned in this command. */
+/** The plan must come from the same command. */
 export function makeRegion(context: CommandContext, plan: RegionPlan): Network {
   const { place, region, description, tags } = plan
   if ('network' in place) {
@@ -136,7 +136,7 @@ function facetOf({ origin, timeMs }: CommandContext, { name, owner }: RegionFact
   }
 }
 
-/** @returns what it is now. */
+/** @returns the updated network */
 function replaceNetwork(context: CommandContext, before: Network, set: Network): Network {
   const after = { ...set, updatedMs: context.timeMs, revision: context.revision }
   context.rows.networks.save(after)
@@ -187,7 +187,10 @@ function checkStatus(status: RegionStatus): Decision | null {
     : invalid('status', status, `must be ${STATUSES.join(' or ')}`)
 }
 
-/** Its country has no other region of that name; regions of no country are together. @param id its own; null: not made yet */
+/**
+ * Names are unique per country; regions without a country share one namespace.
+ * @param id the region's id; null for a new one
+ */
 function checkName(
   context: CommandContext,
   name: string,

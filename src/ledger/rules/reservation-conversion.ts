@@ -1,4 +1,4 @@
-// A reservation becomes what it was made for: a region, or a host of whatever network contains the address.
+// Converts a reservation into a region, or into a host in the network that contains its address.
 
 import { assert } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
@@ -27,7 +27,7 @@ type To = Command<'reservation.convert'>['to']
 type RegionFacts = Extract<To, { readonly region: unknown }>['region']
 type HostFacts = Extract<To, { readonly host: unknown }>['host']
 
-/** Only its holder may; for everybody else, admins too, it does not exist. */
+/** Only the holder may convert it. Everyone else, including admins, gets "not found". */
 export function convertReservation(
   context: CommandContext,
   { id, ifRevision, to }: Command<'reservation.convert'>,
@@ -43,7 +43,7 @@ export function convertReservation(
   return 'region' in to ? toRegion(context, found, to.region) : toHost(context, found, to.host)
 }
 
-/** Names the field that is missing, or the one that nothing can be made of. */
+/** The refusal names the missing field, or the one that does not apply to this reservation. */
 function checkKind(reservation: Reservation, to: To): Decision | null {
   const isRegion = reservation.vrfId === DEFAULT_VRF_ID && isRegionCidr(reservation)
   const isHost = isSingleAddress(reservation)
@@ -55,7 +55,7 @@ function checkKind(reservation: Reservation, to: To): Decision | null {
   return invalid('region_name', to.region.name, `is not for ${what}, which is no 10.X.Y.0/24`)
 }
 
-/** The holder's addresses in it move into the region's network. */
+/** Addresses that the holder reserved inside it move to the region's network. */
 function toRegion(context: CommandContext, found: Reservation, facts: RegionFacts): Decision {
   const description = facts.description ?? convertedFrom(found)
   const plan = planRegion(context, found, { ...facts, description }, found)
@@ -72,8 +72,8 @@ function toHost(context: CommandContext, found: Reservation, facts: HostFacts): 
   if ('ok' in node) return node
   const tagList = readTags(facts.tags)
   if ('refused' in tagList) return tagList.refused
-  const said = readFacts(context, facts.facts)
-  if ('refused' in said) return said.refused
+  const parsed = readFacts(context, facts.facts)
+  if ('refused' in parsed) return parsed.refused
   const hostname = readHostname(facts.hostname)
   if (typeof hostname !== 'string') return hostname
   const region = regionOf(node)
@@ -87,9 +87,9 @@ function toHost(context: CommandContext, found: Reservation, facts: HostFacts): 
   const allocation: Allocation = claimPlace(context, node, chosen, {
     hostname,
     description: facts.description ?? convertedFrom(found),
-    owner: said.facts.owner ?? asker(context),
+    owner: parsed.facts.owner ?? callerName(context),
     tags: tagList.tags,
-    details: newDetails(context, said.facts),
+    details: newDetails(context, parsed.facts),
     ttlMs: null,
   })
   const end = { status: 'converted', allocationId: allocation.id } as const
@@ -97,7 +97,7 @@ function toHost(context: CommandContext, found: Reservation, facts: HostFacts): 
   return answer({ type: 'conversion', reservation, network: null, allocation })
 }
 
-/** The network that is to have the host. A reservation around it comes first: to convert that makes a network. */
+/** Finds the host's network. An enclosing reservation is reported first, since converting it creates a network. */
 function hostPlace(context: CommandContext, found: Reservation): NetworkNode | Decision {
   const { networkId, family, first } = found
   const refused = checkUncovered(context, found)
@@ -110,11 +110,11 @@ function hostPlace(context: CommandContext, found: Reservation): NetworkNode | D
   return node
 }
 
-/** What is said of it where nobody has said anything. */
+/** The default description. */
 function convertedFrom({ reason }: Reservation): string | null {
   return reason === null || reason === '' ? null : `Converted from reservation: ${reason}`
 }
 
-function asker({ origin }: CommandContext): string | null {
+function callerName({ origin }: CommandContext): string | null {
   return origin.userId === undefined ? null : origin.actor
 }

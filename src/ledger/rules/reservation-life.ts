@@ -1,4 +1,4 @@
-// How a reservation begins, moves and ends, in its row, in the address space and in history. Whether it may is decided before.
+// Writes a reservation's creation, move or end to its row, the address space and history. Callers validate first.
 
 import { assert } from '../../lib/index.js'
 import { type Cidr, isSingleAddress, networkRange } from '../address/range.js'
@@ -10,18 +10,18 @@ import { Reservation } from '../reservations/nouns.js'
 import type { CommandContext } from './command-context.js'
 import { noteEnd } from './moving-ends.js'
 
-/** What a client says of it. */
+/** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
 
-/** How a reservation ends, and what is said of it then. */
+/** A reservation's final status and the fields set with it. */
 export type End = Partial<Pick<Reservation, 'allocationId' | 'madeNetworkId' | 'cancelReason'>> & {
   readonly status: Exclude<Reservation['status'], 'active'>
 }
 
-/** Addresses of one CIDR that are read at once. */
+/** Page size for reading the reserved addresses in a CIDR. */
 const ADDRESSES_AT_ONCE = 1000
 
-/** @param place `node`: the most specific network that contains it; null: there is none */
+/** @param place its `node` is the most specific containing network, or null */
 export function reserve(
   context: CommandContext,
   place: { readonly node: NetworkNode | null; readonly vrfId: number; readonly cidr: Cidr },
@@ -60,7 +60,7 @@ export function reserve(
   return reservation
 }
 
-/** What it kept is free from now on, but for addresses in it that are reserved themselves: for everybody, or for what it becomes. */
+/** Frees the addresses for reuse or conversion, except those that have their own reservation. */
 export function freeReserved(context: CommandContext, reservation: Reservation): void {
   const { id, networkId } = reservation
   if (networkId === null) return
@@ -70,7 +70,7 @@ export function freeReserved(context: CommandContext, reservation: Reservation):
   context.space.endReservation(node, networkRange(reservation), within)
 }
 
-/** Of what was freed before. @returns what it is now */
+/** Call `freeReserved` first. @returns the updated reservation */
 export function endReservation(
   context: CommandContext,
   reservation: Reservation,
@@ -81,7 +81,7 @@ export function endReservation(
   return replaceReservation(context, `reservation.${end.status}`, reservation, after)
 }
 
-/** Moves it to a network whose free space counts its addresses as taken already. */
+/** The target network's free space must already have the addresses marked as taken. */
 export function moveReservation(
   context: CommandContext,
   reservation: Reservation,
@@ -92,7 +92,7 @@ export function moveReservation(
   replaceReservation(context, 'reservation.moved', reservation, after)
 }
 
-/** @returns what it is now. */
+/** @returns `after` */
 export function replaceReservation(
   context: CommandContext,
   action: ChangeAction,
@@ -111,7 +111,7 @@ function openEnd({ status, expiresMs }: Reservation): number | null {
   return status === 'active' ? expiresMs : null
 }
 
-/** Those reserved themselves in a reserved CIDR, in order. */
+/** The individually reserved addresses in a reserved CIDR, in order. */
 function addressesIn({ rows }: CommandContext, networkId: number, cidr: Cidr): bigint[] {
   const { first, last } = networkRange(cidr)
   const addresses: bigint[] = []

@@ -1,5 +1,5 @@
-// Where a reservation may lie: over nothing that is somebody's, with the two ways to nest that there are for
-// one holder, an address in a CIDR and a CIDR around addresses.
+// Checks where a reservation may go. It must not overlap anything taken, except that one holder may reserve both a CIDR
+// and addresses inside it, in either order.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { type AddressRange, type Cidr, isSingleAddress, networkRange } from '../address/range.js'
@@ -25,14 +25,14 @@ import { type Decision, refuse } from './decision.js'
 export type ReservationSite = {
   readonly vrfId: number
   readonly cidr: Cidr
-  /** Whether it may lie in no network. */
+  /** Whether it may be outside all networks. */
   readonly mayWait: boolean
 }
 
-/** `node`: the most specific network that contains it; null: there is none. */
+/** `node` is the most specific containing network, or null. */
 type Place = { readonly node: NetworkNode | null }
 
-/** Decides whether the asker may reserve it; writes nothing. An address that is a network of its own lies in that one. */
+/** Checks that the caller may reserve the site; writes nothing. An address with its own /32 or /128 goes in that. */
 export function findPlace(context: CommandContext, site: ReservationSite): Place | Decision {
   const { vrfId, cidr } = site
   if (isSingleAddress(cidr)) return placeOfAddress(context, site)
@@ -45,7 +45,10 @@ export function findPlace(context: CommandContext, site: ReservationSite): Place
   )
 }
 
-/** Active ones directly in the network, or in none, that overlap the range; what covers an address before the address. */
+/**
+ * Active reservations that overlap the CIDR, directly in `node` or, if it is null, outside all networks.
+ * A CIDR comes before the addresses in it.
+ */
 export function reservationsAt(
   { rows }: CommandContext,
   { node, vrfId, cidr }: Place & { readonly vrfId: number; readonly cidr: Cidr },
@@ -70,7 +73,7 @@ function placeOfAddress(
   const unfit = node === null ? null : checkOwnAddress(context, node.network, { family, value })
   if (unfit !== null) return unfit
   if (node?.space.isFree(value, value)) return { node }
-  // The CIDR that covers it, and whoever has it.
+  // At most two can match: an enclosing CIDR, then the address itself.
   const [around, other] = reservationsAt(context, { node, vrfId, cidr }, 2)
   const isMine = around !== undefined && !isSingleAddress(around) && isHeldByAsker(context, around)
   if (isMine && other === undefined) return { node }
@@ -97,7 +100,7 @@ function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): De
   return rangeTaken(cidr, formatAddress(network.family, gateway), gatewayHolder(network))
 }
 
-/** Addresses in it that the asker has reserved stay so; they are bounded, since all of them are looked at. */
+/** The caller's own address reservations may stay inside the CIDR. Their number is limited, as all must be read. */
 function checkReservations(
   context: CommandContext,
   place: Place & { readonly vrfId: number; readonly cidr: Cidr },

@@ -1,4 +1,4 @@
-// Reservations of addresses and CIDRs: kept for their holder until cancelled, converted (reservation-conversion.ts), or over.
+// Reservations of addresses and CIDRs last until cancelled, expired or converted (see reservation-conversion.ts).
 
 import { type Address, parseAddress } from '../address/address-text.js'
 import { explainAddress } from '../address/explain-address.js'
@@ -29,7 +29,7 @@ const REASON_CHARACTERS_MAX = 1000
 const PLACED_REASON_CHARACTERS_MAX = 500
 const UID_CHARACTERS_MAX = 100
 
-/** Only of an address that a network contains. */
+/** The address must be inside a network. */
 export function createReservation(
   context: CommandContext,
   command: Command<'reservation.create'>,
@@ -141,7 +141,7 @@ export function cancelReservation(
   return answer({ type: 'reservation', reservation })
 }
 
-/** Whoever holds it. @returns what it is now */
+/** Cancels without checking the holder. @returns the updated reservation */
 export function endCancelled(
   context: CommandContext,
   reservation: Reservation,
@@ -151,7 +151,7 @@ export function endCancelled(
   return endReservation(context, reservation, { status: 'cancelled', cancelReason })
 }
 
-/** One that was cancelled, or is hidden already, needs nothing. */
+/** Does nothing if the reservation is cancelled or already hidden. */
 export function dismissReservation(
   context: CommandContext,
   { id, ifRevision }: Command<'reservation.dismiss'>,
@@ -178,7 +178,7 @@ export function expireReservation(context: CommandContext, reservation: Reservat
   endReservation(context, reservation, { status: 'expired' })
 }
 
-/** The holder's, or anybody's to who may administer. */
+/** Allowed for the holder and admins. */
 function checkMine(context: CommandContext, reservation: Reservation): Decision | null {
   if (isHeldByAsker(context, reservation) || isAdmin(context)) return null
   const { id, holder } = reservation

@@ -1,5 +1,4 @@
-// Countries, regions and hosts as things that can be shared and watched: whether they are there, what they are called, how full
-// they are.
+// Looks up the existence, name and utilization of countries, regions and hosts, for shares and notification rules.
 import { formatCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { allocatedIn } from '../address-space/region-figures.js'
@@ -35,8 +34,8 @@ export function checkResource(
 }
 
 /**
- * Of a region allocated / 254, of a country the same of all its regions together (0 without any), networks inside them included;
- * in hundredths of a percent, rounded down. null: there is no such thing. A country costs a look at each of its regions.
+ * Allocated addresses out of 254 per region, including nested networks, in hundredths of a percent rounded down.
+ * A country sums its regions in O(regions), giving 0 if it has none. null if the resource does not exist.
  */
 export function utilizationOfResource(
   context: CommandContext,
@@ -51,7 +50,7 @@ export function utilizationOfResource(
   return country === null ? null : utilizationOf(regionsOf(context, country))
 }
 
-/** As messages call it; its kind alone where there is no such thing. */
+/** The name used in messages; just the type if the resource does not exist. */
 export function resourceName(context: CommandContext, type: Watched, id: number): string {
   if (type === 'country') return `Country ${countryOf(context, id)?.name ?? ''}`.trim()
   const node = regionNode(context, id)
@@ -81,7 +80,7 @@ function regionNode({ space }: CommandContext, id: number): NetworkNode | null {
   return node !== null && node.network.region !== null ? node : null
 }
 
-/** A live address or run in a region, in a network inside it too. */
+/** A live address or run in a region or one of its nested networks. */
 function isHost({ rows, space }: CommandContext, id: number): boolean {
   const allocation = rows.allocation(id)
   if (allocation === null || allocation.status !== 'allocated') return false

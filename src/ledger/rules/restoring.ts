@@ -1,4 +1,4 @@
-// Undoes a release, while the addresses are held back or still free.
+// Undoes a release, while the addresses are on hold or still free.
 
 import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
@@ -61,20 +61,20 @@ function endOfRestored(
   return checkTtl(ttlMs, timeMs) ?? { expiresMs: ttlMs === null ? null : timeMs + ttlMs }
 }
 
-/** For one that is not held back: who has its lowest address that is not free. */
+/** For a claim not on hold. The refusal names the holder of its lowest taken address. */
 function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Decision | null {
   const { network, space } = node
   if (!space.isFree(claim.first, claim.last)) {
     const value = lowestTaken(node, claim)
     const address = { family: network.family, value }
     const [holder] = context.rows.claimsIn(network.id, value, value, 1)
-    // Networks made inside a block have its addresses.
+    // Inside a block, the address may belong to a child network.
     const isOwn = nodeAtAddress(context.space, network.vrfId, address) === node
     const unfit = holder === undefined || !isOwn ? checkOwnAddress(context, network, address) : null
     return unfit ?? addressTaken(context, node, value)
   }
-  // A block stays with its network until it ends again. An address may move away, and then what a
-  // `least_recently_released` pool knows of it would depend on when the node was started.
+  // A restored block stays in its network, but an address could move to another.
+  // What a `least_recently_released` pool remembers about it would then depend on when the node started.
   const rests = claim.kind !== 'block' && node.choice?.remembers(claim) === true
   if (!rests) return null
   return refuse({ code: 'allocation-rests', id: claim.id, pool: network.pool?.name ?? '' })
@@ -85,7 +85,7 @@ function lowestTaken({ space }: NetworkNode, claim: Allocation): bigint {
   return lowest?.part.first === claim.first ? lowest.part.last + 1n : claim.first
 }
 
-/** The network may have been given a pool since: its blocks have numbers of their own. */
+/** Assigns a block id if the network has become a pool since the release. */
 function blockIdOf(
   { rows }: CommandContext,
   { network }: NetworkNode,

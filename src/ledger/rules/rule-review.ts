@@ -1,5 +1,5 @@
-// Checks notification rules where the leader says to look: a resource is reported once when it reaches the threshold, and again
-// after it was below.
+// Evaluates notification rules for the resources that the leader names.
+// A resource is reported once on reaching the threshold, and again only after dropping below it.
 import type { Command } from '../commands.js'
 import { CROSSINGS_OF_REVIEW_MAX } from '../personal/commands.js'
 import type { Crossing, NotificationRule } from '../personal/nouns.js'
@@ -13,7 +13,7 @@ import { resourceName, utilizationOfResource } from './resources.js'
 
 type Resource = Pick<Crossing, 'resourceType' | 'resourceId'>
 
-/** `rows` of the answer: how many Changes; the end of a crossing leaves none. */
+/** The result's `rows` counts Changes. Clearing a crossing records none. */
 export function reviewRules(
   context: CommandContext,
   { crossings }: Command<'rules.review'>,
@@ -26,7 +26,7 @@ export function reviewRules(
   return answer({ type: 'slice', rows: context.changesMade, more: false })
 }
 
-/** Remembers utilizations: many rules look at one country, which means all its regions. */
+/** Memoized, since many rules may watch one country and each lookup scans all its regions. */
 function rememberedUtilization(context: CommandContext): (resource: Resource) => number | null {
   const known = new Map<string, number | null>()
   return ({ resourceType, resourceId }) => {
@@ -39,7 +39,7 @@ function rememberedUtilization(context: CommandContext): (resource: Resource) =>
   }
 }
 
-/** A rule that is off keeps its crossings; one whose user is gone is deleted by `personal.tidy`. */
+/** A disabled rule keeps its crossings. A deleted user's rule is left for `personal.tidy`. */
 function review(
   context: CommandContext,
   crossing: Crossing,
@@ -75,7 +75,7 @@ function fire(
   replaceRule(context, rule, { ...rule, lastTriggeredMs: context.timeMs })
 }
 
-/** With one decimal at most, half up. @param utilization hundredths of a percent */
+/** Rounds half up to at most one decimal. @param utilization in hundredths of a percent */
 function percentage(utilization: number): string {
   const tenths = Math.floor((utilization + 5) / 10)
   return tenths % 10 === 0 ? String(tenths / 10) : `${Math.floor(tenths / 10)}.${tenths % 10}`

@@ -1,4 +1,4 @@
-// Replaces a secret that is stored in clear, or sealed by one node alone, by the same one sealed for the cluster.
+// Replaces a secret stored as plaintext, or under one node's key, with a copy encrypted for the cluster.
 import type { Command } from '../commands.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done } from './decision.js'

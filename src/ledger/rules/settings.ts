@@ -1,4 +1,4 @@
-// The one document of settings: partly changed, and set back by null.
+// Partial updates to the cluster's settings. null restores a default.
 
 import { parseAddress } from '../address/address-text.js'
 import { defaultSettings, SETTINGS_ID, Settings } from '../catalogue/nouns.js'
@@ -13,7 +13,7 @@ import { changesNothing } from './no-change.js'
 const PORT_MAX = 65_535
 const USER_CHARACTERS_MAX = 255
 const PASSWORD_CHARACTERS_MAX = 512
-/** Of as many characters of four bytes each (UTF-8). */
+/** Allows for four UTF-8 bytes per character. */
 const SEALED_PASSWORD_CHARACTERS_MAX = sealedLength(4 * PASSWORD_CHARACTERS_MAX)
 /** Ten years. */
 const RETENTION_DAYS_MAX = 3650
@@ -66,7 +66,7 @@ function checkSettings(settings: Settings): Decision | null {
   )
 }
 
-/** What ends with a number is an address, and never a name. */
+/** If the last label is numeric, the host must be an IP address. */
 function checkHost(host: string): Decision | null {
   const isName =
     HOST_NAME.test(host) && host.length <= HOST_LENGTH_MAX && !/(?:^|\.)[0-9]+$/.test(host)
@@ -80,7 +80,7 @@ function checkWhole(field: string, value: number, max: number): Decision | null 
   return ok ? null : invalid(field, value, `must be a whole number from 1 to ${max}`)
 }
 
-/** A secret is not shown back. What is sealed was checked in clear by whoever sealed it. */
+/** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */
 function checkPassword({ smtpPassword }: Settings): Decision | null {
   if (smtpPassword === null) return null
   const max = isSealed(smtpPassword) ? SEALED_PASSWORD_CHARACTERS_MAX : PASSWORD_CHARACTERS_MAX

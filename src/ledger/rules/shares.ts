@@ -1,4 +1,4 @@
-// Shares: public links to one resource, made, revoked, and counted when somebody looks.
+// Creates and revokes shares (public links to one resource) and counts their views.
 
 import type { Command } from '../commands.js'
 import { SHARE_TTL_MS_MAX, SHARES_MAX, VIEWS_OF_COMMAND_MAX } from '../personal/commands.js'
@@ -10,7 +10,7 @@ import { answer, type Decision, done, invalid, refuse } from './decision.js'
 import { findToDelete, notSignedIn } from './ownership.js'
 import { checkResource } from './resources.js'
 
-/** Long enough for 128 random bits, in characters that a URL needs not escape. */
+/** URL-safe characters, with room for 128 random bits. */
 const TOKEN = /^[A-Za-z0-9_-]{16,100}$/
 /** In code points. */
 const DESCRIPTION_CHARACTERS_MAX = 500
@@ -39,14 +39,14 @@ export function createShare(context: CommandContext, command: Command<'share.cre
 
 export function revokeShare(context: CommandContext, { id }: Command<'share.revoke'>): Decision {
   const { personal } = context.rows
-  const sought = findToDelete(context, { noun: 'share', id, thing: personal.shares.byKey(id) })
-  if ('refused' in sought) return sought.refused
+  const lookup = findToDelete(context, { noun: 'share', id, thing: personal.shares.byKey(id) })
+  if ('refused' in lookup) return lookup.refused
   personal.shares.delete(id)
-  context.record('share.revoked', 'share', id, imageOf(Share, sought.found), null)
+  context.record('share.revoked', 'share', id, imageOf(Share, lookup.found), null)
   return done()
 }
 
-/** The revision stays: what a share is has not changed, and history says nothing of it. */
+/** Views do not change a share's revision and are not recorded in history. */
 export function countViews(context: CommandContext, { views }: Command<'shares.viewed'>): Decision {
   const { rows, timeMs: lastViewedMs } = context
   if (views.length > VIEWS_OF_COMMAND_MAX)
@@ -64,7 +64,7 @@ export function countViews(context: CommandContext, { views }: Command<'shares.v
 
 function checkShare(context: CommandContext, command: Command<'share.create'>): Decision | null {
   const { token, resourceType, resourceId, description, ttlMs } = command
-  // Without the token, as refusals are stored for retries, too.
+  // Refusals omit the token, because they are stored for retries.
   if (!TOKEN.test(token))
     return invalid('token', '', 'must be 16 to 100 letters, digits, hyphens and underscores')
   if (context.rows.personal.shares.byToken(token) !== null)

@@ -1,4 +1,4 @@
-// Several commands in one entry: all of them or none.
+// Applies several commands atomically in one log entry.
 import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../commands.js'
 import type { Result } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'

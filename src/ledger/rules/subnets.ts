@@ -1,4 +1,4 @@
-// What an office network team keeps of a network: a facet, added to an existing one or created with it, and edited.
+// Creates and updates subnets. A subnet is a facet with LAN attributes on a new or existing network.
 
 import { type Address, parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -27,12 +27,11 @@ const LOCATION_CHARACTERS_MAX = 200
 
 const NO_FACTS: PlainFacts = { vlanId: null, location: null, customFields: {} }
 
-/** All but the gateway. */
 type PlainFacts = Omit<SubnetFacts, 'gateway'>
 type Gateway = Address | null
 type Described = Pick<Network, 'description' | 'tags'>
 
-/** @param holdHours of a new network */
+/** @param holdHours used only if the network is new */
 export function createSubnet(
   context: CommandContext,
   command: Command<'subnet.create'>,
@@ -51,7 +50,7 @@ export function createSubnet(
   const subnet = facetOf(context, facts, gateway.address)
   const { exact } = context.space.locate(site.vrfId, site.cidr)
   if (exact !== null) {
-    return giveSubnet(context, exact, { ...described, subnet }, gateway.address)
+    return addFacet(context, exact, { ...described, subnet }, gateway.address)
   }
   const plan = planSubnet(context, site, gateway.address)
   if ('ok' in plan) return plan
@@ -59,7 +58,7 @@ export function createSubnet(
   return answer({ type: 'network', network })
 }
 
-/** Adds the facet if there is none; what was not given is empty. */
+/** Adds the facet if it is missing, with omitted fields empty. */
 export function updateSubnet(context: CommandContext, command: Command<'subnet.update'>): Decision {
   const { id, set } = command
   const node = context.space.node(id)
@@ -92,12 +91,12 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
     customFields: custom.fields,
   }
   const description = set.description === undefined ? network.description : set.description
-  const isPlain = context.version >= 7 && network.subnet === null && saysNothing(subnet)
+  const isPlain = context.version >= 7 && network.subnet === null && isEmpty(subnet)
   const facet = isPlain ? null : subnet
   return replace(context, network, { description, tags: tagList.tags, holdHours, subnet: facet })
 }
 
-function saysNothing({ gateway, vlanId, location, customFields }: SubnetFacet): boolean {
+function isEmpty({ gateway, vlanId, location, customFields }: SubnetFacet): boolean {
   return (
     [gateway, vlanId, location].every(fact => fact === null) &&
     Object.keys(customFields).length === 0
@@ -114,7 +113,7 @@ function facetOf(
 }
 
 /** Adds the subnet facet to an existing network. */
-function giveSubnet(
+function addFacet(
   context: CommandContext,
   node: NetworkNode,
   facts: Described & { readonly subnet: SubnetFacet },
@@ -142,7 +141,7 @@ function replace(
   return answer({ type: 'network', network })
 }
 
-/** Whether there may be such a network with that gateway; writes nothing. */
+/** Checks that the network can be created with this gateway. Writes nothing. */
 function planSubnet(context: CommandContext, site: Site, gateway: Gateway): NetworkPlan | Decision {
   const { vrfId, cidr } = site
   if (gateway === null || takesNoAddress(context, cidr, gateway))
@@ -158,7 +157,7 @@ function planSubnet(context: CommandContext, site: Site, gateway: Gateway): Netw
   return reservation === undefined ? plan : reservationTaken(reservation, value)
 }
 
-/** An allocation or hold of the address is no obstacle: the gateway takes it when that ends. */
+/** The address may be allocated or on hold; the gateway takes it over when that ends. */
 function checkGateway(
   context: CommandContext,
   node: NetworkNode,

@@ -1,4 +1,4 @@
-// What is left of deleted pools is ended a slice at a time.
+// Ends the remaining claims of deleted pools in batches.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { Deletion } from '../entities.js'
 import { checkRowsMax } from './checks.js'
@@ -7,7 +7,7 @@ import { answer, type Decision } from './decision.js'
 import { endDeletedBlock } from './deletions.js'
 import { endNumber } from './number-claims.js'
 
-/** The oldest deletions first. A deletion that has come to its end is a row too. */
+/** Handles the oldest deletions first. Removing a finished deletion also counts as a row. */
 export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep'>): Decision {
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused

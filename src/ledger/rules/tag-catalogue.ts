@@ -1,4 +1,4 @@
-// Tags of the catalogue: made, changed, deleted. What has a tag counts only where that has a title.
+// Creates, updates and deletes tag definitions. Being in use restricts a tag only if it has a title.
 
 import { TAGS_MAX } from '../catalogue/commands.js'
 import { Tag } from '../catalogue/nouns.js'
@@ -11,16 +11,16 @@ import { changeDetails, withoutDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
-/** Code points. */
+/** In code points. */
 const NAME_CHARACTERS_MAX = 100
 const DESCRIPTION_CHARACTERS_MAX = 4096
 const COLOR = /^#[0-9a-f]{6}$/
 
 export function createTag(context: CommandContext, command: Command<'tag.create'>): Decision {
   const { catalogue, timeMs, revision } = context
-  const said = changeDetails(context, null, command.details)
-  if ('refused' in said) return said.refused
-  const tag = inOneSpelling({
+  const merged = changeDetails(context, null, command.details)
+  if ('refused' in merged) return merged.refused
+  const tag = normalized({
     id: 0,
     name: command.name,
     color: command.color,
@@ -28,7 +28,7 @@ export function createTag(context: CommandContext, command: Command<'tag.create'
     createdMs: timeMs,
     updatedMs: timeMs,
     revision,
-    details: said.details,
+    details: merged.details,
   })
   const refused = checkTag(context, tag)
   if (refused !== null) return refused
@@ -44,10 +44,10 @@ export function updateTag(context: CommandContext, command: Command<'tag.update'
   const { id } = command
   const old = catalogue.tag(id)
   if (old === null) return refuse({ code: 'tag-not-found', id })
-  const said = changeDetails(context, old.details, command.set)
-  if ('refused' in said) return said.refused
-  const { details } = said
-  const tag = inOneSpelling({
+  const merged = changeDetails(context, old.details, command.set)
+  if ('refused' in merged) return merged.refused
+  const { details } = merged
+  const tag = normalized({
     ...old,
     ...withoutDetails(command.set),
     updatedMs: timeMs,
@@ -76,14 +76,14 @@ export function deleteTag(context: CommandContext, command: Command<'tag.delete'
   return done()
 }
 
-/** What has a title stands for something: what bears its tag must go on saying what that is. */
+/** A titled tag represents something such as a tenant, so it cannot be renamed or deleted while in use. */
 function checkUnused({ tagUses }: CommandContext, { id, name, details }: Tag): Decision | null {
   const uses = (details?.title ?? null) === null ? 0 : tagUses.count(name)
   return uses === 0 ? null : refuse({ code: 'tag-in-use', name, id, uses })
 }
 
-/** The name as lists of tags have it (`env=` is `env`), the colour in lower case. */
-function inOneSpelling(tag: Tag): Tag {
+/** Normalizes the name as in tag lists (`env=` becomes `env`) and lowercases the colour. */
+function normalized(tag: Tag): Tag {
   const read = readTags([tag.name])
   const name = ('tags' in read ? read.tags[0] : undefined) ?? tag.name
   return { ...tag, name, color: tag.color?.toLowerCase() ?? null }

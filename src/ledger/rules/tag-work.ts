@@ -9,13 +9,13 @@ import { updateNetwork } from './networks.js'
 import { findRegion } from './regions.js'
 import { readTags } from './tags.js'
 
-/** The tags of one resource afterwards. */
+/** The most tags that a resource may end up with. */
 const TAGS_MAX = 50
 
 const NOT_FOUND = 'Resource not found'
 const TOO_MANY_TAGS = `more than ${TAGS_MAX} tags`
 
-/** The work with its tags normalized; refused if no resource could have them. */
+/** Validates the request and normalizes its tags. Refuses tags that no resource could have. */
 export function readTagWork(
   command: TagWork & { readonly items: readonly TagItem[] },
   itemsMax: number,
@@ -70,7 +70,7 @@ function retag(
   return null
 }
 
-/** A tag whose key is there takes its place, others go to the end. */
+/** An added tag replaces the one with the same key in place, or is appended. */
 function tagsAfter(before: readonly string[], { operation, tags }: TagWork): readonly string[] {
   if (operation === 'replace') return tags
   const byKey = new Map(before.map(tag => [keyOf(tag), tag]))

@@ -1,12 +1,12 @@
-// Tags in their one spelling: `key` or `key=value`, a key at most once.
+// Normalizes tags to `key` or `key=value`, with each key at most once.
 import { type Decision, invalid } from './decision.js'
 
-/** Clients may write both forms; this one is kept. */
+/** The tags in their stored form, whichever form the client used, or a refusal. */
 export type TagList = { readonly tags: readonly string[] } | { readonly refused: Decision }
 
 const NO_TAGS: TagList = { tags: [] }
 
-/** In the order given, repetitions left out; an empty value is a bare key (`a=` is `a`). */
+/** Keeps the order and drops duplicates. An empty value becomes a bare key (`a=` is `a`). */
 export function readTags(given: readonly string[]): TagList {
   if (given.length === 0) return NO_TAGS
   const values = new Map<string, string>()

@@ -1,4 +1,4 @@
-// Tokens and the keys that sign them: made, revoked, rotated, and deleted when they are over.
+// Creates and revokes tokens, rotates signing keys, and deletes both once expired.
 
 import { parseCidr } from '../address/cidr-text.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -11,7 +11,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 
 const ADDRESSES_MAX = 32
-/** A tidy slice deletes so many kinds of rows. */
+/** The number of row kinds that `identity.tidy` deletes. */
 const TIDIED_KINDS = 4
 
 export function createApiToken(

@@ -1,4 +1,4 @@
-// Steps of many kinds in one entry, each of which may refer to what an earlier one made.
+// Transactions run mixed steps in one log entry. Each step may refer to an earlier step's result.
 import { unreachable } from '../../lib/index.js'
 import type { TransactionCommand } from '../commands.js'
 import {

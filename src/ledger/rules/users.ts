@@ -1,4 +1,4 @@
-// Users: made, changed, deleted. Once there was an active admin, there always is one.
+// Creates, updates and deletes users. The last active admin can never be removed.
 
 import type { Command } from '../commands.js'
 import { USERS_MAX } from '../identity/commands.js'
@@ -10,10 +10,13 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 
-/** ASCII letters, digits and `._@+-`, and any other script, but no half of a surrogate pair; the first one no sign. Names stand in paths and logs. */
+/**
+ * Usernames appear in paths and logs.
+ * Allows ASCII letters and digits, other scripts (but no lone surrogates), and `._@+-` after the first character.
+ */
 const USERNAME =
   /^[A-Za-z0-9\u{a1}-\u{d7ff}\u{e000}-\u{10ffff}][A-Za-z0-9._@+\-\u{a1}-\u{d7ff}\u{e000}-\u{10ffff}]{0,63}$/u
-/** The name in Changes of whoever has not signed in. */
+/** The actor that history records for anonymous callers. */
 const ANONYMOUS = 'system'
 
 /** The last admin cannot be deleted: if there are no users now, there never were any. */
@@ -54,7 +57,7 @@ export function updateUser(context: CommandContext, command: Command<'user.updat
   const user: User = {
     ...old,
     ...set,
-    epoch: old.epoch + (endsWhatIsSignedIn(context, old, set) ? 1 : 0),
+    epoch: old.epoch + (endsSessions(context, old, set) ? 1 : 0),
     ...(unlocks(set) ? { failedLogins: 0, lockedUntilMs: null } : {}),
     updatedMs: context.timeMs,
     revision: context.revision,
@@ -80,7 +83,7 @@ export function deleteUser(context: CommandContext, command: Command<'user.delet
   return done()
 }
 
-/** Also for what logins change of a user. */
+/** Also used for the changes that logins make. */
 export function replaceUser(
   context: CommandContext,
   action: ChangeAction,
@@ -94,8 +97,8 @@ export function replaceUser(
 
 type UserSet = Command<'user.update'>['set']
 
-/** An inactive user has no sign-ins to end; before version 7 this was not checked. */
-function endsWhatIsSignedIn(
+/** An inactive user has no sessions to end; before version 7 this was not checked. */
+function endsSessions(
   { version }: CommandContext,
   old: User,
   { passwordHash, isActive }: UserSet,
@@ -112,7 +115,7 @@ function isAdmin(user: User): boolean {
   return user.isActive && user.role === 'admin'
 }
 
-/** @param user who stops being an active admin */
+/** @param user the user who would stop being an active admin */
 function refuseLastAdmin({ identities }: CommandContext, user: User): Decision | null {
   if (!isAdmin(user)) return null
   const others = identities.users().some(other => other.id !== user.id && isAdmin(other))

@@ -1,4 +1,4 @@
-// VRFs, separate address spaces: made, renamed, and deleted when empty.
+// Creates, renames and deletes VRFs (separate address spaces). Only empty ones can be deleted.
 
 import { familyLast } from '../address/family.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -11,21 +11,21 @@ import { answer, type Decision, done, invalid, refuse } from './decision.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 
-/** All are kept in memory. */
+/** Limited because all VRFs are kept in memory. */
 export const VRFS_MAX = 10_000
 
 export function createVrf(context: CommandContext, command: Command<'vrf.create'>): Decision {
   const { name, description } = command
   const refused = checkName(context, name, null)
   if (refused !== null) return refused
-  // Before version 7 there was no limit; what was made then stays.
+  // There was no limit before version 7, and VRFs created then are kept.
   if (context.version >= 7 && context.vrfs.size >= VRFS_MAX)
     return refuse({ code: 'too-many-vrfs', max: VRFS_MAX })
-  const said = changeDetails(context, null, command.details)
-  if ('refused' in said) return said.refused
+  const merged = changeDetails(context, null, command.details)
+  if ('refused' in merged) return merged.refused
   const { timeMs: createdMs, revision } = context
   const id = context.rows.nextId('vrf')
-  const vrf = { id, name, description, createdMs, revision, details: said.details }
+  const vrf = { id, name, description, createdMs, revision, details: merged.details }
   save(context, vrf)
   context.record('vrf.created', 'vrf', id, null, imageOf(Vrf, vrf))
   return answer({ type: 'vrf', vrf })
@@ -40,9 +40,9 @@ export function updateVrf(context: CommandContext, command: Command<'vrf.update'
   if (id === DEFAULT_VRF_ID && name !== old.name) return refuse({ code: 'vrf-fixed', id })
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkName(context, name, id)
   if (refused !== null) return refused
-  const said = changeDetails(context, old.details, set)
-  if ('refused' in said) return said.refused
-  const { details } = said
+  const merged = changeDetails(context, old.details, set)
+  if ('refused' in merged) return merged.refused
+  const { details } = merged
   const description = set.description === undefined ? old.description : set.description
   const vrf = { ...old, name, description, revision: context.revision, details }
   if (changesNothing(context, old, vrf)) return answer({ type: 'vrf', vrf: old })
@@ -76,7 +76,7 @@ function checkName(context: CommandContext, name: string, ownId: number | null):
   return refuse({ code: 'vrf-exists', name, id: holder.id })
 }
 
-/** Active reservations in no network, up to a limit. */
+/** Counts active reservations outside all networks, up to a limit. */
 function countWaiting({ rows }: CommandContext, vrfId: number): number {
   const found = ([4, 6] as const).flatMap(family => {
     const all = { vrfId, family, first: 0n, last: familyLast(family) }

@@ -1,15 +1,15 @@
-// Checks what is said of a webhook. Where its URL leads is checked at each delivery.
+// Validates a webhook's fields. The URL's destination is checked on each delivery instead.
 import { isSealed, sealedLength } from '../sealed.js'
 import { EVENTS_OF_WEBHOOK_MAX } from '../webhooks/commands.js'
 import { type Webhook, webhookEvents } from '../webhooks/nouns.js'
 import { checkLine, checkText } from './checks.js'
 import { type Decision, invalid } from './decision.js'
 
-/** Code points. */
+/** In code points. */
 const URL_CHARACTERS_MAX = 500
 const DESCRIPTION_CHARACTERS_MAX = 500
 const SECRET_CHARACTERS_MAX = 200
-/** Of as many characters of four bytes each (UTF-8). */
+/** Allows for four UTF-8 bytes per character. */
 const SEALED_SECRET_CHARACTERS_MAX = sealedLength(4 * SECRET_CHARACTERS_MAX)
 
 /** Scheme and authority, and what follows them (RFC 3986, 3). */
@@ -28,7 +28,7 @@ export function checkWebhook(
   )
 }
 
-/** A backslash is refused since programs take it for a slash, and so for the end of the host. */
+/** Backslashes are refused because URL parsers treat them as slashes, which end the host. */
 function checkUrl(url: string): Decision | null {
   const refused = checkLine('webhook_url', url, URL_CHARACTERS_MAX)
   if (refused !== null) return refused
@@ -53,7 +53,7 @@ function checkEvents(events: readonly string[]): Decision | null {
   return new Set(events).size < events.length ? refuse('must name each event once') : null
 }
 
-/** The refusal does not repeat it. A sealed one was checked before it was sealed. */
+/** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */
 export function checkSecret(secret: string): Decision | null {
   const max = isSealed(secret) ? SEALED_SECRET_CHARACTERS_MAX : SECRET_CHARACTERS_MAX
   const refused = checkLine('secret_key', secret, max)

@@ -1,4 +1,4 @@
-// Webhooks: made, changed and deleted by whoever they are for, or by an admin.
+// Creates webhooks, and lets their owner or an admin update and delete them.
 
 import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
@@ -29,7 +29,7 @@ export function createWebhook(
     isActive: true,
     failures: 0,
     lastDeliveryMs: null,
-    // Only what happens from now on is told of.
+    // Only future events are delivered.
     seen: endOfEntry(revision),
     createdMs: timeMs,
     updatedMs: timeMs,
@@ -40,7 +40,7 @@ export function createWebhook(
   return shown(webhook)
 }
 
-/** Switched off, its waiting events are dropped; switched on, it starts with new events. */
+/** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
 export function updateWebhook(
   context: CommandContext,
   command: Command<'webhook.update'>,
@@ -58,7 +58,7 @@ export function updateWebhook(
   return shown(webhook)
 }
 
-/** @returns what it is now. */
+/** @returns the updated webhook */
 export function changeWebhook(
   context: CommandContext,
   action: ChangeAction,
