@@ -1,21 +1,21 @@
-// What a client may say of an allocation besides its name, description and tags, in every command that makes or changes one.
+// An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
 import { customFieldChanges, maybe, text } from './records/field.js'
 import { changes, type ValueOf } from './records/record.js'
 import { hostFacts } from './regions/nouns.js'
 
-/** Of a new allocation, what is left out is null, and there are no fields. */
+/** For a new allocation, omitted values default to null and custom fields to empty. */
 export const allocationFacts = changes({
   mac: maybe(text),
   deviceType: maybe(text),
   location: maybe(text),
   customFields: customFieldChanges,
   owner: maybe(text),
-  /** What is left out stays. */
+  /** Omitted fields are unchanged. */
   host: changes(hostFacts),
 })
 export type AllocationFacts = ValueOf<typeof allocationFacts>
 
-/** The first command version that knows each. */
+/** The command version that introduced each attribute. */
 export const factsSince: { readonly [Fact in keyof Required<AllocationFacts>]: number } = {
   mac: 5,
   deviceType: 5,
@@ -25,7 +25,7 @@ export const factsSince: { readonly [Fact in keyof Required<AllocationFacts>]: n
   host: 6,
 }
 
-/** Facts in one line of text: their names in the API, and their length in code points. */
+/** Single-line text attributes, with their API names and maximum lengths in code points. */
 export const factLines: {
   readonly [Fact in Exclude<keyof AllocationFacts, 'mac' | 'customFields' | 'host'>]: {
     readonly name: string

@@ -1,4 +1,4 @@
-// Which version of the log's language a command belongs to: no older program can apply it, and every newer one does.
+// The command version that each command needs. Older releases cannot apply it, and all newer ones can.
 import { parseAddress } from './address/address-text.js'
 import { isLinkLocal } from './address/link-local.js'
 import { type AllocationFacts, factsSince } from './allocation-facts.js'
@@ -17,7 +17,7 @@ import { carriesSealed } from './sealed.js'
 /** Raised whenever an older node could not apply a command as a newer one does. */
 export const COMMAND_VERSION = 8
 
-/** Of commands without a description. */
+/** The version that introduced each command outside `describedCommands`. */
 const since: { readonly [Type in Exclude<Command['type'], DescribedCommand['type']>]: number } = {
   genesis: 1,
   'effects.switch': 2,
@@ -31,9 +31,9 @@ const since: { readonly [Type in Exclude<Command['type'], DescribedCommand['type
   prune: 1,
 }
 
-/** A request that says whose it is. */
+/** Introduced requests with a principal. */
 const PRINCIPAL_VERSION = 4
-/** A transaction that edits what is there. */
+/** Introduced edit steps in transactions. */
 const EDITS_VERSION = 7
 const edits: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
   'allocation.update',
@@ -42,14 +42,14 @@ const edits: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
   'subnet.update',
 ])
 
-/** VRFs, tags, numbers and their pools have details. */
+/** Introduced details on VRFs, tags, numbers and number pools. */
 const DETAILS_VERSION = 8
 const detailNames = Object.keys(detailChanges)
 
-/** A gateway may be a link-local address outside its network. */
+/** Introduced link-local gateways outside their network. */
 export const LINK_LOCAL_VERSION = 8
 
-/** The first version that knows this command: no older program can apply it, and every newer one does. */
+/** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(sinceOf(command.type), contentVersionOf(command))
   return principal === null ? version : Math.max(PRINCIPAL_VERSION, version)
@@ -79,7 +79,7 @@ function contentVersionOf(command: Command | TransactionStep): number {
       return namesLinkLocal(command.subnet) ? LINK_LOCAL_VERSION : 1
     case 'subnet.update':
       if (namesLinkLocal(command.set)) return LINK_LOCAL_VERSION
-      return command.set.holdHours !== undefined || takesFieldAway(command.set) ? 7 : 1
+      return command.set.holdHours !== undefined || removesField(command.set) ? 7 : 1
     case 'bulk':
     case 'transaction':
       return Math.max(1, ...command.steps.map(stepVersionOf))
@@ -127,11 +127,11 @@ function namesLinkLocal({ gateway }: { readonly gateway?: string | null }): bool
 const factNames = Object.keys(factsSince) as (keyof AllocationFacts)[]
 
 function factsVersionOf(facts: AllocationFacts): number {
-  if (takesFieldAway(facts)) return 7
+  if (removesField(facts)) return 7
   return Math.max(1, ...factNames.map(fact => (facts[fact] === undefined ? 1 : factsSince[fact])))
 }
 
-function takesFieldAway({
+function removesField({
   customFields = {},
 }: {
   readonly customFields?: CustomFieldChanges

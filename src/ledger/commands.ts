@@ -1,6 +1,6 @@
-// What can be asked of the ledger, as it stands in the log. What a (type, version) does never changes: a new
-// meaning is a new version. Values are JSON-like (numbers, strings, arrays, null); addresses and CIDRs are
-// canonical text, already checked by the surface and parsed again by the rule.
+// The ledger's commands, as stored in the log. What a (type, version) does never changes: new behaviour needs a new
+// version. Values are JSON-like (numbers, strings, arrays, null). Addresses and CIDRs are canonical text, validated by
+// the API layer and parsed again by the rule.
 
 import { alertCommands } from './alerts/commands.js'
 import type { AllocationFacts } from './allocation-facts.js'
@@ -35,7 +35,7 @@ export type ClusterMember = {
   readonly nodeId: number
   readonly raftAddress: string
   readonly apiAddress: string
-  /** Made once for each data directory. */
+  /** Generated once per data directory. */
   readonly dataUuid: string
 }
 
@@ -55,7 +55,7 @@ export type CreateAllocationCommand = {
   readonly networkId: number
   readonly place: /** The lowest free address, or run of that many. */
     | { readonly count: number }
-    /** That address. */
+    /** A specific address. */
     | { readonly ip: string }
     /** The lowest free aligned block. */
     | { readonly prefixLength: number }
@@ -66,10 +66,9 @@ export type CreateAllocationCommand = {
   readonly tags: readonly string[]
   /** Expiry counts from the entry's time; null = never. */
   readonly ttlMs: number | null
-  /** Absent: nothing is said. */
   readonly facts?: AllocationFacts
 }
-/** A new `mac` keeps the old one as a former one, until the present one is set once more. */
+/** Changing `mac` records the old one in `formerMacs`; setting the current MAC again clears that list. */
 export type UpdateAllocationCommand = {
   readonly type: 'allocation.update'
   readonly id: number
@@ -86,30 +85,30 @@ export type ReleaseAllocationCommand = {
   readonly ifRevision: number | null
   /** The client's reason, kept with the allocation. */
   readonly reason?: string
-  /** Skips the network's hold: for whoever made the allocation a moment ago. */
+  /** Skips the network's hold period. Only allowed for the caller who just created the allocation. */
   readonly hold?: false
 }
 
-/** All or none, in order, in one entry. */
+/** Applies the steps in order and atomically, in one log entry. */
 export type BulkCommand = {
   readonly type: 'bulk'
   readonly steps: readonly (CreateAllocationCommand | ReleaseAllocationCommand)[]
 }
 
-/** What an earlier step of the same transaction made, counted from 0. */
+/** Refers to the result of an earlier step in the same transaction, by zero-based index. */
 export type StepReference = { readonly step: number }
 type Referring<C, Field extends keyof C> = Omit<C, Field> & {
   readonly [F in Field]: C[F] | StepReference
 }
 
-/** Edits of what is there, which a transaction takes since version 7. */
+/** Edits to existing entities, allowed in transactions since version 7. */
 export type EditCommand =
   | UpdateAllocationCommand
   | Described<'allocation.renew'>
   | Described<'network.update'>
   | Described<'subnet.update'>
 
-/** Where a step wants a network, pool or allocation, or the CIDR of a block, an earlier step may be named instead. */
+/** A step may refer to an earlier step in place of a network, pool, allocation or block CIDR. */
 export type TransactionStep =
   | (Omit<Described<'network.create'>, 'place'> & {
       readonly place:
@@ -131,16 +130,16 @@ export type TransactionStep =
   | Referring<Described<'number.allocate'>, 'pool'>
   | Described<'number.release'>
 
-/** All or none, in order, in one entry; each step sees the steps before it. */
+/** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */
 export type TransactionCommand = {
   readonly type: 'transaction'
   readonly steps: readonly TransactionStep[]
 }
 
 /**
- * Proposed by the leader: a slice of the oldest history and the oldest idempotency records, those older than a time and
- * those in excess of a number (null = any number may stay). Times and numbers are the command's, never a node's own:
- * what goes is the same everywhere, however the nodes are configured.
+ * Proposed by the leader. Deletes a batch of the oldest history and idempotency records that exceed an age or count
+ * limit (null = no count limit). The command carries the limits, so all nodes delete the same rows whatever their
+ * configuration.
  */
 export type PruneCommand = {
   readonly type: 'prune'
@@ -149,13 +148,13 @@ export type PruneCommand = {
   readonly idempotencyBeforeMs: number
   readonly idempotencyMax: number | null
   readonly rowsMax: number
-  /** Absent: what is over stays, as before version 7. */
+  /** If absent, ended claims are kept, as before version 7. */
   readonly past?: PastRange
 }
 
 /**
- * What is over (released, expired, cancelled) with a last revision below `beforeRevision`, from which on history is kept.
- * Allocations are looked at from (`fromRevision`, `fromId`) on.
+ * Selects released, expired and cancelled items last changed before `beforeRevision`, where retained history starts.
+ * The scan of allocations starts at (`fromRevision`, `fromId`).
  */
 export type PastRange = {
   readonly fromRevision: number
@@ -164,26 +163,26 @@ export type PastRange = {
 }
 
 const describedHere = {
-  /** New expiry from the entry's time; null = never again. */
+  /** The new TTL counts from the entry's time; null = never expires. */
   'allocation.renew': command(9, 1, {
     id: number,
     ifRevision: maybe(number),
     ttlMs: maybe(number),
   }),
-  /** Undo of a release or an expiry: the allocation goes on under its id, with all that was said of it. */
+  /** Undoes a release or expiry. The allocation keeps its id and attributes. */
   'allocation.restore': command(172, 7, {
     id: number,
     ifRevision: maybe(number),
-    /** A new end, counted from the entry's time; null = never; absent: the end that it had. */
+    /** Counts from the entry's time; null = never expires; absent = keep the previous expiry. */
     ttlMs: optional(maybe(number)),
   }),
-  /** Proposed by the leader: ends claims with expiresMs <= entry time, and holds that are over, at most `rowsMax` rows. */
+  /** Proposed by the leader. Ends up to `rowsMax` leases and holds that are due at the entry's time. */
   expire: command(12, 1, { rowsMax: number }),
   /** Proposed by the leader: ends claims of pools that were deleted, at most `rowsMax`. */
   sweep: command(33, 3, { rowsMax: number }),
 }
 
-/** Commands with a description: their fields, code and first version. */
+/** Commands defined with `command()`, which gives their fields, code and first version. */
 export const describedCommands = {
   ...describedHere,
   ...memberCommands,
@@ -221,7 +220,7 @@ type AnyCommand =
   | TransactionCommand
   | PruneCommand
 
-/** Any command, or that of a type: `Command<'vrf.create'>`. */
+/** Any command, or one type of command: `Command<'vrf.create'>`. */
 export type Command<Type extends AnyCommand['type'] = AnyCommand['type']> = Extract<
   AnyCommand,
   { readonly type: Type }
@@ -231,18 +230,18 @@ export type Command<Type extends AnyCommand['type'] = AnyCommand['type']> = Extr
 export type IdempotencyKey = { readonly scopeHash: string; readonly requestHash: string }
 
 /**
- * A command as it stands in the log: stamped by the gateway that took it. (session, sequence) names it for ever;
- * `awaitedFrom` is the lowest sequence of that session whose answer is still awaited (thesis 6.3).
+ * A command as stored in the log, stamped by the gateway that received it. (session, sequence) identifies it
+ * permanently. `awaitedFrom` is the session's lowest sequence still awaiting a response (Raft thesis, 6.3).
  */
 export type Request = {
   /** At least `commandVersionOf` its command and principal. */
   readonly version: number
-  /** node id and how often that node's daemon has started. */
+  /** The node's id and its daemon's start count. */
   readonly session: { readonly nodeId: number; readonly start: number }
   readonly sequence: number
   readonly awaitedFrom: number
   readonly origin: Origin
-  /** null: nobody signed in, or the cluster asks by itself. */
+  /** null for anonymous requests and for the cluster's own. */
   readonly principal: Principal | null
   readonly idempotency: IdempotencyKey | null
   readonly command: Command

@@ -1,4 +1,4 @@
-// Pools that were deleted and whose claims are still being ended (`sweep`): few, and most of the time none.
+// Deleted pools whose claims `sweep` has yet to end. There are few, and usually none.
 import type { Deletion } from './entities.js'
 
 export class DeletionTable {

@@ -1,27 +1,27 @@
-// What is said of a VRF, a tag, a custom field, a number or its pool besides a name and a description.
+// Extra attributes of VRFs, tags, custom fields, numbers and number pools.
 import type { CustomFields } from './entities.js'
 import { customFieldChanges, customFields, later, maybe, text, texts } from './records/field.js'
 import { changes, part, type RecordOf, record, type ValueOf } from './records/record.js'
 
 export const Details = record({
-  /** What people read in place of the name; null: the name. */
+  /** Display name; null means the name is shown. */
   title: maybe(text),
-  /** As networks have them. */
+  /** Same format as network tags. */
   tags: texts,
   customFields,
 })
 export type Details = RecordOf<typeof Details>
 
-/** The last field of what has them; null: there is nothing to say. */
+/** The last field of a record that has details; null if none are set. */
 export const details = later(maybe(part(Details)), () => null)
 
-/** In updates, among what else they set: what is left out stays. */
+/** The detail fields of an update command. Omitted fields are unchanged. */
 export const detailChanges = {
   title: maybe(text),
   tags: texts,
   customFields: customFieldChanges,
 }
-/** In commands that make something; known from command version 8 on. */
+/** The details in a create command. Since command version 8. */
 export const givenDetails = changes(detailChanges)
 export type DetailChanges = ValueOf<typeof givenDetails>
 

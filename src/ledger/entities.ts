@@ -1,5 +1,5 @@
-// The nouns of the ledger as plain data. Addresses are integers: bigint from 0 to 2^32-1 or
-// 2^128-1 with their family beside them; text only at the edges and in Changes. Times are milliseconds since 1970.
+// The ledger's entities as plain data. Addresses are bigints (up to 2^32-1 or 2^128-1) with a separate family, and are
+// text only in input, output and history. Times are milliseconds since 1970.
 
 import { formatAddress } from './address/address-text.js'
 import { formatCidr } from './address/cidr-text.js'
@@ -49,33 +49,30 @@ export type Vrf = RecordOf<typeof Vrf>
 /** How a pool chooses among its free aligned blocks of the size wanted. */
 export type PlacementStrategy = NameOf<typeof strategies>
 
-/**
- * Facet of a network: it hands out aligned blocks of its whole range, first and last address included, under a name of
- * its own.
- */
+/** Makes a network a named pool, which allocates aligned blocks from its whole range, including both edges. */
 export const PoolFacet = record({
-  /** The pools' own sequence. */
+  /** Pools have their own id sequence. */
   id: toldAs('pool_id', count),
-  /** Unique among the pools of addresses. */
+  /** Unique among address pools. */
   name: toldAs('pool_name', text),
   description: toldAs('pool_description', maybe(text)),
   strategy: toldAs('pool_strategy', oneOf(strategies)),
-  /** Log index at which the strategy was set: what was released before it counts as never released. */
+  /** Log index at which the strategy was set. The strategy ignores earlier releases. */
   strategyRevision: silent(count),
   createdMs: toldAs('pool_created_at', time),
 })
 export type PoolFacet = RecordOf<typeof PoolFacet>
 
-/** JSON values by the name of the field; names need no definition. */
+/** JSON values by field name. A name does not need a definition. */
 export type CustomFields = { readonly [name: string]: string | number | boolean }
-/** What is left out stays; null takes a field away. */
+/** Omitted fields are unchanged; null removes a field. */
 export type CustomFieldChanges = { readonly [name: string]: CustomFields[string] | null }
 
-/** Facet of a network: what an office network team keeps of it. */
+/** A network's optional LAN attributes. */
 export const SubnetFacet = record({
   /**
-   * The network's own claim on a usable address of it that no child network has: counted as allocated, and there is no allocation.
-   * Where a live or held claim has the address, that one counts until it ends.
+   * A usable address outside any child network, counted as allocated although it has no allocation.
+   * If a live or held claim has the address, that claim counts instead until it ends.
    */
   gateway: toldAs('gateway', maybe(address), (gateway, { family }: Cidr) =>
     gateway === null ? null : formatAddress(family, gateway),
@@ -84,7 +81,7 @@ export const SubnetFacet = record({
   vlanId: maybe(number),
   location: maybe(text),
   customFields,
-  /** The user who made the facet; null: nobody had signed in. */
+  /** The user who added the facet; null if anonymous. */
   createdBy: maybe(number),
 })
 export type SubnetFacet = RecordOf<typeof SubnetFacet>
@@ -98,16 +95,16 @@ export const Network = record({
   first: toldAs('cidr', address, (_, cidr: Cidr) => formatCidr(cidr)),
   prefixLength: silent(count),
   description: maybe(text),
-  /** In the order given, each once. */
+  /** In the order given, without duplicates. */
   tags: texts,
-  /** Hours that a released or expired address is kept back before it is handed out again. */
+  /** Hours that a released or expired address is held before it can be reused. */
   holdHours: number,
   createdMs: time,
   updatedMs: time,
   revision: count,
   /** null: no pool. */
   pool: later(maybe(spread(PoolFacet)), () => null),
-  /** null: nobody has said anything of the kind. */
+  /** null if no subnet attributes were set. */
   subnet: later(maybe(part(SubnetFacet)), () => null),
   /** null: no region. */
   region: later(maybe(part(RegionFacet)), () => null),
@@ -116,28 +113,25 @@ export type Network = RecordOf<typeof Network>
 
 export type AllocationStatus = NameOf<typeof allocationStatuses>
 
-/** What is said of an allocation besides, by commands that carry it. */
+/** An allocation's optional attributes. */
 export const AllocationDetails = record({
-  /** Small letters, `aa:bb:cc:dd:ee:ff`. */
+  /** Lowercase, as in `aa:bb:cc:dd:ee:ff`. */
   mac: toldAs('mac_address', maybe(text)),
-  /**
-   * Its earlier MAC addresses, the latest first, at most 8. While there are any, the address is in conflict; setting
-   * the current one once more ends that.
-   */
+  /** Up to 8 previous MACs, newest first. Any entry means a conflict; setting the current MAC again clears the list. */
   formerMacs: texts,
   deviceType: maybe(text),
   location: maybe(text),
   customFields,
-  /** The user who asked for it; null: nobody had signed in. */
+  /** The requesting user; null if anonymous. */
   allocatedBy: maybe(number),
-  /** Why it was released, in the words of whoever did. */
+  /** Free text given on release. */
   releaseReason: maybe(text),
-  /** null: nobody has said anything of the kind. */
+  /** null if no host attributes are set. */
   host: later(maybe(part(HostFacts)), () => null),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 
-/** A live or past claim on first..last (both included) in a network. */
+/** A live or past claim on first..last (inclusive) in a network. */
 export type Allocation = {
   readonly id: number
   readonly networkId: number
@@ -147,16 +141,16 @@ export type Allocation = {
   readonly last: bigint
   /** `address`: one; `run`: contiguous; `block`: aligned, with its prefix length. */
   readonly kind: NameOf<typeof allocationKinds>
-  /** Of a block; null otherwise. */
+  /** Set for blocks only. */
   readonly prefixLength: number | null
-  /** The blocks' own sequence, of a block that is or was a pool's; null otherwise. */
+  /** Set only for blocks that belong or belonged to a pool. Blocks have their own id sequence. */
   readonly blockId: number | null
   readonly hostname: string | null
   readonly description: string | null
-  /** Who it is for, as the client says. */
+  /** Who it is for, as given by the client. */
   readonly owner: string | null
   readonly tags: readonly string[]
-  /** null: there is nothing to say. */
+  /** null if none are set. */
   readonly details: AllocationDetails | null
   readonly status: AllocationStatus
   readonly allocatedMs: number
@@ -164,7 +158,7 @@ export type Allocation = {
   readonly expiresMs: number | null
   /** When released or expired; null while live. */
   readonly releasedMs: number | null
-  /** Released or expired but kept back until then; null when not held (or no longer). */
+  /** When the hold after a release or expiry ends; null if not on hold. */
   readonly heldUntilMs: number | null
   readonly revision: number
 }
@@ -176,7 +170,7 @@ export type NumberKind = NameOf<typeof numberKinds>
 export type RouteFormat = NameOf<typeof routeFormats>
 
 /**
- * Numbers from rangeStart to rangeEnd, both included. Pools of one space (kind, format and administrator) may overlap,
+ * Numbers from rangeStart to rangeEnd, inclusive. Pools of one space (kind, format and administrator) may overlap,
  * and a number taken in one of them is taken in all.
  */
 export const NumberPool = record({
@@ -185,9 +179,9 @@ export const NumberPool = record({
   name: text,
   description: maybe(text),
   kind: oneOf(numberKinds),
-  /** Of RT and RD; null otherwise. */
+  /** Set for RT and RD pools only. */
   format: toldAs('format_type', maybe(oneOf(routeFormats))),
-  /** Of RT and RD the ASN or IPv4 address as canonical text; of VLANs the domain they are unique in, or null; of ASNs null. */
+  /** RT and RD: the ASN or IPv4 address as canonical text. VLAN: the VLAN domain, or null. ASN: null. */
   administrator: toldAs('admin_value', maybe(text)),
   rangeStart: count,
   rangeEnd: count,
@@ -200,7 +194,7 @@ export type NumberPool = RecordOf<typeof NumberPool>
 
 /** A live or past claim on one number of a pool. */
 export const NumberClaim = record({
-  /** The numbers' own sequence. */
+  /** Number claims have their own id sequence. */
   id: count,
   poolId: count,
   value: count,
@@ -210,13 +204,13 @@ export const NumberClaim = record({
   allocatedMs: time,
   releasedMs: maybe(time),
   revision: count,
-  /** Of a VLAN, say. */
+  /** For example, a VLAN name. */
   name: later(maybe(text), () => null),
   details,
 })
 export type NumberClaim = RecordOf<typeof NumberClaim>
 
-/** A pool that was deleted with more claims than one command may end: `sweep` goes on with them. */
+/** A pool deleted with more claims than one command may end. `sweep` ends the rest. */
 export type Deletion = {
   /** Entry time and log index of the deletion: its claims count as released then. */
   readonly timeMs: number
@@ -226,23 +220,23 @@ export type Deletion = {
   | { readonly kind: 'number-pool'; readonly pool: NumberPool }
 )
 
-/** A line of the cluster's address book: a member, or a node on its way in or out. Absent = not so. */
+/** An entry in the cluster's address book: a member, or a node that is joining or leaving. Absent flags are false. */
 export type Member = {
   readonly nodeId: number
-  /** host:port; empty while nobody has said it. */
+  /** host:port; empty until known. */
   readonly raftAddress: string
   readonly apiAddress: string
-  /** Made once for each data directory; null: added, and not met yet. */
+  /** Generated once per data directory; null until first contact with the added node. */
   readonly dataUuid: string | null
-  /** It is to go: the leader takes it out of the configuration, and then it is forgotten. */
+  /** Marked for removal. The leader removes it from the Raft configuration, then from the address book. */
   readonly leaving?: true
-  /** It goes even if fewer voters than a majority are heard from afterwards. */
+  /** Remove it even if that leaves no reachable majority of voters. */
   readonly forced?: true
-  /** It takes that node's place in the step that makes it a voter. */
+  /** The node it replaces, in the same step that promotes it to voter. */
   readonly replaces?: number
 }
 
-/** Who asked, as recorded in Changes. `actor` is `system` where nobody is named. */
+/** The caller, as recorded in history. `actor` is `system` if there is no named caller. */
 export type Origin = {
   readonly actor: string
   /** The user's id, if signed in. A name is not enough, because names can be reused. */
@@ -256,7 +250,7 @@ export type Image = {
   readonly [field: string]: string | number | boolean | null | readonly string[] | CustomFields
 }
 
-/** One line of history. (revision, n) is its identity; n counts the Changes of one entry from 0. */
+/** One history record, identified by (revision, n). n is its zero-based index within the log entry. */
 export type Change = {
   readonly revision: number
   readonly n: number
@@ -265,10 +259,7 @@ export type Change = {
   readonly action: ChangeAction
   readonly entity: EntityKind
   readonly entityId: number
-  /**
-   * Of an address allocation that lay in a region, and of an alert about how full a region was, at that time: the id of the region's
-   * network. Absent: there was none.
-   */
+  /** For address allocations and utilization alerts: the network id of their region at the time, if any. */
   readonly regionId?: number
   /** null when created. */
   readonly before: Image | null
@@ -276,13 +267,13 @@ export type Change = {
   readonly after: Image | null
 }
 
-/** Exact figures of one network. */
+/** Exact address counts for one network. */
 export type NetworkStatistics = {
   readonly networkId: number
-  /** Usable addresses less those of child networks. */
+  /** Usable addresses, excluding child networks. */
   readonly total: bigint
   readonly allocated: bigint
-  /** Held back after release (and reservations). */
+  /** Reserved, or on hold after release. */
   readonly reserved: bigint
   readonly available: bigint
   /** Lowest address that `count: 1` would get; null when full. */
@@ -291,7 +282,7 @@ export type NetworkStatistics = {
   readonly lastAllocated: bigint | null
 }
 
-/** Of a pool of addresses: every address of the range counts, edges too, and what child networks have is not free. */
+/** An address pool's counts. They include the edges, and addresses in child networks are not free. */
 export type PoolFigures = {
   readonly total: bigint
   /** total - available. */
@@ -299,7 +290,7 @@ export type PoolFigures = {
   readonly available: bigint
 }
 
-/** Of a number pool. `available` is also without what other pools of the same space have taken in its range. */
+/** A number pool's counts. `available` also excludes numbers taken by overlapping pools in the same space. */
 export type NumberFigures = {
   readonly total: number
   /** Numbers that this pool handed out. */

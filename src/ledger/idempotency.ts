@@ -1,11 +1,11 @@
-// A client's Idempotency-Key: the first decision is kept, and whoever asks again with the same body gets it again.
+// Idempotency-Key handling: the first outcome is stored and replayed for retries with the same body.
 import type { IdempotencyKey } from './commands.js'
 import type { Outcome } from './outcomes.js'
 import type { LedgerRows } from './ports.js'
 
 /**
- * What a known key answers; null when the key is new. A refusal is replayed like a success: an answer that changes
- * with the moment of the retry would not be the answer to the first request.
+ * The outcome for a known key, or null for a new one.
+ * Refusals are replayed too, so the response never depends on when the client retries.
  */
 export function replayKey(rows: LedgerRows, key: IdempotencyKey, revision: number): Outcome | null {
   const record = rows.idempotencyRecord(key.scopeHash)

@@ -1,4 +1,4 @@
-// The rules: what every node decides alike. Pure: no clock, disk or network.
+// The deterministic rules that every node applies. Pure: no clock, disk or network.
 // biome-ignore-all lint/performance/noReExportAll: nothing is bundled, and a new word needs no line here
 export * from './address/address-bytes.js'
 export * from './address/address-text.js'

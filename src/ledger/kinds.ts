@@ -86,7 +86,7 @@ export const answers = {
 } as const
 type Answers = typeof answers
 
-/** Without secrets: answers are kept for retries. */
+/** Excludes secrets, because results are stored for retries. */
 export type ThingResult = {
   [Type in keyof Answers]: { readonly type: Type } & {
     readonly [Name in Answers[Type][1]]: ShownOf<Answers[Type][2]>
@@ -190,7 +190,7 @@ export type ChangeAction =
   | 'user.logged-in'
   | 'user.login-failed'
   | 'api-token.created'
-  /** Its dates moved with the cluster's time. */
+  /** Its dates were shifted by a clock correction. */
   | 'api-token.renewed'
   | 'api-token.revoked'
   | 'signing-key.rotated'

@@ -1,4 +1,4 @@
-// The replicated state machine's rules behind one door. Pure and synchronous: no clock, no chance, no await.
+// Entry point of the replicated state machine. Pure and synchronous: no clock, randomness or await.
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 import type { Address } from './address/address-text.js'
 import { addressBits } from './address/family.js'
@@ -49,10 +49,10 @@ import { refusePrincipal } from './rules/principal.js'
 import { Sessions } from './sessions.js'
 import { UndoList } from './undo-list.js'
 
-/** Where a request stands in the log. `timeMs`: of its entry. */
+/** The log index and timestamp of a request's entry. */
 export type Placement = { readonly revision: number; readonly timeMs: number }
 
-/** Since then a password of the mail server wants TLS. */
+/** From this version, an SMTP password requires TLS. */
 const MAIL_TLS_VERSION = 7
 
 export class Ledger {
@@ -79,8 +79,8 @@ export class Ledger {
   }
 
   /**
-   * Rebuilds what is kept in memory; yields after every slice of about a thousand claims, so that the caller can breathe.
-   * For a ledger that is new: until the generator is done it may neither execute nor be asked.
+   * Rebuilds the in-memory state of a new ledger, yielding about every thousand claims so other work can run.
+   * Do not execute commands or query the ledger until the generator is done.
    */
   *load(image: LedgerImage): Generator<void, void, void> {
     this.state.cluster = image.cluster
@@ -96,8 +96,8 @@ export class Ledger {
   }
 
   /**
-   * Decides one request. Never throws on anything a client could send; a throw is a bug, or a command that this
-   * program does not know, and stops the node.
+   * Applies one request.
+   * Client input never makes it throw; a throw means a bug or an unknown command, and stops the node.
    */
   execute(request: Request, { revision, timeMs }: Placement): Outcome {
     const at = { revision, timeMs: timeMs + (this.state.cluster?.time?.addedMs ?? 0) }
@@ -121,7 +121,6 @@ export class Ledger {
     return this.state.catalogue
   }
 
-  /** What bears which tag. */
   tagUses(): TagUsesView {
     return this.state.tagUses
   }
@@ -148,7 +147,7 @@ export class Ledger {
     return this.state.vrfs.named(name)
   }
 
-  /** In id order; for whoever wants them all. */
+  /** In id order. */
   vrfs(): readonly Vrf[] {
     return this.state.vrfs.all()
   }
@@ -181,7 +180,7 @@ export class Ledger {
     return surroundingsOf(this.state.space, vrfId, cidr, insideMax)
   }
 
-  /** Live allocations of one address each, or of several in a row, directly in the network. */
+  /** Counts live single-address or run allocations directly in the network. */
   claimCount(networkId: number, kind: 'address' | 'run'): number {
     const node = this.state.space.node(networkId)
     if (node === null || kind === 'run') return node?.liveRuns ?? 0
@@ -199,7 +198,7 @@ export class Ledger {
     return node === null ? null : figuresOf(node)
   }
 
-  /** All networks of the VRF; they may change while somebody goes over them. */
+  /** All networks in the VRF. They may change during iteration. */
   networksInTreeOrder(vrfId: number): Iterable<Network> {
     return networksInTreeOrder(this.state.space, vrfId)
   }
@@ -210,13 +209,13 @@ export class Ledger {
     return node === null ? 0 : utilizationOf(node, this.version())
   }
 
-  /** The network's own addresses (usable, and no child network's), from the `skip`th on, at most `limit` of them. */
+  /** Up to `limit` usable addresses outside child networks, skipping the first `skip`. */
   ownAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[] {
     const node = this.state.space.node(networkId)
     return node === null ? [] : ownAddresses(node, skip, limit)
   }
 
-  /** Of these the free ones. */
+  /** Like `ownAddresses`, but only the free ones. */
   freeAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[] {
     const node = this.state.space.node(networkId)
     return node === null ? [] : freeAddresses(node, skip, limit)
@@ -263,19 +262,19 @@ export class Ledger {
     return this.state.numbers.pools()
   }
 
-  /** null when there is no such pool. In a time that does not grow with claims or pools. */
+  /** null if there is no such pool. The cost does not grow with the number of claims or pools. */
   numberFigures(poolId: number): NumberFigures | null {
     const { numbers } = this.state
     const pool = numbers.pool(poolId)
     return pool === null ? null : numbers.figures(pool, this.version())
   }
 
-  /** What the pool would hand out now; null: nothing, or there is no such pool. */
+  /** The number the pool would allocate next; null if it is exhausted or does not exist. */
   nextNumber(poolId: number): number | null {
     return this.freeNumbers(poolId, 1)[0] ?? null
   }
 
-  /** What it could hand out, in order, at most `limit`. */
+  /** Up to `limit` free numbers, ascending. */
   freeNumbers(poolId: number, limit: number): readonly number[] {
     const { numbers } = this.state
     const pool = numbers.pool(poolId)
@@ -304,12 +303,12 @@ export class Ledger {
     return this.state.deletions.size > 0
   }
 
-  /** Looks at so many rows of what is over for some that `prune` may forget. */
+  /** Scans up to `limit` ended allocations for one that `prune` may delete. */
   searchPast(range: PastRange, limit: number): PastSearch {
     return searchPast({ rows: this.rows, space: this.state.space }, range, limit)
   }
 
-  /** Once, with the first command of a version; the state then says who can read the log no more. */
+  /** Records the first use of a command version, which tells older releases they can no longer read the log. */
   #raiseVersion(version: number, revision: number): void {
     const { rows, state } = this
     const { cluster } = state
@@ -322,7 +321,7 @@ export class Ledger {
     state.cluster = raised
   }
 
-  /** Checked before a stored answer is repeated: the token may no longer allow to see it. */
+  /** Runs before a stored outcome is replayed, since the token may no longer be allowed to see it. */
   private refuseAsker({ principal }: Request, { revision, timeMs }: Placement): Outcome | null {
     if (principal === null) return null
     const refusal = refusePrincipal(this.state.identities, principal, timeMs)
@@ -353,7 +352,7 @@ export class Ledger {
   }
 }
 
-/** With the id of whoever signed in: names may be given again, ids never. */
+/** Adds the signed-in user's id, because names can be reused and ids cannot. */
 function originOf({ origin, principal }: Request): Origin {
   return principal === null ? origin : { ...origin, userId: principal.userId }
 }

@@ -1,4 +1,4 @@
-// When a load that must let others breathe has done enough for one turn.
+// Tells a long-running load when to yield to the event loop.
 
 /** Networks, claims or numbers handled between two yields. */
 const SLICE_ITEMS = 1000

@@ -1,44 +1,44 @@
-// What can be asked about the cluster's address book.
+// Commands that edit the cluster's address book, its list of members.
 import { type AnyCommandOf, command } from './records/command.js'
 import { count, text } from './records/field.js'
 import { changes } from './records/record.js'
 
 /** Nodes in the address book. */
 export const MEMBERS_MAX = 64
-/** Ids of removed nodes that are remembered; when there are as many, none is removed any more. */
+/** The most removed node ids to remember. At the limit, further removals are refused. */
 export const REMOVED_MEMBERS_MAX = 1000
 
 /**
- * Asks for a new member. Like the other `member` commands it changes the address book only; the leader makes Raft's
- * configuration follow.
+ * Adds a member.
+ * Like all `member` commands it only edits the address book; the leader then updates the Raft configuration to match.
  */
 export type AddMemberCommand = {
   readonly type: 'member.add'
   readonly nodeId: number
   readonly raftAddress: string
-  /** Empty: it is taken from the node once it is met. */
+  /** If empty, it is learned from the node on first contact. */
   readonly apiAddress: string
-  /** The member whose place it takes; null = none. */
+  /** The member it replaces, or null. */
   readonly replaces: number | null
-  /** It has the address of that member, whose disk was lost. Absent = not so, as before version 7. */
+  /** Reuses the address of the replaced member, whose disk was lost. Since version 7; absent means false. */
   readonly inPlace?: true
 }
-/** Asks for the removal of a member. Of a node that was to replace another: that the other one stays. */
+/** Marks a member for removal. If it was going to replace another node, that node stays. */
 export type RemoveMemberCommand = {
   readonly type: 'member.remove'
   readonly nodeId: number
-  /** Also when fewer voters than a majority would be heard from afterwards. Absent = not so. */
+  /** Remove it even if that leaves no reachable majority of voters. */
   readonly forced?: true
 }
 export const memberCommands = {
-  /** `dataUuid` binds the id to the first data directory that was met under it, once. */
+  /** `dataUuid` permanently binds the id to the first data directory seen with it. */
   'member.update': command(16, 1, {
     nodeId: count,
     set: changes({ raftAddress: text, apiAddress: text, dataUuid: text }),
   }),
-  /** Takes back that a member is to go, as long as it is there. One that was to be replaced stays, and its successor goes. */
+  /** Cancels a pending removal. If the member was being replaced, its replacement is removed instead. */
   'member.keep': command(20, 2, { nodeId: count }),
-  /** Proposed by the leader once a leaving node is in Raft's configuration no more: its id is never used again. */
+  /** Proposed by the leader once a leaving node is out of the Raft configuration. Its id is never reused. */
   'member.forget': command(18, 1, { nodeId: count }),
 }
 

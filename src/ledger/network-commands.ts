@@ -1,4 +1,4 @@
-// What can be asked of VRFs and networks.
+// Commands for VRFs and networks.
 import { detailChanges, givenDetails } from './details.js'
 import { command } from './records/command.js'
 import {
@@ -16,7 +16,7 @@ import { changes, type RecordOf, record, spread } from './records/record.js'
 
 const target = { id: number, ifRevision: maybe(number) }
 
-/** What a client says of a subnet. `gateway` is an address as text. */
+/** Client-supplied subnet attributes. `gateway` is an address as text. */
 const SubnetFacts = record({
   gateway: maybe(text),
   vlanId: maybe(number),
@@ -54,7 +54,10 @@ export const networkCommands = {
     set: changes({ description: maybe(text), tags: texts, holdHours: number }),
   }),
   'network.delete': command(6, 1, target),
-  /** A network with the facet; at the CIDR of a network without it, the facet is added and what is said besides replaces what was there. */
+  /**
+   * Creates a network with a subnet facet.
+   * If the network exists without one, adds the facet and overwrites its description and tags.
+   */
   'subnet.create': command(70, 5, {
     vrf: text,
     cidr: text,
@@ -62,7 +65,7 @@ export const networkCommands = {
     tags: texts,
     subnet: spread(SubnetFacts),
   }),
-  /** Of any network: what is left out stays. One without the facet gets it, unless nothing is said that belongs to it. */
+  /** Works on any network, adding the subnet facet if one of its fields is set. Omitted fields are unchanged. */
   'subnet.update': command(71, 5, {
     id: count,
     ifRevision: maybe(number),
@@ -73,7 +76,7 @@ export const networkCommands = {
       customFields: customFieldChanges,
       description: maybe(text),
       tags: texts,
-      /** Known from command version 7 on. */
+      /** Since command version 7. */
       holdHours: number,
     }),
   }),

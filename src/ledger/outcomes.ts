@@ -1,4 +1,4 @@
-// What the ledger answers: a result or a refusal. Both are data, the same on every node, and both are kept for retries.
+// A command's outcome is a result or a refusal. Both are plain data, the same on every node, and stored for retries.
 import type { CatalogueRefusal } from './catalogue/outcomes.js'
 import type {
   Allocation,
@@ -33,7 +33,7 @@ export type Refusal =
     }
   | { readonly code: 'vrf-not-found'; readonly vrf: string }
   | { readonly code: 'vrf-exists'; readonly name: string; readonly id: number }
-  /** `reservations`: active ones in no network, counted up to a limit where there are no networks; absent = none. */
+  /** `reservations`: a capped count of active ones, given only if the VRF has some and no networks. */
   | {
       readonly code: 'vrf-in-use'
       readonly id: number
@@ -50,24 +50,24 @@ export type Refusal =
       readonly allocations: number
       readonly reservations?: number
     }
-  /** The network has the facet already. */
+  /** The network already has a subnet facet. */
   | { readonly code: 'subnet-exists'; readonly id: number; readonly cidr: string }
-  /** The new network would enclose the gateway of the one around it, and has another or none. */
+  /** The new network would contain its parent's gateway without having the same gateway. */
   | {
       readonly code: 'gateway-in-the-way'
       readonly cidr: string
       readonly networkId: number
       readonly gateway: string
     }
-  /** A live claim lies across the edge of the new network, or is not usable in it. */
+  /** A live claim straddles the new network's boundary, or is not usable in it. */
   | {
       readonly code: 'claim-in-the-way'
       readonly cidr: string
       readonly allocationId: number
       readonly claim: string
     }
-  /** More than one command may write or move. `rows` is exact for a bulk; of moved claims, counting stops above rowsMax. */
   | { readonly code: 'too-many-vrfs'; readonly max: number }
+  /** Exceeds a command's row limit. `rows` is exact for a bulk; for moved claims, counting stops above `rowsMax`. */
   | { readonly code: 'too-many-rows'; readonly rows: number; readonly rowsMax: number }
   | { readonly code: 'allocation-not-found'; readonly id: number }
   /** Already released or expired. */
@@ -76,11 +76,11 @@ export type Refusal =
       readonly id: number
       readonly status: 'released' | 'expired'
     }
-  /** Only who made it may free its addresses at once, for a while and as long as nothing else has happened to it. */
+  /** Only its creator may skip the hold, and only while the allocation is new and unmodified. */
   | { readonly code: 'hold-due'; readonly id: number; readonly hours: number }
-  /** It cannot go on with the end that it had: `until` is over. */
+  /** It cannot be restored with its old expiry, because `until` has passed. */
   | { readonly code: 'lease-over'; readonly id: number; readonly until: string }
-  /** Its pool hands out what was released longest ago, and cannot forget this release. */
+  /** It cannot be restored, because its `least_recently_released` pool depends on this release. */
   | { readonly code: 'allocation-rests'; readonly id: number; readonly pool: string }
   | { readonly code: 'block-in-use'; readonly id: number; readonly networkIds: readonly number[] }
   /** Larger than the network could ever hold. */
@@ -121,7 +121,7 @@ export type Refusal =
       readonly cidr: string
       readonly pool: string
     }
-  /** Addresses were allocated directly in it: they are no blocks, and are not released with it. */
+  /** The pool has allocations other than blocks, which deleting it would not release. */
   | { readonly code: 'pool-in-use'; readonly pool: string; readonly allocations: number }
   /** No free block of that size, or no free number. `free` = what is left, as decimal text. */
   | {
@@ -139,7 +139,7 @@ export type Refusal =
       readonly value: string
       readonly holder: string
     }
-  /** The pool has not handed it out, or not any more. */
+  /** The number is not currently allocated from this pool. */
   | { readonly code: 'number-not-found'; readonly pool: string; readonly value: string }
   | { readonly code: 'member-exists'; readonly nodeId: number; readonly raftAddress: string }
   | { readonly code: 'member-not-found'; readonly nodeId: number }
@@ -149,7 +149,7 @@ export type Refusal =
   /** Another node is leaving or being replaced: one change at a time. */
   | { readonly code: 'member-change-under-way'; readonly nodeId: number }
   | { readonly code: 'member-not-leaving'; readonly nodeId: number }
-  /** It is known with another data directory. */
+  /** The id is bound to a different data directory. */
   | { readonly code: 'member-other-data'; readonly nodeId: number }
   | { readonly code: 'last-member'; readonly nodeId: number }
   | {
@@ -159,21 +159,21 @@ export type Refusal =
     }
   | { readonly code: 'revision-mismatch'; readonly expected: number; readonly actual: number }
   | { readonly code: 'idempotency-key-reused' }
-  /** A step of a bulk was refused; nothing of it happened. */
+  /** One step was refused, so none was applied. */
   | { readonly code: 'step-refused'; readonly step: number; readonly refusal: Refusal }
   /** The command came too late for its session, and had no effect. */
   | { readonly code: 'stale-request' }
 
-/** `ip`: blocks of addresses; `number`: RT, RD, VLAN, ASN. Each has names of its own. */
+/** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */
 export type PoolKind = 'ip' | 'number'
 
 export type ClaimHolder = {
   readonly kind: 'allocation' | 'hold' | 'reservation' | 'gateway'
-  /** Of the claim; of a gateway, its network's. */
+  /** The claim's id, or the network's id for a gateway. */
   readonly id: number
-  /** Of a reservation, who holds it. */
+  /** For a reservation, the holder's name. */
   readonly hostname: string | null
-  /** ISO time after which a hold or lease ends; null = open end. */
+  /** ISO time at which the hold or lease ends; null if never. */
   readonly until: string | null
 }
 
@@ -195,13 +195,13 @@ export type Result =
   /** One for each step, in order; never a transaction or bulk itself. */
   | { readonly type: 'transaction'; readonly results: readonly Result[] }
   | { readonly type: 'bulk'; readonly allocations: readonly Allocation[] }
-  /** `more`: another slice is due at once. */
+  /** `more`: another batch should follow immediately. */
   | { readonly type: 'slice'; readonly rows: number; readonly more: boolean }
 
 export type Outcome = {
   /** Log index of this entry. */
   readonly revision: number
-  /** Log index at which it was first decided, when this is a replay of an idempotency key; else equal to revision. */
+  /** For an idempotent replay, the log index of the original request; otherwise equal to `revision`. */
   readonly originalRevision: number
 } & (
   | { readonly ok: true; readonly result: Result }

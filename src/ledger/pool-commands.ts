@@ -1,4 +1,4 @@
-// What can be asked of pools of addresses and of numbers.
+// Commands for address pools and number pools.
 import { detailChanges, givenDetails } from './details.js'
 import { command } from './records/command.js'
 import { maybe, number, oneOf, optional, text } from './records/field.js'
@@ -8,7 +8,7 @@ import { changes } from './records/record.js'
 const target = { name: text, ifRevision: maybe(number) }
 
 export const poolCommands = {
-  /** Makes the network if the default VRF has none at that CIDR, and gives it the pool facet. */
+  /** Adds a pool to the default VRF's network at that CIDR, creating the network if needed. */
   'pool.create': command(22, 3, {
     name: text,
     cidr: text,
@@ -21,7 +21,7 @@ export const poolCommands = {
   }),
   /** Releases its blocks and deletes its network; child networks move up. */
   'pool.delete': command(24, 3, target),
-  /** A free aligned block of the pool, by its strategy. */
+  /** Allocates a free aligned block using the pool's strategy. */
   'block.allocate': command(25, 3, {
     pool: text,
     prefixLength: number,
@@ -29,7 +29,7 @@ export const poolCommands = {
     owner: maybe(text),
     ttlMs: maybe(number),
   }),
-  /** Exactly that block. */
+  /** The CIDR must match a block exactly. */
   'block.release': command(26, 3, { pool: text, cidr: text, ifRevision: maybe(number) }),
   'number-pool.create': command(27, 3, {
     name: text,
@@ -49,15 +49,15 @@ export const poolCommands = {
   'number-pool.delete': command(29, 3, target),
   'number.allocate': command(30, 3, {
     pool: text,
-    /** As the pool writes it (`65000:1000`, `100`); null = the lowest free one. */
+    /** In the pool's format (`65000:1000`, `100`); null picks the lowest free number. */
     value: maybe(text),
     description: maybe(text),
     owner: maybe(text),
-    /** Known from command version 7 on. */
+    /** Since command version 7. */
     name: optional(text),
     details: optional(givenDetails),
   }),
-  /** Of a number that is taken. */
+  /** The number must be allocated. */
   'number.update': command(200, 8, {
     pool: text,
     value: text,

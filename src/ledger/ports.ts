@@ -32,7 +32,7 @@ import type { WebhookRows } from './webhooks/rows.js'
 export type ClusterIdentity = {
   readonly clusterId: number
   readonly clusterUuid: string
-  /** The address book, ascending by id from the first change of it on. */
+  /** The address book. Sorted by id once it has been changed. */
   readonly members: readonly Member[]
   /** Ids of nodes that were removed, ascending; absent while there are none. */
   readonly removed?: readonly number[]
@@ -40,23 +40,23 @@ export type ClusterIdentity = {
    * `off`, after a restore: no lease ends, no history is pruned, and no mail or webhook is sent. Absent: on.
    */
   readonly effects?: 'off'
-  /** Highest version of a command that was applied; absent = 1. Older programs cannot go on from there. */
+  /** The highest command version applied; absent = 1. Older releases cannot run on this state. */
   readonly commandVersion?: number
-  /** A password of the mail server that was set at this revision or later is not to go out without TLS. Absent: any may. */
+  /** An SMTP password set at or after this revision must only be sent over TLS. If absent, there is no restriction. */
   readonly mailTlsSince?: number
   /**
-   * What UUIDs that stand for numbers are made with: the UUID of the first cluster that this state was of, since they outlive a restore.
-   * Absent: clusterUuid.
+   * Namespace for UUIDs derived from ids: the original cluster's UUID, so they survive a restore.
+   * Defaults to clusterUuid.
    */
   readonly idSpace?: string
-  /** Absent: time is that of the entries, and always was. */
+  /** Absent if cluster time was never corrected. */
   readonly time?: ClusterTime
 }
 
 export type SessionState = {
   readonly nodeId: number
   readonly start: number
-  /** Outcomes below it are forgotten. */
+  /** Outcomes with a lower sequence are discarded. */
   readonly awaitedFrom: number
   readonly outcomes: ReadonlyMap<number, Outcome>
 }
@@ -65,7 +65,7 @@ export type IdempotencyRecord = {
   readonly scopeHash: string
   readonly requestHash: string
   readonly timeMs: number
-  /** As it was first decided. */
+  /** The original outcome. */
   readonly outcome: Outcome
 }
 
@@ -76,7 +76,7 @@ export type PruneSlice = {
   readonly limit: number
 }
 
-/** A claim that ended and is not held back, for pools that choose by age. Ordered by (revision, id). */
+/** An ended claim that is not on hold, for `least_recently_released` pools. Ordered by (revision, id). */
 export type EndedClaim = {
   readonly id: number
   readonly revision: number
@@ -94,16 +94,16 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   readonly imports: ImportRows
   readonly ends: EndRows
 
-  /** Next number of a sequence that starts at 1 and never gives a number twice. */
+  /** Ids start at 1 and are never reused. */
   nextId(sequence: Sequence): number
 
   allocation(id: number): Allocation | null
   insertAllocation(allocation: Allocation): void
   /** Replaces the row of that id. */
   updateAllocation(allocation: Allocation): void
-  /** Claims (live, or held back) directly in the network that overlap first..last, in address order, at most `limit`; they never overlap one another. */
+  /** Up to `limit` live or held claims directly in the network that overlap first..last. Disjoint and sorted. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
-  /** Live blocks of a network, even a deleted one, in (blockId, id) order, those without a blockId first, at most `limit`. */
+  /** Up to `limit` live blocks of a network, even a deleted one, in (blockId, id) order with nulls first. */
   liveBlocks(networkId: number, limit: number): Allocation[]
   /** The live claim (not a hold) directly in the network with the highest addresses; null when there is none. */
   highestClaim(networkId: number): Allocation | null
@@ -121,17 +121,17 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   numberClaims(poolId: number, limit: number): NumberClaim[]
 
   saveDeletion(deletion: Deletion): void
-  /** It has come to its end. */
+  /** Removes a finished deletion. */
   endDeletion(deletion: Deletion): void
-  /** Those under way in (revision, kind, id) order, at most `limit`. */
+  /** Up to `limit` unfinished deletions in (revision, kind, id) order. */
   deletions(limit: number): Deletion[]
 
   addChange(change: Change): void
-  /** History of one entry in its order, as far as it is kept. */
+  /** The retained changes of one log entry, in order. */
   changesOf(revision: number): Change[]
 
   saveOutcome(nodeId: number, start: number, sequence: number, outcome: Outcome): void
-  /** The session `start` of the node replaces all older ones; outcomes below `awaitedFrom` go. */
+  /** Replaces the node's older sessions and deletes outcomes below `awaitedFrom`. */
   saveSession(nodeId: number, start: number, awaitedFrom: number): void
 
   idempotencyRecord(scopeHash: string): IdempotencyRecord | null
@@ -141,26 +141,26 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   changeCount(): number
   /** How many idempotency records are kept. O(1). */
   idempotencyCount(): number
-  /** Deletes Changes from the oldest on, leaving an anchor; returns how many. */
+  /** Deletes the oldest changes, leaving an anchor for the hash chain. Returns the count. */
   pruneChanges(slice: PruneSlice): number
   /** Deletes idempotency records in (timeMs, scopeHash) order; returns how many. */
   pruneIdempotency(slice: PruneSlice): number
-  /** Sets the time of later idempotency records back to this one. */
+  /** Caps the timestamps of idempotency records at `latestMs`. */
   dateIdempotency(latestMs: number): void
 
-  /** Allocations that are over, in (revision, id) order, at most `limit`. */
+  /** Up to `limit` ended allocations in (revision, id) order. */
   pastAllocations(range: PastRange, limit: number): PastAllocation[]
   forgetAllocation(id: number): void
-  /** Numbers and reservations that are over, those with the lowest revisions first. @returns how many went */
+  /** Deletes ended number claims and reservations, lowest revision first. Returns the count. */
   forgetOthers(beforeRevision: number, limit: number): number
 
   saveCluster(identity: ClusterIdentity): void
 
-  /** A bulk's savepoint: what `run` wrote, numbers of sequences included, is undone when it returns false. */
+  /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including id sequences. */
   atomically(run: () => boolean): void
 }
 
-/** Everything the ledger keeps in memory, read once when the node opens. */
+/** Everything the ledger keeps in memory, read once at startup. */
 export interface LedgerImage {
   readonly cluster: ClusterIdentity | null
   readonly vrfs: readonly Vrf[]
@@ -180,13 +180,13 @@ export interface LedgerImage {
   >
   /** Past claims of a network whose last revision is `sinceRevision` or later, in (revision, id) order. */
   endedClaims(networkId: number, sinceRevision: number): Iterable<EndedClaim>
-  /** Active ones that lie in a network, in id order. */
+  /** Active reservations inside a network, in id order. */
   reservations(): Iterable<
     Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLength'> & { readonly networkId: number }
   >
-  /** null: nobody has edited the table. In id order. */
+  /** In id order; null if the default table was never edited. */
   readonly countries: readonly Country[] | null
-  /** Claims (live, or held back) in (networkId, first) order; holds of deleted networks among them. */
+  /** Live and held claims in (networkId, first) order, including holds in deleted networks. */
   claims(): Iterable<
     Pick<Allocation, 'id' | 'networkId' | 'first' | 'last' | 'kind' | 'status' | 'tags'>
   >

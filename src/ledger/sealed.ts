@@ -1,5 +1,5 @@
-// What an encrypted value looks like. The ledger never decrypts one: it only knows that it is longer than its content, and
-// that older programs cannot use it.
+// What an encrypted value looks like. The ledger never decrypts one: it only knows that it is longer than its content,
+// and that older releases cannot use it.
 import type { Command } from './commands.js'
 import { command } from './records/command.js'
 import { oneOf, text } from './records/field.js'

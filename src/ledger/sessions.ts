@@ -1,19 +1,19 @@
-// What was answered to requests that may come again (Ongaro's thesis, 6.3): each (session, sequence) is applied once.
+// Client sessions (Ongaro's thesis, 6.3). Outcomes are stored for retries, so each (session, sequence) is applied once.
 import type { Request } from './commands.js'
 import type { Outcome } from './outcomes.js'
 import type { LedgerRows, SessionState } from './ports.js'
 
-/** `new`: to be applied; `stale`: too late, it has no effect; else the answer that it got before. */
+/** `new`: apply it. `stale`: too late, so it has no effect. Otherwise, the stored outcome of a duplicate. */
 export type Admission = 'new' | 'stale' | Outcome
 
-/** One start of one node's daemon. Kept so: no sequence in `outcomes` is below `awaitedFrom`, which only rises. */
+/** One run of a node's daemon. Invariant: `awaitedFrom` only increases, and `outcomes` has no sequence below it. */
 type Session = {
   readonly start: number
   awaitedFrom: number
   readonly outcomes: Map<number, Outcome>
 }
 
-/** Memory is bounded by the requests in flight: one session a node, and no outcome below its mark. */
+/** Memory is bounded by the requests in flight: one session per node, and no outcomes below `awaitedFrom`. */
 export class Sessions {
   private readonly byNode = new Map<number, Session>()
 
@@ -44,7 +44,7 @@ export class Sessions {
     return request.sequence < session.awaitedFrom ? 'stale' : 'new'
   }
 
-  /** Keeps the answer to a request that was admitted as new. */
+  /** Stores the outcome of a request that was admitted as new. */
   keep(request: Request, outcome: Outcome): void {
     const { nodeId, start } = request.session
     this.byNode.get(nodeId)?.outcomes.set(request.sequence, outcome)
@@ -54,7 +54,7 @@ export class Sessions {
 
 function forgetBelow(session: Session, awaitedFrom: number): void {
   const { outcomes } = session
-  // Sequences are dense as a rule; after a leap it is less work to look at those that are there.
+  // Sequences are usually dense, but after a large jump it is cheaper to scan the stored ones.
   if (awaitedFrom - session.awaitedFrom <= outcomes.size) {
     for (let at = session.awaitedFrom; at < awaitedFrom; at += 1) outcomes.delete(at)
   } else {

@@ -9,7 +9,7 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message)
 }
 
-/** For the end of an exhaustive switch: a case that the types say cannot be. */
+/** For the default case of an exhaustive switch. */
 export function unreachable(value: never, what: string): never {
   throw new AssertionError(`unknown ${what}: ${JSON.stringify(value)}`)
 }

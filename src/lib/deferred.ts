@@ -1,4 +1,4 @@
-// A promise with its handles outside, for answers that another turn of the event loop brings.
+// A promise that exposes its resolve and reject functions, so other code can settle it later.
 
 export type Deferred<T> = {
   readonly promise: Promise<T>

@@ -1,4 +1,4 @@
-/** What a state can be written as: the names that requests and the command line give. */
+/** Export format names, as used in requests and on the command line. */
 export const exportFormats = [
   ...(['csv', 'xlsx', 'json'] as const),
   ...(['netbox-vrfs', 'netbox-prefixes', 'netbox-ip-addresses', 'netbox-ip-ranges'] as const),

@@ -1,6 +1,6 @@
-// The form in which texts are searched, compared and sorted.
+// Normalizes text for searching, comparing and sorting.
 
-/** Small letters, and each as one sign where there is one: `é` may come as a letter with an accent behind it, as macOS writes it. */
+/** Lowercases and converts to NFC, since macOS may write `é` as a letter plus a combining accent. */
 export function fold(text: string): string {
   return text.toLowerCase().normalize('NFC')
 }

@@ -1,8 +1,8 @@
-// For edits, in which what is left out stays as it is.
+// A helper for partial updates, where omitted fields are unchanged.
 
 type Given<Fields> = { readonly [Name in keyof Fields]?: Exclude<Fields[Name], undefined> }
 
-/** The fields that are given, without those that are undefined. */
+/** Drops the fields whose value is undefined. */
 export function given<Fields extends object>(fields: Fields): Given<Fields> {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),

@@ -1,6 +1,9 @@
-// Waits for something, but no longer than a signal allows.
+// Waits for a promise until a signal aborts.
 
-/** What the promise stands for goes on unheard when the signal fires. @throws the signal's reason, or what `promise` throws */
+/**
+ * Aborting does not cancel the underlying work; its result is ignored.
+ * @throws the signal's reason, or the promise's rejection
+ */
 export function orAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const giveUp = () => reject(signal.reason)

@@ -1,4 +1,4 @@
-// Durations for people to read, in the one unit that says most.
+// Formats a duration for display in a single unit.
 
 const units = [
   ['d', 86_400_000],
@@ -6,7 +6,7 @@ const units = [
   ['min', 60_000],
 ] as const
 
-/** `3650 d`, `10 h`, `12 min`, `40 s`: whole numbers, from two of the unit on. */
+/** Rounds to the largest unit that fits at least twice: `3650 d`, `10 h`, `12 min`, `40 s`. */
 export function roughDuration(durationMs: number): string {
   const found = units.find(([, unitMs]) => Math.abs(durationMs) >= 2 * unitMs)
   const [unit, unitMs] = found ?? ['s', 1000]

@@ -13,7 +13,7 @@ type Sample = {
 export class Tally {
   readonly labels: Labels
   readonly #bounds: readonly number[]
-  /** One more than there are bounds: the last counts what is above them all. */
+  /** One count per bound, plus a final overflow bucket. */
   readonly #counts: number[]
   #sum = 0
   #count = 0
@@ -82,7 +82,7 @@ export class TallyHistogram {
     return tally
   }
 
-  /** What prom-client's registry asks its metrics for. */
+  /** Called by prom-client's registry to collect the metric. */
   async get() {
     const { name, help, type, aggregator } = this
     const values = this.#tallies.flatMap(tally => tally.samples(name))

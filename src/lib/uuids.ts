@@ -1,5 +1,5 @@
-// The ledger's numbers as UUIDs (version 8, RFC 9562, 5.8), as `/ipam` shows them: made of the number, the kind of
-// thing and the cluster. Nothing is stored or looked up, and other texts name nothing.
+// Maps ledger ids to the UUIDs that `/ipam` shows (version 8, RFC 9562, 5.8). Each is derived from the id, entity kind
+// and cluster, so nothing is stored or looked up. Other strings match no entity.
 import { createHash } from 'node:crypto'
 
 const kinds = [
@@ -16,16 +16,15 @@ const kinds = [
 export type UuidKind = (typeof kinds)[number]
 
 const UUID = /^([0-9a-f]{8})-([0-9a-f]{4})-(8[0-9a-f]{3})-([89ab][0-9a-f]{3})-([0-9a-f]{12})$/
-/** 48 bits. */
 const ID_MAX = 2 ** 48 - 1
 
-/** Of a number of the cluster's. @param space UUID of the cluster that it is of. @param id 1 to 2^48 - 1 */
+/** @param space the cluster's UUID @param id 1 to 2^48 - 1 */
 export function uuidIn(space: string, kind: UuidKind, id: number): string {
   const digits = id.toString(16).padStart(12, '0')
   return `${digits.slice(0, 8)}-${digits.slice(8)}-${tailOf(space, kind)}`
 }
 
-/** @returns null when it is no UUID of that kind of that cluster */
+/** @returns null unless the text is a UUID of this kind from this cluster */
 export function idIn(space: string, kind: UuidKind, text: string): number | null {
   const [, high, low, ...tail] = UUID.exec(text.toLowerCase()) ?? []
   if (high === undefined || low === undefined) return null
@@ -33,7 +32,7 @@ export function idIn(space: string, kind: UuidKind, text: string): number | null
   return tail.join('-') === tailOf(space, kind) && id > 0 && id <= ID_MAX ? id : null
 }
 
-/** Of what has no number, and is the same whoever makes it of the same parts: deliveries. */
+/** A deterministic UUID for things without a numeric id, such as deliveries. */
 function hashedUuid(space: string, ...parts: readonly (string | number)[]): string {
   const hash = createHash('sha256')
     .update([space, ...parts].join(' '))
@@ -44,7 +43,7 @@ function hashedUuid(space: string, ...parts: readonly (string | number)[]): stri
 
 const tails = new Map<string, string>()
 
-/** What all UUIDs of a kind have in common. */
+/** The suffix shared by all UUIDs of one kind. */
 function tailOf(space: string, kind: UuidKind): string {
   const key = `${space} ${kind}`
   const known = tails.get(key)
@@ -53,12 +52,15 @@ function tailOf(space: string, kind: UuidKind): string {
   const hash = createHash('sha256').update(key).digest('hex')
   const variant = ((Number.parseInt(hash.slice(0, 2), 16) & 0x3f) | 0x80).toString(16)
   const tail = `8${number}-${variant}${hash.slice(2, 4)}-${hash.slice(4, 16)}`
-  // As many clusters as a process ever meets: one, and another one after a restore.
+  // The cache stays small: a process sees one cluster, or a second after a restore.
   tails.set(key, tail)
   return tail
 }
 
-/** Of all attempts to tell one Change to one webhook, whoever leads; X-IPAM-Delivery and the history of deliveries have it. */
+/**
+ * Identifies the delivery of one Change to one webhook, across retries and leader changes.
+ * Used in X-IPAM-Delivery and the delivery history.
+ */
 export function deliveryUuid(
   space: string,
   webhookId: number,

@@ -1,10 +1,9 @@
-// Which program this is: the version in package.json, and the commit it was built from, found from wherever this file
-// was built to.
+// The program's version from package.json and its build commit, found by searching upwards from this file.
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** Where package.json lies. */
+/** The directory that contains package.json. */
 export const programRoot: string | null = rootAbove(dirname(fileURLToPath(import.meta.url)))
 
 export const programVersion: string =
@@ -13,7 +12,7 @@ export const programVersion: string =
     : (JSON.parse(readFileSync(join(programRoot, 'package.json'), 'utf8')) as { version: string })
         .version
 
-/** With `-dirty` behind it when files had changed since. null where it was built without git. */
+/** Ends in `-dirty` if there were uncommitted changes. null if built without git. */
 export const programCommit: string | null = programRoot === null ? null : readCommit(programRoot)
 
 function rootAbove(directory: string): string | null {
@@ -22,7 +21,7 @@ function rootAbove(directory: string): string | null {
   return parent === directory ? null : rootAbove(parent)
 }
 
-/** The build writes it, so that a package has it, too. */
+/** The build writes this file, so packaged installs have it too. */
 function readCommit(directory: string): string | null {
   const path = join(directory, 'dist', 'commit')
   return existsSync(path) ? readFileSync(path, 'utf8').trim() : null

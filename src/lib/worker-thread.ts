@@ -1,15 +1,13 @@
 // Starts a worker thread, from built code or under a test's TypeScript loader.
 import { type ResourceLimits, Worker } from 'node:worker_threads'
 
-/**
- * The worker inherits nothing: what the process preloads (a test runner's loaders, an agent) would cost it a second.
- */
+/** Inheriting the process's preloads (test loaders, agents) would add a second to the worker's startup. */
 const NOTHING_INHERITED = { execArgv: [], env: {} }
 
 /**
- * Built code starts the file itself. Under a TypeScript loader (tests run the sources) Node 20 does not pass the
- * loader on to a worker's entry, so a line of JavaScript registers it there first.
- * @param entry as it is called when built: `…/x.js`
+ * Built code runs the entry file directly. Tests run the sources, and Node 20 does not pass the TypeScript loader to a
+ * worker's entry, so a small script registers it first.
+ * @param entry the built file's URL: `…/x.js`
  */
 export function startWorker(
   entry: URL,

@@ -1,5 +1,5 @@
-// Networks, their nesting, free space and counters, in memory. Rules check first: an operation that does not fit is a bug and
-// throws.
+// In-memory networks with their nesting, free space and counters.
+// The rules validate first, so an invalid operation here is a bug and throws.
 import { assert } from '../../lib/index.js'
 import type { AddressRange, Cidr } from '../address/range.js'
 import { hostBits, rangeSize } from '../address/range.js'
@@ -25,7 +25,7 @@ import { giveBack, keepBack } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
 import { type ClaimRange, inAddressOrder, isRun, SpaceFiller } from './space-filler.js'
 
-/** The parent's block around a network: none, a live one, or one held back after its release. */
+/** Whether a network is inside one of its parent's blocks, and whether that block is live or on hold. */
 export type Enclosure = 'none' | 'live' | 'held'
 
 /** A live claim directly in the network. */
@@ -36,10 +36,10 @@ export class AddressSpace {
   private readonly forest = new NetworkForest()
   private readonly countByVrf = new Map<number, number>()
   private readonly pools = new Map<string, NetworkNode>()
-  /** Networks with the facet of a region. */
+  /** Networks that are regions. */
   readonly regions = new RegionTable()
 
-  /** @param undo gets a step for every change here. */
+  /** @param undo each change pushes its inverse onto this list */
   constructor(private readonly undo: UndoList) {}
 
   node(id: number): NetworkNode | null {
@@ -63,12 +63,12 @@ export class AddressSpace {
     return this.forest.locate(vrfId, cidr)
   }
 
-  /** Networks of the VRF and family that lie in no other, in address order. */
+  /** The top-level networks of the VRF and family, in address order. */
   roots(vrfId: number, family: Family): readonly NetworkNode[] {
     return this.forest.rootsOf(vrfId, family)
   }
 
-  /** The lowest range free for a child network of that length: edges that no host may have are free for it. */
+  /** Start of the lowest free range for a child network of that length. It may include the parent's edges. */
   firstChildRange(node: NetworkNode, prefixLength: number): bigint | null {
     return withEdgesFree(node, ({ space }) =>
       space.firstBlock(hostBits(node.network.family, prefixLength)),
@@ -76,11 +76,11 @@ export class AddressSpace {
   }
 
   /**
-   * Adds a new network, which has no pool yet. The parent's gateway does not lie in it.
-   * @param moved claims and reservations that become its own, until now the parent's or of no network: in address order, a
-   *   reserved CIDR before the addresses in it
-   * @param enclosure `live`: it lies in a block of the parent, whose addresses are taken there
-   * @param brought those of networks that were taken out, in the same order
+   * Adds a new network without a pool. It must not contain its parent's gateway.
+   * @param moved claims and reservations it takes over from its parent or from outside any network, in address order
+   *   with a reserved CIDR before the addresses in it
+   * @param enclosure `live` if it is inside a live block, so its addresses are already taken in the parent
+   * @param brought claims and reservations from removed networks, in the same order
    */
   addNetwork(
     network: Network,
@@ -125,7 +125,9 @@ export class AddressSpace {
     })
   }
 
-  /** Takes a network out. Its children move up, its claims and its gateway are gone with it, the rest goes back to the parent. */
+  /**
+   * Removes a network with its claims and gateway. Its children move up, and its other addresses return to the parent.
+   */
   removeNetwork(node: NetworkNode, enclosure: Enclosure): void {
     const { parent, children } = node
     this.forest.remove(node)
@@ -147,7 +149,7 @@ export class AddressSpace {
     })
   }
 
-  /** The same network with other facts about it: its place and range never change, nor what its pool chooses by. */
+  /** Updates a network's metadata. Its VRF, range and pool strategy must not change. */
   replaceNetwork(network: Network): void {
     const node = this.nodes.get(network.id)
     assert(node !== undefined, `network ${network.id} is replaced and does not exist`)
@@ -166,8 +168,8 @@ export class AddressSpace {
   }
 
   /**
-   * Gives the network the pool that it has in `network`, or another strategy to the one that it had.
-   * @param ended claims directly in it that ended since the strategy was set.
+   * Adds the pool given in `network`, or changes the existing pool's strategy.
+   * @param ended claims directly in the network that ended since the strategy was set
    */
   setPool(node: NetworkNode, network: Network, ended: Iterable<EndedClaim>): void {
     const { network: old, choice, space } = node
@@ -188,7 +190,7 @@ export class AddressSpace {
     })
   }
 
-  /** Takes the pool from the network; it has no blocks, live or held. Hosts still cannot have its edges. */
+  /** Removes the network's pool, which must have no live or held blocks. The edges stay unavailable to hosts. */
   takePool(node: NetworkNode, network: Network): void {
     const { pool } = node.network
     assert(pool !== null && network.pool === null, 'a pool is taken from a network that has one')
@@ -216,7 +218,7 @@ export class AddressSpace {
     })
   }
 
-  /** A live claim ends; held, its addresses stay taken until `endHold`. Child networks inside (a block's) stay. */
+  /** Ends a live claim. If `held`, its addresses stay taken until `endHold`. Networks inside a block remain. */
   endClaim(node: NetworkNode, claim: EndedClaim & ClaimOfNode, held: boolean): void {
     const size = ownUsable(node, claim, childrenIn(node, claim))
     count(node, claim, -size, -1)
@@ -224,7 +226,7 @@ export class AddressSpace {
     if (!held) this.free(node, claim)
   }
 
-  /** A claim that is held back is live again, as it was. */
+  /** Makes a held claim live again. */
   resumeClaim(node: NetworkNode, claim: ClaimOfNode): void {
     const size = ownUsable(node, claim, childrenIn(node, claim))
     count(node, claim, size, 1)
@@ -235,17 +237,20 @@ export class AddressSpace {
     this.free(node, claim)
   }
 
-  /** Keeps an address or a CIDR for somebody: no claim, network, gateway or other CIDR reservation lies in it. */
+  /** Reserves an address or CIDR, which must contain no claim, network, gateway or other CIDR reservation. */
   reserve(node: NetworkNode, range: AddressRange): void {
     keepBack(node, range, this.undo)
   }
 
-  /** If it was converted, the new owner takes the addresses afterwards. @param within addresses of a CIDR that stay reserved, in order */
+  /**
+   * Frees a reservation's addresses. In a conversion, the new owner takes them afterwards.
+   * @param within addresses in the CIDR that stay reserved, in order
+   */
   endReservation(node: NetworkNode, range: AddressRange, within: readonly bigint[]): void {
     giveBack(node, range, within, this.undo)
   }
 
-  /** Adds a network while loading, in (VRF, family, first, prefix length) order; `fill` must follow for every node. */
+  /** Adds a network during loading, in (VRF, family, first, prefix length) order. Run a `SpaceFiller` on it later. */
   append(network: Network, previous: NetworkNode | null): NetworkNode {
     const node = makeNode(network)
     this.forest.append(node, previous)
@@ -257,14 +262,14 @@ export class AddressSpace {
     return this.nodes.values()
   }
 
-  /** Begins to choose blocks as the network's pool says, once its free space is there. */
+  /** Sets up the pool's placement strategy. The node's free space must already be built. */
   choose(node: NetworkNode, ended: Iterable<EndedClaim>): void {
     const { pool } = node.network
     assert(pool !== null, `network ${node.network.id} has no pool`)
     node.choice = makeBlockChoice(node.space, pool.strategy, ended)
   }
 
-  /** The addresses of a claim that is over may be handed out again, but for a gateway that waited for its own. */
+  /** Frees an ended claim's addresses. A gateway that was waiting for one of them takes it. */
   private free(node: NetworkNode, claim: EndedClaim): void {
     const forget = node.choice?.ended(claim)
     releaseRest(node, claim)
@@ -294,13 +299,13 @@ export class AddressSpace {
   }
 }
 
-/** Both are in address order, and nothing is in both. */
+/** Both lists must be in address order, with no item in common. */
 function merged(one: readonly ClaimRange[], other: readonly ClaimRange[]): readonly ClaimRange[] {
   if (other.length === 0) return one
   return [...one, ...other].sort(inAddressOrder)
 }
 
-/** @param size usable addresses of the claim, child networks in it left out; below 0 when it ends. */
+/** @param size the claim's usable addresses, excluding child networks; negative when the claim ends */
 function count(node: NetworkNode, claim: ClaimOfNode, size: bigint, claims: 1 | -1): void {
   node.allocated += size
   node.liveClaims += claims

@@ -1,8 +1,8 @@
-// Takes and frees ranges of which a part may be taken already, or must stay taken.
+// Takes and frees ranges that are partly taken already, or must partly stay taken.
 import type { AddressRange } from '../address/range.js'
 import { childrenIn, clip, grantable, type NetworkNode } from './network-node.js'
 
-/** Takes what is still free of the range. @returns what that was. */
+/** Takes the parts of the range that are still free, and returns them. */
 export function takeRest(node: NetworkNode, range: AddressRange): AddressRange[] {
   const { space } = node
   if (space.isFree(range.first, range.last)) {
@@ -19,7 +19,7 @@ export function takeRest(node: NetworkNode, range: AddressRange): AddressRange[]
   }
 }
 
-/** Frees the range less child networks and edges that no claim may have; no claim may lie in what is left. */
+/** Frees the range except for child networks and unusable edges. The part to be freed must contain no claim. */
 export function releaseRest(node: NetworkNode, range: AddressRange): void {
   const own = clip(range, grantable(node))
   if (own === null) return

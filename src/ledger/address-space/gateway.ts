@@ -1,5 +1,4 @@
-// A network's claim on its gateway address: taken and counted like an allocation, but only while no other claim has
-// the address.
+// A gateway takes its address and counts like an allocation, but only while no other claim holds that address.
 import type { UndoList } from '../undo-list.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
 
@@ -11,7 +10,7 @@ export function standGateway(node: NetworkNode, undo: UndoList): void {
   undo.push(() => yieldAddress(node, gateway))
 }
 
-/** The gateway gives back what it has taken. */
+/** Frees the gateway's address if the gateway holds it. */
 export function withdrawGateway(node: NetworkNode, undo: UndoList): void {
   const gateway = gatewayOf(node.network)
   if (gateway === null || !node.gatewayStands) return

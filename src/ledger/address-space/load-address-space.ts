@@ -1,4 +1,4 @@
-// Rebuilds the address space from rows when a node opens, in slices, O(n log n) in networks and O(n) in claims.
+// Rebuilds the address space from rows at startup, in batches. O(n log n) in networks and O(n) in claims.
 import { assert } from '../../lib/index.js'
 import { networkRange } from '../address/range.js'
 import type { Deletion, Network } from '../entities.js'
@@ -8,7 +8,7 @@ import type { AddressSpace } from './address-space.js'
 import type { NetworkNode } from './network-node.js'
 import { SpaceFiller } from './space-filler.js'
 
-/** Fills an empty address space; yields after every slice. */
+/** Fills an empty address space; yields after every batch. */
 export function* loadAddressSpace(
   space: AddressSpace,
   image: Pick<LedgerImage, 'networks' | 'claims' | 'reservations' | 'deletions' | 'endedClaims'>,
@@ -47,7 +47,7 @@ export function* loadAddressSpace(
     if (slice.isFull()) yield
   }
 
-  // Before the pools start to choose, which must know everything that is taken.
+  // Reservations load first, because placement strategies must see everything that is taken.
   for (const reservation of image.reservations()) {
     const node = space.node(reservation.networkId)
     assert(node !== null, `active reservation ${reservation.id} lies in no network`)
@@ -57,7 +57,7 @@ export function* loadAddressSpace(
 
   for (const node of space.poolNodes()) {
     space.choose(node, [])
-    for (const claim of whatCounts(node, image)) {
+    for (const claim of endedClaimsFor(node, image)) {
       node.choice?.ended(claim)
       if (slice.isFull()) yield
     }
@@ -65,20 +65,20 @@ export function* loadAddressSpace(
   }
 }
 
-/** Ended claims that the pool's choice goes by: told one by one, as there may be very many and each costs. */
-function whatCounts({ network }: NetworkNode, image: Pick<LedgerImage, 'endedClaims'>) {
+/** The ended claims that the pool's strategy needs. Fed in one at a time, as there may be many and each is costly. */
+function endedClaimsFor({ network }: NetworkNode, image: Pick<LedgerImage, 'endedClaims'>) {
   const { id, pool } = network
   return pool?.strategy === 'least_recently_released'
     ? image.endedClaims(id, pool.strategyRevision)
     : []
 }
 
-/** null: the pool that was deleted was one of numbers. */
+/** null if a number pool was deleted. */
 function deletedNetworkId(deletion: Deletion): number | null {
   return deletion.kind === 'network' ? deletion.networkId : null
 }
 
-/** A network stands behind every one that contains it. */
+/** Sorts each network after all networks that contain it. */
 function inTreeOrder(a: Network, b: Network): number {
   if (a.vrfId !== b.vrfId) return a.vrfId - b.vrfId
   if (a.family !== b.family) return a.family - b.family

@@ -1,4 +1,4 @@
-// Figures of a network from memory alone.
+// A network's address counts, computed from memory alone.
 import type { NetworkStatistics } from '../entities.js'
 import type { NetworkNode } from './network-node.js'
 import { freeUsable } from './usable-space.js'

@@ -5,7 +5,7 @@ import { lastAddress } from '../address/range.js'
 import type { Family } from '../entities.js'
 import { indexAfter, indexFrom, type NetworkNode, nodeAt } from './network-node.js'
 
-/** Where a CIDR stands among the networks of a VRF. */
+/** A CIDR's position in a VRF's network tree. */
 export type Position = {
   /** The network of exactly that CIDR. */
   readonly exact: NetworkNode | null
@@ -30,12 +30,12 @@ export class NetworkForest {
     }
   }
 
-  /** Networks of the VRF and family that lie in no other, in address order. */
+  /** The top-level networks of the VRF and family, in address order. */
   rootsOf(vrfId: number, family: Family): readonly NetworkNode[] {
     return this.roots.get(rootKey(vrfId, family)) ?? []
   }
 
-  /** Puts the node under `parent` and the networks inside it under the node. @returns these, in address order. */
+  /** Inserts the node under `parent` and reparents the networks it contains. Returns them in address order. */
   insert(node: NetworkNode, parent: NetworkNode | null): readonly NetworkNode[] {
     const siblings = this.childrenOf(node, parent)
     const from = indexFrom(siblings, node.range.first)
@@ -58,7 +58,7 @@ export class NetworkForest {
     node.children = []
   }
 
-  /** Adds nodes that come in (VRF, family, first, prefix length) order: each goes behind the last one. O(depth). */
+  /** Appends a node. Nodes must arrive in (VRF, family, first, prefix length) order. O(depth). */
   append(node: NetworkNode, previous: NetworkNode | null): void {
     const { vrfId, family } = node.network
     let parent = previous
@@ -79,7 +79,7 @@ export class NetworkForest {
     else this.roots.delete(rootKey(vrfId, family))
   }
 
-  /** Made if there are none. */
+  /** Creates the list if it is missing. */
   private rootsFor(vrfId: number, family: Family): NetworkNode[] {
     const key = rootKey(vrfId, family)
     let roots = this.roots.get(key)

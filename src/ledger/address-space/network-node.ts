@@ -1,4 +1,5 @@
-// One network as the address space keeps it in memory: its place among the others, its free space and its counters.
+// A network in memory: its position in the tree, its free space and its counters.
+// Its "edges" are the addresses that hosts cannot use: the network, broadcast and subnet-router anycast addresses.
 import { isLinkLocalGateway } from '../address/link-local.js'
 import type { AddressRange } from '../address/range.js'
 import { networkRange, rangeSize, usableRange } from '../address/range.js'
@@ -8,8 +9,8 @@ import { FreeSpace } from '../free-space/free-space.js'
 import { isInReserved, type ReservedRanges } from './reserved-ranges.js'
 
 /**
- * Counters obey: usableSize = childUsable + allocated + reserved + freeUsable, where `reserved`
- * (holds and reservations) is what is left and therefore not kept.
+ * Invariant: usableSize = childUsable + allocated + reserved + freeUsable.
+ * `reserved` (holds and reservations) is derived from the others, not stored.
  */
 export type NetworkNode = {
   network: Network
@@ -21,31 +22,34 @@ export type NetworkNode = {
   parent: NetworkNode | null
   /** Direct children, in address order. */
   children: NetworkNode[]
-  /** The range less child networks, gateway, reservations, and claims, live or held; without a pool less unusable edges too. */
+  /**
+   * The range minus child networks, the gateway, reservations, and live or held claims.
+   * Without a pool, the edges are excluded too.
+   */
   space: FreeSpace
   /** Which block of `space` its pool hands out next; null without a pool. */
   choice: BlockChoice | null
   /** Usable addresses that belong to child networks. */
   childUsable: bigint
-  /** Usable addresses of live claims directly in it, less the child networks inside them (blocks), and a gateway that stands. */
+  /** Usable addresses in its own live claims, minus child networks inside blocks, plus one if `gatewayStands`. */
   allocated: bigint
-  /** The gateway has its address by itself: no claim, live or held, has it. */
+  /** Whether the gateway holds its address, which it does unless a live or held claim has it. */
   gatewayStands: boolean
   /** Active reservations directly in it. */
   reservations: number
-  /** What those of CIDRs among them keep. */
+  /** The ranges covered by its CIDR reservations. */
   reservedRanges: ReservedRanges
   /** Live claims directly in it. */
   liveClaims: number
-  /** Blocks among them. */
+  /** How many of the live claims are blocks. */
   liveBlocks: number
-  /** Runs of several addresses among them. */
+  /** How many of the live claims are runs of several addresses. */
   liveRuns: number
 }
 
 const NO_EDGES = [null, null] as const
 
-/** A node that nobody has placed or filled yet. */
+/** Creates an empty node that is not in the tree yet. */
 export function makeNode(network: Network): NetworkNode {
   const range = networkRange(network)
   const usable = usableRange(network)
@@ -70,13 +74,13 @@ export function makeNode(network: Network): NetworkNode {
   }
 }
 
-/** The address of the network that its gateway takes; null: none, as with a link-local gateway. */
+/** The address that the gateway occupies in the network; null if none, as with a link-local gateway. */
 export function gatewayOf(network: Network): bigint | null {
   const gateway = network.subnet?.gateway ?? null
   return gateway === null || isLinkLocalGateway(network, gateway) ? null : gateway
 }
 
-/** The addresses of `range` that lie in `within` too; null when there are none. */
+/** The intersection of the two ranges, or null if it is empty. */
 export function clip(range: AddressRange, within: AddressRange): AddressRange | null {
   if (range.last < within.first || within.last < range.first) return null
   let { first, last } = range
@@ -104,12 +108,12 @@ export function ownUsable(
   return size
 }
 
-/** What its free space may hold: a pool hands out every address of the range, edges too. */
+/** The range that can be allocated. For a pool it includes the edges. */
 export function grantable(node: NetworkNode): AddressRange {
   return node.network.pool === null ? node.usable : node.range
 }
 
-/** The unusable addresses at the low and the high end of the node, each null when there are none, or a child network or reserved CIDR has them. */
+/** The node's low and high edges. Each is null if absent, or covered by a child network or reserved CIDR. */
 export function bareEdges(node: NetworkNode): readonly [AddressRange | null, AddressRange | null] {
   const { range, usable, children } = node
   const hasLow = range.first < usable.first && children[0]?.range.first !== range.first
@@ -123,8 +127,8 @@ export function bareEdges(node: NetworkNode): readonly [AddressRange | null, Add
 }
 
 /**
- * The bare edges of a network without a pool: taken in its free space (no claim may have them) and yet free for a child
- * network, which may begin and end where its parent does. A pool's blocks may have the edges, so it has none of these.
+ * Edges that are marked as taken to keep claims off them, although a child network may use them.
+ * A pool has none, because its blocks may include the edges.
  */
 export function barredEdges(
   node: NetworkNode,
@@ -132,7 +136,7 @@ export function barredEdges(
   return node.network.pool === null ? bareEdges(node) : NO_EDGES
 }
 
-/** Asks `find` while edges that no host may have are free, as they are for a child network. */
+/** Calls `find` with the edges temporarily freed, since a child network may use them. */
 export function withEdgesFree<Found>(node: NetworkNode, find: (node: NetworkNode) => Found): Found {
   const { space } = node
   const edges = barredEdges(node).filter(edge => edge !== null)
@@ -142,7 +146,7 @@ export function withEdgesFree<Found>(node: NetworkNode, find: (node: NetworkNode
   return found
 }
 
-/** Index of the first of `nodes` (disjoint, in address order) that begins after `address`, looked for in from..to; `to` if none does. */
+/** Index of the first node in from..to that starts after `address`, or `to`. Nodes must be disjoint and sorted. */
 export function indexAfter(
   nodes: readonly NetworkNode[],
   address: bigint,
@@ -160,7 +164,7 @@ export function indexAfter(
   return low
 }
 
-/** The one of `nodes` (disjoint, in address order) that contains the address, if any. */
+/** The node that contains the address, if any. Nodes must be disjoint and sorted. */
 export function nodeAt(nodes: readonly NetworkNode[], address: bigint): NetworkNode | null {
   const before = nodes[indexAfter(nodes, address) - 1]
   return before !== undefined && address <= before.range.last ? before : null

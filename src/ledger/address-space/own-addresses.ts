@@ -1,18 +1,18 @@
-// Pages of a network's own addresses, as ranges: what is usable and no child network's, and what of that is free.
+// Pages through a network's own addresses (usable and outside any child network), returning them as ranges.
 import type { AddressRange } from '../address/range.js'
 import { rangeSize } from '../address/range.js'
 import { clip, type NetworkNode } from './network-node.js'
 import { usableIntervals } from './usable-space.js'
 
-/** Free intervals that are asked for at once. */
+/** Batch size for reading free intervals. */
 const INTERVALS_AT_ONCE = 256
 
-/** From the `skip`th on, at most `limit` addresses, in order. O(children). */
+/** Up to `limit` addresses in order, skipping the first `skip`. O(children). */
 export function ownAddresses(node: NetworkNode, skip: bigint, limit: number): AddressRange[] {
   return page(gaps(node), skip, limit)
 }
 
-/** Of these the free ones. O(free intervals up to the page). */
+/** Like `ownAddresses`, but only the free ones. O(free intervals up to the page). */
 export function freeAddresses(node: NetworkNode, skip: bigint, limit: number): AddressRange[] {
   return page(freeIntervals(node), skip, limit)
 }

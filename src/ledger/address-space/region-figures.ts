@@ -1,24 +1,24 @@
-// What is in a region, networks inside it included: as plain numbers, since a region has 256 addresses.
+// Usage counts of a region, including its nested networks. Plain numbers suffice, as a region has 256 addresses.
 import { HOSTS_OF_REGION, OCTET_VALUES } from '../regions/region-cidr.js'
 import type { NetworkNode } from './network-node.js'
 import type { RegionTable } from './region-table.js'
 import { freeUsable } from './usable-space.js'
 
 export type RegionFigures = {
-  /** Live allocations of addresses; a run is one. */
+  /** Live address allocations; a run counts as one. */
   readonly hosts: number
-  /** Addresses in use: theirs, blocks, gateways. */
+  /** Addresses used by hosts, blocks and gateways. */
   readonly allocated: number
-  /** Nobody has them, and a host may get them. */
+  /** Free addresses that a host can use. */
   readonly available: number
 }
 
-/** Sums over regions by X; each list has an entry for every X. */
+/** Region totals indexed by the X of 10.X.Y.0/24. Each list has an entry for every X. */
 export type RegionTotals = {
   readonly regions: readonly number[]
   readonly hosts: readonly number[]
   readonly allocated: readonly number[]
-  /** Of which 80 % and more of the addresses are in use. */
+  /** Regions that are at least 80% full. */
   readonly full: readonly number[]
 }
 
@@ -52,7 +52,7 @@ export function regionTotalsOf(regions: RegionTable): RegionTotals {
   return totals
 }
 
-/** The node first. */
+/** Yields the node, then its descendants. */
 export function* withNetworksInside(node: NetworkNode): Generator<NetworkNode> {
   yield node
   for (const child of node.children) yield* withNetworksInside(child)

@@ -1,21 +1,21 @@
-// Where the next region of a country goes: the lowest free 10.X.Y.0/24 of a range. It goes along siblings only, so that a country that
-// is packed costs a step for each site, however much is in its networks.
+// Finds the site for a country's next region: the lowest free 10.X.Y.0/24 in a range.
+// It walks siblings only, so a full country costs one step per /24, whatever those contain.
 import type { AddressRange } from '../address/range.js'
 import { indexAfter, type NetworkNode, withEdgesFree } from './network-node.js'
 
 const SITE_SIZE_LOG2 = 8
 const SITE_SIZE = 1n << BigInt(SITE_SIZE_LOG2)
 
-/** The lowest site in a range that none of the siblings has a part of; null when there is none. */
+/** Finds the lowest free /24 in a gap between siblings, or null. */
 type LowestIn = (gap: AddressRange) => bigint | null
-/** Of what lies in no network: the first in address order that ends at the address or behind it. Asked with ever higher addresses. */
+/** The first taken range outside all networks that ends at or after the address. Called with ascending addresses. */
 type Reaching = (address: bigint) => AddressRange | null
 
 /**
- * Start of the lowest /24 in first..last (which begins with one) with no network equal to it or inside it, and wholly free in the network
- * around it; null when there is none.
- * @param roots networks that lie in no other, in address order
- * @param reaching what is taken where there is no network
+ * Start of the lowest /24 in first..last that neither equals nor contains a network and is entirely free in its parent;
+ * null if there is none. `first` must be aligned to a /24.
+ * @param roots top-level networks, in address order
+ * @param reaching finds taken ranges outside all networks
  */
 export function lowestSite(
   roots: readonly NetworkNode[],
@@ -34,28 +34,28 @@ function lowestAmong(
   let index = indexReaching(siblings, from)
   while (from <= last) {
     const next = siblings[index]
-    const isBehind = next === undefined || next.range.first > last
-    if (isBehind || next.range.first > from) {
-      const found = lowestIn({ first: from, last: isBehind ? last : next.range.first - 1n })
-      if (found !== null || isBehind) return found
+    const isBeyond = next === undefined || next.range.first > last
+    if (isBeyond || next.range.first > from) {
+      const found = lowestIn({ first: from, last: isBeyond ? last : next.range.first - 1n })
+      if (found !== null || isBeyond) return found
     }
     const inside = next.size > SITE_SIZE ? lowestInside(next, { first: from, last }) : null
     if (inside !== null) return inside
     from = siteFrom(next.range.last + 1n)
-    // Behind one that is smaller than a site are others in that same site.
-    index = next.size < SITE_SIZE ? indexBehind(siblings, index, from) : index + 1
+    // A network smaller than a /24 may have more siblings in the same /24; skip them.
+    index = next.size < SITE_SIZE ? indexPastSite(siblings, index, from) : index + 1
   }
   return null
 }
 
-/** In a network that is larger than a site. */
+/** Searches a network that is larger than a /24. */
 function lowestInside(node: NetworkNode, { first, last }: AddressRange): bigint | null {
   const within = {
     first: first < node.range.first ? node.range.first : first,
     last: last < node.range.last ? last : node.range.last,
   }
   return withEdgesFree(node, ({ children, space }) => {
-    // The lowest one of its own: the first gap that reaches it has it, and no gap before has any.
+    // The node's lowest free /24 is in the first gap that extends that far; earlier gaps have none.
     const own = space.firstBlockFrom(within.first, SITE_SIZE_LOG2)
     const ownIn: LowestIn = gap => (own !== null && own + SITE_SIZE - 1n <= gap.last ? own : null)
     return lowestAmong(children, within, ownIn)
@@ -72,20 +72,20 @@ function lowestOutside(gap: AddressRange, reaching: Reaching): bigint | null {
   return null
 }
 
-/** Index of the first sibling that ends at the address or behind it. */
+/** Index of the first sibling that ends at or after the address. */
 function indexReaching(siblings: readonly NetworkNode[], address: bigint): number {
   const after = indexAfter(siblings, address)
   const before = siblings[after - 1]
   return before !== undefined && before.range.last >= address ? after - 1 : after
 }
 
-/** Index of the first sibling that begins at `from` or behind it: at most a site's worth of siblings behind the one at `index`. */
-function indexBehind(siblings: readonly NetworkNode[], index: number, from: bigint): number {
+/** Index of the first sibling that starts at or after `from`. It is at most 256 positions after `index`. */
+function indexPastSite(siblings: readonly NetworkNode[], index: number, from: bigint): number {
   const to = Math.min(siblings.length, index + Number(SITE_SIZE))
   return indexAfter(siblings, from - 1n, index + 1, to)
 }
 
-/** The first site that begins at the address or behind it. */
+/** Rounds the address up to a /24 boundary. */
 function siteFrom(address: bigint): bigint {
   return (address + SITE_SIZE - 1n) & ~(SITE_SIZE - 1n)
 }

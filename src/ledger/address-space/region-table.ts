@@ -1,9 +1,9 @@
-// The regions among the networks, by the X and Y of 10.X.Y.0/24: found in O(1), gone over in address order.
+// Indexes regions by the X and Y of 10.X.Y.0/24, for O(1) lookup and iteration in address order.
 import { assert } from '../../lib/index.js'
 import { OCTET_VALUES, REGION_PREFIX_LENGTH } from '../regions/region-cidr.js'
 import type { NetworkNode } from './network-node.js'
 
-/** Regions of one X. Their names are unique, as one X belongs to one country, or none. */
+/** The regions of one X. Their names are unique, as an X belongs to at most one country. */
 type Row = {
   /** By Y. */
   readonly nodes: (NetworkNode | null)[]
@@ -11,7 +11,7 @@ type Row = {
 }
 
 export class RegionTable {
-  /** By X; null while there is none with that X. */
+  /** Indexed by X; null if that X has no regions. */
   private readonly rows: (Row | null)[] = Array.from({ length: OCTET_VALUES }, () => null)
   private regionCount = 0
 
@@ -19,7 +19,7 @@ export class RegionTable {
     return this.regionCount
   }
 
-  /** Those with X from xFirst to xLast. */
+  /** Counts the regions with X in xFirst..xLast. */
   countIn(xFirst: number, xLast: number): number {
     let count = 0
     for (let x = xFirst; x <= xLast; x += 1) count += this.rows[x]?.byName.size ?? 0
@@ -34,7 +34,7 @@ export class RegionTable {
     return this.rows[x]?.byName.get(name) ?? null
   }
 
-  /** In address order; they may come and go while somebody goes over them. */
+  /** In address order. Regions may be added or removed during iteration. */
   *all(): Generator<NetworkNode> {
     for (let at = 0; at < OCTET_VALUES * OCTET_VALUES; at += 1) {
       const node = this.at(at >>> 8, at & 0xff)
@@ -42,12 +42,12 @@ export class RegionTable {
     }
   }
 
-  /** By Y; null: that place is no region. Empty where there is none with that X. */
+  /** Indexed by Y, with null where there is no region. Empty if the X has no regions. */
   nodesOf(x: number): readonly (NetworkNode | null)[] {
     return this.rows[x]?.nodes ?? []
   }
 
-  /** Puts the node in if it is a region; may be repeated. */
+  /** Adds the node if it is a region. Idempotent. */
   put(node: NetworkNode): void {
     const { region } = node.network
     if (region === null) return
@@ -62,7 +62,7 @@ export class RegionTable {
     this.regionCount += 1
   }
 
-  /** Takes the node out, as the region that it still is; nothing when it is none. */
+  /** Removes the node if it is a region. Call it before the node's region facet changes. */
   delete(node: NetworkNode): void {
     const { region } = node.network
     if (region === null) return
@@ -76,7 +76,7 @@ export class RegionTable {
   }
 }
 
-/** The region that the node lies in, or is: one step up the tree for each network between them. */
+/** The region that is or contains the node, found by walking up the tree. */
 export function regionOf(node: NetworkNode): NetworkNode | null {
   for (let at: NetworkNode | null = node; at !== null; at = at.parent) {
     if (at.network.region !== null) return at

@@ -1,12 +1,12 @@
-// What reservations take of a network's free space. An address inside a reserved range takes nothing more while the
-// range lasts, and its own place when that ends.
+// Applies reservations to a network's free space.
+// An address reserved inside a reserved range takes no extra space, but stays taken when the range is freed.
 import { type AddressRange, rangeSize } from '../address/range.js'
 import type { UndoList } from '../undo-list.js'
 import { releaseRest, takeRest } from './free-rest.js'
 import type { NetworkNode } from './network-node.js'
 import { addReserved, dropReserved, isInReserved } from './reserved-ranges.js'
 
-/** Keeps the range back: an address that is free or lies in a reserved range, or a CIDR of which what is free is taken. */
+/** Reserves an address (free or inside a reserved range), or takes whatever is still free in a CIDR. */
 export function keepBack(node: NetworkNode, range: AddressRange, undo: UndoList): void {
   const { space } = node
   const taken = isAddress(range) ? takeAddress(node, range) : takeRest(node, range)

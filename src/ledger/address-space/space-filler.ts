@@ -1,10 +1,10 @@
-// Builds a network's free space and counters from its claims in address order, O(n), children already placed.
+// Builds a network's free space and counters from its sorted claims in O(n). Its children must already be attached.
 import type { AddressRange } from '../address/range.js'
 import { FreeSpaceBuilder } from '../free-space/free-space.js'
 import { barredEdges, gatewayOf, type NetworkNode, usableWithin } from './network-node.js'
 import { addReserved } from './reserved-ranges.js'
 
-/** A claim as the filler needs it: a live one, one that is held back, or a reservation. */
+/** The range of a live claim, a held claim or a reservation. */
 export type ClaimRange = AddressRange & {
   readonly state: 'live' | 'held' | 'reserved'
   readonly block: boolean
@@ -14,7 +14,7 @@ export function isRun({ state, block, first, last }: ClaimRange): boolean {
   return state === 'live' && !block && first < last
 }
 
-/** What covers an address before the address. */
+/** Sorts by address, with a range before the addresses it covers. */
 export function inAddressOrder(a: ClaimRange, b: ClaimRange): number {
   if (a.first !== b.first) return a.first < b.first ? -1 : 1
   return a.last > b.last ? -1 : 1
@@ -22,7 +22,7 @@ export function inAddressOrder(a: ClaimRange, b: ClaimRange): number {
 
 export class SpaceFiller {
   private readonly builder: FreeSpaceBuilder
-  /** Barred edges, children and gateway in address order: taken whatever the claims are. */
+  /** Barred edges, children and the gateway, in address order. These are taken regardless of claims. */
   private readonly fixed: AddressRange[] = []
   private readonly gateway: AddressRange | null
   private next = 0
@@ -50,8 +50,8 @@ export class SpaceFiller {
   }
 
   /**
-   * Claims in address order, a reserved CIDR before the addresses in it; children and gateway may lie inside one, a child never
-   * across its edge.
+   * Call in address order, with a reserved CIDR before the addresses in it.
+   * A claim may contain children and the gateway, but must not partly overlap a child.
    */
   addClaim(claim: ClaimRange): void {
     const { node } = this
@@ -71,13 +71,13 @@ export class SpaceFiller {
     else if (isRun(claim)) node.liveRuns += 1
   }
 
-  /** Call once, after the last claim: the node has its free space from then on. */
+  /** Sets the node's free space. Call once, after the last claim. */
   finish(): void {
     this.takeFixedBefore(this.node.range.last + 1n)
     this.node.space = this.builder.finish()
   }
 
-  /** Counts a reservation. @returns whether a reserved range that was added has its addresses already */
+  /** Counts a reservation and returns whether an earlier reserved range already covers it. */
   private isNested({ first, last }: ClaimRange): boolean {
     this.node.reservations += 1
     if (this.reserved !== null && first <= this.reserved.last) return true

@@ -1,4 +1,4 @@
-// The exact figures of one network: from memory, but for `lastAllocated`, which a row has.
+// A network's exact statistics. All come from memory except `lastAllocated`, which needs a row.
 import type { NetworkStatistics } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import { figuresOf } from './network-figures.js'

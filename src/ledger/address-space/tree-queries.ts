@@ -1,4 +1,4 @@
-// Where things stand in the tree of networks: around an address or a CIDR, and all of them in order.
+// Queries on the network tree: lookup by address or CIDR, and ordered traversal.
 import type { Address } from '../address/address-text.js'
 import { addressBits } from '../address/family.js'
 import { type Cidr, lastAddress } from '../address/range.js'
@@ -6,16 +6,16 @@ import type { Family, Network } from '../entities.js'
 import type { AddressSpace } from './address-space.js'
 import { indexAfter, indexFrom, type NetworkNode } from './network-node.js'
 
-/** What lies around a CIDR that may or may not be a network: the one that equals it, all that contain it, those directly inside it. */
+/** The networks that equal, contain or are directly inside a CIDR, which need not be a network itself. */
 export type Surroundings = {
   readonly exact: Network | null
-  /** From the largest on. */
+  /** Largest first. */
   readonly containing: readonly Network[]
-  /** In address order, at most as many as were asked for. */
+  /** In address order, up to the requested limit. */
   readonly inside: readonly Network[]
 }
 
-/** How many networks contain one, and how many it contains, at any depth. */
+/** A network's number of ancestors and descendants. */
 export type Nesting = { readonly above: number; readonly below: number }
 
 /** O(networks below). */
@@ -64,8 +64,8 @@ export function surroundingsOf(
 }
 
 /**
- * By address, IPv4 before IPv6, the larger of two at one address first. Networks may come and go while it is under way: it
- * goes on behind the CIDR that it gave last. O(1) for each whose place is as it was.
+ * Yields networks by address, IPv4 first and parents before children. If networks change during iteration, it resumes
+ * after the last CIDR yielded. O(1) per network whose position is unchanged.
  */
 export function* networksInTreeOrder(space: AddressSpace, vrfId: number): Generator<Network> {
   for (const family of FAMILIES) {
@@ -76,13 +76,13 @@ export function* networksInTreeOrder(space: AddressSpace, vrfId: number): Genera
       yield network
       const siblings: readonly NetworkNode[] = siblingsOf(space, node)
       const isInPlace = siblings[index] === node
-      const behind: NetworkNode | undefined = siblings[index + 1]
-      if (isInPlace && node.children.length === 0 && behind !== undefined) {
-        node = behind
+      const following: NetworkNode | undefined = siblings[index + 1]
+      if (isInPlace && node.children.length === 0 && following !== undefined) {
+        node = following
         index += 1
         continue
       }
-      node = nodeBehind(space, network)
+      node = nodeAfter(space, network)
       if (node !== null) index = indexFrom(siblingsOf(space, node), node.range.first)
     }
   }
@@ -92,8 +92,8 @@ function siblingsOf(space: AddressSpace, { parent, network }: NetworkNode): read
   return parent?.children ?? space.roots(network.vrfId, network.family)
 }
 
-/** The first node behind the CIDR in tree order, whether there is a network at it or not. */
-function nodeBehind(space: AddressSpace, network: Network): NetworkNode | null {
+/** The first node after the CIDR in tree order, even if that network no longer exists. */
+function nodeAfter(space: AddressSpace, network: Network): NetworkNode | null {
   const { vrfId, family, first } = network
   const { exact, parent } = space.locate(vrfId, network)
   const below = exact?.children ?? parent?.children ?? space.roots(vrfId, family)
@@ -101,8 +101,8 @@ function nodeBehind(space: AddressSpace, network: Network): NetworkNode | null {
   if (next !== undefined) return next
   for (let node = exact ?? parent; node !== null; node = node.parent) {
     const siblings = node.parent?.children ?? space.roots(vrfId, family)
-    const behind = siblings[indexAfter(siblings, node.range.first)]
-    if (behind !== undefined) return behind
+    const following = siblings[indexAfter(siblings, node.range.first)]
+    if (following !== undefined) return following
   }
   return null
 }

@@ -1,5 +1,4 @@
-// The part of a network's free space that hosts may have: all of it, or in a pool all but the edges, which only
-// blocks may contain.
+// The free space available to hosts. In a pool this excludes the edges, which only blocks may contain.
 import type { AddressRange } from '../address/range.js'
 import type { PoolFigures } from '../entities.js'
 import { bareEdges, clip, type NetworkNode } from './network-node.js'
@@ -19,7 +18,7 @@ export function firstUsable(node: NetworkNode): bigint | null {
   return free === undefined || free.first > usable.last ? null : free.first
 }
 
-/** The lowest start of `count` free addresses for hosts in a row; null when there is no such run. */
+/** Start of the lowest run of `count` free host addresses, or null. */
 export function firstUsableRun(node: NetworkNode, count: bigint): bigint | null {
   const { space } = node
   const edges = freeEdges(node)
@@ -29,7 +28,7 @@ export function firstUsableRun(node: NetworkNode, count: bigint): bigint | null 
   return first
 }
 
-/** Ranges free for hosts from `from` on, at most `limit`, in address order. */
+/** Up to `limit` free host ranges, in address order starting at `from`. */
 export function usableIntervals(node: NetworkNode, from: bigint, limit: number): AddressRange[] {
   const { space, usable } = node
   return space
@@ -38,7 +37,7 @@ export function usableIntervals(node: NetworkNode, from: bigint, limit: number):
     .filter(free => free !== null)
 }
 
-/** Only where there is a pool: elsewhere an edge is never free. */
+/** Only a pool can have free edges. */
 function freeEdges(node: NetworkNode): readonly AddressRange[] {
   if (node.network.pool === null) return []
   return bareEdges(node)
@@ -46,7 +45,7 @@ function freeEdges(node: NetworkNode): readonly AddressRange[] {
     .filter(edge => node.space.isFree(edge.first, edge.last))
 }
 
-/** Of a pool: it hands out every address of its range. */
+/** Counts the whole range, since a pool can allocate its edges too. */
 export function poolFigures({ size, space }: NetworkNode): PoolFigures {
   const available = space.freeCount
   return { total: size, allocated: size - available, available }

@@ -8,8 +8,9 @@ const WHOLE = 10_000
 const VERSION_OF_EXACT_ENDS = 7
 
 /**
- * Allocated share of the network's own addresses in hundredths of a percent, rounded, except that 100 % means all and
- * 0 % none; 0 when it has none of its own. @param version of the rules
+ * The allocated share of the network's own addresses in hundredths of a percent, or 0 if it has none.
+ * Rounded, except that 100% means full and 0% empty.
+ * @param version the rules version
  */
 export function utilizationOf(node: NetworkNode, version: number): number {
   const { allocated } = node

@@ -1,11 +1,11 @@
-// The VRFs in memory, asked for by id and by name on every network.create.
+// VRFs are kept in memory, since every network.create looks them up by id and name.
 import type { Vrf } from '../entities.js'
 
 export class VrfTable {
-  /** In id order, since ids rise and what is replaced keeps its place. */
+  /** In id order, since ids only increase and a replaced entry keeps its position. */
   private readonly byId = new Map<number, Vrf>()
   private readonly byName = new Map<string, Vrf>()
-  /** Made when it is asked for; null again after each change. */
+  /** Built on demand and cleared on every change. */
   private list: readonly Vrf[] | null = null
 
   get size(): number {
@@ -20,7 +20,7 @@ export class VrfTable {
     return this.byName.get(name) ?? null
   }
 
-  /** Adds or replaces; the name may be another one than before. */
+  /** Adds or replaces a VRF, which may have been renamed. */
   put(vrf: Vrf): void {
     const old = this.byId.get(vrf.id)
     if (old !== undefined) this.byName.delete(old.name)

@@ -1,4 +1,4 @@
-// Addresses as the 16-byte big-endian blobs of the tables, whose byte order is address order.
+// Converts addresses to and from 16-byte big-endian blobs, which sort in address order in the database.
 import { assert } from '../../lib/index.js'
 import { joinWords, splitWords } from './words.js'
 
@@ -6,7 +6,10 @@ export const ADDRESS_BYTES = 16
 
 const words = new Uint32Array(4)
 
-/** Big-endian, both families in 16 bytes: IPv4 10.0.0.1 is twelve zeros, then 0a 00 00 01. @param value 0 to 2^128-1. */
+/**
+ * Big-endian, both families in 16 bytes: IPv4 10.0.0.1 is twelve zeros, then 0a 00 00 01.
+ * @param value 0 to 2^128-1.
+ */
 export function addressToBytes(
   value: bigint,
   bytes: Uint8Array = new Uint8Array(ADDRESS_BYTES),

@@ -19,7 +19,10 @@ export function parseAddress(text: string): Address | null {
   return value < 0 ? null : { family: 4, value: BigInt(value) }
 }
 
-/** Canonical text: dotted decimal, or RFC 5952 with IPv4-mapped addresses (::ffff:0:0/96) in mixed notation (its section 5). */
+/**
+ * Canonical text: dotted decimal, or RFC 5952 with IPv4-mapped addresses (::ffff:0:0/96) in mixed notation (its section
+ * 5).
+ */
 export function formatAddress(family: Family, value: bigint): string {
   return family === 4 ? formatIpv4(Number(value)) : formatIpv6(value)
 }

@@ -1,10 +1,10 @@
-// CIDRs as text: forgiving about host bits, strict about everything else, and plain about what is wrong.
+// Parses and formats CIDRs. Host bits are tolerated; any other mistake is refused with a reason.
 import { formatAddress, parseAddress } from './address-text.js'
 import { explainAddress, quoted } from './explain-address.js'
 import { addressBits } from './family.js'
 import { type Cidr, hostBits } from './range.js'
 
-/** `reason`: a clause that names what is wrong with the text, fit for a client: 'octet 300 is above 255'. */
+/** `reason` is a clause that can be shown to a client, such as 'octet 300 is above 255'. */
 export type CidrError = { readonly reason: string }
 
 /**

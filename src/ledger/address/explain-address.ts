@@ -1,8 +1,8 @@
-// Why a text is no address. Apart from the parsers, which must be quick; this runs only after they refused.
+// Explains why a string is not a valid address. It runs only after parsing fails, which keeps the parsers fast.
 import { parseAddress } from './address-text.js'
 import { parseIpv4 } from './ipv4-text.js'
 
-/** Longest piece of a client's text that is quoted back. */
+/** The most client input to quote in an error. */
 const QUOTED_CHARACTERS_MAX = 45
 
 /** Why `parseAddress` refuses the text, as a clause for a client: 'octet 300 is above 255'. null when it does not. */
@@ -13,10 +13,10 @@ export function explainAddress(text: string): string | null {
   return text.includes(':') ? explainIpv6(text) : explainIpv4(text)
 }
 
-/** `text` in quotes, cut when long. */
+/** Quotes the text, truncating it if it is long. */
 export function quoted(text: string): string {
-  const short = text.length > QUOTED_CHARACTERS_MAX
-  return `'${short ? `${text.slice(0, QUOTED_CHARACTERS_MAX)}…` : text}'`
+  const isTooLong = text.length > QUOTED_CHARACTERS_MAX
+  return `'${isTooLong ? `${text.slice(0, QUOTED_CHARACTERS_MAX)}…` : text}'`
 }
 
 function explainIpv4(text: string): string {

@@ -1,10 +1,9 @@
-// IPv4 addresses as text. Parsing and printing run in every command and every row of a list, so both are one pass
-// over plain numbers.
+// Parses and formats IPv4 addresses. Every command and list row does this, so both take one pass over plain numbers.
 
 const ZERO = 48
 const DOT = 46
 
-/** Every octet's text, made once: printing an address is then four look-ups. */
+/** Precomputed, so formatting an address takes four lookups. */
 const OCTETS: readonly string[] = Array.from({ length: 256 }, (_, octet) => String(octet))
 
 /** Four decimal octets without leading zeros, from `start` to the end of the text. @returns 0 to 2^32-1, or -1. */

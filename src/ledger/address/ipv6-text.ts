@@ -1,4 +1,4 @@
-// IPv6 addresses as text: every spelling of RFC 4291 (2.2) in, the one spelling of RFC 5952 out.
+// Parses every IPv6 form in RFC 4291, 2.2, and formats addresses as in RFC 5952.
 import { formatIpv4, parseIpv4 } from './ipv4-text.js'
 import { joinWords, splitWords } from './words.js'
 
@@ -6,11 +6,11 @@ const COLON = 58
 const DOT = 46
 const GROUPS = 8
 
-/** Scratch: the groups as read from a text, and the words of a value to print. */
+/** Scratch buffers for parsing and formatting. */
 const groups = new Uint16Array(GROUPS)
 const words = new Uint32Array(4)
 
-/** @returns the address, or null when the text is none. */
+/** @returns null if the text is not an IPv6 address */
 export function parseIpv6(text: string): bigint | null {
   const { length } = text
   let count = 0
@@ -71,7 +71,7 @@ export function formatIpv6(value: bigint): string {
   return text
 }
 
-/** Where `::` goes: the longest run of at least two zero groups in `words`, the first of equals (RFC 5952, 4.2). */
+/** Where `::` goes: the longest run of at least two zero groups in `words`, the first if tied (RFC 5952, 4.2). */
 function longestZeroRun(): { at: number; length: number } {
   let at = -1
   let length = 1

@@ -1,4 +1,4 @@
-// An IPv6 router is usually named by its link-local address, such as fe80::1: the same on every link, and outside the network.
+// IPv6 gateways are usually link-local addresses such as fe80::1, the same on every link and outside the network.
 import type { Address } from './address-text.js'
 import { type Cidr, networkRange, rangeContains } from './range.js'
 
@@ -7,7 +7,7 @@ export function isLinkLocal({ family, value }: Address): boolean {
   return family === 6 && value >> 118n === 0x3fan
 }
 
-/** Such a gateway is only noted: it takes none of the network's addresses. */
+/** Such a gateway is recorded but takes none of the network's addresses. */
 export function isLinkLocalGateway(network: Cidr, value: bigint): boolean {
   if (!isLinkLocal({ family: network.family, value })) return false
   return !rangeContains(networkRange(network), { first: value, last: value })

@@ -1,6 +1,6 @@
-// MAC addresses as text: the spellings that devices print in, the one of IEEE 802 in lower case out.
+// Parses MAC addresses in the formats that devices print, and normalizes them to lowercase IEEE 802 form.
 
-/** Twelve hexadecimal digits: none, or one and the same of `:` `-` `.` after every second, fourth or sixth of them. */
+/** Twelve hex digits, optionally in groups of two, four or six with one consistent separator: `:`, `-` or `.`. */
 const SPELLINGS: readonly RegExp[] = [
   /^[0-9a-f]{12}$/i,
   /^[0-9a-f]{2}([:.-])(?:[0-9a-f]{2}\1){4}[0-9a-f]{2}$/i,
@@ -8,7 +8,7 @@ const SPELLINGS: readonly RegExp[] = [
   /^[0-9a-f]{6}([:.-])[0-9a-f]{6}$/i,
 ]
 
-/** Canonical text, `aa:bb:cc:dd:ee:ff`; null when the text is no MAC address. */
+/** Returns the canonical form, `aa:bb:cc:dd:ee:ff`, or null if the text is not a MAC address. */
 export function parseMac(text: string): string | null {
   if (!SPELLINGS.some(spelling => spelling.test(text))) return null
   const octets = text.replace(/[:.-]/g, '').toLowerCase().match(/../g) ?? []

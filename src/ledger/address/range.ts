@@ -1,8 +1,8 @@
-// Arithmetic on ranges and networks: plain integers, the family known to the caller.
+// Arithmetic on ranges and networks. Addresses are plain integers; the caller tracks the family.
 import type { Family } from '../entities.js'
 import { addressBits } from './family.js'
 
-/** Addresses first..last, both included; first <= last. */
+/** Addresses first..last, inclusive; first <= last. */
 export type AddressRange = { readonly first: bigint; readonly last: bigint }
 
 /** A prefix with its host bits cleared. A `Network` is one. */
@@ -12,12 +12,11 @@ export type Cidr = {
   readonly prefixLength: number
 }
 
-/** Bits that tell a network's addresses apart: its size is 2^hostBits. */
+/** A network's size is 2^hostBits. */
 export function hostBits(family: Family, prefixLength: number): number {
   return addressBits(family) - prefixLength
 }
 
-/** A CIDR of one address. */
 export function isSingleAddress({ family, prefixLength }: Cidr): boolean {
   return prefixLength === addressBits(family)
 }

@@ -1,7 +1,7 @@
-// A 128-bit integer as 32-bit words and back: parsing, blobs and search keys all want words, and BigInt shifts
-// cost several times as much as a trip through one DataView.
+// Converts 128-bit integers to and from 32-bit words for parsing, blobs and search keys.
+// Going through a DataView is several times faster than BigInt shifts.
 
-/** Scratch of the two functions below; nothing in it outlives a call. */
+/** Scratch buffer; holds nothing between calls. */
 const view = new DataView(new ArrayBuffer(16))
 
 /** The integer whose 32-bit words are a (highest) to d. Only the low 32 bits of each are read. */

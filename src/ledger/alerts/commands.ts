@@ -1,21 +1,21 @@
-// What the leader proposes about alerts: it says where to look, and the ledger decides.
+// Alert commands, proposed by the leader. The leader names what to check, and the ledger decides.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, number, numbers } from '../records/field.js'
 
-/** Networks and allocations of one review, both together. */
+/** The most networks and allocations, combined, in one review. */
 export const REVIEW_SUBJECTS_MAX = 400
 
 export const alertCommands = {
   /**
-   * Raises, changes and resolves the alerts about these networks and allocations as they are now; what is gone has none. Deletes
-   * those that were resolved before `forgetBeforeMs`, at most 100.
+   * Raises, updates and resolves alerts to match the current state of these networks and allocations; deleted ones have
+   * no alerts. Also deletes up to 100 alerts resolved before `forgetBeforeMs`.
    */
   'alerts.review': command(80, 5, {
     networkIds: numbers,
     allocationIds: numbers,
     forgetBeforeMs: number,
   }),
-  /** A mail server has taken the alert's mail of that number. Idempotent. */
+  /** Records that the mail server accepted the alert's nth mail. Idempotent. */
   'alert.mailed': command(81, 5, { id: count, number: count }),
 }
 

@@ -1,4 +1,4 @@
-// What somebody should look at: a network that fills up, a lease about to end, an address under several MACs.
+// Alerts: a network is filling up, a lease is about to expire, or an address has several MACs.
 
 import { count, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
@@ -14,18 +14,16 @@ export const Alert = record({
   kind: oneOf(alertKinds),
   severity: oneOf(severities),
   networkId: count,
-  /** Of expiry and conflict; null of utilization. */
+  /** null for utilization alerts. */
   allocationId: maybe(count),
-  /** The network as CIDR, or the claim as a person writes it. */
+  /** The network's CIDR, or the claim's addresses as text. */
   subject: text,
   /** utilization: hundredths of a percent; expiry: when it ends, ms since 1970; conflict: how many MACs. */
   figure: number,
   raisedMs: time,
   /** null while it is open. */
   resolvedMs: maybe(time),
-  /**
-   * Mails that are due so far: one when it was raised, and one each time its severity rose, if there was a recipient.
-   */
+  /** Mails due so far: one when raised and one per rise in severity, if there was a recipient at the time. */
   mails: count,
   /** How many of these were sent. */
   mailed: count,

@@ -2,10 +2,10 @@
 import type { Alert } from './nouns.js'
 
 export interface AlertRows {
-  /** Open ones about the network itself or, with an allocation, about that, in id order. */
+  /** Open alerts about the network itself or about the allocation, in id order. */
   openAlertsAbout(
     subject: { readonly networkId: number } | { readonly allocationId: number },
   ): Alert[]
-  /** Resolved ones with resolvedMs < beforeMs in (resolvedMs, id) order, at most `limit`, are deleted. Returns how many. */
+  /** Deletes up to `limit` alerts resolved before `beforeMs`, in (resolvedMs, id) order. Returns the count. */
   forgetAlerts(beforeMs: number, limit: number): number
 }

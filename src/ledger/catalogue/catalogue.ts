@@ -21,7 +21,7 @@ export interface CatalogueView {
   customFieldNamed(entityType: FieldEntity, fieldName: string): CustomField | null
   /** In id order. */
   customFields(): readonly CustomField[]
-  /** The defaults while nobody has set anything. */
+  /** Returns the defaults if the settings were never changed. */
   settings(): Settings
 }
 
@@ -76,7 +76,7 @@ export class Catalogue implements CatalogueView {
     return this.#customFields.get(id) ?? null
   }
 
-  /** There are a few hundred at most. */
+  /** A linear scan, as there are a few hundred at most. */
   customFieldNamed(entityType: FieldEntity, fieldName: string): CustomField | null {
     for (const field of this.#customFields.values())
       if (field.entityType === entityType && field.fieldName === fieldName) return field
@@ -105,7 +105,7 @@ export class Catalogue implements CatalogueView {
     return this.#settings ?? defaultSettings
   }
 
-  /** null while nobody has set anything. */
+  /** null if the settings were never changed. */
   settingsAsSet(): Settings | null {
     return this.#settings
   }

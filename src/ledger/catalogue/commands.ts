@@ -1,4 +1,4 @@
-// What can be asked of the catalogue: its tags, its custom fields and the settings.
+// Commands for tags, custom fields and settings.
 import type { Command } from '../commands.js'
 import { detailChanges, givenDetails } from '../details.js'
 import { type AnyCommandOf, command } from '../records/command.js'
@@ -7,7 +7,7 @@ import { fieldEntities, fieldTypes } from '../records/names.js'
 import { changes } from '../records/record.js'
 
 export const TAGS_MAX = 10_000
-/** Of both entity types together. */
+/** Across both entity types. */
 export const CUSTOM_FIELDS_MAX = 500
 export const FIELD_OPTIONS_MAX = 100
 
@@ -38,7 +38,7 @@ export const catalogueCommands = {
     fieldOptions: maybe(texts),
     details: optional(givenDetails),
   }),
-  /** A new type that is no select takes the options with it. What the field describes stays. */
+  /** Changing to a type other than select clears the options. The entity type cannot change. */
   'custom-field.update': command(64, 4, {
     ...target,
     set: changes({
@@ -50,7 +50,7 @@ export const catalogueCommands = {
     }),
   }),
   'custom-field.delete': command(65, 4, target),
-  /** What is left out stays; null sets the default. */
+  /** Omitted fields are unchanged; null restores the default. */
   'settings.update': command(66, 4, {
     ifRevision: maybe(number),
     set: changes({

@@ -4,7 +4,7 @@ import type { Bearer, TagUses } from './tag-uses.js'
 
 const NO_TAGS: readonly string[] = []
 
-/** @returns the same image, whose claims are counted as they go by */
+/** Wraps the image so that its claims' tags are counted as they are iterated. */
 export function countingTags(uses: TagUses, image: LedgerImage): LedgerImage {
   for (const { tags } of image.networks) uses.load('network', tags)
   const { vrfs, numberPools, catalogue } = image

@@ -53,7 +53,7 @@ export const Settings = record({
   smtpHost: maybe(text),
   smtpPort: number,
   smtpUser: maybe(text),
-  /** Sealed where the cluster has a secret (`isSealed`), else in clear. */
+  /** Encrypted if the cluster has a secret (`isSealed`), otherwise plaintext. */
   smtpPassword: secret(maybe(text)),
   /** Log index at which the password was set; null = there is none. */
   smtpPasswordRevision: maybe(number),
@@ -61,7 +61,7 @@ export const Settings = record({
   alertEmail: maybe(text),
   backupRetentionDays: number,
   updatedMs: time,
-  /** 0 while nobody has set anything. */
+  /** 0 if the settings were never changed. */
   revision: count,
 })
 export type Settings = RecordOf<typeof Settings>
@@ -84,10 +84,10 @@ export const defaultSettings: Settings = {
   revision: 0,
 }
 
-/** Everything above as it is loaded when a node opens. */
+/** The catalogue as loaded at startup. */
 export type CatalogueImage = {
   readonly tags: readonly Tag[]
   readonly customFields: readonly CustomField[]
-  /** null: nobody has set anything yet. */
+  /** null if the settings were never changed. */
   readonly settings: Settings | null
 }

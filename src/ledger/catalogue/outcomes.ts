@@ -1,10 +1,10 @@
-// What the ledger answers about the catalogue, but for its things (kinds.ts).
+// Refusals for catalogue commands. Their results are defined in kinds.ts.
 import type { FieldEntity } from './nouns.js'
 
 export type CatalogueRefusal =
   | { readonly code: 'tag-not-found'; readonly id: number }
   | { readonly code: 'tag-exists'; readonly name: string; readonly id: number }
-  /** It has a title, and so many things bear it. */
+  /** The tag has a title and is still used by `uses` entities. */
   | {
       readonly code: 'tag-in-use'
       readonly name: string

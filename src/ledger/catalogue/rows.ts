@@ -1,4 +1,4 @@
-// The storage interface for the settings; they are read once when the node opens.
+// The storage interface for the settings; they are read once at startup.
 import type { Settings } from './nouns.js'
 
 export interface CatalogueRows {

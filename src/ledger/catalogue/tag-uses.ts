@@ -8,9 +8,9 @@ export type Bearer = (typeof bearers)[number]
 
 /** The read-only view. */
 export interface TagUsesView {
-  /** Of one kind of thing, or of all. What was released bears nothing. */
+  /** Uses by one entity kind, or by all. Released claims do not count. */
   count(tag: string, bearer?: Bearer): number
-  /** Tags that anything bears, each once, in no order; there may be as many as things. */
+  /** The distinct tags in use, unordered. There may be as many as there are entities. */
   names(): Iterable<string>
 }
 
@@ -36,7 +36,7 @@ export class TagUses implements TagUsesView {
         if (!maps.slice(0, at).some(earlier => earlier.has(name))) yield name
   }
 
-  /** @param before as history has it; null: it is new. @param after null: it is gone */
+  /** Takes history images: `before` is null on creation, `after` on deletion. */
   changed(kind: EntityKind, before: Image | null, after: Image | null): void {
     const counts = this.#counts.get(kind)
     if (counts === undefined) return
@@ -46,7 +46,7 @@ export class TagUses implements TagUsesView {
     this.#undo.push(() => replace(counts, now, old))
   }
 
-  /** What bears them was there before this node started. */
+  /** Counts the tags of an entity loaded at startup. */
   load(bearer: Bearer, tags: readonly string[]): void {
     const counts = this.#counts.get(bearer)
     if (counts !== undefined && tags.length > 0) replace(counts, NONE, tags)

@@ -1,4 +1,4 @@
-// Things as history stores them, where their description alone does not say it: JSON under the field names of `/api/v1`.
+// History images (JSON snapshots with `/api/v1` field names) that cannot be derived from a record description.
 // They are read for years, so fields may be added but never renamed.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -46,7 +46,7 @@ export function allocationImage(allocation: Allocation): Image {
   }
 }
 
-/** `value` as the pool writes it: `65000:1000`. */
+/** `value` is in the pool's format, such as `65000:1000`. */
 export function numberImage(claim: NumberClaim, pool: NumberPool): Image {
   return {
     id: claim.id,
@@ -59,7 +59,7 @@ export function numberImage(claim: NumberClaim, pool: NumberPool): Image {
     allocated_at: isoTime(claim.allocatedMs),
     released_at: isoTimeOrNull(claim.releasedMs),
     revision: claim.revision,
-    // Absent without one, so that older history reads the same.
+    // Omitted when null, to match older history.
     ...(claim.name === null ? {} : { name: claim.name }),
     ...(claim.details === null ? {} : imageOf(Details, claim.details)),
   }

@@ -1,4 +1,4 @@
-// Times as text, computed from the number alone: the ledger may not ask the runtime for the date.
+// Formats timestamps arithmetically, because the ledger may not use the runtime's Date.
 
 const DAY_MS = 86_400_000
 /** Days from 0000-03-01 to 1970-01-01. */
@@ -20,7 +20,6 @@ export function isoTime(timeMs: number): string {
   )}.${String(ms % 1000).padStart(3, '0')}Z`
 }
 
-/** null stays null: an open end. */
 export function isoTimeOrNull(timeMs: number | null): string | null {
   return timeMs === null ? null : isoTime(timeMs)
 }
@@ -29,7 +28,7 @@ function isoDay(daySince1970: number): string {
   const day = daySince1970 + DAYS_BEFORE_1970
   const era = Math.floor(day / DAYS_IN_400_YEARS)
   const dayOfEra = day - era * DAYS_IN_400_YEARS
-  // One day is taken back for each leap day before: every 4 years, less every 100, plus the last of the 400.
+  // Subtract earlier leap days: one every 4 years, except every 100, but including every 400.
   const yearOfEra = Math.floor(
     (dayOfEra -
       Math.floor(dayOfEra / 1460) +

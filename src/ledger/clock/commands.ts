@@ -1,19 +1,22 @@
-// What can be asked about time. The leader asks, but for `clock.settle`, which a person may ask for, too.
+// Commands that correct cluster time. The leader proposes them; an operator may also request `clock.settle`.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { flag, number, oneOf } from '../records/field.js'
 import { clockReasons } from '../records/names.js'
 
 export const clockCommands = {
-  /** `standstill`: the cluster was off for so long, and its time has gone on already. `clocks`: time follows the clocks. */
+  /**
+   * `standstill`: the cluster was down for `byMs`, and its time has already advanced.
+   * `clocks`: shifts cluster time to match the nodes' clocks.
+   */
   'clock.set': command(150, 7, {
     how: oneOf(clockReasons),
     byMs: number,
-    /** How many there were before it; with another number it is refused. */
+    /** The number of earlier corrections; the command is refused if it does not match. */
     corrections: number,
   }),
-  /** Moves ends that have to go with the time, at most `rowsMax`. */
+  /** Shifts up to `rowsMax` expiry times after a correction. */
   'clock.move': command(151, 7, { rowsMax: number }),
-  /** What ended while the cluster was off ends now; or, with `keep`, everything from before gets that time back. */
+  /** Expires what ran out during downtime or, with `keep`, extends everything from before by the downtime. */
   'clock.settle': command(152, 7, { keep: flag }),
 }
 

@@ -1,39 +1,33 @@
-// What the cluster knows of its time beside the stamps of its entries.
+// Cluster time state: the corrections applied on top of log entry timestamps.
 
 export type ClusterTime = {
-  /**
-   * How many `clock.set` there were. Each names the next number, so that two leaders do not correct the same error
-   * twice.
-   */
+  /** The number of `clock.set` commands applied. Each must quote it, so two leaders cannot correct the same error. */
   readonly corrections: number
-  /** Added to the timestamp of an entry, it gives the cluster's time. */
+  /** Cluster time is an entry's timestamp plus this offset. */
   readonly addedMs: number
-  /** How long the whole cluster was off. Leases get this time on top until `releaseMs`. */
+  /** How long the whole cluster was down. Leases get this much extra time until `releaseMs`. */
   readonly waitingMs: number
-  /** Of this, the last time that it was off: ends set since then may come from a wrong clock. */
+  /** The part of `waitingMs` from the latest downtime. Expiry times set since may come from a wrong clock. */
   readonly standstillMs: number
-  /** Stamp of the last `clock.set`. */
+  /** Entry timestamp of the last `clock.set`. */
   readonly setMs: number
-  /** Stamp when open ends last moved with the time; null = never. */
+  /** Entry timestamp at which pending expiry times were last shifted; null if never. */
   readonly movedMs: number | null
-  /** Stamp when time was last set back, and ends with it; null = never. */
+  /** Entry timestamp at which cluster time and expiry times were last set back; null if never. */
   readonly setBackMs: number | null
-  /** Ends on the list `moving` still have to move by this; 0 = there are none. */
+  /** The shift still to apply to the `moving` list; 0 if it is empty. */
   readonly movingMs: number
 }
 
-/**
- * Leases that ended while the cluster was off last at least this much longer: clocks may be wrong right after a
- * start.
- */
+/** Minimum grace period for leases that ran out during downtime, as clocks may be wrong right after startup. */
 export const STANDSTILL_WAIT_MS = 3_600_000
 
-/** When leases that ended while the cluster was off do end, in the cluster's time; null: there is no such wait. */
+/** The cluster time at which the grace period after downtime ends; null if there is none. */
 export function releaseMs({ waitingMs, setMs, addedMs }: ClusterTime): number | null {
   return waitingMs === 0 ? null : setMs + addedMs + STANDSTILL_WAIT_MS
 }
 
-/** Something that ends at a time. A claim may be live, or held back. */
+/** Identifies something with an expiry time. A claim may be live or on hold. */
 export type End = {
   readonly kind: 'claim' | 'reservation' | 'api-token' | 'share'
   readonly id: number

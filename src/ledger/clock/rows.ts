@@ -1,18 +1,18 @@
-// Lists of ends that may have to move with the time. They are empty but for a while after a `clock.set`.
+// Lists of expiry times that a clock correction may shift. They are empty except for a while after a `clock.set`.
 import type { End } from './nouns.js'
 
-/** `recent`: set since the cluster was off. `moving`: has still to move with the time. */
+/** `recent`: set since the last downtime. `moving`: still to be shifted. */
 export type EndList = 'recent' | 'moving'
 
 export interface EndRows {
-  /** Adds it unless it is there. */
+  /** Idempotent. */
   add(list: EndList, end: End): void
   remove(list: EndList, end: End): void
-  /** In the order of kinds and ids, at most `limit`. */
+  /** Up to `limit` entries in (kind, id) order. */
   list(list: EndList, limit: number): End[]
   clear(list: EndList): void
-  /** Puts claims and reservations that have an end on the list `moving`: those that are not `recent`, only those, or all. */
+  /** Adds expiring claims and reservations to `moving`: all, only the `recent` ones, or only the others. */
   moveClaims(which: 'all' | 'recent' | 'others'): void
-  /** Puts shares that were made before a time, or after one, on the list `moving`. */
+  /** Adds shares created before `beforeMs` or after `afterMs` to `moving`. */
   moveShares(made: { readonly beforeMs: number; readonly afterMs: number }): void
 }

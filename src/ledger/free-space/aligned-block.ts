@@ -1,4 +1,4 @@
-// How large an aligned block an interval holds, worked out on words: it is asked at every change of an interval.
+// Finds the largest aligned block in an interval. It works on 32-bit words, as it runs on every interval change.
 
 const ALL_ONES = 0xffffffff
 
@@ -12,8 +12,8 @@ export function largestBlock(first: Uint32Array, last: Uint32Array, width: numbe
   while (top < width - 1 && first[top] === last[top]) top++
   const bit = 31 - Math.clz32((first[top] as number) ^ (last[top] as number))
   if (bit < 0) return 0
-  // Between first and last lies one multiple of 2^(bit + lower words), the middle. Aligned blocks end there on the
-  // left or begin there on the right; only when both halves are whole do they make a block together.
+  // The midpoint is the one multiple of 2^(bit + lower words) between first and last.
+  // The largest blocks on each side touch it, and form a single block only if both halves are complete.
   const lowBits = (1 << bit) - 1
   const whole = (width - 1 - top) * 32 + bit
   const left = blockBeside(first, ALL_ONES, top, lowBits, width)
@@ -22,8 +22,8 @@ export function largestBlock(first: Uint32Array, last: Uint32Array, width: numbe
 }
 
 /**
- * floor(log2(distance + 1)), where the distance is that of an interval's end to its middle: the bits of `end` below the
- * one where the ends differ, taken as they are or (`flip` all ones) inverted.
+ * floor(log2(distance + 1)), for the distance from one end of the interval to its midpoint.
+ * That distance is the bits of `end` below the highest differing bit, inverted if `flip` is all ones.
  */
 function blockBeside(
   end: Uint32Array,

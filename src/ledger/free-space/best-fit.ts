@@ -1,4 +1,4 @@
-// `best`: the smallest maximal aligned block that is large enough, so that large ones stay whole for who needs them.
+// The `best` strategy picks the smallest maximal aligned block that fits, keeping large blocks intact.
 import { assert } from '../../lib/index.js'
 import type { AddressRange } from '../address/range.js'
 import { splitWords } from '../address/words.js'
@@ -12,8 +12,8 @@ import { IndexTree } from './index-tree.js'
 import { keysOf } from './keys.js'
 
 /**
- * One entry for each free interval: its first address, and as mark the sizes of its maximal aligned blocks, one bit
- * each. A mark has a word more than a key, since a space of 2^128 has blocks of 129 sizes.
+ * Indexes each free interval by its first address. Its mark is a bitmap of the sizes of its maximal aligned blocks.
+ * A mark is one word longer than a key, since a 2^128 space has 129 block sizes.
  */
 export class BestFit implements BlockChoice {
   readonly strategy = 'best'
@@ -70,7 +70,7 @@ export class BestFit implements BlockChoice {
     return maximalBlockStart(offsets, exponent) + this.#origin
   }
 
-  /** The lowest size from 2^sizeLog2 on whose bit is set in the mark of `entry`; -1 when there is none. */
+  /** The lowest exponent >= sizeLog2 whose bit is set in the entry's mark, or -1. */
   #lowestSize(entry: Uint32Array, sizeLog2: number): number {
     for (let exponent = sizeLog2; exponent <= this.#width * 32; exponent++) {
       const word = entry[this.#width + this.#wordOf(exponent)] as number

@@ -28,7 +28,7 @@ export function lowestBlockIn({ first, last }: Interval, sizeLog2: number): bigi
   return start + rest <= last ? start : null
 }
 
-/** Exponent of the largest block that contains `at` and lies in the interval, which contains `at`. */
+/** Exponent of the largest block in the interval that contains `at`. `at` must be in the interval. */
 export function largestAround(at: bigint, { first, last }: Interval): number {
   // A block that contains two addresses is at least as large as the highest bit in which they differ.
   const right = bitLength(at ^ (last + 1n)) - 1
@@ -36,14 +36,13 @@ export function largestAround(at: bigint, { first, last }: Interval): number {
 }
 
 /**
- * The maximal aligned blocks that the interval is made of: those on the left of its middle, in size rising, have the
- * bits of `left`, those on the right, falling, the bits of `right`. No size occurs twice on a side.
+ * An interval split into maximal aligned blocks. `left` and `right` are bitmaps of the block sizes on each side of
+ * `middle`, where the largest blocks are. No size occurs twice on a side.
  */
 export type Halves = { readonly middle: bigint; readonly left: bigint; readonly right: bigint }
 
 export function halvesOf({ first, last }: Interval): Halves {
-  // The middle is the multiple of the highest power of two in first+1..last; a whole left and a whole right half
-  // are one block.
+  // The middle is the most aligned address in first+1..last. Two complete halves form a single block.
   const bit = BigInt(bitLength(first ^ last))
   const whole = 1n << bit
   if (last - first + 1n === whole) return { middle: first, left: 0n, right: whole }
@@ -57,11 +56,11 @@ export function maximalBlocks(interval: Interval): bigint {
   return left | right
 }
 
-/** Start of the lowest maximal aligned block of exactly 2^sizeLog2 in the interval, which has one. */
+/** Start of the lowest maximal aligned block of exactly 2^sizeLog2. The interval must have one. */
 export function maximalBlockStart(interval: Interval, sizeLog2: number): bigint {
   const { middle, left, right } = halvesOf(interval)
   const bit = 1n << BigInt(sizeLog2)
-  // On the left smaller ones lie before it, on the right larger ones.
+  // In the left half smaller blocks precede it; in the right half larger ones do.
   if ((left & bit) !== 0n) return interval.first + (left & (bit - 1n))
   return middle + blockStart(right, sizeLog2 + 1)
 }

@@ -4,18 +4,18 @@ import type { EndedClaim } from '../ports.js'
 import type { FreeSpace } from './free-space.js'
 
 /**
- * Kept beside the free space of a network with a pool, as long as it has one. What it chooses is a function of what is
- * free and of the claims that ended, so that a node which was restarted chooses as one that was not.
+ * A pool's placement strategy, kept alongside its free space.
+ * Its choice depends only on free space and ended claims, so a restarted node chooses the same block as the others.
  */
 export interface BlockChoice {
   readonly strategy: PlacementStrategy
   /** Start of the free block of 2^sizeLog2 addresses, aligned to its own size; null when there is none. */
   choose(sizeLog2: number): bigint | null
-  /** Say so before its addresses are freed. @returns how to take it back, to be called after they are taken again. */
+  /** Call before freeing the claim's addresses. Returns an undo function to call after retaking them. */
   ended(claim: EndedClaim): () => void
-  /** Whether what it chooses depends on that claim, which was said to have ended. */
+  /** Whether this claim, previously passed to `ended`, still affects the choice. */
   remembers(claim: EndedClaim): boolean
-  /** It watches the free space no longer. */
+  /** Stops observing the free space. */
   close(): void
 }
 

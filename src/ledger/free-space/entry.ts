@@ -8,13 +8,13 @@
 import { joinWords, splitWords } from '../address/words.js'
 import { largestBlock } from './aligned-block.js'
 
-/** Integers first..last, both included. */
+/** Integers first..last, inclusive. */
 export type Interval = { readonly first: bigint; readonly last: bigint }
 
 /** A key is 128 bits at most. */
 export const KEY_WORDS_MAX = 4
 
-/** Scratch of encodeEntry. */
+/** Scratch buffer for encodeEntry. */
 const lastKey = new Uint32Array(KEY_WORDS_MAX)
 
 export function entryWords(width: number): number {
@@ -29,7 +29,7 @@ export function encodeEntry(entry: Uint32Array, interval: Interval, width: numbe
   entry[width * 2] = largestBlock(entry, lastKey, width)
 }
 
-/** Below, at or above zero as the key at a[i ..] is below, at or above that at b[j ..]. */
+/** Compares the keys at a[i ..] and b[j ..], like a sort comparator. */
 export function compareKeys(
   a: Uint32Array,
   i: number,

@@ -1,12 +1,12 @@
-// Free intervals one after the other, for who builds an index of them or goes through a part of the space.
+// Iterates over free intervals, to build an index or scan part of the space.
 import type { AddressRange } from '../address/range.js'
 import type { FreeSpace } from './free-space.js'
 import { overlap } from './intervals.js'
 
-/** How many are read at once. */
+/** Intervals read per batch. */
 const SLICE = 1024
 
-/** Every free interval, in address order; nothing may change meanwhile. */
+/** Every free interval, in address order. The space must not change during iteration. */
 export function* allIntervals(space: FreeSpace): Generator<AddressRange> {
   for (let from = space.range.first; ; ) {
     const slice = space.intervals(from, SLICE)
@@ -19,7 +19,7 @@ export function* allIntervals(space: FreeSpace): Generator<AddressRange> {
 
 export type FreePart = { readonly part: AddressRange; readonly around: AddressRange }
 
-/** What is free of the range, in address order, each with the free interval around it. */
+/** The free parts of the range in address order, each with its enclosing free interval. */
 export function freeParts(space: FreeSpace, range: AddressRange): FreePart[] {
   const found: FreePart[] = []
   for (let at = range.first; at <= range.last; ) {

@@ -1,5 +1,5 @@
-// The free addresses of one range as an ordered set of intervals: the allocator asks it for the lowest free address,
-// run or aligned block, in time that grows with the logarithm of the number of intervals only (README.md).
+// A range's free addresses as an ordered set of intervals.
+// Finds the lowest free address, run or aligned block in O(log n) for n intervals (see README.md).
 import { AssertionError, assert } from '../../lib/index.js'
 import { type AddressRange, rangeContains, rangeSize } from '../address/range.js'
 import { lowestBlockIn } from './block-arithmetic.js'
@@ -7,7 +7,7 @@ import { IntervalTree } from './interval-tree.js'
 import { IntervalTreeBuilder } from './interval-tree-builder.js'
 import { type Keys, keysOf } from './keys.js'
 
-/** Who keeps an index of what is free. It is told after each change, and must not change the free space itself. */
+/** Notified after each change so it can maintain an index. It must not modify the free space. */
 export interface FreeSpaceObserver {
   /** @param around the free interval that `part` was in. */
   taken(part: AddressRange, around: AddressRange): void
@@ -16,21 +16,21 @@ export interface FreeSpaceObserver {
 }
 
 /**
- * Free addresses of a range. Starts wholly free. take and release are each other's inverse, so that an undo list
- * of them is enough to go back. Plain integers: numbers of an RT/RD pool do as well as addresses.
+ * The free addresses of a range, initially all of it. `take` and `release` are inverses, so an undo list can roll them
+ * back. Values are plain integers, so this also works for RT/RD numbers.
  */
 export class FreeSpace {
-  /** Free intervals as offsets from #origin. Kept so: none overlaps or touches another. */
+  /** Free intervals as offsets from #origin. Invariant: no two overlap or touch. */
   #tree: IntervalTree
-  /** Kept so: the sum of the sizes of the free intervals. */
+  /** Invariant: equals the total size of the free intervals. */
   #freeCount: bigint
-  /** Aligned to more than any block within the range: a block is aligned in offsets when it is in addresses. */
+  /** More coarsely aligned than any block in the range, so offsets have the same alignment as addresses. */
   readonly #origin: bigint
   #observer: FreeSpaceObserver | null = null
 
   /**
-   * @param range any first <= last within 0..2^128-1; it needs no alignment.
-   * @param built what is free, when it is not all: for FreeSpaceBuilder.
+   * @param range any first <= last within 0..2^128-1; need not be aligned
+   * @param built prebuilt state from FreeSpaceBuilder
    */
   constructor(
     readonly range: AddressRange,
@@ -76,7 +76,7 @@ export class FreeSpace {
     return start + this.#origin
   }
 
-  /** The same for those that begin at or after `from`. */
+  /** Like `firstBlock`, for blocks that start at or after `from`. */
   firstBlockFrom(from: bigint, sizeLog2: number): bigint | null {
     const { first, last } = this.range
     if (from > last) return null
@@ -104,8 +104,8 @@ export class FreeSpace {
   }
 
   /**
-   * Start of the largest free aligned block, the lowest of the largest ones, if 2^sizeLog2 addresses fit in; else null.
-   * Who takes blocks there bisects the space, and each of them has room to grow.
+   * Start of the largest free aligned block (the lowest if tied), or null if it is smaller than 2^sizeLog2.
+   * Allocating there bisects the space, leaving each block room to grow.
    */
   sparseBlock(sizeLog2: number): bigint | null {
     assert(sizeLog2 >= 0, 'a block has at least one address')
@@ -113,7 +113,7 @@ export class FreeSpace {
     return largest < sizeLog2 ? null : this.firstBlock(largest)
   }
 
-  /** Has one observer told of every change from now on; null: none. */
+  /** Sets the single observer; null removes it. */
   observe(observer: FreeSpaceObserver | null): void {
     assert(
       observer === null || this.#observer === null,
@@ -189,7 +189,7 @@ export class FreeSpace {
     return this.#range(interval.first, interval.last)
   }
 
-  /** Free intervals from the address `from` on (the first cut off there), at most `limit`, in order. */
+  /** Up to `limit` free intervals in order, starting at `from`. The first is clipped to `from`. */
   intervals(from: bigint, limit: number): AddressRange[] {
     const { first, last } = this.range
     if (from > last || limit < 1) return []
@@ -203,14 +203,14 @@ export class FreeSpace {
       .map(interval => (interval.first < start ? { first: start, last: interval.last } : interval))
   }
 
-  /** Makes the whole range free again; nobody may be observing. */
+  /** Frees the whole range. There must be no observer. */
   clear(): void {
     assert(this.#observer === null, 'an observed free space is not cleared')
     this.#tree = wholeTree(this.range, { width: this.#tree.width, origin: this.#origin })
     this.#freeCount = rangeSize(this.range)
   }
 
-  /** Offsets as addresses. */
+  /** Converts offsets to addresses. */
   #range(from: bigint, to: bigint): AddressRange {
     return { first: from + this.#origin, last: to + this.#origin }
   }
@@ -223,12 +223,12 @@ export class FreeSpace {
   }
 }
 
-/** `FreeSpace.fromTaken` in slices, for a load that must let others breathe: add every claim, then finish. */
+/** An incremental `FreeSpace.fromTaken`, so loading can yield to the event loop. Add every claim, then finish. */
 export class FreeSpaceBuilder {
   readonly #tree: IntervalTreeBuilder
   readonly #origin: bigint
   #freeCount = 0n
-  /** First address behind all that was added. */
+  /** The first address after everything added so far. */
   #next: bigint
 
   constructor(readonly range: AddressRange) {
@@ -249,7 +249,7 @@ export class FreeSpaceBuilder {
     this.#next = last + 1n
   }
 
-  /** The free space; the builder is of no use afterwards. */
+  /** The builder must not be used afterwards. */
   finish(): FreeSpace {
     this.#addFree(this.range.last)
     return new FreeSpace(this.range, { tree: this.#tree.finish(), freeCount: this.#freeCount })
@@ -262,7 +262,7 @@ export class FreeSpaceBuilder {
   }
 }
 
-/** All of the range free. */
+/** A tree in which the whole range is free. */
 function wholeTree(range: AddressRange, { width, origin }: Keys): IntervalTree {
   const tree = new IntervalTree(width)
   tree.insert({ first: range.first - origin, last: range.last - origin })

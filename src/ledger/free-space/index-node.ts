@@ -1,11 +1,11 @@
-// A node of the index tree: up to 64 entries in one flat array, as in interval-node.ts. An entry is a key, a mark and,
-// in a leaf, a rest; a branch has for each child its lowest key and what the marks below it come to.
+// An index tree node: up to 64 entries in one flat array, as in interval-node.ts. A leaf entry has a key, a mark (the
+// value that is aggregated) and a payload ("rest"). A branch entry has a child's lowest key and combined mark.
 import { compareKeys } from './entry.js'
 
-/** Entries are made room for in steps of this many. */
+/** Capacity grows by this many entries at a time. */
 const GROWTH_ENTRIES = 16
 
-/** How the marks of a node become one: the greatest of them, or the union of their bits. */
+/** How marks are combined: by maximum or by bitwise OR. */
 export type Join = 'greatest' | 'union'
 
 export type Layout = {
@@ -23,7 +23,7 @@ export class IndexNode {
   count = 0
   words: Uint32Array
 
-  /** @param children beside the entries of a branch, one each; null in a leaf. */
+  /** @param children one per entry in a branch; null in a leaf */
   constructor(
     readonly layout: Layout,
     readonly children: IndexNode[] | null,
@@ -45,18 +45,17 @@ export class IndexNode {
     return low - 1
   }
 
-  /** True when the entry's key is `key`. */
   hasKey(slot: number, key: Uint32Array): boolean {
     const at = slot * strideOf(this.layout)
     return slot >= 0 && compareKeys(this.words, at, key, 0, this.layout.keyWords) === 0
   }
 
-  /** Where the mark of the entry begins. */
+  /** Word offset of the entry's mark. */
   markAt(slot: number): number {
     return slot * strideOf(this.layout) + this.layout.keyWords
   }
 
-  /** A copy. */
+  /** Returns a copy. */
   entryAt(slot: number): Uint32Array {
     const stride = strideOf(this.layout)
     return this.words.slice(slot * stride, (slot + 1) * stride)
@@ -67,7 +66,7 @@ export class IndexNode {
     for (let i = 0, at = slot * stride; i < stride; i++, at++) this.words[at] = entry[i] as number
   }
 
-  /** Writes the entry of child `slot` again after `entry` came to the child: O(1). */
+  /** Updates the summary of child `slot` after `entry` was added to it. O(1). */
   summarizeGrown(slot: number, entry: Uint32Array): void {
     const { keyWords } = this.layout
     const at = slot * strideOf(this.layout)
@@ -76,7 +75,7 @@ export class IndexNode {
     joinMark(this.layout, this.words, at + keyWords, entry, keyWords)
   }
 
-  /** Puts an entry before `slot`, and in a branch the child with it. */
+  /** Inserts an entry before `slot`, along with its child in a branch. */
   insert(slot: number, entry: Uint32Array, child?: IndexNode): void {
     const stride = strideOf(this.layout)
     this.#reserve(this.count + 1)
@@ -86,7 +85,7 @@ export class IndexNode {
     if (child !== undefined) this.children?.splice(slot, 0, child)
   }
 
-  /** Takes an entry out, and in a branch the child with it. */
+  /** Removes an entry, along with its child in a branch. */
   remove(slot: number): void {
     const stride = strideOf(this.layout)
     this.words.copyWithin(slot * stride, (slot + 1) * stride, this.count * stride)
@@ -107,7 +106,7 @@ export class IndexNode {
     return right
   }
 
-  /** Appends all entries of its right sibling, which is of no use afterwards. */
+  /** Appends all entries of the right sibling, which must not be used afterwards. */
   absorb(right: IndexNode): void {
     const stride = strideOf(this.layout)
     this.#reserve(this.count + right.count)
@@ -136,7 +135,7 @@ export class IndexNode {
   }
 }
 
-/** Makes the mark at a[i ..] the joint one of itself and of that at b[j ..]. */
+/** Combines the mark at b[j ..] into the mark at a[i ..]. */
 function joinMark(layout: Layout, a: Uint32Array, i: number, b: Uint32Array, j: number): void {
   const { markWords, join } = layout
   if (join === 'greatest') {
@@ -147,7 +146,7 @@ function joinMark(layout: Layout, a: Uint32Array, i: number, b: Uint32Array, j: 
   for (let k = 0; k < markWords; k++) a[i + k] = (a[i + k] as number) | (b[j + k] as number)
 }
 
-/** Entries to make room for when `entries` are needed. */
+/** The capacity to allocate for that many entries. */
 function roomFor(entries: number): number {
   if (entries <= 2) return 2
   return Math.ceil(entries / GROWTH_ENTRIES) * GROWTH_ENTRIES

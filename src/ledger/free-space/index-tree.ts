@@ -1,19 +1,19 @@
-// An ordered map in a B+-tree whose branches know what the marks below them come to: "the first entry whose mark has
-// this" is found in O(log n). What keys and marks mean is the business of who uses it.
+// An ordered map in a B+-tree whose branches aggregate the marks below them, so the first entry with a matching mark is
+// found in O(log n). The caller defines what keys and marks mean.
 import { assert } from '../../lib/index.js'
 import { compareKeys } from './entry.js'
 import { IndexNode, type Layout } from './index-node.js'
 import { ENTRIES_MAX, ENTRIES_MIN } from './interval-node.js'
 
 /**
- * Whether the mark at words[at ..] is one that is looked for. It must hold of a joint mark exactly when it holds of one
- * of the marks that were joined: "at least m" of the greatest, "has bit b" of the union.
+ * Tests the mark at words[at ..]. A combined mark must pass exactly when one of its parts does: for example "at least
+ * m" for a maximum, or "has bit b" for a union.
  */
 export type MarkTest = (words: Uint32Array, at: number) => boolean
 
 export const ANY_MARK: MarkTest = () => true
 
-/** Entries and keys are arrays of 32-bit words, highest first; entries that are given back are copies. */
+/** Entries and keys are arrays of 32-bit words, most significant first. Returned entries are copies. */
 export class IndexTree {
   root: IndexNode
   /** Entries in the tree. */
@@ -23,7 +23,7 @@ export class IndexTree {
     this.root = new IndexNode(layout, null)
   }
 
-  /** The entry that sums up all others: the lowest key and the joint mark; null when the tree is empty. */
+  /** The lowest key and combined mark of the whole tree; null if it is empty. */
   summary(): Uint32Array | null {
     return this.root.count === 0 ? null : this.root.summary()
   }
@@ -55,13 +55,13 @@ export class IndexTree {
     return lastBefore(this.root, key, test)
   }
 
-  /** Of the entries from <= key <= to one with the greatest mark; only where marks are joined so. */
+  /** An entry with the greatest mark among keys from..to, inclusive. Requires the `greatest` join. */
   greatestWithin(from: Uint32Array, to: Uint32Array): Uint32Array | null {
     const place = greatestWithin(this.root, from, to)
     return place === null ? null : place.node.entryAt(place.slot)
   }
 
-  /** Puts the entry in the place of the one with the same key, or among the others. */
+  /** Inserts the entry, or replaces the one with the same key. */
   set(entry: Uint32Array): void {
     const sibling = this.#setBelow(this.root, entry)
     if (sibling === null) return
@@ -87,7 +87,7 @@ export class IndexTree {
       const child = node.children[at] as IndexNode
       const before = this.count
       const sibling = this.#setBelow(child, entry)
-      // An entry in the place of another may have the lesser mark, and a split node has lost half.
+      // A replacement or a split can lower the child's mark, so both need a full recompute.
       const onlyGrown = this.count > before && sibling === null
       if (onlyGrown) node.summarizeGrown(at, entry)
       else node.write(at, child.summary())
@@ -114,7 +114,7 @@ function deleteBelow(node: IndexNode, key: Uint32Array): void {
   else rebalance(node, Math.max(slot - 1, 0))
 }
 
-/** Makes one node of the children at `slot` and after it, or two of equal size when they are too many for one. */
+/** Merges the children at `slot` and `slot + 1`, then splits them evenly if the result is too large. */
 function rebalance(parent: IndexNode, slot: number): void {
   const children = parent.children as IndexNode[]
   const left = children[slot] as IndexNode
@@ -162,7 +162,7 @@ function lastBefore(node: IndexNode, key: Uint32Array, test: MarkTest): Uint32Ar
 
 type Place = { readonly node: IndexNode; readonly slot: number }
 
-/** @param from, to null: no bound on that side. Only two children a level are looked into with a bound. */
+/** A null `from` or `to` means unbounded. At most two children per level need a bounded search. */
 function greatestWithin(
   node: IndexNode,
   from: Uint32Array | null,

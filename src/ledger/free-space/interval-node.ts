@@ -3,18 +3,18 @@
 import { compareKeys, entryWords, type Interval, readKey } from './entry.js'
 
 export const ENTRIES_MAX = 64
-/** Fewer make a node seek company; far below half of the maximum, so that splits and merges never chase each other. */
+/** A node with fewer entries is merged. Well below half the maximum, so splits and merges do not thrash. */
 export const ENTRIES_MIN = 16
 
-/** V8 keeps typed arrays of up to 64 bytes inside the object: what most networks need is one small allocation. */
+/** V8 stores typed arrays of up to 64 bytes inline, so most networks need only one small allocation. */
 const SMALL_WORDS = 16
-/** Entries are made room for in steps of this many: memory follows use closely, at a copy each 16 inserts. */
+/** Capacity grows by this many entries, which wastes little memory and costs one copy per 16 inserts. */
 const GROWTH_ENTRIES = 16
 
 export class IntervalNode {
   count = 0
   words: Uint32Array
-  /** Beside the entries of a branch, one each; null in a leaf. */
+  /** One per entry in a branch; null in a leaf. */
   readonly children: IntervalNode[] | null
   /** Words in a key: 1 to 4. */
   readonly width: number
@@ -79,7 +79,7 @@ export class IntervalNode {
     return readKey(this.words, slot * entryWords(this.width), this.width)
   }
 
-  /** Of a leaf. */
+  /** For leaves only. */
   intervalAt(slot: number): Interval {
     const at = slot * entryWords(this.width)
     const first = readKey(this.words, at, this.width)
@@ -99,7 +99,7 @@ export class IntervalNode {
     this.count++
   }
 
-  /** Takes the entry out, and the child of a branch with it. */
+  /** Removes an entry, along with its child in a branch. */
   close(slot: number): void {
     const stride = entryWords(this.width)
     this.words.copyWithin(slot * stride, (slot + 1) * stride, this.count * stride)
@@ -128,7 +128,7 @@ export class IntervalNode {
     return right
   }
 
-  /** Appends all entries of its right sibling, which is of no use afterwards. */
+  /** Appends all entries of the right sibling, which must not be used afterwards. */
   absorb(right: IntervalNode): void {
     const stride = entryWords(this.width)
     this.#reserve(this.count + right.count)
@@ -139,17 +139,17 @@ export class IntervalNode {
     if (right.children !== null) this.children?.push(...right.children)
   }
 
-  /** Writes the entry of child `slot` again from the child's entries. */
+  /** Recomputes the summary of child `slot`. */
   summarize(slot: number): void {
     this.#summarize(slot, false)
   }
 
-  /** The same after the child's intervals only shrank or went: what stands in the entry is then an upper bound. */
+  /** Like `summarize`, when intervals only shrank or were removed, so the old summary is an upper bound. */
   summarizeShrunk(slot: number): void {
     this.#summarize(slot, true)
   }
 
-  /** The same after `entry` came to the child, or took the place of a part of itself: O(1). */
+  /** Like `summarize`, when `entry` was added to the child or extended. O(1). */
   summarizeGrown(slot: number, entry: Uint32Array): void {
     const { words, width } = this
     const at = slot * entryWords(width)
@@ -162,7 +162,7 @@ export class IntervalNode {
     words[block] = Math.max(words[block] as number, entry[width * 2] as number)
   }
 
-  /** @param bounded the scan may end once it has met the maxima that the entry holds. */
+  /** @param bounded whether the scan may stop once it reaches the old summary's maxima */
   #summarize(slot: number, bounded: boolean): void {
     const { words, width } = this
     const stride = entryWords(width)
@@ -184,7 +184,7 @@ export class IntervalNode {
     words[at + width * 2] = block
   }
 
-  /** Puts an entry behind all others, in a leaf. */
+  /** For leaves only. */
   append(entry: Uint32Array): void {
     this.open(this.count)
     this.write(this.count - 1, entry)
@@ -203,7 +203,7 @@ export class IntervalNode {
   }
 }
 
-/** Entries to make room for when `entries` are needed. */
+/** The capacity to allocate for that many entries. */
 function capacity(entries: number, stride: number): number {
   const small = Math.floor(SMALL_WORDS / stride)
   if (entries <= small) return small

@@ -4,10 +4,10 @@ import { encodeEntry, entryWords, type Interval, KEY_WORDS_MAX } from './entry.j
 import { ENTRIES_MAX, IntervalNode } from './interval-node.js'
 import { IntervalTree } from './interval-tree.js'
 
-/** Entries given to a node: room is left, so that the first changes split nothing. */
+/** Entries per node. Leaves headroom so the first changes cause no splits. */
 const FILL_ENTRIES = (ENTRIES_MAX * 3) / 4
 
-/** Scratch of append. */
+/** Scratch buffer for append. */
 const entry = new Uint32Array(entryWords(KEY_WORDS_MAX))
 
 export class IntervalTreeBuilder {
@@ -20,7 +20,7 @@ export class IntervalTreeBuilder {
     this.#leaves = [new IntervalNode(width, null)]
   }
 
-  /** @param interval behind all added so far. */
+  /** @param interval must come after all intervals added so far */
   append(interval: Interval): void {
     let leaf = this.#leaves.at(-1) as IntervalNode
     if (leaf.count === FILL_ENTRIES) {
@@ -43,7 +43,7 @@ export class IntervalTreeBuilder {
   }
 }
 
-/** The last leaf may have got too few: it shares with the one before. */
+/** Rebalances the last two leaves, since the last may be underfull. */
 function evenOutEnd(leaves: IntervalNode[]): void {
   const end = leaves.pop()
   const before = leaves.at(-1)

@@ -1,10 +1,10 @@
-// Disjoint intervals of integers in a B+-tree whose branches know the longest run and the largest aligned block below
-// them. It only keeps order and maxima; what is free, and that neighbours are joined, is the business of FreeSpace.
+// Disjoint integer intervals in a B+-tree whose branches track the longest run and largest aligned block below them.
+// It only maintains order and maxima; FreeSpace decides what is free and merges adjacent intervals.
 import { splitWords } from '../address/words.js'
 import { encodeEntry, entryWords, type Interval, KEY_WORDS_MAX } from './entry.js'
 import { ENTRIES_MAX, ENTRIES_MIN, IntervalNode } from './interval-node.js'
 
-/** Scratch of one operation at a time: operations are synchronous and none calls another while it needs these. */
+/** Shared scratch buffers. Safe because operations are synchronous and never nest while using them. */
 const key = new Uint32Array(KEY_WORDS_MAX)
 const entry = new Uint32Array(entryWords(KEY_WORDS_MAX))
 
@@ -13,12 +13,12 @@ export class IntervalTree {
   /** Intervals in the tree. */
   count = 0
 
-  /** @param width 32-bit words that any integer in it fits in, 1 to 4. */
+  /** @param width 32-bit words per integer, 1 to 4 */
   constructor(readonly width: number) {
     this.root = new IntervalNode(width, null)
   }
 
-  /** The lowest integer in the tree: O(1), the root knows it. */
+  /** The lowest integer in the tree. O(1). */
   lowest(): bigint | null {
     return this.root.count === 0 ? null : this.root.firstAt(0)
   }
@@ -34,7 +34,7 @@ export class IntervalTree {
     return this.#descend(node => node.slotWithBlock(sizeLog2))
   }
 
-  /** The same among intervals that begin above `at`. */
+  /** Like `lowestWithBlock`, for intervals that start above `at`. */
   lowestWithBlockAfter(sizeLog2: number, at: bigint): Interval | null {
     splitWords(at, key, 0, this.width)
     return lowestBlockBelow(this.root, sizeLog2)
@@ -45,7 +45,7 @@ export class IntervalTree {
     return this.#descend(node => node.lastSlotWithBlock(sizeLog2))
   }
 
-  /** Exponent of the largest aligned block in any interval; -1 when there is none. The root knows it. */
+  /** Exponent of the largest aligned block in any interval, or -1. Reads only the root. */
   largestBlock(): number {
     return this.root.largestBlock()
   }

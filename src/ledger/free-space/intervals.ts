@@ -1,7 +1,7 @@
 // Arithmetic on intervals of integers.
 import type { Interval } from './entry.js'
 
-/** What the two have in common; null when that is nothing. */
+/** The intersection, or null if it is empty. */
 export function overlap(a: Interval, b: Interval): Interval | null {
   let { first, last } = a
   if (first < b.first) first = b.first
@@ -9,7 +9,7 @@ export function overlap(a: Interval, b: Interval): Interval | null {
   return first <= last ? { first, last } : null
 }
 
-/** What is left of `around` without `part`, which lies in it (null: it does not): nothing, one interval or two. */
+/** Subtracts `part`, which must be null or inside `around`. Returns up to two intervals. */
 export function without(around: Interval, part: Interval | null): Interval[] {
   if (part === null) return [around]
   const rest: Interval[] = []

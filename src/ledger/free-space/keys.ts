@@ -1,12 +1,12 @@
-// How a range's addresses become keys of a tree: the free space and what indexes it use the same ones.
+// Maps addresses to tree keys, shared by the free space and its indexes.
 import { assert } from '../../lib/index.js'
 import type { AddressRange } from '../address/range.js'
 
 export type Keys = { readonly width: number; readonly origin: bigint }
 
 /**
- * How a range's addresses become keys of the tree: as offsets from an origin that is aligned to 2^(32 width), in
- * `width` words, so that IPv4 has one word to compare and to keep, an IPv6 /64 two, a /32 three.
+ * Keys are `width`-word offsets from an origin aligned to 2^(32 width).
+ * So IPv4 needs one word per key, an IPv6 /64 two and an IPv6 /32 three.
  */
 export function keysOf(range: AddressRange): Keys {
   const { first, last } = range

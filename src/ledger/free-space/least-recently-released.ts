@@ -1,5 +1,5 @@
-// `least_recently_released`: an address rests as long as there is another one, so that what still knows its last user
-// (caches, firewalls, DNS) has forgotten it before the next one has it.
+// The `least_recently_released` strategy delays reusing an address for as long as possible, so caches, firewalls and
+// DNS have time to forget its last user.
 import { assert } from '../../lib/index.js'
 import type { AddressRange } from '../address/range.js'
 import { splitWords } from '../address/words.js'
@@ -15,17 +15,18 @@ import { overlap, without } from './intervals.js'
 import { keysOf } from './keys.js'
 import { AGE_WORDS, ageOf, ReleaseAges, readAge, type Segment } from './release-ages.js'
 
-/** Of a claim whose addresses were released in so many pieces since, it is taken for granted that one piece is left. */
+/** If later releases split a claim's range into more segments than this, `remembers` assumes it still matters. */
 const SEGMENTS_LOOKED_AT_MAX = 1_000
 
 /**
- * One entry for each free segment (addresses of one free interval and one age): its age and first address, and as mark
- * the **reach**: the exponent of the largest free aligned block with an address of the segment and none that is younger.
- * A block's age is that of its youngest segment, so the first entry with enough reach has the block that was released
- * longest ago, and the lowest of those. Fresh segments come first.
+ * Indexes each free segment (contiguous free addresses of one age) by age and first address. Its mark is its **reach**:
+ * the exponent of the largest free aligned block that overlaps the segment and has no younger address.
  *
- * What is taken or freed changes the reach only of segments that are the youngest of a block around its ends: one for
- * each exponent at most. All here are offsets from the origin of the free space's keys.
+ * A block is as old as its youngest segment, so the first entry with enough reach gives the least recently released
+ * block, the lowest if tied. Never-released segments come first.
+ *
+ * Taking or freeing a range only changes the reach of the youngest segment in each block around its ends, at most one
+ * per exponent. All positions are offsets from the free space's key origin.
  */
 export class LeastRecentlyReleased implements BlockChoice {
   readonly strategy = 'least_recently_released'
@@ -64,8 +65,8 @@ export class LeastRecentlyReleased implements BlockChoice {
     if (entry === null) return null
     const age = readAge(entry, 0)
     const first = readKey(entry, AGE_WORDS, this.#width)
-    // Some block of the segment will do. If it is not the one that its first address is in, which may have younger
-    // or taken ones before it, it is the next.
+    // Try the block around the segment's first address.
+    // If it includes younger or taken addresses, the next block is guaranteed to fit.
     const block = blockAround(first, sizeLog2)
     const free = this.#space.isFree(block.first + this.#origin, block.last + this.#origin)
     const fits = free && this.#ages.greatestIn(block).age <= age
@@ -92,7 +93,7 @@ export class LeastRecentlyReleased implements BlockChoice {
     this.#space.observe(null)
   }
 
-  /** Changes ages in the range. What is free of it (nothing, in a claim that has just ended) is as if taken meanwhile. */
+  /** Changes ages in the range, treating its free parts as taken meanwhile. A claim that just ended has none. */
   #repaint<T>(range: Interval, paint: () => T): T {
     const first = range.first + this.#origin
     const free = freeParts(this.#space, { first, last: range.last + this.#origin })
@@ -110,7 +111,7 @@ export class LeastRecentlyReleased implements BlockChoice {
     this.#move(this.#concerned(part, around), without(around, part), [around])
   }
 
-  /** Segments that lay in the intervals `from`, as far as they did, lie in the intervals `to` now. */
+  /** Reindexes the segments after their free intervals changed from `from` to `to`. */
   #move(segments: Iterable<Segment>, from: readonly Interval[], to: readonly Interval[]): void {
     for (const segment of segments) {
       const pieces = to.flatMap(interval => {
@@ -136,13 +137,13 @@ export class LeastRecentlyReleased implements BlockChoice {
     return found.values()
   }
 
-  /** Of each aligned block around the address, inside the interval, the youngest segment. */
+  /** The youngest segment of each aligned block that contains the address and fits in the interval. */
   *#youngestAround(at: bigint, interval: Interval): Generator<Segment> {
     let block: Interval = { first: at, last: at }
     while (interval.first <= block.first && block.last <= interval.last) {
       const segment = this.#ages.greatestIn(block)
       yield segment
-      // It is the youngest of all larger blocks, too, up to the first one with a younger one in it.
+      // Skip ahead to the first larger block that contains a younger segment.
       const window = this.#ages.notYoungerAround(segment, interval)
       block = blockAround(at, largestAround(at, window) + 1)
     }
@@ -154,7 +155,7 @@ export class LeastRecentlyReleased implements BlockChoice {
     this.#index.set(entry)
   }
 
-  /** @param segment as far as it lies in the interval. */
+  /** @param segment clipped to the interval */
   #reach(segment: Segment, interval: Interval): number {
     const window = this.#ages.notYoungerAround(segment, interval)
     return Math.max(
@@ -168,7 +169,7 @@ export class LeastRecentlyReleased implements BlockChoice {
     return [...this.#segmentsOver(interval)].flatMap(segment => cut(segment, interval) ?? [])
   }
 
-  /** The segments that overlap the range, whole. */
+  /** The segments that overlap the range, unclipped. */
   *#segmentsOver({ first, last }: Interval): Generator<Segment> {
     for (let at = first; at <= last; ) {
       const segment = this.#ages.segmentAt(at)

@@ -1,4 +1,4 @@
-// The placement strategies by name. Three of them ask the free space and keep nothing of their own.
+// Creates placement strategies by name. Three of them are stateless and only query the free space.
 import type { PlacementStrategy } from '../entities.js'
 import { BestFit } from './best-fit.js'
 import type { BlockChoice, MakeBlockChoice } from './block-choice.js'

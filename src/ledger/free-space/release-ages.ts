@@ -1,15 +1,15 @@
-// When each address of a range was released last: disjoint segments, each with the age that an ended claim gave it.
-// A function of the set of claims that were painted, whatever their order.
+// Tracks when each address was last released, as disjoint segments with the age of an ended claim.
+// The result does not depend on the order in which claims are painted.
 import { joinWords, splitWords } from '../address/words.js'
 import { compareKeys, type Interval, readKey } from './entry.js'
 import { strideOf } from './index-node.js'
 import { ANY_MARK, IndexTree } from './index-tree.js'
 import { overlap } from './intervals.js'
 
-/** The later the release, the greater: revision << 64 | id of the claim, or FRESH. */
+/** revision << 64 | claim id, or FRESH. A greater value means a more recent ("younger") release. */
 export type Age = bigint
 
-/** Of addresses that no ended claim covers. */
+/** The age of addresses that were never released. */
 export const FRESH: Age = 0n
 
 export const AGE_WORDS = 4
@@ -23,15 +23,15 @@ export function readAge(words: Uint32Array, at: number): Age {
   return joinWords(word(0), word(1), word(2), word(3))
 }
 
-/** Addresses of one age; those before and after it have another. */
+/** A maximal run of addresses with the same age. */
 export type Segment = Interval & { readonly age: Age }
 
 export class ReleaseAges {
-  /** Segments that are not fresh: the first address, the age as mark, the last address. Kept so: no two of one age touch. */
+  /** Non-fresh segments as (first address, age as the mark, last address). Invariant: adjacent ones differ in age. */
   readonly #tree: IndexTree
   readonly #width: number
 
-  /** @param width 32-bit words that any address in it fits in. */
+  /** @param width 32-bit words per address */
   constructor(width: number) {
     this.#width = width
     this.#tree = new IndexTree({
@@ -42,7 +42,7 @@ export class ReleaseAges {
     })
   }
 
-  /** Gives the age to all of the range that has none or a lesser one. @returns how to take that back; last in, first out. */
+  /** Raises every address in the range to at least `age`. Returns an undo function; undo in reverse order. */
   paint(range: Interval, age: Age): () => void {
     const old = this.#overlapping(range)
     const painted = paintOver(old, range, age)
@@ -72,7 +72,7 @@ export class ReleaseAges {
     return greatest.age > start.age ? greatest : start
   }
 
-  /** All around the segment that is not younger than it, inside `bounds`, which it overlaps. */
+  /** Extends the segment both ways until a younger address, clipped to `bounds`, which it must overlap. */
   notYoungerAround({ first, last, age }: Segment, bounds: Interval): Interval {
     const words = new Uint32Array(AGE_WORDS)
     splitWords(age, words, 0, AGE_WORDS)
@@ -123,7 +123,7 @@ export class ReleaseAges {
   }
 }
 
-/** What the segments, which overlap the range, in order, become together with it. */
+/** The segments that result from painting the range over `old`, which must be sorted and overlap it. */
 function paintOver(old: readonly Segment[], range: Interval, age: Age): Segment[] {
   const painted: Segment[] = []
   let rest: Segment | null = null

@@ -1,16 +1,15 @@
-// What can be asked of the identities. Secrets come in hashed or made by the node that takes the request: nothing here
-// is chosen by chance while it is applied.
+// Commands for users, tokens and keys.
+// The receiving node hashes or generates secrets, so applying a command needs no randomness.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
 import { roles, themes } from '../records/names.js'
 import { changes } from '../records/record.js'
 
-/** Users, and tokens of one user, at most. */
 export const USERS_MAX = 10_000
 export const API_TOKENS_OF_USER_MAX = 50
-/** Access tokens that were logged out and have not ended by themselves. */
+/** Logged-out access tokens that have not expired yet. */
 export const REVOCATIONS_MAX = 100_000
-/** Names and addresses whose failed logins are counted; above it the oldest are forgotten. */
+/** The most (username, address) pairs tracked for failed logins. Beyond it, the oldest are dropped. */
 export const LOGIN_FAILURES_MAX = 10_000
 /** Signing keys that still verify. */
 export const SIGNING_KEYS_MAX = 16
@@ -18,7 +17,7 @@ export const SIGNING_KEYS_MAX = 16
 const target = { id: count, ifRevision: maybe(number) }
 
 export const identityCommands = {
-  /** The first admin of a cluster: nothing happens when there is, or ever was, a user. */
+  /** Creates the first admin. Does nothing if a user exists or ever did. */
   'user.bootstrap': command(40, 4, { username: text, email: text, passwordHash: text }),
   'user.create': command(41, 4, {
     username: text,
@@ -38,14 +37,14 @@ export const identityCommands = {
       passwordHash: text,
     }),
   }),
-  /** Its tokens go with it. Its id is never used again. */
+  /** Also deletes the user's tokens. The id is never reused. */
   'user.delete': command(43, 4, target),
   /** The password was right. */
   'login.record': command(44, 4, {
     userId: count,
-    /** Of the `LoginFailures` to reset. */
+    /** Key of the `LoginFailures` to reset. */
     failuresKey: text,
-    /** The same password hashed with the parameters of today; sessions stay. null: nothing changes. */
+    /** The same password rehashed with current parameters, or null to keep the hash. Sessions stay valid. */
     renewedHash: maybe(text),
   }),
   /**
@@ -56,11 +55,11 @@ export const identityCommands = {
     /** null: no user has that name. */
     userId: maybe(number),
     failuresKey: text,
-    /** Failures older than that are not counted together. */
+    /** The window within which failures are counted. */
     windowMs: count,
-    /** After so many in a row … */
+    /** Consecutive failures that lock the account. */
     lockAfter: count,
-    /** … the account is locked for so long. */
+    /** How long the account stays locked. */
     lockMs: count,
   }),
   'api-token.create': command(46, 4, {
@@ -71,7 +70,7 @@ export const identityCommands = {
     addresses: texts,
     /** From the entry's time; null = never. */
     ttlMs: maybe(number),
-    /** The very end that was asked for, instead of `ttlMs`; known from command version 7 on. */
+    /** An absolute expiry that overrides `ttlMs`. Since command version 7. */
     expiresMs: optional(count),
   }),
   'api-token.revoke': command(47, 4, { id: count }),
@@ -85,7 +84,7 @@ export const identityCommands = {
     /** Only if there is no key yet, as in a new cluster. */
     onlyFirst: flag,
   }),
-  /** Proposed by the leader: what is over goes (revocations, API tokens, keys, login failures), at most `rowsMax` of each. */
+  /** Proposed by the leader. Deletes expired revocations, API tokens, keys and login failures, up to `rowsMax` each. */
   'identity.tidy': command(50, 4, { failuresBeforeMs: number, rowsMax: number }),
 }
 

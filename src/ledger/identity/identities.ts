@@ -1,4 +1,4 @@
-// Users, tokens, keys and failed logins in memory, as every request asks for them; what changes goes to the rows at once.
+// A write-through cache of users, tokens, keys and failed logins, because every request needs them.
 
 import type { PlainRows } from '../kinds.js'
 import type {
@@ -82,7 +82,7 @@ export class Identities implements IdentityView {
     this.#rows.users.save(user)
   }
 
-  /** Its API tokens go with it. */
+  /** Also deletes the user's API tokens. */
   deleteUser({ id, username }: User): void {
     for (const token of this.apiTokensOf(id)) this.deleteApiToken(token)
     this.#users.delete(id)
@@ -207,7 +207,7 @@ function some<T>(all: Iterable<T>, holds: (one: T) => boolean): boolean {
   return false
 }
 
-/** `Anna` and `anna` are one name. ASCII only: what other letters are alike changes with the Unicode of a runtime. */
+/** Usernames are case-insensitive in ASCII only, since other case mappings depend on the runtime's Unicode version. */
 function nameKey(username: string): string {
   return username.replace(/[A-Z]/g, letter => letter.toLowerCase())
 }

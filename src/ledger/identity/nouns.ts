@@ -1,5 +1,4 @@
-// Who may ask: users, their tokens, the keys that access tokens are signed with.
-// All of it is kept in memory too, as every request asks for it.
+// Users, their tokens and the access token signing keys. All are cached in memory, as every request needs them.
 
 import {
   count,
@@ -17,7 +16,7 @@ import type { NameOf } from '../records/name-codes.js'
 import { type permissions, roles, themes } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
 
-/** Highest first. What each may do is said once, in `rolePermissions`. */
+/** Most privileged first. `rolePermissions` defines what each may do. */
 export type Role = NameOf<typeof roles>
 
 /** What a token must allow. */
@@ -31,7 +30,7 @@ export const rolePermissions: { readonly [R in Role]: ReadonlySet<Permission> } 
 
 export const User = record({
   id: count,
-  /** Unique; ASCII letters are compared without case. */
+  /** Unique, ignoring ASCII case. */
   username: text,
   email: text,
   role: oneOf(roles),
@@ -44,7 +43,7 @@ export const User = record({
   lastLoginMs: toldAs('last_login', maybe(time)),
   /** Failed logins in a row. */
   failedLogins: count,
-  /** No login before it; null = not locked. */
+  /** Logins are refused until then; null if not locked. */
   lockedUntilMs: toldAs('locked_until', maybe(time)),
   createdMs: time,
   updatedMs: time,
@@ -59,7 +58,7 @@ export const ApiToken = record({
   description: maybe(text),
   /** SHA-256 of the text, base64url. */
   hash: silent(text),
-  /** How the text begins, so that people know it again. */
+  /** The token's first characters, so people can recognize it. */
   hint: text,
   /** CIDRs that requests may come from; empty = from anywhere. */
   addresses: texts,
@@ -73,28 +72,28 @@ export type ApiToken = RecordOf<typeof ApiToken>
 export const SigningKey = record({
   /** `kid` of the tokens that it signed. */
   id: text,
-  /** 32 bytes, base64url; sealed where the cluster has a secret (`isSealed`). */
+  /** 32 bytes, base64url; encrypted if the cluster has a secret (`isSealed`). */
   secret: secret(text),
   createdMs: time,
-  /** Verifies no more from then on; null while it is the newest. */
+  /** When it stops verifying tokens; null for the newest key. */
   retiresMs: maybe(time),
 })
 export type SigningKey = RecordOf<typeof SigningKey>
 
-/** An access token that was logged out before its time: `jti`, and when it would have ended by itself. */
+/** A logged-out access token: its `jti` and original expiry. */
 export const Revocation = record({ tokenId: text, expiresMs: time })
 export type Revocation = RecordOf<typeof Revocation>
 
 /** Failed logins under one name from one address, since `sinceMs`. */
 export const LoginFailures = record({
-  /** SHA-256 of name (lower case) and address, base64url: names of strangers are not kept. */
+  /** base64url SHA-256 of the lowercase name and address, so unknown usernames are not stored. */
   key: text,
   count,
   sinceMs: time,
 })
 export type LoginFailures = RecordOf<typeof LoginFailures>
 
-/** Everything above as it is loaded when a node opens. */
+/** The identity state as loaded at startup. */
 export type IdentityImage = {
   readonly users: readonly User[]
   readonly apiTokens: readonly ApiToken[]
@@ -104,12 +103,12 @@ export type IdentityImage = {
 }
 
 /**
- * Whose request it is, checked again where the command is decided: a user who was deactivated, or whose token was
- * revoked, by an earlier entry is refused whatever the node that took the request knew.
+ * The authenticated caller, checked again when the command is applied.
+ * A deactivation or revocation earlier in the log takes effect even if the receiving node had not seen it.
  */
 export type Principal = {
   readonly userId: number
-  /** What the route asks for. */
+  /** The permission that the route requires. */
   readonly permission: Permission
 } & (
   | { readonly kind: 'access'; readonly tokenId: string; readonly epoch: number }

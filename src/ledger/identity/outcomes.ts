@@ -1,10 +1,10 @@
-// What the ledger answers about identities.
+// Results and refusals for identity commands.
 import type { Permission } from './nouns.js'
 
 export type IdentityRefusal =
   | { readonly code: 'user-not-found'; readonly id: number }
   | { readonly code: 'user-exists'; readonly username: string; readonly id: number }
-  /** Somebody must be able to manage users. */
+  /** At least one active admin must remain to manage users. */
   | { readonly code: 'last-admin'; readonly id: number }
   | { readonly code: 'too-many-users'; readonly max: number }
   | { readonly code: 'api-token-not-found'; readonly id: number }

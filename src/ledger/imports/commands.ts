@@ -1,20 +1,20 @@
-// What can be asked of imports.
+// Import commands.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, maybe, text } from '../records/field.js'
 
-/** Of one import; each has so many steps at most. */
+/** Parts per import, and steps per part. */
 export const IMPORT_PARTS_MAX = 10_000
 export const PART_STEPS_MAX = 250
-/** Of one text of a part. */
+/** Applies separately to a part's `rows` and `steps`. */
 export const PART_CHARACTERS_MAX = 512 * 1024
-/** Kept in the cluster; the oldest that is not under way goes when there is one more. */
+/** Imports kept per cluster. At the limit, the oldest one not in progress is deleted. */
 export const IMPORTS_MAX = 50
 
 const one = { uid: text }
 const part = { rows: text, steps: text }
 
 export const importCommands = {
-  /** With its first part. Changes nothing but what is kept of imports. */
+  /** Stores the import with its first part, without applying anything. */
   'import.create': command(180, 7, {
     uid: text,
     name: maybe(text),
@@ -23,14 +23,14 @@ export const importCommands = {
     stepCount: count,
     ...part,
   }),
-  /** A part that is there already stays. */
+  /** Adds a part, unless it already exists. */
   'import.fill': command(181, 7, { uid: text, part: count, ...part }),
-  /** The leader takes its steps from now on, in the name of whoever asks. */
+  /** Starts the import. The leader runs its steps on the caller's behalf. */
   'import.apply': command(182, 7, one),
-  /** What it has made goes, and what it has changed is as it was, unless somebody has touched it since. */
+  /** Deletes what the import created and reverts what it changed, except for anything modified since. */
   'import.undo': command(183, 7, one),
   'import.delete': command(184, 7, one),
-  /** Proposed by the leader: the next steps. Where the import is elsewhere by now it changes nothing. */
+  /** Proposed by the leader to run the next steps. Does nothing if the import is no longer at this position. */
   'import.advance': command(185, 7, { uid: text, part: count, step: count }),
 }
 

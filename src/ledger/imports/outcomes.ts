@@ -1,9 +1,9 @@
-// Why something cannot be done with an import.
+// Refusals for import commands.
 import type { ImportState } from './nouns.js'
 
 export type ImportRefusal =
   | { readonly code: 'import-not-found'; readonly uid: string }
-  /** It is too early for it, or too late. */
+  /** The command is not allowed in the import's current state. */
   | { readonly code: 'import-state'; readonly uid: string; readonly state: ImportState }
-  /** All that may be kept are under way. */
+  /** The limit is reached and every stored import is in progress. */
   | { readonly code: 'too-many-imports'; readonly max: number }

@@ -5,7 +5,7 @@ import type { Import, ImportPart } from './nouns.js'
 export interface ImportRows {
   readonly imports: RecordRows<Import, string> & {
     count(): number
-    /** Neither being applied nor being undone; null: there is none. */
+    /** The oldest import that is not being applied or undone, or null. */
     oldestAtRest(): Import | null
   }
   readonly parts: RecordRows<ImportPart, string> & {

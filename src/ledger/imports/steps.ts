@@ -1,29 +1,29 @@
-// What an import does, a step for each row that changes something, and how it is taken back.
+// An import's steps, one per row that changes something, and the records needed to undo them.
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
 
-/** Goes to the most specific network at its address, which an earlier step may have made. */
+/** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {
   readonly vrf: string
-  /** Absent here and below: null, or none. */
+  /** The optional fields default to null or empty. */
   readonly hostname?: string
   readonly description?: string
   readonly tags?: readonly string[]
-  /** When it ends by itself, ms since 1970. */
+  /** Expiry time in ms since 1970. */
   readonly expiresMs?: number
 }
-/** A block at the very place where another cluster gave it out. */
+/** Allocates the exact block that another cluster had allocated. */
 export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
   readonly type: 'block.place'
   readonly network: string
   readonly cidr: string
 }
-/** Of an address in a network, or of a CIDR anywhere. */
+/** Reserves an address inside a network, or a CIDR anywhere. */
 export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
   readonly vrf: string
   readonly reason?: string
   readonly expiresMs?: number
-  /** A user's name; absent: whoever imports. */
+  /** A username; defaults to the importing user. */
   readonly holder?: string
 } & ({ readonly ip: string } | { readonly cidr: string })
 export type NetworkStep = Command<'subnet.create'> & {
@@ -41,23 +41,23 @@ export type ImportCommand =
   | BlockStep
   | ReserveStep
 
-/** `row`: its place among the rows of the import, from 0 on. */
+/** `row` is the zero-based row index in the import. */
 export type ImportStep = { readonly row: number; readonly command: ImportCommand }
 
 export type MadeKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
-/** What was done for one row; it is taken back while the thing has the revision that it got then. */
+/** The undo record for one row. It applies only while the entity is still at `revision`. */
 export type Doing = { readonly revision: number } & (
   | { readonly made: MadeKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
   | { readonly back: Command<'subnet.update'> | UpdateAllocationCommand }
 )
 export type ImportDeed = { readonly row: number } & Doing
-/** Of rows that came out otherwise than planned. `type`: of the step. */
+/** Rows that did not go as planned. `type` is the step's type. */
 export type ImportNews = {
   readonly refused: readonly (readonly [row: number, type: StepType, refusal: Refusal])[]
-  /** What was to be made was there already when its turn came. */
+  /** Rows whose entity already existed when the step ran. */
   readonly same: readonly (readonly [row: number, type: StepType])[]
-  /** They were not taken back, and why. */
+  /** Rows that could not be undone, with the reason. */
   readonly kept: readonly (readonly [row: number, refusal: Refusal])[]
 }
 type StepType = ImportCommand['type']

@@ -1,4 +1,4 @@
-// Tags given to many resources: at once, or as a job that the leader goes on with in slices.
+// Bulk tagging, either immediate or as a job that the leader runs in batches.
 
 import {
   count,
@@ -18,37 +18,37 @@ import { listOf, type RecordOf, record } from '../records/record.js'
 
 export type TagOperation = NameOf<typeof tagOperations>
 
-/** A resource as the client named it (`key`), and as the ledger knows it; 0: the name cannot be one. */
+/** A resource's client-supplied `key` and its ledger id, which is 0 if the key is invalid. */
 export const TagItem = record({ key: text, id: count })
 export type TagItem = RecordOf<typeof TagItem>
 
-/** null: done; else why not, as a clause. */
+/** `error` is null on success, otherwise a clause giving the reason. */
 export const TagOutcome = record({ key: text, error: maybe(text) })
 export type TagOutcome = RecordOf<typeof TagOutcome>
 
-/** What is done, and to what. */
+/** The tag operation and the resource type it applies to. */
 export const tagWork = {
   resourceType: oneOf(commentedTypes),
   operation: oneOf(tagOperations),
-  /** `key` or `key=value`; of `remove` the key counts. */
+  /** `key` or `key=value`; `remove` matches on the key only. */
   tags: texts,
 }
 const TagWork = record(tagWork)
 export type TagWork = RecordOf<typeof TagWork>
 
-/** Slices leave no Change: history records its beginning and its end, and how many resources, not which. */
+/** History records only the job's creation and completion, with resource counts but not ids. */
 export const TagJob = record({
   id: count,
   userId: count,
   ...tagWork,
   items: toldAs('total', listOf(TagItem), items => items.length),
-  /** Of the first items, as far as it has come. */
+  /** One per item processed so far. */
   outcomes: toldIn(textsOrNulls, {
     successful: outcomes => outcomes.filter(error => error === null).length,
     failed: outcomes => outcomes.filter(error => error !== null).length,
   }),
   createdMs: time,
-  /** When its first slice was done; null = pending. */
+  /** When its first batch was done; null = pending. */
   startedMs: silent(maybe(time)),
   completedMs: maybe(time),
   revision: count,

@@ -1,4 +1,4 @@
-// What the ledger answers about many resources at once.
+// The result of bulk tagging.
 import type { TagOutcome } from './nouns.js'
 
 export type JobResult = { readonly type: 'tagged'; readonly outcomes: readonly TagOutcome[] }

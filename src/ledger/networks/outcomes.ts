@@ -1,22 +1,22 @@
-// Why a network in use cannot become another.
+// Refusals for resizing, splitting, merging or moving a network.
 import type { ClaimHolder } from '../outcomes.js'
 
 export type RefitRefusal =
-  /** Its range is what its pool or its region is about. */
+  /** The range of a pool or region cannot change. */
   | {
       readonly code: 'network-fixed'
       readonly id: number
       readonly cidr: string
       readonly facet: 'pool' | 'region'
     }
-  /** In the VRF that it is to move to, somebody has addresses of it. */
+  /** Some of its addresses are already taken in the target VRF. */
   | {
       readonly code: 'place-taken'
       readonly cidr: string
       readonly taken: string
       readonly holder: ClaimHolder
     }
-  /** `what` would lie in none of the networks, or on an edge that no host may use. */
+  /** `what` would end up outside all the resulting networks, or on an address that hosts cannot use. */
   | {
       readonly code: 'left-outside'
       readonly cidr: string

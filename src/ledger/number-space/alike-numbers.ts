@@ -1,14 +1,14 @@
-// Route targets and distinguishers that two formats write alike: `65000:100` may stand for format 0 and for format 2, and is one
-// thing to a router. Older programs gave it twice, so both pools may hold it until they release it.
+// Tracks route targets and distinguishers with the same text in formats 0 and 2, such as `65000:100`, which routers
+// treat as one value. Older releases could allocate both, so two pools may hold one until they release it.
 import { ALIKE_MAX, alikeKey, type NumberFormat } from './number-format.js'
 import { NumberSpace } from './number-space.js'
 
 type Range = { readonly rangeStart: number; readonly rangeEnd: number }
 
 export class AlikeNumbers {
-  /** By `alikeKey`: what is taken in either format, up to `ALIKE_MAX`. */
+  /** Numbers up to `ALIKE_MAX` that are taken in either format, by `alikeKey`. */
   private readonly spaces = new Map<string, NumberSpace>()
-  /** Those that a second pool holds as well: `key number` → the pool. */
+  /** Numbers held twice: `key number` → the second pool's id. */
   private readonly second = new Map<string, number>()
 
   /** @param own numbers of the pool's own format */
@@ -30,7 +30,7 @@ export class AlikeNumbers {
     return own.takenIn(pool) - own.takenIn(alike) + space.takenIn(alike)
   }
 
-  /** Id of the pool that holds what is written like it. */
+  /** Id of the pool that holds a number with the same text form. */
   holder(format: NumberFormat, number: number): number | null {
     return number > ALIKE_MAX ? null : (this.spaceOf(format)?.holder(number) ?? null)
   }

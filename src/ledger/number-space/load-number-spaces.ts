@@ -1,11 +1,11 @@
-// Rebuilds the number spaces from rows when a node opens, in slices, O(n log n) in claims.
+// Rebuilds the number spaces from rows at startup, in batches. O(n log n) in claims.
 import { assert } from '../../lib/index.js'
 import type { Deletion, NumberPool } from '../entities.js'
 import { LoadSlice } from '../load-slice.js'
 import type { LedgerImage } from '../ports.js'
 import type { NumberSpaces } from './number-spaces.js'
 
-/** Fills empty number spaces; yields after every slice. */
+/** Fills empty number spaces; yields after every batch. */
 export function* loadNumberSpaces(
   spaces: NumberSpaces,
   image: Pick<LedgerImage, 'numberPools' | 'numberClaims' | 'deletions'>,

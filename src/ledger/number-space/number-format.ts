@@ -1,22 +1,22 @@
-// What the numbers of each kind look like: how large they may be, who administers them, how they are written
-// (RFC 4364, 4.2 and RFC 4360: route distinguishers and targets; RFC 5668: four-octet ASNs; 802.1Q: VLANs).
+// The limits, administrator field and text form of each kind of number (RFC 4364, 4.2 and RFC 4360: route
+// distinguishers and targets; RFC 5668: four-octet ASNs; 802.1Q: VLANs).
 import { formatAddress, parseAddress } from '../address/address-text.js'
 import type { NumberPool, RouteFormat } from '../entities.js'
 
-/** What makes two pools pools of one space. */
+/** Pools that agree on these fields share a number space. */
 export type NumberFormat = Pick<NumberPool, 'kind' | 'format' | 'administrator'>
 
 export const ASN_MAX = 4_294_967_295
 const ASN_TWO_OCTETS_MAX = 65_535
 
-/** Never given to anybody: AS_TRANS (RFC 6793, section 9) and the last number of each size (RFC 7300). Ascending. */
+/** Never allocated: AS_TRANS (RFC 6793, section 9) and the last 16-bit and 32-bit ASN (RFC 7300). Ascending. */
 const RESERVED_ASNS: readonly number[] = [23_456, ASN_TWO_OCTETS_MAX, ASN_MAX]
 
 export function isReserved({ kind }: Pick<NumberFormat, 'kind'>, number: number): boolean {
   return kind === 'asn' && RESERVED_ASNS.includes(number)
 }
 
-/** Of a range of that kind; ascending. */
+/** The reserved numbers in the range, ascending. */
 export function reservedIn(
   range: NumberFormat & { readonly rangeStart: number; readonly rangeEnd: number },
 ): readonly number[] {
@@ -24,19 +24,18 @@ export function reservedIn(
   return RESERVED_ASNS.filter(asn => asn >= range.rangeStart && asn <= range.rangeEnd)
 }
 
-/** Numbers up to here are written alike in formats 0 and 2, if the AS number fits both. */
+/** Numbers up to this have the same text in formats 0 and 2, if the ASN fits both. */
 export const ALIKE_MAX = 65_535
 
 /**
- * What a route target or distinguisher shares with the other format that writes it in the same way: a router makes one thing
- * of `65000:100`, whichever format it was meant in. null when no other format does.
+ * A key shared by RT or RD formats with the same text form, since a router treats `65000:100` as one value in either.
+ * null if no other format has that form.
  */
 export function alikeKey({ kind, format, administrator }: NumberFormat): string | null {
   if (format !== 0 && format !== 2) return null
   return Number(administrator) <= ASN_TWO_OCTETS_MAX ? `${kind} ${administrator}` : null
 }
 
-/** The lowest and the highest number there can be. */
 export function numberLimits({ kind, format }: NumberFormat): {
   readonly first: number
   readonly last: number
@@ -51,7 +50,7 @@ export function formatNumber({ kind, administrator }: NumberFormat, number: numb
   return kind === 'rt' || kind === 'rd' ? `${administrator}:${number}` : String(number)
 }
 
-/** The number of a text that is spelt exactly as `formatNumber` spells it; null for every other text. */
+/** Accepts only the exact spelling that `formatNumber` produces; otherwise returns null. */
 export function parseNumber(format: NumberFormat, text: string): number | null {
   const number = Number(text.slice(text.lastIndexOf(':') + 1))
   const { first, last } = numberLimits(format)
@@ -59,7 +58,7 @@ export function parseNumber(format: NumberFormat, text: string): number | null {
   return inside && formatNumber(format, number) === text ? number : null
 }
 
-/** Why the administrator cannot be one of an RT or RD of that format, as a clause; null when it can. */
+/** A clause saying why the administrator is invalid for this RT or RD format; null if it is valid. */
 export function explainAdministrator(format: RouteFormat, text: string): string | null {
   if (format === 1) {
     const address = parseAddress(text)

@@ -1,4 +1,4 @@
-// The numbers of one kind, format and administrator: a number taken in one pool of them is taken in all.
+// The numbers of one kind, format and administrator. A number taken in one of its pools is taken in all.
 import { FreeSpace } from '../free-space/free-space.js'
 import { type NumberFormat, numberLimits } from './number-format.js'
 import { TakenNumbers } from './taken-numbers.js'
@@ -6,10 +6,10 @@ import { TakenNumbers } from './taken-numbers.js'
 type NumberRange = { readonly rangeStart: number; readonly rangeEnd: number }
 
 export class NumberSpace {
-  /** Kept so: a number is free in `free` exactly when nobody holds it in `taken`. */
+  /** Invariant: a number is in `free` exactly when it is not in `taken`. */
   private readonly free: FreeSpace
   private readonly taken = new TakenNumbers()
-  /** How many pools it has; without pools and claims it is forgotten. */
+  /** The pool count. A space with no pools or claims is discarded. */
   pools = 0
 
   constructor(format: NumberFormat) {

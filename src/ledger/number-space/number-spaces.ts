@@ -25,7 +25,7 @@ export class NumberSpaces {
     return this.byName.get(name)?.pool ?? null
   }
 
-  /** In the order in which they were made. */
+  /** In creation order. */
   pools(): readonly NumberPool[] {
     return Array.from(this.byId.values(), node => node.pool)
   }

@@ -1,15 +1,15 @@
-// Which numbers of a space are taken and by which pool, and how many of a range, in a time that does not grow with them:
-// counts of aligned groups of 16, 256, 4,096 and so on, kept for those groups only in which something is taken.
+// Tracks which pool holds each number, and counts the taken numbers in a range in constant time.
+// It keeps counts for the non-empty aligned groups of 16, 256, 4,096 and so on.
 
-/** Numbers in the smallest group, and groups of one size in one of the next. */
+/** The fan-out at each level. */
 const GROUP = 16
-/** Sizes of groups below the whole: 16 to 16^7, as the largest space has 16^8 numbers. */
+/** The number of levels: group sizes 16 to 16^7, as the largest space has 16^8 numbers. */
 const SIZES = 7
 
 export class TakenNumbers {
   /** Number → id of the pool that handed it out. */
   private readonly holders = new Map<number, number>()
-  /** Of the size 16^(i+1): floor(number / 16^(i+1)) → how many of them are taken, never 0. */
+  /** Level i maps floor(number / 16^(i+1)) to that group's taken count. Zero counts are not stored. */
   private readonly counts = Array.from({ length: SIZES }, () => new Map<number, number>())
 
   get size(): number {
@@ -31,7 +31,7 @@ export class TakenNumbers {
     this.count(number, -1)
   }
 
-  /** How many of first..last are taken, both included; at most 30 look-ups for each size of groups. */
+  /** Counts the taken numbers in first..last, inclusive, with at most 30 lookups per level. */
   between(first: number, last: number): number {
     let total = 0
     let from = first
@@ -43,7 +43,7 @@ export class TakenNumbers {
       from /= GROUP
       behind /= GROUP
     }
-    // What is left is a range of groups that are as large as the space itself.
+    // Only reached when the range covers the whole space.
     return total + this.holders.size
   }
 

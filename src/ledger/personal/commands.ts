@@ -1,4 +1,4 @@
-// Commands about things of one user. For others they do not exist, but admins may revoke and delete them.
+// Commands for per-user items. Other users cannot see them, but admins may revoke and delete them.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, ids, maybe, number, oneOf, someOf, text } from '../records/field.js'
 import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
@@ -12,10 +12,10 @@ export const PREFERENCES_BYTES_MAX = 50 * 1024
 export const CRITERIA_BYTES_MAX = 10 * 1024
 export const RULES_MAX = 100
 export const RULE_RESOURCES_MAX = 500
-/** The oldest goes when there is one more. */
+/** At the limit, the oldest is deleted. */
 export const NOTIFICATIONS_MAX = 1000
 export const SHARE_TTL_MS_MAX = 90 * 86_400_000
-/** Of one `rules.review`, and of one `shares.viewed`. */
+/** Items per `rules.review` and per `shares.viewed`. */
 export const CROSSINGS_OF_REVIEW_MAX = 100
 export const VIEWS_OF_COMMAND_MAX = 100
 
@@ -39,13 +39,13 @@ export const personalCommands = {
     /** Counts from the entry's time, at most SHARE_TTL_MS_MAX. */
     ttlMs: number,
   }),
-  /** It is gone with it. */
+  /** Deletes the share. */
   'share.revoke': command(101, 6, one),
-  /** Counted by the nodes that showed them. What is gone meanwhile is passed over; leaves no Change. */
+  /** Adds views counted by the serving nodes. Skips deleted shares and writes no history. */
   'shares.viewed': command(102, 6, { views: listOf(record({ id: count, count: number })) }),
-  /** Merges objects into objects at any depth; arrays and plain values replace; null takes away. `patch`: a JSON object as text. */
+  /** `patch` is a JSON object as text. Objects merge recursively, other values replace, and null deletes. */
   'preferences.merge': command(103, 6, { patch: text }),
-  /** With one more than SAVED_FILTERS_MAX the oldest goes. */
+  /** At SAVED_FILTERS_MAX, the oldest is deleted. */
   'filter.create': command(104, 6, { name: text, criteria: text }),
   'filter.delete': command(105, 6, one),
   /** Idempotent. */
@@ -56,17 +56,20 @@ export const personalCommands = {
   'rule.update': command(109, 6, { id: count, set: changes({ ...ruleFacts, isActive: flag }) }),
   'rule.delete': command(110, 6, one),
   /**
-   * Proposed by the leader, which says where to look: the ledger decides by the utilization of now whether the rule is crossed, and
-   * raises a notification or forgets the crossing. What changes nothing leaves nothing.
+   * Proposed by the leader, which names what to check. The ledger compares current utilization with each threshold,
+   * then notifies or clears the crossing. Nothing is written if nothing changed.
    */
   'rules.review': command(111, 6, { crossings: listOf(Crossing) }),
-  /** Proposed by the leader: what is too old goes, and what is left of users and rules that are gone; at most `rowsMax`, no Changes. */
+  /**
+   * Proposed by the leader. Deletes up to `rowsMax` rows that are too old or belong to deleted users and rules.
+   * Writes no history.
+   */
   'personal.tidy': command(112, 6, {
     notificationsBeforeMs: number,
-    /** Shares that expired before. */
+    /** Deletes shares that expired before this time. */
     sharesBeforeMs: number,
     deliveriesBeforeMs: number,
-    /** Jobs that ended before. */
+    /** Deletes jobs that finished before this time. */
     jobsBeforeMs: number,
     rowsMax: number,
   }),

@@ -1,9 +1,9 @@
-// JSON objects that clients keep here as text: read within bounds, merged and measured, the same on every node.
+// Deterministic parsing (with limits), merging and measuring of the JSON objects that clients store.
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 export type JsonObject = { readonly [name: string]: Json }
 
-/** Objects and lists inside one another, the outermost one too. */
+/** Nesting depth of objects and arrays, counting the outermost. */
 export const JSON_DEPTH_MAX = 20
 
 /** @returns the object, or a clause saying why the text is refused. For duplicate keys, the last one wins. */
@@ -17,8 +17,8 @@ export function readJsonObject(
 }
 
 /**
- * Objects are merged into objects at any depth, everything else replaces what was there, and null takes away (RFC 7396, JSON
- * Merge Patch). Names are data whatever they are (`__proto__`, `constructor`): those of the target stay in place, new ones follow.
+ * JSON Merge Patch (RFC 7396): objects merge recursively, other values replace, and null deletes.
+ * Keys such as `__proto__` and `constructor` are ordinary data. Existing keys keep their order and new ones follow.
  */
 export function mergeJson(target: JsonObject, patch: JsonObject): JsonObject {
   const merged = new Map<string, Json>(Object.entries(target))
@@ -27,11 +27,11 @@ export function mergeJson(target: JsonObject, patch: JsonObject): JsonObject {
     else if (isObject(value)) merged.set(name, mergeJson(objectOr(merged.get(name), {}), value))
     else merged.set(name, value)
   }
-  // Unlike an assignment this makes a member of its own of every name.
+  // Unlike assignment, this makes every key an own property.
   return Object.fromEntries(merged)
 }
 
-/** The member of that name, where there is one. */
+/** Reads own properties only. */
 export function memberOf(object: JsonObject, name: string): Json | undefined {
   return Object.hasOwn(object, name) ? object[name] : undefined
 }
@@ -50,7 +50,7 @@ export function utf8Bytes(text: string): number {
   return bytes
 }
 
-/** undefined: it is no JSON. */
+/** Returns undefined for invalid JSON. */
 function parse(text: string): Json | undefined {
   try {
     return JSON.parse(text)
@@ -63,7 +63,7 @@ function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** What JSON would not give back as it is, or what is nested too deep to go into. */
+/** Rejects values that would not survive a JSON round trip or are nested too deeply. */
 function faultOf(value: Json, depth: number): string | null {
   if (typeof value === 'number')
     return Number.isFinite(value) ? null : 'must have no number beyond 1.8e308'

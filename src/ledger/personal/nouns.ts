@@ -1,4 +1,4 @@
-// What belongs to one user: nobody else sees it, except what a link shares. `personal.tidy` deletes it after its user.
+// Per-user items, private unless shared by a link. `personal.tidy` deletes them once their user is deleted.
 
 import {
   always,
@@ -24,13 +24,13 @@ import { utf8Bytes } from './json.js'
 /** A public link to one resource, read-only. */
 export const Share = record({
   id: count,
-  /** What the link says; unique, 128 bits of chance or more. */
+  /** The unique token in the link, with at least 128 random bits. */
   token: secret(text),
   resourceType: oneOf(resourceTypes),
   resourceId: count,
   description: maybe(text),
   userId: count,
-  /** The user's name then. */
+  /** The username at the time. */
   username: text,
   viewCount: silent(count),
   lastViewedMs: silent(maybe(time)),
@@ -41,10 +41,10 @@ export const Share = record({
 export type Share = RecordOf<typeof Share>
 export type ShownShare = ShownOf<typeof Share>
 
-/** One JSON object of a user; what the user has not set is not in it. */
+/** A user's preferences as one JSON object, holding only the values they have set. */
 export const Preferences = record({
   userId: count,
-  /** As JSON text; history says only how long it is. */
+  /** A JSON object as text. History records only its size. */
   document: toldAs('bytes', text, utf8Bytes),
   updatedMs: silent(time),
   revision: count,
@@ -55,7 +55,7 @@ export const SavedFilter = record({
   id: count,
   userId: count,
   name: text,
-  /** A JSON object as text; history says only how long it is. */
+  /** A JSON object as text. History records only its size. */
   criteria: toldAs('criteria_bytes', text, utf8Bytes),
   createdMs: time,
 })
@@ -66,7 +66,7 @@ export type NotificationSeverity = NameOf<typeof notificationSeverities>
 export const Notification = record({
   id: count,
   userId: count,
-  /** Of the rule that raised it. */
+  /** The rule that raised it. */
   ruleId: count,
   type: always('capacity_warning'),
   severity: oneOf(notificationSeverities),
@@ -80,14 +80,14 @@ export const Notification = record({
 })
 export type Notification = RecordOf<typeof Notification>
 
-/** One notification for its user whenever a resource comes to the threshold, and none again before it was below. */
+/** Notifies its user once when a resource reaches the threshold, and again only after it has dropped below. */
 export const NotificationRule = record({
   id: count,
   userId: count,
   name: text,
   /** Hundredths of a percent, 0 to 10000. */
   threshold: number,
-  /** null: of both kinds. */
+  /** null matches both types. */
   resourceType: maybe(oneOf(watchedTypes)),
   /** Empty: all. */
   resourceIds: ids,
@@ -101,7 +101,7 @@ export const NotificationRule = record({
 })
 export type NotificationRule = RecordOf<typeof NotificationRule>
 
-/** A resource that is at or above a rule's threshold, told of already. */
+/** Records that a resource has reached a rule's threshold and was already reported. */
 export const Crossing = record({
   ruleId: count,
   resourceType: oneOf(watchedTypes),

@@ -1,4 +1,4 @@
-// What the ledger answers about per-user items.
+// Results and refusals for per-user items.
 import type { ResourceType } from '../regions/nouns.js'
 
 export type PersonalRefusal =
@@ -7,7 +7,7 @@ export type PersonalRefusal =
       readonly noun: 'share' | 'filter' | 'notification' | 'rule' | 'webhook' | 'job'
       readonly id: number
     }
-  /** What is to be shared or watched is not there. */
+  /** The resource to share or watch does not exist. */
   | {
       readonly code: 'resource-not-found'
       readonly resourceType: ResourceType

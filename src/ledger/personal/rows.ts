@@ -14,7 +14,7 @@ export interface PersonalRows {
     count(userId: number): number
     oldest(userId: number): Notification | null
   }
-  /** The crossings of a deleted rule, of which there may be many, go with `personal.tidy`. */
+  /** A deleted rule may have many crossings, so `personal.tidy` deletes them later. */
   readonly rules: RecordRows<NotificationRule> & { count(userId: number): number }
   readonly crossings: {
     has(crossing: Crossing): boolean
@@ -23,7 +23,9 @@ export interface PersonalRows {
     endAllOf(ruleId: number): void
   }
 
-  /** Deletes the oldest rows as `personal.tidy` says, of webhooks and jobs too, at most `limit`; returns how many. */
+  /**
+   * Deletes up to `limit` of the oldest rows for `personal.tidy`, including webhook and job rows. Returns the count.
+   */
   tidyPersonal(
     before: {
       readonly notificationsMs: number

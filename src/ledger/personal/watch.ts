@@ -1,7 +1,7 @@
 // Decides when a notification rule fires. Shared by the ledger and the code that proposes checks to it.
 import type { Crossing, NotificationRule } from './nouns.js'
 
-/** Whether the rule is about that resource. One that is switched off watches nothing. */
+/** Whether the rule applies to the resource. Always false for a disabled rule. */
 export function watches(
   {
     isActive,

@@ -1,4 +1,4 @@
-// Commands that are described once: their type, their code and version, and how they lie in the log follow from it.
+// Declares a command once. Its type, code, version and log encoding all come from that description.
 import {
   type FieldsOf,
   type RecordDescription,
@@ -8,13 +8,13 @@ import {
 } from './record.js'
 
 export type CommandDescription<Values> = RecordDescription<Values> & {
-  /** Never given again: a command with other fields gets another one. */
+  /** Never reused: a command with different fields needs a new code. */
   readonly code: number
-  /** The first command version that knows it. */
+  /** The command version that introduced it. */
   readonly since: number
 }
 
-/** @param fields in the order in which they stand in the log */
+/** @param fields in the order they are encoded in the log */
 export function command<F extends FieldsOf>(
   code: number,
   since: number,
@@ -26,5 +26,5 @@ export function command<F extends FieldsOf>(
 export type Commands = Readonly<Record<string, CommandDescription<unknown>>>
 
 export type CommandOf<D, Type extends keyof D> = { readonly type: Type } & RecordOf<D[Type]>
-/** Any of them. */
+/** The union of all commands in `D`. */
 export type AnyCommandOf<D> = { [Type in keyof D]: CommandOf<D, Type> }[keyof D]

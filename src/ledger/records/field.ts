@@ -1,82 +1,81 @@
-// The fields that records are made of. The order and the forms of a record's fields are stored format: new fields go to the end.
+// Field types for records. Field order and form are part of the storage format, so add new fields at the end.
 import { isoTime } from '../changes/iso-time.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import type { NameCodes } from './name-codes.js'
 import type { RecordDescription } from './record.js'
 
-/** How a value lies in a row and in a packed array; the store knows each (src/store/records/forms.ts). */
+/** How a value is encoded in a row and in a packed array. Implemented in src/store/records/forms.ts. */
 export type Form =
   | 'count'
   | 'number'
   | 'text'
   | 'flag'
   | 'texts'
-  /** Texts, each of which may be null. */
   | 'texts-or-nulls'
   | 'numbers'
-  /** Names of a list: codes in packed arrays, and as they are in rows. */
+  /** A list of enum values, stored as codes in packed arrays and as names in rows. */
   | 'codes'
   | 'address'
-  /** A place in history, as one number. */
+  /** A history position, stored as one number. */
   | 'position'
   | 'custom-fields'
   | 'constant'
-  /** What another description describes: its fields among those of the record (`spread`), or in a list of their own (`part`). */
+  /** A nested record, with its fields inlined (`spread`) or in their own array (`part`). */
   | 'spread'
   | 'part'
   | 'list'
-  /** What an update sets; in commands only, as are changes of custom fields. */
+  /** The fields that an update sets. Used only in commands, like `custom-field-changes`. */
   | 'changes'
   | 'custom-field-changes'
   | SpecialForm
 
-/** What commands carry in a shape of its own, each with its code in the store. */
+/** Command fields with a custom encoding in the store. */
 export type SpecialForm = 'network-place' | 'region-place' | 'host-changes' | 'conversion'
 
 export type Field<Value> = {
   readonly form: Form
-  /** Of a name that is kept as a code. */
+  /** The code table of an enum field. */
   readonly names: NameCodes<string | number> | null
   readonly isNullable: boolean
-  /** May be left out: a later program added it at the end of a command. */
+  /** May be omitted, because a later release appended it to the command. */
   readonly isOptional: boolean
   readonly later: Later | null
   /** What a `spread`, `part`, `list` or `changes` consists of. */
   readonly of: RecordDescription<unknown, unknown> | null
-  /** The column, where it is not called like the field. */
+  /** The column name, if it differs from the field name. */
   readonly column: string | null
-  /** In rows only: no answer and no history has it. */
+  /** Stored in rows only, never in results or history. */
   readonly isSecret: boolean
-  /** What history records it: one thing as a rule, none of what is silent. */
-  readonly told: readonly Told[]
-  /** Carries the type; no field has it. */
+  /** The properties it adds to a history image: usually one, or none for a silent field. */
+  readonly told: readonly HistoryField[]
+  /** Carries the type. Only constant fields set it at runtime. */
   readonly value?: Value
 }
 
-type Told = {
-  /** The name in history, where it is not called like the field. */
+type HistoryField = {
+  /** The name in history, if it differs from the field name. */
   readonly name: string | null
-  /** undefined: history says nothing of it. @param whole what the value is a field of */
+  /** Converts the value for history; undefined omits it. @param whole the enclosing record */
   readonly as: (value: never, whole: never) => unknown
 }
 
-/** A later program added the field to a thing that is packed: it stands at the end, and only where it says something. */
+/** Marks a field that a later release appended to a packed record. It is written only when needed. */
 type Later = {
-  /** What it is where nothing is said. @param whole the fields before it */
+  /** Gives the default for a missing field. @param whole the preceding fields */
   readonly absent: (whole: never) => unknown
 }
 
-const asItIs = (value: unknown): unknown => value
+const identity = (value: unknown): unknown => value
 
 export function field<Value>(
   form: Form,
   names: NameCodes<string | number> | null = null,
 ): Field<Value> {
   const plain = { isNullable: false, isOptional: false, later: null, of: null, column: null }
-  return { form, names, ...plain, isSecret: false, told: [{ name: null, as: asItIs }] }
+  return { form, names, ...plain, isSecret: false, told: [{ name: null, as: identity }] }
 }
 
-/** What counts or names something: an integer from 0 on. */
+/** A count or id: a non-negative integer. */
 export const count = field<number>('count')
 /** Any finite number. */
 export const number = field<number>('number')
@@ -85,13 +84,13 @@ export const flag = field<boolean>('flag')
 export const texts = field<readonly string[]>('texts')
 export const numbers = field<readonly number[]>('numbers')
 export const textsOrNulls = field<readonly (string | null)[]>('texts-or-nulls')
-/** Of whichever family; history has it as text, and wants `toldAs`. */
+/** An address of either family. Wrap it in `toldAs` to format it for history. */
 export const address = field<bigint>('address')
 
 export const customFields = field<CustomFields>('custom-fields')
 export const customFieldChanges = field<CustomFieldChanges>('custom-field-changes')
 
-/** Ids of things, in history as text. */
+/** Entity ids, recorded in history as strings. */
 export const ids: Field<readonly number[]> = {
   ...field('numbers'),
   told: [{ name: null, as: (value: readonly number[]) => value.map(String) }],
@@ -115,16 +114,16 @@ export function codesOf<Name extends string>(names: NameCodes<Name>): Field<read
   return field('codes', names as unknown as NameCodes<string | number>)
 }
 
-/** The same in every record of its kind, and so stored nowhere. */
+/** A constant field, which is not stored. */
 export function always<Value extends string>(value: Value): Field<Value> {
   return { ...field('constant'), told: [{ name: null, as: () => value }], value }
 }
 
 export function maybe<Value>(of: Field<Value>): Field<Value | null> {
   const { told, value: _, ...rest } = of
-  // Of a part that is not there, history says nothing.
+  // A missing nested record is omitted from history.
   if (of.form === 'part' || of.form === 'spread') return { ...rest, isNullable: true, told }
-  const orNull = ({ name, as }: Told): Told => ({
+  const orNull = ({ name, as }: HistoryField): HistoryField => ({
     name,
     as: (value: never, whole: never) => (value === null ? null : as(value, whole)),
   })
@@ -133,12 +132,12 @@ export function maybe<Value>(of: Field<Value>): Field<Value | null> {
 
 export type OptionalField<Value> = Field<Value> & { readonly isOptional: true }
 
-/** The last fields of a command may be left out. */
+/** Marks a trailing command field as optional. */
 export function optional<Value>(of: Field<Value>): OptionalField<Value> {
   return { ...of, isOptional: true }
 }
 
-/** @param absent what it is in what an older program packed */
+/** @param absent gives the value for records packed by an older release */
 export function later<Value>(of: Field<Value>, absent: (whole: never) => Value): Field<Value> {
   return { ...of, later: { absent } }
 }
@@ -150,7 +149,7 @@ export function silent<Value>(of: Field<Value>): Field<Value> {
 
 export type SecretField<Value> = Field<Value> & { readonly isSecret: true }
 
-/** Neither history nor any answer has it. */
+/** Leaves the field out of history and results. */
 export function secret<Value>(of: Field<Value>): SecretField<Value> {
   return { ...of, told: [], isSecret: true }
 }
@@ -159,17 +158,17 @@ export function inColumn<Value>(column: string, of: Field<Value>): Field<Value> 
   return { ...of, column }
 }
 
-/** @param as what history says instead of the value itself */
+/** Names the field in history. @param as converts the value for history */
 export function toldAs<Value>(
   name: string,
   of: Field<Value>,
   as?: (value: Value, whole: never) => unknown,
 ): Field<Value> {
-  const usual = of.told[0]?.as ?? asItIs
-  return { ...of, told: [{ name, as: (as as Told['as'] | undefined) ?? usual }] }
+  const usual = of.told[0]?.as ?? identity
+  return { ...of, told: [{ name, as: (as as HistoryField['as'] | undefined) ?? usual }] }
 }
 
-/** History tells several things of it, each by its name. */
+/** Records the field in history as several named values. */
 export function toldIn<Value>(
   of: Field<Value>,
   things: { readonly [name: string]: (value: Value) => unknown },

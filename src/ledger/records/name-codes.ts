@@ -1,18 +1,18 @@
-// Names that are kept as small numbers, in rows and in outcomes: a name's place in its list, which never changes.
+// Enums stored as small integers in rows and outcomes. A name's code is its list index, which never changes.
 
 export class NameCodes<Name extends string | number> {
   readonly #what: string
   readonly #names: readonly (Name | null)[]
   readonly #codes: ReadonlyMap<Name, number>
 
-  /** @param what names the kind of name in the errors. @param names null: a name that is not allowed here */
+  /** @param what the enum's name in error messages @param names null marks a code that is not allowed */
   constructor(what: string, names: readonly (Name | null)[]) {
     this.#what = what
     this.#names = names
     this.#codes = new Map(names.flatMap((name, code) => (name === null ? [] : [[name, code]])))
   }
 
-  /** The same codes, for a field that knows only some of the names. */
+  /** Restricts the enum to some of its names, keeping their codes. */
   only<const Some extends Name>(...some: readonly Some[]): NameCodes<Some> {
     const isKnown = (name: Name | null): name is Some => some.includes(name as Some)
     return new NameCodes(
@@ -33,14 +33,13 @@ export class NameCodes<Name extends string | number> {
     return code
   }
 
-  /** @throws a readable error on a code of a newer program, or damage. */
+  /** @throws a readable error if the code is corrupt or from a newer release */
   nameOf(code: number): Name {
     const name = this.#names[code] ?? null
     if (name === null) throw new Error(`A row has the unknown ${this.#what} ${code}.`)
     return name
   }
 
-  /** The last code that is known. */
   get highest(): number {
     return this.#names.length - 1
   }
@@ -50,5 +49,5 @@ export class NameCodes<Name extends string | number> {
   }
 }
 
-/** The type of its names. */
+/** The union of an enum's names. */
 export type NameOf<Codes> = Codes extends NameCodes<infer Name> ? Name : never

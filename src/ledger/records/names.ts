@@ -1,4 +1,4 @@
-// Every name that is stored as its place in a list: a new one goes to the end.
+// All enums that are stored by list index. Add new values at the end.
 import { NameCodes } from './name-codes.js'
 
 export const strategies = new NameCodes('placement strategy', [
@@ -9,15 +9,15 @@ export const strategies = new NameCodes('placement strategy', [
   'sparse',
 ])
 
-/** In the state, not in commands. */
+/** Used in stored state, not in commands. */
 export const allocationStatuses = new NameCodes('status', ['allocated', 'released', 'expired'])
 
 export const allocationKinds = new NameCodes('kind of allocation', ['address', 'run', 'block'])
 
-/** Each is its own code. */
+/** Each value equals its code. */
 export const families = new NameCodes('address family', [...[null, null, null, null], 4, null, 6])
 
-/** Each is its own code. */
+/** Each value equals its code. */
 export const routeFormats = new NameCodes('format of a number pool', [0, 1, 2])
 
 export const numberKinds = new NameCodes('kind of number', ['rt', 'rd', 'vlan', 'asn'])
@@ -83,13 +83,13 @@ export const notificationSeverities = new NameCodes('severity of a notification'
   'critical',
 ])
 
-/** What a notification rule may be about. */
+/** Resource types that a notification rule can watch. */
 export const watchedTypes = resourceTypes.only('country', 'region')
 
-/** What people comment on. */
+/** Resource types that can have comments. */
 export const commentedTypes = resourceTypes.only('region', 'host')
 
-/** How a user hears of something; kept by name. */
+/** Notification channels, stored by name. */
 export const channels = new NameCodes('channel', ['in_app'])
 
 export const importStates = new NameCodes('state of an import', [
@@ -104,7 +104,7 @@ export const importStates = new NameCodes('state of an import', [
 /** Why the cluster's time was set. */
 export const clockReasons = new NameCodes('reason to set the time', ['clocks', 'standstill'])
 
-/** What may be kept sealed. */
+/** Secrets that can be stored encrypted. */
 export const sealedThings = new NameCodes('kind of secret', [
   'signing-key',
   'webhook',

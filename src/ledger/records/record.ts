@@ -1,4 +1,4 @@
-// One description for each kind of thing. Its type, its image in history, its row and its packed form follow from it.
+// Each entity kind has one record description, which defines its type, history image, row and packed form.
 import type { Image } from '../entities.js'
 import { type Field, field, type OptionalField, type SecretField } from './field.js'
 
@@ -18,14 +18,14 @@ type SecretsOf<F extends FieldsOf> = {
 
 export type RecordDescription<Value, Shown = Value> = {
   readonly fields: readonly (readonly [name: string, field: Field<unknown>])[]
-  /** Carry the types; no description has them. */
+  /** Type-level only; never set at runtime. */
   readonly value?: Value
   readonly shown?: Shown
 }
 
-/** The type of what is described. */
+/** The record type of a description. */
 export type RecordOf<D> = D extends RecordDescription<infer Value, unknown> ? Value : never
-/** The same without its secrets. */
+/** The record type without its secret fields. */
 export type ShownOf<D> = D extends RecordDescription<unknown, infer Shown> ? Shown : never
 
 export function record<F extends FieldsOf>(
@@ -34,7 +34,7 @@ export function record<F extends FieldsOf>(
   return { fields: Object.entries(fields) }
 }
 
-/** What an update sets: only what changes is there. Names stand as they are. */
+/** The fields that an update sets; unchanged ones are absent. Names are stored as they are. */
 export function changes<F extends FieldsOf>(
   fields: F,
 ): Field<{ readonly [K in keyof F]?: ValueOf<F[K]> }> {
@@ -45,41 +45,41 @@ export function listOf<Value>(of: RecordDescription<Value, unknown>): Field<read
   return { ...field('list'), of }
 }
 
-/** Its fields stand among those of the record. */
+/** Nests a record, inlining its fields in the parent. */
 export function spread<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
-  return { ...field('spread'), of, told: toldOfParts(of) }
+  return { ...field('spread'), of, told: nestedHistory(of) }
 }
 
-/** Its fields stand in a list of their own. */
+/** Nests a record as its own array. */
 export function part<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
-  return { ...field('part'), of, told: toldOfParts(of) }
+  return { ...field('part'), of, told: nestedHistory(of) }
 }
 
-/** History tells of each, and of none where there is no such part. */
-function toldOfParts({ fields }: RecordDescription<unknown, unknown>): Field<unknown>['told'] {
+/** Flattens a nested record's fields into the history image, or omits them all if it is null. */
+function nestedHistory({ fields }: RecordDescription<unknown, unknown>): Field<unknown>['told'] {
   return fields.flatMap(([name, { told }]) =>
     told.map(({ name: ownName, as }) => ({
-      name: ownName ?? toldName(name),
+      name: ownName ?? historyName(name),
       as: (value: Record<string, never> | null, whole: never) =>
         value === null ? undefined : as(value[name] as never, whole),
     })),
   )
 }
 
-/** What history keeps of it. The order of the names is stored format: the chain of hashes covers it. */
+/** Builds a record's history image. Key order is part of the storage format, since the hash chain covers it. */
 export function imageOf<Value>({ fields }: RecordDescription<Value, unknown>, whole: Value): Image {
   const image: Record<string, unknown> = {}
   for (const [name, { told }] of fields) {
     for (const { name: ownName, as } of told) {
-      const said = as(whole[name as keyof Value] as never, whole as never)
-      if (said !== undefined) image[ownName ?? toldName(name)] = said
+      const converted = as(whole[name as keyof Value] as never, whole as never)
+      if (converted !== undefined) image[ownName ?? historyName(name)] = converted
     }
   }
   return image as Image
 }
 
-/** `createdMs` is `created_at` there. */
-function toldName(name: string): string {
+/** A field's name in history: `createdMs` becomes `created_at`. */
+function historyName(name: string): string {
   return snakeCase(name).replace(/_ms$/, '_at')
 }
 

@@ -1,4 +1,4 @@
-// The storage interface for one described kind of thing.
+// The storage interface for one record kind.
 
 export interface RecordRows<Value, Key = number> {
   byKey(key: Key): Value | null

@@ -1,4 +1,4 @@
-// What can be asked about countries, regions and hosts.
+// Commands for countries, regions and hosts.
 import { type AllocationFacts, allocationFacts } from '../allocation-facts.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, field, flag, maybe, number, oneOf, text, texts } from '../records/field.js'
@@ -7,14 +7,14 @@ import { changes, type RecordOf, record, spread } from '../records/record.js'
 
 export const COUNTRIES_MAX = 256
 export const HOSTS_OF_BATCH_MAX = 100
-/** Of one region or host. */
+/** Per region or host. */
 export const COMMENTS_MAX = 1000
 
 const target = { id: count, ifRevision: maybe(number) }
 const country = { code: text, ifRevision: maybe(number) }
 const countryFacts = { name: text, continent: text, xFirst: number, xLast: number }
 
-/** What a client says of a region. */
+/** Client-supplied region attributes. */
 export const RegionFacts = record({
   name: text,
   /** null: the caller (`origin.actor`), if signed in. */
@@ -37,14 +37,15 @@ export const regionCommands = {
   /** Its regions stay, without a country. */
   'country.delete': command(92, 6, country),
   /**
-   * A network with the facet; at the CIDR of a network without it, the facet is added and description and tags, where they are given,
-   * replace what was there. Of a country: the lowest 10.X.Y.0/24 where there is neither network, claim nor reservation.
+   * Creates a network with a region facet. If the network exists without one, adds the facet and overwrites its
+   * description and tags where given. Given a country, it picks the lowest 10.X.Y.0/24 with no network, claim or
+   * reservation.
    */
   'region.create': command(93, 6, {
     place: field<RegionPlace>('region-place'),
     region: spread(RegionFacts),
   }),
-  /** What is left out stays. */
+  /** Omitted fields are unchanged. */
   'region.update': command(94, 6, {
     ...target,
     set: changes({
@@ -56,16 +57,16 @@ export const regionCommands = {
     }),
   }),
   /**
-   * Deletes the region's network. `cascade`: releases its hosts first, those of networks inside too, and cancels reservations directly in it.
-   * Live blocks are an obstacle in any case.
+   * Deletes the region's network. `cascade` first releases its hosts, including those in nested networks, and cancels
+   * reservations directly in it. Always refused if it has live blocks.
    */
   'region.retire': command(95, 6, {
     ...target,
     cascade: flag,
-    /** Kept with the hosts that it releases. */
+    /** Recorded on the released hosts. */
     reason: maybe(text),
   }),
-  /** One host for each name, at the lowest free addresses of the region's network; all or none. A name is its region's once. */
+  /** Atomically creates one host per name at the region's lowest free addresses. Names must be unique in the region. */
   'hosts.create': command(96, 6, {
     regionId: count,
     hostnames: texts,
@@ -73,7 +74,7 @@ export const regionCommands = {
     tags: texts,
     facts: allocationFacts,
   }),
-  /** As `allocation.update`, with a name that is its region's once. */
+  /** Like `allocation.update`, but the hostname must be unique in the region. */
   'host.update': command(97, 6, { ...target, set: field<HostChanges>('host-changes') }),
   'comment.create': command(98, 6, {
     resourceType: oneOf(commentedTypes),

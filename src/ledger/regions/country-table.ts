@@ -1,11 +1,11 @@
-// The countries in memory: few, and asked for by X with every region that is shown.
+// Countries are kept in memory: there are few, and showing a region looks one up by X.
 import { defaultCountries } from './default-countries.js'
 import type { Country } from './nouns.js'
 import { OCTET_VALUES } from './region-cidr.js'
 
 export class CountryTable {
   private byId = new Map<number, Country>()
-  /** null: of no country. */
+  /** null where an X belongs to no country. */
   private byX: (Country | null)[] = []
   /** Whether the countries have rows; the default ones have none. */
   private edited = false
@@ -22,7 +22,7 @@ export class CountryTable {
     return this.byId.size
   }
 
-  /** @param countries null: nobody has edited the table */
+  /** @param countries null selects the defaults */
   load(countries: readonly Country[] | null): void {
     this.edited = countries !== null
     this.byId = new Map((countries ?? defaultCountries).map(country => [country.id, country]))
@@ -39,7 +39,7 @@ export class CountryTable {
     return this.byX[x] ?? null
   }
 
-  /** By its code, or by its name whatever the case of its letters. */
+  /** Looks up by code, or by case-insensitive name. */
   find(codeOrName: string): Country | null {
     const name = codeOrName.toLowerCase()
     const countries = [...this.byId.values()]
@@ -55,7 +55,7 @@ export class CountryTable {
     this.edited = true
   }
 
-  /** Adds or replaces; its X are no other's. */
+  /** Adds or replaces a country. Its X range must not overlap another's. */
   put(country: Country): void {
     this.byId.set(country.id, country)
     this.index()

@@ -1,4 +1,4 @@
-// The countries that are there while nobody has edited the table; 0 and 228 to 255 are of none.
+// The countries used until the table is edited. X values 0 and 228 to 255 are unassigned.
 import type { Country } from './nouns.js'
 
 type Line = readonly [code: string, name: string, continent: string, xFirst: number, xLast: number]
@@ -21,7 +21,7 @@ const lines: readonly Line[] = [
   ['AU', 'Australia', 'Oceania', 208, 227],
 ]
 
-/** In id order, from 1 on. Nobody made them, so their times are 0. */
+/** Ids ascend from 1. They are built in, so their timestamps are 0. */
 export const defaultCountries: readonly Country[] = lines.map(
   ([code, name, continent, xFirst, xLast], at) => {
     const age = { createdMs: 0, updatedMs: 0, revision: 0 }

@@ -1,47 +1,47 @@
-// What `/ipam` is about: countries by ranges of X in 10.X.Y.Z, regions (networks 10.X.Y.0/24 with a facet), and
-// comments. A country is never stored with a region: it follows from X.
+// The entities of `/ipam`: countries (ranges of X in 10.X.Y.Z), regions (10.X.Y.0/24 networks with a facet) and
+// comments. A region's country is derived from X, never stored.
 
 import { count, maybe, number, oneOf, text, time, toldAs } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { commentedTypes, regionStatuses, type resourceTypes } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
 
-/** An editable row; while nobody has edited the table, the default rows are there (`defaultCountries`). */
+/** Editable. `defaultCountries` applies until the table's first edit. */
 export const Country = record({
   id: count,
   /** ISO 3166-1 alpha-2, capital letters; unique. */
   code: text,
-  /** Unique, whatever the case of its letters. */
+  /** Unique, ignoring case. */
   name: text,
   continent: text,
-  /** First and last X, both included, 0 to 255; no two countries share one. */
+  /** First and last X, inclusive, 0 to 255; no two countries share one. */
   xFirst: count,
   xLast: count,
   createdMs: time,
   updatedMs: time,
-  /** 0 of a default row that nobody has edited. */
+  /** 0 for an unedited default country. */
   revision: count,
 })
 export type Country = RecordOf<typeof Country>
 
-/** A Reserved region allocates nothing, to nobody and on no surface. */
+/** A Reserved region refuses all allocations, for every user and API. */
 export type RegionStatus = NameOf<typeof regionStatuses>
 
-/** Facet of a network that is 10.X.Y.0/24 of the default VRF. Its tags and description are the network's. */
+/** Makes a 10.X.Y.0/24 network in the default VRF a region. It uses the network's tags and description. */
 export const RegionFacet = record({
   /** Unique in its country; case-sensitive. */
   name: toldAs('region_name', text),
-  /** Who answers for it, as the client says. */
+  /** Who is responsible for it, as given by the client. */
   owner: toldAs('region_owner', maybe(text)),
   status: toldAs('region_status', oneOf(regionStatuses)),
-  /** The user who made it, and his name then; null: nobody had signed in. */
+  /** The creator's id and name at the time; null if anonymous. */
   createdBy: toldAs('region_created_by', maybe(number)),
   createdByName: toldAs('region_created_by_name', maybe(text)),
   createdMs: toldAs('region_created_at', time),
 })
 export type RegionFacet = RecordOf<typeof RegionFacet>
 
-/** What /ipam keeps of a host beside what every surface does. */
+/** Host attributes specific to `/ipam`. */
 export const hostFacts = {
   osType: maybe(text),
   application: maybe(text),
@@ -52,16 +52,16 @@ export const hostFacts = {
 export const HostFacts = record(hostFacts)
 export type HostFacts = RecordOf<typeof HostFacts>
 
-/** What is shared, tagged, commented on, and told of: a country's, a network's or an allocation's id. */
+/** The target of a share, tag, comment or notification. Its id is a country, network or allocation id. */
 export type ResourceType = NameOf<typeof resourceTypes>
 
-/** Said of a region or a host; kept until that is gone, and then for history's sake only. */
+/** A comment on a region or host. Once that is deleted, the comment is kept only for history. */
 export const Comment = record({
   id: count,
   resourceType: oneOf(commentedTypes),
   resourceId: count,
   userId: maybe(number),
-  /** The user's name then. */
+  /** The username at the time. */
   author: text,
   text,
   createdMs: time,

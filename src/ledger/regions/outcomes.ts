@@ -1,9 +1,9 @@
-// What the ledger answers about countries, regions and hosts. `regionId` is the id of the region's network.
+// Results and refusals for countries, regions and hosts. `regionId` is the id of the region's network.
 
 export type RegionRefusal =
   | { readonly code: 'country-not-found'; readonly country: string }
   | { readonly code: 'country-exists'; readonly country: string }
-  /** Another country has some of these X. */
+  /** The X range overlaps another country's. */
   | {
       readonly code: 'country-range-taken'
       readonly country: string
@@ -11,7 +11,7 @@ export type RegionRefusal =
       readonly xLast: number
     }
   | { readonly code: 'too-many-countries'; readonly max: number }
-  /** Also of a network that is no region. */
+  /** Also returned for a network that is not a region. */
   | { readonly code: 'region-not-found'; readonly id: number }
   /** There is a region at that CIDR. */
   | { readonly code: 'region-exists'; readonly id: number; readonly cidr: string }
@@ -35,5 +35,5 @@ export type RegionRefusal =
     }
   | { readonly code: 'too-many-comments'; readonly max: number }
 
-/** `hosts`: released with it. */
+/** `hosts`: how many were released with the region. */
 export type RegionResult = { readonly type: 'region-retired'; readonly hosts: number }

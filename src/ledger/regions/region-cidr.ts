@@ -1,11 +1,11 @@
-// Where a region may be: 10.X.Y.0/24.
+// Helpers for region CIDRs, which are always 10.X.Y.0/24.
 import type { AddressRange, Cidr } from '../address/range.js'
 
 export const REGION_PREFIX_LENGTH = 24
 /** X and Y are 0 to 255. */
 export const OCTET_VALUES = 256
 const TEN = 10n
-/** Hosts that a region has room for: its addresses without the network and the broadcast address. */
+/** A /24 minus its network and broadcast addresses. */
 export const HOSTS_OF_REGION = 254
 
 export function isRegionCidr({ family, first, prefixLength }: Cidr): boolean {

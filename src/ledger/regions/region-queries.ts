@@ -1,4 +1,4 @@
-// What is free for a country or in a region, and what is there: for rules and readers.
+// Finds a country's next free region. Shared by rules and queries.
 import type { Cidr } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
 import { lowestSite } from '../address-space/region-site.js'
@@ -8,7 +8,7 @@ import type { Country } from './nouns.js'
 import { REGION_PREFIX_LENGTH, rangeOfX } from './region-cidr.js'
 import { WaitingRanges } from './waiting-ranges.js'
 
-/** The lowest 10.X.Y.0/24 of the country where there is neither network, claim nor reservation; null when there is none. */
+/** The country's lowest 10.X.Y.0/24 with no network, claim or reservation, or null. */
 export function nextRegion(
   { space, rows }: { readonly space: AddressSpace; readonly rows: LedgerRows },
   { xFirst, xLast }: Country,

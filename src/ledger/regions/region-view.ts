@@ -1,4 +1,4 @@
-// What can be asked about countries and regions, from memory.
+// In-memory queries on countries and regions.
 import type { Address } from '../address/address-text.js'
 import type { Cidr } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
@@ -28,7 +28,7 @@ export class RegionView {
     this.table = state.countries
   }
 
-  /** In id order; the default ones while nobody has edited the table. */
+  /** In id order. Returns the defaults until the table is edited. */
   countries(): readonly Country[] {
     return this.table.all()
   }
@@ -37,7 +37,7 @@ export class RegionView {
     return this.table.ofX(x)
   }
 
-  /** In address order; they may come and go while somebody goes over them. */
+  /** In address order. Regions may be added or removed during iteration. */
   *regions(): Generator<Network> {
     for (const { network } of this.space.regions.all()) yield network
   }
@@ -47,14 +47,14 @@ export class RegionView {
     return this.space.regions.size
   }
 
-  /** The region that contains the address of the default VRF, whatever networks lie between. O(1). */
+  /** The region containing this default-VRF address, even if it is in a nested network. O(1). */
   regionAt({ family, value }: Address): Network | null {
     const first = value & ~0xffn
     if (!isRegionCidr({ family, first, prefixLength: 24 })) return null
     return this.space.regions.at(xOf(first), yOf(first))?.network ?? null
   }
 
-  /** null when it is no region. */
+  /** null if the network is not a region. */
   regionFigures(networkId: number): RegionFigures | null {
     const node = this.space.node(networkId)
     return node === null || node.network.region === null ? null : regionFiguresOf(node)
@@ -64,13 +64,13 @@ export class RegionView {
     return regionTotalsOf(this.space.regions)
   }
 
-  /** What `region.create` would give now; null when there is nothing left, or no such country. @param country code or name */
+  /** The CIDR that `region.create` would pick; null if the country is full or unknown. @param country code or name */
   nextRegion(country: string): Cidr | null {
     const found = this.table.find(country)
     return found === null ? null : nextRegion({ space: this.space, rows: this.rows }, found)
   }
 
-  /** What `hosts.create` would give now; null also for a Reserved region, and when there is none. */
+  /** The address that `hosts.create` would pick; null if the region is full, Reserved or unknown. */
   nextHost(regionId: number): Address | null {
     const node = this.space.node(regionId)
     if (node?.network.region?.status !== 'Active') return null

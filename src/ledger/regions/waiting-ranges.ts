@@ -1,4 +1,4 @@
-// Reservations outside all networks, for whoever goes up a range of addresses: read by pages, and not one by one.
+// A forward cursor over reservations outside all networks, which reads them a page at a time.
 import { type AddressRange, networkRange } from '../address/range.js'
 import type { Family } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
@@ -10,18 +10,18 @@ type Site = { readonly vrfId: number; readonly family: Family } & AddressRange
 export class WaitingRanges {
   private page: readonly AddressRange[] = []
   private at = 0
-  /** How many of the page have been passed. */
+  /** How many ranges were returned from this page. */
   private met = 0
   private limit = 1
   private isLastPage = false
 
-  /** @param site where they are looked for */
+  /** @param site the range to search */
   constructor(
     private readonly rows: Pick<LedgerRows, 'reservationsOutside'>,
     private readonly site: Site,
   ) {}
 
-  /** The first in address order that ends at the address or behind it. @param address never below the one before */
+  /** The first range that ends at or after the address. Addresses must not decrease between calls. */
   reaching(address: bigint): AddressRange | null {
     for (;;) {
       for (; this.at < this.page.length; this.at += 1) {
@@ -35,7 +35,7 @@ export class WaitingRanges {
     }
   }
 
-  /** Pages grow while all of them is of use: of hundreds of addresses in one site, the first one is enough. */
+  /** Pages grow only while fully used: if a /24 has hundreds of reserved addresses, only the first is needed. */
   private readOn(address: bigint): void {
     this.limit = this.met < this.page.length ? 1 : Math.min(2 * this.limit, PAGE_ROWS_MAX)
     const found = this.rows.reservationsOutside({ ...this.site, first: address }, this.limit)

@@ -1,4 +1,4 @@
-// What the ledger answers about reservations.
+// Results and refusals for reservation commands.
 import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
 import type { Reservation, ReservationStatus } from './nouns.js'
@@ -10,36 +10,36 @@ export type ReservationRefusal =
       readonly id: number
       readonly status: Exclude<ReservationStatus, 'active'>
     }
-  /** It is active: cancel it. */
+  /** An active reservation must be cancelled, not dismissed. */
   | { readonly code: 'reservation-active'; readonly id: number }
-  /** Another one's, and the asker is no admin. */
+  /** The caller is neither the holder nor an admin. */
   | { readonly code: 'reservation-not-yours'; readonly id: number; readonly holder: string }
-  /** Nobody has reserved this one address. */
+  /** The address has no reservation of its own. */
   | { readonly code: 'address-not-reserved'; readonly ip: string }
   /** No network of the VRF contains the address. */
   | { readonly code: 'address-in-no-network'; readonly ip: string }
-  /** A new network would be equal to what is reserved or lie in it, or it would not be usable in the network. `ip`: address or CIDR. */
+  /** A reservation covers the whole new network, or would be unusable in it. `ip` is an address or CIDR. */
   | {
       readonly code: 'reservation-in-the-way'
       readonly cidr: string
       readonly reservationId: number
       readonly ip: string
     }
-  /** What is to be reserved has a network equal to it or inside it. */
+  /** The CIDR to reserve equals or contains a network. */
   | {
       readonly code: 'network-in-the-way'
       readonly cidr: string
       readonly networkId: number
       readonly network: string
     }
-  /** Something in the CIDR that is to be reserved is somebody's: `taken`, an address or CIDR, by its holder. */
+  /** Part of the CIDR to reserve is in use: `holder` has `taken`, an address or CIDR. */
   | {
       readonly code: 'range-taken'
       readonly cidr: string
       readonly taken: string
       readonly holder: ClaimHolder
     }
-  /** The address lies in a region reservation, which is to be converted or cancelled first. */
+  /** The address is inside a region reservation, which must be converted or cancelled first. */
   | {
       readonly code: 'reservation-covered'
       readonly id: number
@@ -50,7 +50,7 @@ export type ReservationRefusal =
 export type ReservationResult = {
   readonly type: 'conversion'
   readonly reservation: Reservation
-  /** One of the two; the other is null. */
+  /** Exactly one of `network` and `allocation` is set. */
   readonly network: Network | null
   readonly allocation: Allocation | null
 }

@@ -1,4 +1,4 @@
-// A reservation as a person would write it.
+// Formats a reservation's address or CIDR.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { isSingleAddress } from '../address/range.js'

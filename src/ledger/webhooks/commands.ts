@@ -1,4 +1,4 @@
-// What can be asked of webhooks, and what the leader reports of its attempts.
+// Webhook commands, including the leader's reports of delivery attempts.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { codesOf, count, flag, maybe, number, oneOf, text } from '../records/field.js'
 import { webhookEventCodes } from '../records/names.js'
@@ -7,13 +7,13 @@ import { HistoryPosition } from './position.js'
 
 /** Per user. */
 export const WEBHOOKS_MAX = 50
-/** Of all users: each costs the leader a look at every Change. */
+/** Across all users, since the leader checks every Change against each webhook. */
 export const WEBHOOKS_OF_CLUSTER_MAX = 500
 export const EVENTS_OF_WEBHOOK_MAX = 10
 export const ATTEMPTS_MAX = 3
-/** Events given up in a row after which a webhook is switched off. */
+/** A webhook is disabled after this many consecutive events fail all their attempts. */
 export const FAILURES_MAX = 10
-/** Events of one webhook that wait for another attempt; with as many, no new event is tried. */
+/** Pending retries per webhook. At the limit, no new events are attempted. */
 export const PENDING_MAX = 200
 /** Attempts in one `deliveries.record`. */
 export const REPORTED_ATTEMPTS_MAX = 200
@@ -31,7 +31,7 @@ const ReportedAttempt = record({
   statusCode: maybe(number),
   responseMs: maybe(number),
   error: maybe(text),
-  /** Until the next attempt, if this one failed and was not the last. */
+  /** Delay before the next attempt, if this one failed and was not the last. */
   retryMs: number,
 })
 export type ReportedAttempt = RecordOf<typeof ReportedAttempt>
@@ -43,20 +43,20 @@ export const webhookCommands = {
     events: facts.events,
     description: facts.description,
   }),
-  /** Switched off, its waiting events are dropped; switched on again, it starts with new events and no failures. */
+  /** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
   'webhook.update': command(121, 6, { id: count, set: changes({ ...facts, isActive: flag }) }),
-  /** With what waits for it; its attempts go with `personal.tidy`. */
+  /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, { id: count }),
   /**
-   * Proposed by the leader: what it tried. Attempt 1 of a Change behind `seen`, or the next attempt of one that waits, counts; every other
-   * one was reported before and is passed over. Success is a status from 200 to 299. Of a webhook that is off, first attempts are kept,
-   * and nothing comes of them.
+   * Proposed by the leader to record delivery attempts; a 2xx status means success. Only a first attempt for a Change
+   * after `seen`, or the next attempt of a pending delivery, counts; others are duplicates and are skipped. For a
+   * disabled webhook, first attempts are recorded but not retried.
    */
   'deliveries.record': command(123, 6, {
     reports: listOf(
       record({
         webhookId: count,
-        /** Everything up to it was looked at; never moves back. */
+        /** History has been processed up to here. Never moves back. */
         seen: spread(HistoryPosition),
         /** In the order of their positions. */
         attempts: listOf(ReportedAttempt),

@@ -1,5 +1,4 @@
-// Which Changes are events of webhooks, and what an event contains. It depends on the Change alone, so that a
-// repeated delivery is the same.
+// Derives webhook events from Changes. An event depends only on its Change, so every retry has the same payload.
 import type { Change, Image } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import type { WebhookEvent } from './nouns.js'
@@ -10,7 +9,7 @@ export type ToldRegion = {
   readonly id: number
   readonly name: string
   readonly cidr: string
-  /** Of 10.X.Y.0/24: what its country follows from. */
+  /** The X of 10.X.Y.0/24, which determines the country. */
   readonly x: number
   readonly status: string
 }
@@ -21,7 +20,7 @@ export type ToldHost = {
   /** Id of its region's network. */
   readonly regionId: number
   readonly hostname: string | null
-  /** The first one of a run. */
+  /** For a run, its first address. */
   readonly ipAddress: string
 }
 export type ToldCapacity = {
@@ -30,7 +29,7 @@ export type ToldCapacity = {
   readonly regionId: number
   readonly cidr: string
   readonly x: number
-  /** In percent, with one decimal, half up. */
+  /** A percentage, rounded half up to one decimal. */
   readonly utilization: number
   readonly severity: 'medium' | 'high' | 'critical'
   readonly message: string
@@ -39,7 +38,7 @@ export type ToldCapacity = {
 export type ToldEvent =
   | {
       readonly event: 'region.created' | 'region.updated' | 'region.retired'
-      /** As it is from then on; of a retired one, as it was. */
+      /** The region after the change, or before it if retired. */
       readonly data: ToldRegion
     }
   | {
@@ -68,10 +67,10 @@ const hostEvents: Partial<
   'allocation.expired': 'host.released',
 }
 
-/** From the mildest on; what is milder than medium is told to nobody. */
+/** Least severe first. Alerts below medium produce no event. */
 const severities = ['medium', 'high', 'critical'] as const
 
-/** The events that a Change is, the mildest first; none: it is none. A webhook is told one of them (`eventHeard`). */
+/** The events for a Change, if any, least severe first. Each webhook gets at most one (see `eventHeard`). */
 export function webhookEventsOf(change: Change): readonly ToldEvent[] {
   switch (change.entity) {
     case 'network':
@@ -85,7 +84,7 @@ export function webhookEventsOf(change: Change): readonly ToldEvent[] {
   }
 }
 
-/** The event for a webhook that is subscribed to `heard`; null: none. */
+/** The most severe event that a webhook subscribed to `heard` should get, or null. */
 export function eventHeard(
   events: readonly ToldEvent[],
   heard: readonly WebhookEvent[],
@@ -100,7 +99,7 @@ function regionEventsOf({ action, entityId, before, after }: Change): ToldEvent[
   return was === null ? [] : [{ event: 'region.retired', data: was }]
 }
 
-/** null: no network, or one without the facet. */
+/** null if the image is missing or is not a region. */
 function regionOf(id: number, image: Image | null): ToldRegion | null {
   if (image === null || image.region_name === undefined) return null
   const { region_name: name, cidr, region_status: status } = image
@@ -128,7 +127,7 @@ function hostEventsOf({ action, entityId, regionId, after }: Change): ToldEvent[
   return [{ event, data }]
 }
 
-/** A region that was below both thresholds and comes to be critical has crossed both: whoever hears of warnings alone is warned. */
+/** Jumping straight to critical crosses both thresholds, so webhooks subscribed only to warnings get one too. */
 function capacityEventsOf({ action, regionId, before, after }: Change): ToldEvent[] {
   if (action !== 'alert.raised' && action !== 'alert.changed') return []
   if (regionId === undefined || after === null) return []
@@ -145,7 +144,7 @@ function capacityEventsOf({ action, regionId, before, after }: Change): ToldEven
   return levelOf(before) === -1 ? [warned, critical] : [critical]
 }
 
-/** -1: nothing to tell. */
+/** -1 if there is no alert or it is below medium. */
 function levelOf(image: Image | null): number {
   return severities.indexOf(image?.severity as ToldCapacity['severity'])
 }

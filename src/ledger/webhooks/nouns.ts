@@ -27,16 +27,16 @@ export const Webhook = record({
   id: count,
   userId: count,
   url: text,
-  /** Key of its signatures; sealed where the cluster has a secret (`isSealed`). Shown once, when it is made. */
+  /** The signing key, shown only on creation. Encrypted if the cluster has a secret (`isSealed`). */
   secret: secret(text),
   events: codesOf(webhookEventCodes),
   description: maybe(text),
   isActive: inColumn('active', flag),
-  /** Events in a row that were given up; at FAILURES_MAX it is switched off. */
+  /** Consecutive events that failed all attempts. At FAILURES_MAX the webhook is disabled. */
   failures: silent(count),
   /** When an attempt last succeeded. */
   lastDeliveryMs: silent(maybe(number)),
-  /** Every Change up to and including it was looked at, and its event, if it is one, tried at least once. */
+  /** Every event up to and including this position has been attempted at least once. */
   seen: silent(spread(HistoryPosition)),
   createdMs: time,
   updatedMs: time,
@@ -45,21 +45,21 @@ export const Webhook = record({
 export type Webhook = RecordOf<typeof Webhook>
 export type ShownWebhook = ShownOf<typeof Webhook>
 
-/** Of a Change; in rows as one number. */
+/** A Change's position, stored in rows as one number. */
 const position = field<HistoryPosition>('position')
 
-/** An event that was tried and is to be tried again. */
+/** An event awaiting a retry. */
 export const PendingDelivery = record({
   webhookId: count,
   position,
   /** Attempts made. */
   attempts: count,
-  /** No attempt before it. */
+  /** The earliest time for the next attempt. */
   dueMs: time,
 })
 export type PendingDelivery = RecordOf<typeof PendingDelivery>
 
-/** One attempt, as it is kept and shown. */
+/** One recorded delivery attempt. */
 export const DeliveryAttempt = record({
   id: count,
   webhookId: count,
@@ -67,7 +67,7 @@ export const DeliveryAttempt = record({
   event: oneOf(webhookEventCodes),
   /** 1 to ATTEMPTS_MAX. */
   attempt: count,
-  /** null: there was no answer. */
+  /** null if there was no response. */
   statusCode: maybe(number),
   responseMs: maybe(number),
   /** null on success. */

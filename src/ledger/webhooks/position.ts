@@ -1,4 +1,4 @@
-// Where a Change stands in history.
+// A Change's position in history.
 import { count } from '../records/field.js'
 import { type RecordOf, record } from '../records/record.js'
 
@@ -6,7 +6,7 @@ import { type RecordOf, record } from '../records/record.js'
 export const HistoryPosition = record({ revision: count, n: count })
 export type HistoryPosition = RecordOf<typeof HistoryPosition>
 
-/** No entry has a Change behind it: none writes as many. */
+/** An upper bound on `n`; no entry writes this many Changes. */
 export const LAST_OF_ENTRY = 4095
 
 /** Below 0 when `a` is earlier, 0 when they are the same. */
@@ -14,7 +14,7 @@ export function comparePositions(a: HistoryPosition, b: HistoryPosition): number
   return a.revision === b.revision ? a.n - b.n : a.revision - b.revision
 }
 
-/** Behind every Change of the entry. */
+/** The position after all of the entry's Changes. */
 export function endOfEntry(revision: number): HistoryPosition {
   return { revision, n: LAST_OF_ENTRY }
 }

@@ -6,15 +6,14 @@ export interface WebhookRows {
   webhook(id: number): Webhook | null
   /** Adds or replaces the row of that id. */
   saveWebhook(webhook: Webhook): void
-  /** With what waits for it. */
+  /** Also deletes its pending deliveries. */
   deleteWebhook(id: number): void
-  /** null: of all users. */
+  /** A null `userId` counts all users' webhooks. */
   webhookCount(userId: number | null): number
   pendingDelivery(webhookId: number, position: HistoryPosition): PendingDelivery | null
   pendingCount(webhookId: number): number
   savePendingDelivery(pending: PendingDelivery): void
   endPendingDelivery(webhookId: number, position: HistoryPosition): void
-  /** All of a webhook. */
   endPendingDeliveries(webhookId: number): void
   insertAttempt(attempt: DeliveryAttempt): void
 }
