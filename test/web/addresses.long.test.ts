@@ -53,6 +53,15 @@ t.test('the addresses of a network', { skip: noBrowser, timeout: 280_000 }, asyn
     t.match(made, [{ gateway: '10.87.2.1', vlan_id: 20 }])
   })
 
+  await t.test('the filter of a network stands in the address of its page', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${id}?q=printer`)
+    await page.locator('input[value=printer]').fill('camera')
+    await page.getByRole('button', { name: '10.87.0.9 free' }).click()
+    await page.waitForURL(/a=10.87.0.9&q=camera/)
+    await page.reload()
+    t.equal(await page.locator('input[value=camera]').inputValue(), 'camera')
+  })
+
   await t.test('an address is reserved, kept longer, and given up', async t => {
     const page = await world.openAs(t, 'admin', `networks/${id}?a=10.87.0.30`)
     await page.getByLabel('Host name').fill('New load balancer')

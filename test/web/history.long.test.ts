@@ -118,6 +118,13 @@ t.test('history and pools in the web console', { skip: noBrowser, timeout: 280_0
     t.match(block, { allocated_cidr: '10.99.0.252/30', expires_at: String })
   })
 
+  await t.test('a small IPv6 pool proposes a link', async t => {
+    await world.post('api/v1/ip-pools', { name: 'six', pool_type: 'ipv6', cidr: '2001:db8:6::/64' })
+    const page = await open(t, 'pools/ip/six')
+    await page.getByRole('button', { name: 'Take 2001:db8:6::/127' }).waitFor()
+    t.equal(await page.getByLabel('Size').locator('option').count(), 64)
+  })
+
   await t.test('the history of a network is that of its own VRF', async t => {
     await world.post('api/v1/vrfs', { name: 'bench' })
     const other = { cidr: '10.90.0.0/24', vrf: 'bench' }

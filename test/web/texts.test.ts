@@ -1,24 +1,17 @@
 // Every language of the console says everything that the English one says.
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import t from 'tap'
 import { projectRoot } from '../support/processes.js'
-import { webModule } from './module.js'
 
 type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
 type Texts = { readonly [key: string]: Text }
 
 const directory = join(projectRoot(), 'src', 'web', 'texts')
-/** `more-en.ts` is English, too. */
-const languageOf = (file: string): string | undefined =>
-  /(?:^|-)([a-z]{2})\.(?:ts|json)$/.exec(file)?.[1]
 
-/** All that the file exports, as one. */
-async function textsOf(file: string): Promise<Texts> {
-  const exported = await webModule<{ [name: string]: Texts }>(join('texts', file))
-  const all = exported.default ?? Object.assign({}, ...Object.values(exported))
-  // In JSON a note stands under this name.
-  const { '//': _, ...texts } = all as Texts
+function textsOf(file: string): Texts {
+  // A note for translators stands under this name.
+  const { '//': _, ...texts } = JSON.parse(readFileSync(join(directory, file), 'utf8'))
   return texts
 }
 
@@ -28,12 +21,7 @@ const namesIn = (text: Text): string[] => [
 ]
 
 t.test('no text is missing in any language', async t => {
-  const languages = new Map<string, Texts>()
-  for (const file of readdirSync(directory)) {
-    const language = languageOf(file)
-    if (language !== undefined)
-      languages.set(language, { ...languages.get(language), ...(await textsOf(file)) })
-  }
+  const languages = new Map(readdirSync(directory).map(file => [basename(file, '.json'), textsOf(file)]))
   const english = languages.get('en') ?? {}
   const keys = Object.keys(english).sort()
   t.ok(keys.length > 100)

@@ -23,10 +23,10 @@ import { PageMap } from './PageMap'
 import { STRETCH, stretchOf, useTaken } from './queries'
 import { SeveralBar } from './SeveralBar'
 import { exportOf, shownBy } from './shown'
-import type { State } from './taken'
+import { useShown, withShown } from './useShown'
 import { useFound } from './useFound'
 import { usePages } from './usePages'
-import { type View, ViewSwitch } from './ViewSwitch'
+import { ViewSwitch } from './ViewSwitch'
 
 const ROWS = 16
 /** Total height of the content above and below the grid, in px. */
@@ -59,17 +59,15 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
 
   const [range, setRange] = useState<Range>()
   const [giving, setGiving] = useState<bigint>()
-  const [state, setState] = useState<State>()
-  const [filter, setFilter] = useState('')
+  const { state, setState, filter, setFilter, view, setView } = useShown()
   const shown = useMemo(() => shownBy(state, filter), [state, filter])
   const grid = useRef<GridHandle>(null)
-  const [view, setView] = useState<View>('grid')
 
   const baseQuery = branch.children.length > 0 ? '?addresses' : ''
   const choose = useCallback(
     (address: bigint | undefined): void => {
       const query = address === undefined ? baseQuery : `?a=${formatAddress(version, address)}`
-      go(`networks/${id}${query}`, { instead: true })
+      go(`networks/${id}${withShown(query)}`, { instead: true })
     },
     [id, version, baseQuery],
   )

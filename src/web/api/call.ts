@@ -44,6 +44,8 @@ export class Refusal extends Error {
     message: string,
     /** The field that the error refers to, such as "hostname". */
     readonly field: string | undefined,
+    /** Of a 503: 'known' if it is certain that nothing happened. */
+    readonly outcome?: string,
   ) {
     super(message)
   }
@@ -140,6 +142,7 @@ type ErrorBody = {
   /** Keyed by field name. */
   readonly details?: object
   readonly reason?: string
+  readonly outcome?: string
   readonly field?: string
 }
 
@@ -147,11 +150,11 @@ async function read<T>(response: Response): Promise<T> {
   const text = await response.text()
   const answer = text === '' ? undefined : parse(text)
   if (response.ok) return answer as T
-  const { error, message, field, details = {} } = (answer ?? {}) as ErrorBody
+  const { error, message, field, outcome, details = {} } = (answer ?? {}) as ErrorBody
   const inner = typeof error === 'object' ? error : {}
   const words = message ?? inner.message ?? (error as string | undefined)
   const about = field ?? inner.details?.field ?? Object.keys(details)[0]
-  throw new Refusal(response.status, words ?? `${response.status} ${response.statusText}`, about)
+  throw new Refusal(response.status, words ?? `${response.status} ${response.statusText}`, about, outcome)
 }
 
 function parse(text: string): unknown {

@@ -1,9 +1,9 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { add, type NewNode, replace } from './change'
 import { bears, type Member, type Status, votersOf } from './status'
 
@@ -16,7 +16,7 @@ type Props = {
 
 /** Shows the command that starts the new node, and asks for its peer address. */
 export function AddNode({ status, replaces, onClose }: Props): ReactNode {
-  const title = replaces ? say('replaceNode', { node: replaces.node_id }) : say('addNode')
+  const title = replaces ? t('replaceNode', { node: replaces.node_id }) : t('addNode')
   return (
     <Panel title={title} onClose={onClose}>
       <NodeForm status={status} replaces={replaces} onClose={onClose} />
@@ -25,7 +25,8 @@ export function AddNode({ status, replaces, onClose }: Props): ReactNode {
 }
 
 function NodeForm({ status, replaces, onClose }: Props): ReactNode {
-  const next = Math.max(...status.members.map(({ node_id }) => node_id)) + 1
+  const highest = Math.max(...status.members.map(({ node_id }) => node_id))
+  const [next, setNext] = useState(String(highest + 1))
   const voters = votersOf(status).length
   const send = async (typed: Typed): Promise<void> => {
     const node: NewNode = {
@@ -38,30 +39,31 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
   }
   return (
     <>
-      <p>{say('startFirst')}</p>
+      <p>{t('startFirst')}</p>
       <Snippet text={`ipam serve --config cluster.yaml --node ${next} --join`} />
       <p className="quiet">
         {replaces
-          ? say('placeTaken', { node: replaces.node_id })
-          : say(bears(voters + 1) > bears(voters) ? 'bearsMore' : 'bearsSame', {
+          ? t('placeTaken', { node: replaces.node_id })
+          : t(bears(voters + 1) > bears(voters) ? 'bearsMore' : 'bearsSame', {
               voters: voters + 1,
               n: bears(voters + 1),
             })}
       </p>
       <Form
         send={send}
-        button={replaces ? say('replaceIt') : say('addNodeN', { node: next })}
+        button={replaces ? t('replaceIt') : t('addNodeN', { node: next })}
         onCancel={onClose}
       >
         <Field
           name="node_id"
-          label={say('nodeId')}
-          defaultValue={String(next)}
+          label={t('nodeId')}
+          value={next}
+          onChange={event => setNext(event.currentTarget.value.trim())}
           inputMode="numeric"
         />
         <Field
           name="addr"
-          label={say('peerAddress')}
+          label={t('peerAddress')}
           placeholder="node4.example.com:5001"
           autoFocus
           required

@@ -1,9 +1,9 @@
+import { numberOrText } from '../look/Form'
 import { type ReactNode, useState } from 'react'
 import { useMay, useSession } from '../api/session'
-import { t } from '../look/words'
 import { Field, Form } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 /** How long nightly backups are kept. The backup program reads this setting from the cluster. */
 export function BackupDays(): ReactNode {
@@ -16,10 +16,10 @@ export function BackupDays(): ReactNode {
   if (!isEditing)
     return (
       <p className="quiet backup-days">
-        {say('backupsKept', { n: days })}{' '}
+        {t('backupsKept', { n: days })}{' '}
         <button type="button" className="word-button" onClick={() => setEditing(true)}>
           {t('edit')}
-          <span className="unseen"> {say('daysKept')}</span>
+          <span className="unseen"> {t('daysKept')}</span>
         </button>
       </p>
     )
@@ -29,14 +29,14 @@ export function BackupDays(): ReactNode {
       button={t('save')}
       onCancel={() => setEditing(false)}
       send={async typed => {
-        const wanted = Number(typed('backup_retention_days')) || null
+        const wanted = numberOrText(typed('backup_retention_days'))
         if (wanted !== days) await changeSettings(settings, { backup_retention_days: wanted })
         setEditing(false)
       }}
     >
       <Field
         name="backup_retention_days"
-        label={say('daysKept')}
+        label={t('daysKept')}
         defaultValue={String(days)}
         inputMode="numeric"
         autoFocus

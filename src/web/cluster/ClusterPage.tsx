@@ -7,10 +7,9 @@ import { useMay, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Loading } from '../look/Loading'
 import { go, type PageProps } from '../look/route'
-import { t } from '../look/words'
 import { List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { AddNode } from './AddNode'
 import { BackupDays } from './BackupDays'
 import { columnsFor } from './columns'
@@ -43,7 +42,7 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
         <div className="bar">
           {!isAlone && (
             <Button leftSection={<Icon name="plus" />} onClick={() => go('cluster/add')}>
-              {say('addNode')}
+              {t('addNode')}
             </Button>
           )}
           <Button
@@ -53,15 +52,15 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
             download={`ipam-${new Date().toISOString().slice(0, 10)}.backup`}
             leftSection={<Icon name="download" />}
           >
-            {say('downloadBackup')}
+            {t('downloadBackup')}
           </Button>
         </div>
       )}
       <Waits />
-      {isAlone && <p className="quiet">{say('aloneMeans')}</p>}
+      {isAlone && <p className="quiet">{t('aloneMeans')}</p>}
       {status.removed && (
         <p>
-          {say('goElsewhere')}{' '}
+          {t('goElsewhere')}{' '}
           {others.map(({ node_id, api_addr }) => (
             <a key={node_id} className="mono" href={`${location.protocol}//${api_addr}/ui/cluster`}>
               {api_addr}{' '}
@@ -70,7 +69,7 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
         </p>
       )}
       <List
-        label={say('nodesList')}
+        label={t('nodesList')}
         className="nodes"
         rows={status.members}
         columns={columnsFor(status)}

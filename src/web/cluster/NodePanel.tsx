@@ -8,7 +8,7 @@ import { go } from '../look/route'
 import { Act } from '../parts/Act'
 import { Final } from '../parts/Final'
 import { Panel } from '../parts/Page'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { AddNode } from './AddNode'
 import { handOver, remove } from './change'
 import { bears, type Member, type Status, votersOf } from './status'
@@ -26,7 +26,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
     const before = status.leader_id
     await handOver(to)
     tell(
-      say('leadsNow', { node: to }),
+      t('leadsNow', { node: to }),
       before === null
         ? undefined
         : async () => {
@@ -35,24 +35,24 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
     )
   }
   return (
-    <Panel title={say('nodeN', { node: id })} onClose={onClose}>
+    <Panel title={t('nodeN', { node: id })} onClose={onClose}>
       <dl>
         {addr && (
           <>
-            <dt>{say('peers')}</dt>
+            <dt>{t('peers')}</dt>
             <dd className="mono">{addr}</dd>
           </>
         )}
         <dt>HTTP</dt>
         <dd className="mono">{api}</dd>
       </dl>
-      {conflict && <p className="wrong-word">{say(conflicts[conflict])}</p>}
+      {conflict && <p className="wrong-word">{t(conflicts[conflict])}</p>}
       {isAdmin && !isAlone && !member.leaving && (
         <>
           <div className="buttons">
-            {role === 'follower' && <Act work={() => lead(id)}>{say('letLead')}</Act>}
+            {role === 'follower' && <Act work={() => lead(id)}>{t('letLead')}</Act>}
             <Button variant="default" onClick={() => setReplacing(true)}>
-              {say('replaceIt')}
+              {t('replaceIt')}
             </Button>
           </div>
           <Removal member={member} status={status} />
@@ -71,7 +71,7 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
   const send = async (isForced: boolean): Promise<void> => {
     try {
       const outcome = await remove(id, isForced)
-      if (outcome === 'done') tell(say('isRemoved', { node: id }))
+      if (outcome === 'done') tell(t('isRemoved', { node: id }))
       go('cluster')
     } catch (error) {
       if (!(error instanceof Refusal) || error.status !== 409 || isForced) throw error
@@ -80,11 +80,11 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
   }
   return (
     <section className="removal">
-      <h3>{say('removeNode', { node: id })}</h3>
+      <h3>{t('removeNode', { node: id })}</h3>
       <p className="quiet">
         {bears(rest) > 0
-          ? say('restBears', { voters: rest, n: bears(rest) })
-          : say('restBearsNone', { n: rest })}
+          ? t('restBears', { voters: rest, n: bears(rest) })
+          : t('restBearsNone', { n: rest })}
       </p>
       {risk ? (
         <>
@@ -92,13 +92,13 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
             {risk}
           </p>
           <Final
-            name={say('nodeN', { node: id })}
-            button={say('removeByForce')}
+            name={t('nodeN', { node: id })}
+            button={t('removeByForce')}
             send={() => send(true)}
           />
         </>
       ) : (
-        <Act work={() => send(false)}>{say('removeIt')}</Act>
+        <Act work={() => send(false)}>{t('removeIt')}</Act>
       )}
     </section>
   )

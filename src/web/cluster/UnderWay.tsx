@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Act } from '../parts/Act'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { keep, remove } from './change'
 import { bears, isMoving, type Member, type Status, votersOf } from './status'
 
@@ -12,8 +12,8 @@ export function UnderWay({ status }: { readonly status: Status }): ReactNode {
   const moving = status.members.filter(isMoving)
   if (moving.length === 0) return null
   return (
-    <section aria-label={say('underWay')} aria-live="polite">
-      <h2>{say('underWay')}</h2>
+    <section aria-label={t('underWay')} aria-live="polite">
+      <h2>{t('underWay')}</h2>
       {moving.map(member =>
         member.leaving ? (
           <Leaving key={member.node_id} member={member} />
@@ -30,24 +30,24 @@ function Joining({ member, status }: Props): ReactNode {
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isHeard = active === true
   const isAdmin = useMay('admin')
-  const copied = match === 0 ? say('waitsForCopy') : say('nToGo', { n: lag ?? 0 })
+  const copied = match === 0 ? t('waitsForCopy') : t('nToGo', { n: lag ?? 0 })
   return (
     <>
       <ol className="steps">
-        <Step state={isHeard ? 'done' : 'now'} name={say('nodeJoins', { node })}>
-          {!isHeard && <span className="soon-word">{say('isItStarted')}</span>}
+        <Step state={isHeard ? 'done' : 'now'} name={t('nodeJoins', { node })}>
+          {!isHeard && <span className="soon-word">{t('isItStarted')}</span>}
         </Step>
-        <Step state={isHeard ? 'now' : 'later'} name={say('itCopies')}>
+        <Step state={isHeard ? 'now' : 'later'} name={t('itCopies')}>
           {isHeard && copied}
         </Step>
-        <Step state="later" name={say('itVotes')}>
+        <Step state="later" name={t('itVotes')}>
           {replaces !== null
-            ? say('thenGoes', { node: replaces })
-            : say('votersBear', { voters, n: bears(voters) })}
+            ? t('thenGoes', { node: replaces })
+            : t('votersBear', { voters, n: bears(voters) })}
         </Step>
       </ol>
-      {held && isHeard && <p className="soon-word">{say('isHeld', { why: held })}</p>}
-      {isAdmin && <Act work={() => remove(node)}>{say('stopAdding', { node })}</Act>}
+      {held && isHeard && <p className="soon-word">{t('isHeld', { why: held })}</p>}
+      {isAdmin && <Act work={() => remove(node)}>{t('stopAdding', { node })}</Act>}
     </>
   )
 }
@@ -57,11 +57,11 @@ function Leaving({ member: { node_id: node, held } }: { readonly member: Member 
   return (
     <>
       <ol className="steps">
-        <Step state="now" name={say('nodeLeaves', { node })}>
-          {held && <span className="soon-word">{say('isHeld', { why: held })}</span>}
+        <Step state="now" name={t('nodeLeaves', { node })}>
+          {held && <span className="soon-word">{t('isHeld', { why: held })}</span>}
         </Step>
       </ol>
-      {isAdmin && <Act work={() => keep(node)}>{say('keepNode', { node })}</Act>}
+      {isAdmin && <Act work={() => keep(node)}>{t('keepNode', { node })}</Act>}
     </>
   )
 }

@@ -6,7 +6,7 @@ import { useMay } from '../api/session'
 import { tell } from '../look/Notice'
 import { Act } from '../parts/Act'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 const EFFECTS = 'api/v1/effects'
 const CLOCK = 'api/v1/cluster/clock'
@@ -23,26 +23,26 @@ export function Waits(): ReactNode {
   }
   const start = async (): Promise<void> => {
     await switchEffects(true)
-    tell(say('leasesEndAgain'), () => switchEffects(false))
+    tell(t('leasesEndAgain'), () => switchEffects(false))
   }
   const decide = async (standstill: 'count' | 'keep'): Promise<void> => {
     await call('POST', CLOCK, { standstill })
     await client.invalidateQueries({ queryKey: clockKey })
-    tell(say(standstill === 'keep' ? 'timeGivenBack' : 'endedNow'))
+    tell(t(standstill === 'keep' ? 'timeGivenBack' : 'endedNow'))
   }
   return (
     <>
       {effects?.enabled === false && (
         <section className="waits">
-          <p>{say('noLeaseEnds')}</p>
-          <Act work={start}>{say('letLeasesEnd')}</Act>
+          <p>{t('noLeaseEnds')}</p>
+          <Act work={start}>{t('letLeasesEnd')}</Act>
         </section>
       )}
       {isAdmin && waiting > 0 && (
         <section className="waits">
-          <p>{say('endedMeanwhile', { n: waiting })}</p>
-          <Act work={() => decide('keep')}>{say('giveTimeBack')}</Act>
-          <Act work={() => decide('count')}>{say('endThemNow')}</Act>
+          <p>{t('endedMeanwhile', { n: waiting })}</p>
+          <Act work={() => decide('keep')}>{t('giveTimeBack')}</Act>
+          <Act work={() => decide('count')}>{t('endThemNow')}</Act>
         </section>
       )}
     </>

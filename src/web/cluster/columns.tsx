@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
-import { count, tenths } from '../look/words'
 import type { Column } from '../parts/List'
-import { say } from '../texts/more'
+import { count, t, tenths } from '../look/words'
 import { isClockOff, isDiskFull, isOld, type Member, type Status } from './status'
 
 /** Only the cell with the problem, and its suggested fix, is highlighted in amber. */
@@ -12,22 +11,22 @@ export function columnsFor(status: Status): Column<Member>[] {
   const { members } = status
   const hasValues = (field: keyof Member): boolean => members.some(member => member[field] !== null)
   const columns: (Column<Member> | false)[] = [
-    { title: say('node'), cell: member => <Name member={member} /> },
+    { title: t('node'), cell: member => <Name member={member} /> },
     {
-      title: say('role'),
-      cell: ({ role }) => (role === 'leader' ? <b>{say(roles[role])}</b> : say(roles[role])),
+      title: t('role'),
+      cell: ({ role }) => (role === 'leader' ? <b>{t(roles[role])}</b> : t(roles[role])),
     },
-    { title: say('behind'), cell: member => <Behind member={member} last={status.last_index} /> },
+    { title: t('behind'), cell: member => <Behind member={member} last={status.last_index} /> },
     hasValues('heard_ms') && {
-      title: say('lastHeard'),
-      cell: ({ heard_ms: ms }) => (ms === null ? '–' : say('msAgo', { n: ms })),
+      title: t('lastHeard'),
+      cell: ({ heard_ms: ms }) => (ms === null ? '–' : t('msAgo', { n: ms })),
     },
     hasValues('disk_used_bytes') && {
-      title: say('disk'),
+      title: t('disk'),
       cell: member => (
         <span className={soon(isDiskFull(member))}>
           {member.disk_used_bytes !== null &&
-            say('ofDisk', {
+            t('ofDisk', {
               used: gigabytes(member.disk_used_bytes),
               all: gigabytes(member.disk_total_bytes ?? 0),
             })}
@@ -35,7 +34,7 @@ export function columnsFor(status: Status): Column<Member>[] {
       ),
     },
     hasValues('clock_offset_ms') && {
-      title: say('clockHead'),
+      title: t('clockHead'),
       cell: member => (
         <span className={soon(isClockOff(member))}>
           {member.clock_offset_ms === null ? '–' : `${signed(member.clock_offset_ms)} ms`}
@@ -43,10 +42,10 @@ export function columnsFor(status: Status): Column<Member>[] {
       ),
     },
     {
-      title: say('version'),
+      title: t('version'),
       cell: member =>
         isOld(member, status) ? (
-          <span className="soon-word">{say('updateIt', { version: member.program ?? '' })}</span>
+          <span className="soon-word">{t('updateIt', { version: member.program ?? '' })}</span>
         ) : (
           (member.program ?? '–')
         ),
@@ -65,10 +64,10 @@ function Name({ member }: { readonly member: Member }): ReactNode {
       <span className="node-name">
         <i className={health} />
         <Link to={`cluster/${id}`} className="row-link">
-          <b>{say('nodeN', { node: id })}</b>
+          <b>{t('nodeN', { node: id })}</b>
         </Link>
         {name && <span className="quiet">{name}</span>}
-        {active === false && <span className="wrong-word">{say('silent')}</span>}
+        {active === false && <span className="wrong-word">{t('silent')}</span>}
       </span>
       {addr && <span className="mono quiet node-address">{addr}</span>}
     </>
@@ -78,13 +77,13 @@ function Name({ member }: { readonly member: Member }): ReactNode {
 function Behind({ member, last }: { readonly member: Member; readonly last: number }): ReactNode {
   const { lag, match_index: match, role } = member
   if (lag === null) return <span className="quiet">–</span>
-  if (match === 0 && role === 'learner') return say('waitsForCopy')
-  if (lag === 0) return <span className="quiet">{say('nothing')}</span>
+  if (match === 0 && role === 'learner') return t('waitsForCopy')
+  if (lag === 0) return <span className="quiet">{t('nothing')}</span>
   return (
     <>
-      {say('nEntries', { n: lag })}
+      {t('nEntries', { n: lag })}
       {role === 'learner' && (
-        <progress aria-label={say('behind')} value={match ?? 0} max={Math.max(last, 1)} />
+        <progress aria-label={t('behind')} value={match ?? 0} max={Math.max(last, 1)} />
       )}
     </>
   )

@@ -1,7 +1,7 @@
 // The cluster status as one node sees it, and the number of further failures the cluster can tolerate.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 export type Member = {
   readonly node_id: number
@@ -65,14 +65,14 @@ export function sentenceOf(status: Status): string {
   const voters = votersOf(status)
   const silent = voters.filter(({ active }) => active === false)
   const left = bears(voters.length) - silent.length
-  if (status.removed) return say('isNoMember', { node: status.node_id })
-  if (status.leader_id === null) return say('noLeader')
-  if (voters.length === 1) return say('aloneNode')
+  if (status.removed) return t('isNoMember', { node: status.node_id })
+  if (status.leader_id === null) return t('noLeader')
+  if (voters.length === 1) return t('aloneNode')
   const names = silent.map(({ node_id }) => node_id).join(', ')
   const missing =
-    silent.length === 0 ? say('allAnswer') : say('nodesSilent', { n: silent.length, names })
-  const more = left > 0 ? say('mayFail', { n: left }) : say('noneMayFail')
-  return say('both', { first: missing, second: more })
+    silent.length === 0 ? t('allAnswer') : t('nodesSilent', { n: silent.length, names })
+  const more = left > 0 ? t('mayFail', { n: left }) : t('noneMayFail')
+  return t('both', { first: missing, second: more })
 }
 
 const CLOCK_OFF_MS = 500
@@ -96,14 +96,14 @@ export function isOld({ program }: Member, { members }: Status): boolean {
 export function worstOf(status: Status): string | undefined {
   const { members, clock } = status
   const conflict = members.find(({ history_conflict }) => history_conflict !== null)
-  if (conflict) return say('nodeConflict', { node: conflict.node_id })
-  if (clock && clock.standstill_seconds > 0) return say('clockWaits', { n: clock.waiting })
+  if (conflict) return t('nodeConflict', { node: conflict.node_id })
+  if (clock && clock.standstill_seconds > 0) return t('clockWaits', { n: clock.waiting })
   if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS)
-    return say('clocksOff')
+    return t('clocksOff')
   const full = members.find(isDiskFull)
-  if (full) return say('diskFull', { node: full.node_id })
+  if (full) return t('diskFull', { node: full.node_id })
   const off = members.find(isClockOff)
-  if (off) return say('clockOff', { node: off.node_id })
+  if (off) return t('clockOff', { node: off.node_id })
   const old = members.find(member => isOld(member, status))
-  return old && say('nodeOld', { node: old.node_id })
+  return old && t('nodeOld', { node: old.node_id })
 }

@@ -4,9 +4,8 @@ import { client } from '../api/client'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
 import { tell } from '../look/Notice'
-import { exactly, t } from '../look/words'
 import { Panel } from '../parts/Page'
-import { say } from '../texts/more'
+import { exactly, t } from '../look/words'
 import { Differences } from './Differences'
 import { type Deed, deedOf, type Entry, kindOf, looksOf, nameOf, placeOf } from './entry'
 import { canTakeBack, takeBack } from './takeBack'
@@ -26,7 +25,7 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
     setRefusal('')
     try {
       await takeBack(deed)
-      tell(say('isTakenBack', { name: nameOf(first) }))
+      tell(t('isTakenBack', { name: nameOf(first) }))
     } catch (error) {
       setRefusal((error as Error).message)
     } finally {
@@ -44,11 +43,11 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
         {first.user_name} {deedOf(first)}
       </p>
       <dl>
-        <dt>{say('whenHead')}</dt>
+        <dt>{t('whenHead')}</dt>
         <dd className="times">{exactly(first.created_at)}</dd>
         {first.ip_address && (
           <>
-            <dt>{say('cameFrom')}</dt>
+            <dt>{t('cameFrom')}</dt>
             <dd className="mono">{first.ip_address}</dd>
           </>
         )}
@@ -56,7 +55,7 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
       {mayChange && canTakeBack(deed) && (
         <div className="buttons">
           <Button variant="default" disabled={isBusy} onClick={() => void undo()}>
-            {entries.length > 1 ? say('takeBackN', { n: entries.length }) : say('takeBack')}
+            {entries.length > 1 ? t('takeBackN', { n: entries.length }) : t('takeBack')}
           </Button>
         </div>
       )}

@@ -6,10 +6,9 @@ import { call } from '../api/call'
 import { useMay } from '../api/session'
 import { fold } from '../look/fold'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import { Choice } from '../parts/Form'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { type Entry, kinds } from './entry'
 
 /** Maps the page's URL parameters to API parameters. */
@@ -67,17 +66,17 @@ export function Filters({ query, entries }: Props): ReactNode {
   return (
     <search className="bar">
       <Choice
-        label={say('person')}
+        label={t('person')}
         value={query.get('person') ?? ''}
-        options={[['', say('everybody')], ...people]}
+        options={[['', t('everybody')], ...people]}
         onChange={value => set('person', value)}
       />
       <Choice
         label={t('kind')}
         value={query.get('kind') ?? ''}
         options={[
-          ['', say('everything')],
-          ...Object.entries(kinds).map(([type, name]) => [type, say(name)] as const),
+          ['', t('everything')],
+          ...Object.entries(kinds).map(([type, name]) => [type, t(name)] as const),
         ]}
         onChange={value => set('kind', value)}
       />
@@ -111,7 +110,7 @@ export function Filters({ query, entries }: Props): ReactNode {
         <TextInput
           key={name}
           type="date"
-          label={say(name === 'from' ? 'fromDay' : 'toDay')}
+          label={t(name === 'from' ? 'fromDay' : 'toDay')}
           value={query.get(name) ?? ''}
           onChange={event => set(name, event.currentTarget.value)}
         />

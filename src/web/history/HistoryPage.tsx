@@ -5,12 +5,11 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go, usePlace } from '../look/route'
-import { exactly, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
 import { useIsSeen } from '../parts/useIsSeen'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { DeedPanel } from './DeedPanel'
 import { Differences } from './Differences'
 import { aliasOf, type Deed, deedOf, isOwnSignIn, kindOf, looksOf, nameOf } from './entry'
@@ -46,9 +45,9 @@ function Log(): ReactNode {
   }
   const latest = deeds?.[0]?.first
   const sentence = latest
-    ? say('latestChange', { when: when(latest.created_at), name: latest.user_name })
+    ? t('latestChange', { when: when(latest.created_at), name: latest.user_name })
     : deeds
-      ? say('noChanges')
+      ? t('noChanges')
       : t('history')
   return (
     <SentencePage
@@ -66,7 +65,7 @@ function Log(): ReactNode {
             top.current?.scrollIntoView()
           }}
         >
-          {say('nNew', { n: waiting })}
+          {t('nNew', { n: waiting })}
         </Button>
       )}
       {deeds ? (
@@ -90,7 +89,7 @@ function Log(): ReactNode {
 function columnsFor(addressOf: (revision: number) => string): Column<Deed>[] {
   return [
     {
-      title: say('whenHead'),
+      title: t('whenHead'),
       looks: 'quiet num at',
       cell: ({ first: { created_at: time } }) => (
         <time dateTime={time} title={exactly(time)}>
@@ -99,12 +98,12 @@ function columnsFor(addressOf: (revision: number) => string): Column<Deed>[] {
       ),
     },
     {
-      title: say('whoHead'),
+      title: t('whoHead'),
       looks: 'who',
       cell: ({ first }) => <b>{first.user_name}</b>,
     },
     {
-      title: say('whatHead'),
+      title: t('whatHead'),
       looks: 'what',
       cell: ({ revision, first, entries }) => (
         <Link to={addressOf(revision)} className="row-link">
@@ -123,7 +122,7 @@ function columnsFor(addressOf: (revision: number) => string): Column<Deed>[] {
       ),
     },
     {
-      title: say('changedHead'),
+      title: t('changedHead'),
       looks: 'differences',
       cell: ({ first }) => <Differences entry={first} most={2} />,
     },

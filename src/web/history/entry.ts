@@ -1,6 +1,5 @@
 // An audit log entry and how to describe it.
-import { say } from '../texts/more'
-import type { MoreKey } from '../texts/more-en'
+import { t, type TextKey } from '../look/words'
 
 export type Values = Readonly<Record<string, unknown>>
 export type Entry = {
@@ -86,9 +85,9 @@ export const kinds = {
   notification: 'kindNotification',
   notification_rule: 'kindRule',
   job: 'kindJob',
-} as const satisfies { readonly [type: string]: MoreKey }
+} as const satisfies { readonly [type: string]: TextKey }
 
-const deeds: { readonly [action: string]: MoreKey } = {
+const deeds: { readonly [action: string]: TextKey } = {
   CREATE: 'didCreate',
   RESTORE: 'didBringBack',
   RECOVER: 'didRecover',
@@ -117,9 +116,9 @@ const deeds: { readonly [action: string]: MoreKey } = {
   RESOLVE: 'didResolve',
   PRUNE: 'didPrune',
 }
-export const deedOf = ({ action }: Entry): string => say(deeds[action] ?? 'didChange')
+export const deedOf = ({ action }: Entry): string => t(deeds[action] ?? 'didChange')
 export const kindOf = ({ entity_type: type }: Entry): string =>
-  type in kinds ? say(kinds[type as keyof typeof kinds]) : type
+  type in kinds ? t(kinds[type as keyof typeof kinds]) : type
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 

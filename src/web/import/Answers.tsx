@@ -1,7 +1,7 @@
 // Questions that a file leaves open. Each answer recomputes the import plan.
 import type { ReactNode } from 'react'
 import { Choice } from '../parts/Form'
-import { say } from '../texts/import'
+import { t } from '../look/words'
 import { type Choices, choose, type Import, useWanted } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
@@ -17,33 +17,33 @@ export function Answers({ one, choices: answered }: Props): ReactNode {
   return (
     <fieldset className="bar answers">
       <Choice
-        label={say('isThere')}
+        label={t('isThere')}
         value={choices.existing ?? 'fill'}
         onChange={existing => choose({ existing })}
         options={[
-          ['fill', say('fillEmpty')],
-          ['overwrite', say('takeTheirs')],
-          ['keep', say('keepOurs')],
+          ['fill', t('fillEmpty')],
+          ['overwrite', t('takeTheirs')],
+          ['keep', t('keepOurs')],
         ]}
       />
       {hasLeases && (
         <Choice
-          label={say('leases')}
+          label={t('leases')}
           value={String(choices.leases ?? false)}
           onChange={value => choose({ leases: value === 'true' })}
           options={[
-            ['false', say('leaveOut')],
-            ['true', say('leasesToo')],
+            ['false', t('leaveOut')],
+            ['true', t('leasesToo')],
           ]}
         />
       )}
       {uses.includes('expires') && (
         <Choice
-          label={say('days')}
+          label={t('days')}
           value={choices.day_order ?? ''}
           onChange={day_order => choose({ day_order })}
           options={[
-            ['', say('asFound')],
+            ['', t('asFound')],
             ['day-first', '31/12/2030'],
             ['month-first', '12/31/2030'],
           ]}
@@ -51,7 +51,7 @@ export function Answers({ one, choices: answered }: Props): ReactNode {
       )}
       {one.encoding !== null && one.encoding !== 'utf-8' && (
         <Choice
-          label={say('letters')}
+          label={t('letters')}
           value={one.encoding}
           onChange={encoding => choose({ encoding })}
           options={[...new Set([one.encoding, ...encodings])].map(name => [name, name])}

@@ -2,30 +2,48 @@ import { Button } from '@mantine/core'
 import { type DragEvent, type ReactNode, useRef, useState } from 'react'
 import { exportUrl, Refusal } from '../api/call'
 import { Link } from '../look/Link'
-import { exactly, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { say } from '../texts/import'
+import { exactly, t, when } from '../look/words'
 import { type Import, isUnderWay, send } from './imports'
+
+/** Formats that need no further choice, by the name of what reads them. */
+const programs = {
+  hosts: '/etc/hosts',
+  dnsmasq: 'dnsmasq',
+  dhcpd: 'ISC DHCP',
+  kea: 'Kea',
+  'netbox-vrfs': 'NetBox VRFs',
+  'netbox-prefixes': 'NetBox Prefixes',
+  'netbox-ip-addresses': 'NetBox IP Addresses',
+  'netbox-ip-ranges': 'NetBox IP Ranges',
+}
 
 /** The import start page: a drop zone above the list of earlier imports. */
 export function Begin(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (
-    <SentencePage title={t('importExport')} sentence={say('bringFile')}>
+    <SentencePage title={t('importExport')} sentence={t('bringFile')}>
       <DropZone />
       {imports !== undefined && imports.length > 0 && (
         <>
-          <h2>{say('before')}</h2>
-          <List label={say('before')} rows={imports} columns={columns()} keyOf={({ id }) => id} />
+          <h2>{t('before')}</h2>
+          <List label={t('before')} rows={imports} columns={columns()} keyOf={({ id }) => id} />
         </>
       )}
-      <h2>{say('takeOut')}</h2>
+      <h2>{t('takeOut')}</h2>
       <div className="bar">
         {['xlsx', 'csv', 'json'].map(format => (
           <a key={format} className="word-button" href={exportUrl({ format })} download>
-            {say('everythingAs', { format: format.toUpperCase() })}
+            {t('everythingAs', { format: format.toUpperCase() })}
+          </a>
+        ))}
+      </div>
+      <div className="bar" style={{ flexWrap: 'wrap' }}>
+        {Object.entries(programs).map(([format, program]) => (
+          <a key={format} className="word-button" href={exportUrl({ format })} download>
+            {program}
           </a>
         ))}
       </div>
@@ -35,17 +53,17 @@ export function Begin(): ReactNode {
 
 const columns = (): Column<Import>[] => [
   {
-    title: say('file'),
+    title: t('file'),
     cell: ({ id, name, kind }) => (
       <Link to={`import/${id}`} className="row-link">
         <b>{name ?? kind}</b>
       </Link>
     ),
   },
-  { title: say('isNow'), cell: one => stateOf(one) },
-  { title: say('byWhom'), cell: ({ actor }) => actor },
+  { title: t('isNow'), cell: one => stateOf(one) },
+  { title: t('byWhom'), cell: ({ actor }) => actor },
   {
-    title: say('atTime'),
+    title: t('atTime'),
     looks: 'quiet num',
     cell: ({ created_at: time }) => (
       <time dateTime={time} title={exactly(time)}>
@@ -57,9 +75,9 @@ const columns = (): Column<Import>[] => [
 
 function stateOf(one: Import): string {
   const { state, made, kept } = one
-  if (state === 'applied' || state === 'stopped') return say('nMade', { n: made })
-  if (state === 'undone') return kept === 0 ? say('isBack') : say('someStay', { n: kept })
-  return isUnderWay(one) ? say('underWay') : say('notYet')
+  if (state === 'applied' || state === 'stopped') return t('nMade', { n: made })
+  if (state === 'undone') return kept === 0 ? t('isBack') : t('someStay', { n: kept })
+  return isUnderWay(one) ? t('underWay') : t('notYet')
 }
 
 export function DropZone(): ReactNode {
@@ -97,22 +115,22 @@ export function DropZone(): ReactNode {
       onDragLeave={() => setOver(false)}
       onDrop={drop}
     >
-      <p>{name === undefined ? say('dropHere') : say('reading', { name })}</p>
+      <p>{name === undefined ? t('dropHere') : t('reading', { name })}</p>
       <Button disabled={name !== undefined} onClick={() => input.current?.click()}>
-        {say('chooseFile')}
+        {t('chooseFile')}
       </Button>
       <input
         ref={input}
         type="file"
         className="unseen"
         tabIndex={-1}
-        aria-label={say('file')}
+        aria-label={t('file')}
         onChange={event => {
           void take(event.currentTarget.files?.[0])
           event.currentTarget.value = ''
         }}
       />
-      <p className="quiet small">{say('anyFile')}</p>
+      <p className="quiet small">{t('anyFile')}</p>
       {refusal && (
         <p className="wrong-word" role="alert">
           {refusal}

@@ -5,10 +5,9 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go } from '../look/route'
-import { count, t } from '../look/words'
 import { Act } from '../parts/Act'
 import { SentencePage } from '../parts/Page'
-import { say } from '../texts/import'
+import { count, t } from '../look/words'
 import { Answers } from './Answers'
 import {
   follow,
@@ -50,7 +49,7 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
         <Link to="import" className="word-button">
-          {say('anotherFile')}
+          {t('anotherFile')}
         </Link>
       </p>
       <div className="counts">
@@ -63,7 +62,7 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
               aria-pressed={shown === result}
               onClick={() => setShown(shown === result ? null : result)}
             >
-              <span className={`result ${result}`}>{say(result)}</span>
+              <span className={`result ${result}`}>{t(result)}</span>
               <b className="num">{count(summary[result])}</b>
             </button>
           ))}
@@ -87,17 +86,17 @@ function sentenceOf({ state, summary, steps, made, kept }: Import): string {
   const all = Object.values(summary).reduce((sum, rows) => sum + rows, 0)
   switch (state) {
     case 'planned':
-      return steps === 0 ? say('nothingNew') : say('willChange', { n: steps, all })
+      return steps === 0 ? t('nothingNew') : t('willChange', { n: steps, all })
     case 'applying':
-      return say('isImporting')
+      return t('isImporting')
     case 'undoing':
-      return say('isUndoing')
+      return t('isUndoing')
     case 'applied':
-      return made === 0 ? say('noneMade') : say('nMade', { n: made })
+      return made === 0 ? t('noneMade') : t('nMade', { n: made })
     case 'undone':
-      return kept === 0 ? say('isBack') : say('someStay', { n: kept })
+      return kept === 0 ? t('isBack') : t('someStay', { n: kept })
     default:
-      return say('hasStopped')
+      return t('hasStopped')
   }
 }
 
@@ -105,7 +104,7 @@ function Progress({ one }: { readonly one: Import }): ReactNode {
   const { state, steps, done, made } = one
   const [all] = useState(state === 'undoing' ? made : steps)
   const now = state === 'undoing' ? all - made : done
-  return <progress aria-label={say('underWay')} max={all} value={now} />
+  return <progress aria-label={t('underWay')} max={all} value={now} />
 }
 
 function Actions({ one }: { readonly one: Import }): ReactNode {
@@ -115,16 +114,16 @@ function Actions({ one }: { readonly one: Import }): ReactNode {
     <>
       {state === 'planned' && steps > 0 && (
         <Act variant="filled" isWaiting={isPlanning} work={() => follow(id, 'apply')}>
-          {say('importN', { n: steps })} <Icon name="to" />
+          {t('importN', { n: steps })} <Icon name="to" />
         </Act>
       )}
       {(state === 'applied' || state === 'stopped') && made > 0 && (
-        <Act work={() => follow(id, 'undo')}>{say('takeBack')}</Act>
+        <Act work={() => follow(id, 'undo')}>{t('takeBack')}</Act>
       )}
       {summary.refused > 0 && !isUnderWay(one) && (
-        <Act work={() => saveRefused(one)}>{say('saveRefused', { n: summary.refused })}</Act>
+        <Act work={() => saveRefused(one)}>{t('saveRefused', { n: summary.refused })}</Act>
       )}
-      {state === 'planned' && steps > 0 && <span className="quiet">{say('mayTakeBack')}</span>}
+      {state === 'planned' && steps > 0 && <span className="quiet">{t('mayTakeBack')}</span>}
     </>
   )
 }

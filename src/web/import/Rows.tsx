@@ -2,9 +2,8 @@
 // be corrected in place.
 import { type ReactNode, useRef } from 'react'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { useLongList } from '../parts/useLongList'
-import { say } from '../texts/import'
+import { t } from '../look/words'
 import {
   type Column,
   choose,
@@ -66,8 +65,8 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
       <table className="plain-list">
         <thead>
           <tr>
-            <th scope="col">{say('line')}</th>
-            <th scope="col">{say(state === 'planned' ? 'willBe' : 'isNow')}</th>
+            <th scope="col">{t('line')}</th>
+            <th scope="col">{t(state === 'planned' ? 'willBe' : 'isNow')}</th>
             {isTable ? (
               columns.map(column => (
                 <th key={column.title} scope="col">
@@ -76,8 +75,8 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
               ))
             ) : (
               <>
-                <th scope="col">{say('what')}</th>
-                <th scope="col">{say('why')}</th>
+                <th scope="col">{t('what')}</th>
+                <th scope="col">{t('why')}</th>
               </>
             )}
           </tr>
@@ -85,11 +84,11 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
         <tbody>
           {rows?.map(row => (
             <tr key={`${row.sheet} ${row.row} ${row.type} ${row.value}`} className={row.result}>
-              <td className="quiet num" data-title={say('line')}>
+              <td className="quiet num" data-title={t('line')}>
                 {row.row > 0 && row.row}
               </td>
               <td>
-                <span className={`result ${row.result}`}>{say(row.result)}</span>
+                <span className={`result ${row.result}`}>{t(row.result)}</span>
               </td>
               {isTable && row.cells !== null ? (
                 <Cells
@@ -140,20 +139,20 @@ type HeadProps = {
 function Head({ column, isOpen }: HeadProps): ReactNode {
   const { title } = column
   const use = useWanted().columns[title] ?? column.use ?? 'none'
-  const known = isUse(use) ? say(`use_${use}`) : use
+  const known = isUse(use) ? t(`use_${use}`) : use
   return (
     <>
       <span className="mono theirs">{title}</span>
       {isOpen ? (
         <select
-          aria-label={say('meaningOf', { title })}
+          aria-label={t('meaningOf', { title })}
           value={use}
           onChange={event => choose({ columns: { [title]: event.currentTarget.value } })}
         >
           {!isUse(use) && <option value={use}>{known}</option>}
           {uses.map(one => (
             <option key={one} value={one}>
-              {say(`use_${one}`)}
+              {t(`use_${one}`)}
             </option>
           ))}
         </select>
@@ -229,7 +228,7 @@ function Mend({ title, text, onMend }: MendProps): ReactNode {
     >
       <input
         name="text"
-        aria-label={say('mend', { title })}
+        aria-label={t('mend', { title })}
         aria-invalid="true"
         defaultValue={text}
         autoComplete="off"

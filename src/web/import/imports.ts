@@ -134,6 +134,8 @@ export async function saveRefused({ id, name, columns }: Import): Promise<void> 
   URL.revokeObjectURL(link.href)
 }
 
-function quoted(text: string): string {
+function quoted(cell: string): string {
+  // The apostrophe keeps a spreadsheet from running the cell as a formula; an import removes it again.
+  const text = /^[=+\-@]/.test(cell) ? `'${cell}` : cell
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }

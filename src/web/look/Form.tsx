@@ -70,6 +70,11 @@ export function FormButtons(props: Props): ReactNode {
 
 export const textOf = (data: FormData, name: string): string => String(data.get(name) ?? '').trim()
 
+/** A mistyped number stays text, so that the server names the mistake: as NaN it would be sent as null, and clear the field. */
+export function numberOrText(text: string): number | string | null {
+  return /^\d+$/.test(text) ? Number(text) : text || null
+}
+
 /** Splits a comma-separated list, such as "web, production". */
 export function wordsIn(text: string): string[] {
   return text

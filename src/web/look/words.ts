@@ -1,13 +1,11 @@
-// Translation and locale formatting. texts/en.ts and texts/zh.ts cover the initial pages; lazily loaded pages bring
-// their own texts.
+// Translation and locale formatting. Each language is one file in ../texts; only English comes with the first page.
 import { now } from '../api/clock'
 import { makeStore } from '../api/store'
-import { en } from '../texts/en'
-import { translated } from '../texts/translated'
+import en from '../texts/en.json'
 
 /** A string, or its plural forms (`one`, `other` and so on). */
 export type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
-export type Texts = { readonly [key in keyof typeof en]: Text }
+type Texts = { readonly [key in keyof typeof en]: Text }
 export type TextKey = keyof Texts
 
 export const languages = {
@@ -19,53 +17,22 @@ export const languages = {
 } as const
 export type Language = keyof typeof languages
 
-/** Each translation has the same keys as the English texts. */
-type Translations<T> = {
-  readonly [language in Exclude<Language, 'en' | keyof typeof translated>]: () => Promise<{
-    readonly [key in keyof T]: Text
-  }>
-}
-type Dictionary = { readonly [key: string]: Text }
-type Say<Key> = (key: Key, values?: Values) => string
+const translations = {
+  en: async () => ({ default: en }),
+  zh: () => import('../texts/zh.json'),
+  de: () => import('../texts/de.json'),
+  fr: () => import('../texts/fr.json'),
+  es: () => import('../texts/es.json'),
+} satisfies Record<Language, () => Promise<{ readonly default: Texts }>>
 
 const shown = makeStore<Language>('en')
 export const useLanguage = shown.use
-
-/** One translation loader for each set of texts in use. */
-const loaders: ((language: Language) => Promise<() => void>)[] = []
+let texts: Texts = en
 
 export async function speak(language: Language): Promise<void> {
-  const changes = await Promise.all(loaders.map(load => load(language)))
-  for (const change of changes) change()
+  texts = (await translations[language]()).default
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : language
   shown.set(language)
-}
-
-/**
- * Loads the texts of a lazily loaded page:
- * `export const t = await textsOf(en, { zh: async () => (await import('./zh')).zh })`
- */
-export async function textsOf<T extends Dictionary>(
-  en: T,
-  translations: Translations<T>,
-): Promise<Say<keyof T & string>> {
-  const { say, load } = dictionary(en, translations)
-  const change = await load(shown.get())
-  change()
-  return say
-}
-
-function dictionary<T extends Dictionary>(en: T, translations: Translations<T>) {
-  let texts: { readonly [key in keyof T]: Text } = en
-  const load = async (language: Language): Promise<() => void> => {
-    const others = { ...translations, ...translated }
-    const next = language === 'en' ? en : { ...en, ...(await others[language]()) }
-    return () => {
-      texts = next
-    }
-  }
-  loaders.push(load)
-  return { load, say: (key: keyof T & string, values?: Values) => fill(texts[key], values) }
 }
 
 const STORAGE_KEY = 'ipam.language'
@@ -85,9 +52,7 @@ export function preferredLanguage(): Language {
 export type Values = { readonly [name: string]: string | number | bigint }
 
 /** @param values for the {names} in the text; `n` also chooses the form */
-export const t: Say<TextKey> = dictionary(en, {
-  zh: async () => (await import('../texts/zh')).zh,
-}).say
+export const t = (key: TextKey, values?: Values): string => fill(texts[key], values)
 
 /** Hebrew, Arabic and others: isolated, so that numbers beside a name stay where they are. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/

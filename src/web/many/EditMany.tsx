@@ -1,10 +1,9 @@
 // The bulk edit form. Only ticked fields are applied to the selected rows; typing in a field ticks it.
 import { Checkbox } from '@mantine/core'
 import { type ReactNode, useId, useState } from 'react'
-import { wordsIn } from '../look/Form'
-import { type TextKey, t } from '../look/words'
+import { numberOrText, wordsIn } from '../look/Form'
 import { Field, Form, type Typed } from '../parts/Form'
-import { say } from '../texts/more'
+import { t, type TextKey } from '../look/words'
 import { changeMany, type Wanted } from './change'
 import type { Kind } from './selection'
 
@@ -41,8 +40,7 @@ export function EditMany({ kind, ids, onClose }: Props): ReactNode {
   const send = async (typed: Typed): Promise<void> => {
     const factOf = (name: string): string | number | null => {
       const text = typed(name)
-      if (text === '') return null
-      return isNumber.has(name) ? Number(text) : text
+      return isNumber.has(name) ? numberOrText(text) : text || null
     }
     const wanted: Wanted = {
       set: Object.fromEntries([...ticked].map(name => [name, factOf(name)])),
@@ -56,10 +54,10 @@ export function EditMany({ kind, ids, onClose }: Props): ReactNode {
     <Form
       className="many-form"
       send={send}
-      button={say('changeN', { n: ids.length })}
+      button={t('changeN', { n: ids.length })}
       onCancel={onClose}
     >
-      <p className="quiet">{say('onlyTicked')}</p>
+      <p className="quiet">{t('onlyTicked')}</p>
       {fields[kind].map(([name, label], index) => (
         <TickedField
           key={name}
@@ -70,8 +68,8 @@ export function EditMany({ kind, ids, onClose }: Props): ReactNode {
           hasFocus={index === 0}
         />
       ))}
-      <Field name="add_tags" label={say('addTags')} />
-      <Field name="remove_tags" label={say('removeTags')} />
+      <Field name="add_tags" label={t('addTags')} />
+      <Field name="remove_tags" label={t('removeTags')} />
     </Form>
   )
 }
@@ -89,7 +87,7 @@ function TickedField({ name, label, isTicked, onTick, hasFocus }: TickedFieldPro
   return (
     <div className="ticked-field">
       <Checkbox
-        aria-label={say('changeField', { name: label })}
+        aria-label={t('changeField', { name: label })}
         checked={isTicked}
         onChange={event => onTick(event.currentTarget.checked)}
       />
@@ -97,7 +95,7 @@ function TickedField({ name, label, isTicked, onTick, hasFocus }: TickedFieldPro
         id={id}
         name={name}
         label={label}
-        placeholder={say(isTicked ? 'empties' : 'staysAsIs')}
+        placeholder={t(isTicked ? 'empties' : 'staysAsIs')}
         onInput={() => onTick(true)}
         autoFocus={hasFocus}
       />

@@ -3,9 +3,8 @@ import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
-import { t } from '../look/words'
 import { Act } from '../parts/Act'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { releaseMany } from './change'
 import { EditMany } from './EditMany'
 import { clearSelection, type Kind, useSelection } from './selection'
@@ -22,19 +21,19 @@ export function ManyBar({ kind }: { readonly kind: Kind }): ReactNode {
   return (
     <section
       className="many"
-      aria-label={say('chosen')}
+      aria-label={t('chosen')}
       onKeyDown={event =>
         event.key === 'Escape' && (isEditing ? setEditing(false) : clearSelection())
       }
     >
       {isEditing && <EditMany kind={kind} ids={ids} onClose={() => setEditing(false)} />}
       <div className="many-bar">
-        <b>{say(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
+        <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
         {mayEdit && !isEditing && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
         {kind === 'address' && mayRelease && !isEditing && (
           <Act work={() => releaseMany(ids)}>{t('releaseN', { n })}</Act>
         )}
-        <ActionIcon aria-label={say('chooseNone')} onClick={clearSelection}>
+        <ActionIcon aria-label={t('chooseNone')} onClick={clearSelection}>
           <Icon name="cross" />
         </ActionIcon>
       </div>

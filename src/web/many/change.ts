@@ -3,7 +3,6 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
 import { t } from '../look/words'
-import { say } from '../texts/more'
 import { clearSelection, type Kind } from './selection'
 
 type Values = Readonly<Record<string, unknown>>
@@ -42,18 +41,18 @@ export async function changeMany(
   const update = ({ set: values, ...rest }: Change): Step => ({
     [updates[kind]]: { ...rest, ...values },
   })
-  const changed = await run(
-    wanted.map(({ row: { id, revision }, set: values }) => update({ id, revision, set: values })),
+  const steps = wanted.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
+  await run(steps, changed =>
+    tell(t('nChanged', { n: changed.length }), async () => {
+      const former = wanted.slice(0, changed.length).map(({ row, set: values }, index) => ({
+        id: row.id,
+        revision: changed[index]?.revision ?? 0,
+        set: Object.fromEntries(Object.keys(values).map(name => [name, row[name] ?? null])),
+      }))
+      await run(former.map(update))
+    }),
   )
   clearSelection()
-  tell(say('nChanged', { n: changed.length }), async () => {
-    const former = wanted.map(({ row, set: values }, index) => ({
-      id: row.id,
-      revision: changed[index]?.revision ?? 0,
-      set: Object.fromEntries(Object.keys(values).map(name => [name, row[name] ?? null])),
-    }))
-    await run(former.map(update))
-  })
 }
 
 /** Only the fields that differ from the row's current values. */
@@ -65,22 +64,26 @@ function changesOf(row: Row, { set, addTags, removeTags }: Wanted): Values {
 }
 
 export async function releaseMany(ids: readonly string[]): Promise<void> {
-  await run(ids.map(id => ({ release: { id } })))
+  const steps = ids.map(id => ({ release: { id } }))
+  await run(steps, ({ length: n }) =>
+    tell(t('severalReleased', { n }), () => run(ids.slice(0, n).map(id => ({ restore: { id } })))),
+  )
   clearSelection()
-  tell(t('severalReleased', { n: ids.length }), async () => {
-    await run(ids.map(id => ({ restore: { id } })))
-  })
 }
 
-async function run(steps: readonly Step[]): Promise<readonly Row[]> {
+/** @param onDone gets what was applied, also when a later transaction is refused, so that it can be undone */
+async function run(steps: readonly Step[], onDone?: (rows: readonly Row[]) => void): Promise<void> {
   const results: Row[] = []
-  for (let at = 0; at < steps.length; at += STEPS_MAX) {
-    const body = { steps: steps.slice(at, at + STEPS_MAX) }
-    results.push(...(await call<{ results: Row[] }>('POST', 'api/v1/transactions', body)).results)
+  try {
+    for (let at = 0; at < steps.length; at += STEPS_MAX) {
+      const body = { steps: steps.slice(at, at + STEPS_MAX) }
+      results.push(...(await call<{ results: Row[] }>('POST', 'api/v1/transactions', body)).results)
+    }
+  } finally {
+    const keys = ['addresses', 'networks', 'allocation', 'history']
+    await Promise.all(keys.map(key => client.invalidateQueries({ queryKey: [key] })))
+    if (results.length > 0 || steps.length === 0) onDone?.(results)
   }
-  const keys = ['addresses', 'networks', 'allocation', 'history']
-  await Promise.all(keys.map(key => client.invalidateQueries({ queryKey: [key] })))
-  return results
 }
 
 /** Returns the rows in the order of `ids`. */

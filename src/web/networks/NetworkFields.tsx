@@ -1,7 +1,7 @@
 import { TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
 import type { Refusal } from '../api/call'
-import { textOf, wordsIn } from '../look/Form'
+import { numberOrText, textOf, wordsIn } from '../look/Form'
 import { type TextKey, t } from '../look/words'
 import type { Network } from './tree'
 
@@ -75,7 +75,6 @@ export function changedFacts(data: FormData, network?: Network): NetworkFacts {
 function factOf(data: FormData, name: string): unknown {
   const text = textOf(data, name)
   if (name === 'tags') return wordsIn(text)
-  if (isNumber.has(name) && /^\d+$/.test(text)) return Number(text)
   if (name === 'hold_hours' && text === '') return 0
-  return text === '' ? null : text
+  return isNumber.has(name) ? numberOrText(text) : text || null
 }

@@ -5,7 +5,6 @@ import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { FormButtons, textOf, useSending } from '../look/Form'
 import { t } from '../look/words'
-import { say } from '../texts/refit'
 import { type Refitting, refit } from './actions'
 import { useForest } from './forest'
 import type { Branch, Forest, Network } from './tree'
@@ -24,22 +23,22 @@ export function Refit({ network, onClose }: Props): ReactNode {
   const choices = useChoices(network)
   return (
     <details className="refit">
-      <summary>{say('refit')}</summary>
+      <summary>{t('refit')}</summary>
       <form className="new-network" onSubmit={submit}>
         <select
-          aria-label={say('refit')}
+          aria-label={t('refit')}
           value={how}
           onChange={event => setHow(event.currentTarget.value as Refitting)}
         >
-          <option value="resize">{say('toSize')}</option>
-          {choices.split.length > 0 && <option value="split">{say('splitInto')}</option>}
-          {choices.merge.length > 0 && <option value="merge">{say('mergeWith')}</option>}
-          {choices.move.length > 0 && <option value="move">{say('moveTo')}</option>}
+          <option value="resize">{t('toSize')}</option>
+          {choices.split.length > 0 && <option value="split">{t('splitInto')}</option>}
+          {choices.merge.length > 0 && <option value="merge">{t('mergeWith')}</option>}
+          {choices.move.length > 0 && <option value="move">{t('moveTo')}</option>}
         </select>
         {how === 'resize' ? (
           <TextInput
             name="into"
-            aria-label={say('toSize')}
+            aria-label={t('toSize')}
             defaultValue={network.cidr}
             required
             autoComplete="off"
@@ -76,7 +75,7 @@ function useChoices(network: Network): { readonly [how in Refitting]: readonly C
     resize: [],
     split: Array.from({ length: halvings }, (_, at) => {
       const parts = { n: 2 ** (at + 1), length: length + at + 1 }
-      return { value: String(parts.length), label: say('nParts', parts) }
+      return { value: String(parts.length), label: t('nParts', parts) }
     }),
     merge: siblingsOf(forest, network).map(({ network: { id, cidr, name } }) => ({
       value: id,

@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react'
 import type { AuditEntry } from '../api/types'
 import { Link } from '../look/Link'
-import { say } from '../texts/more'
-import type { MoreKey } from '../texts/more-en'
+import { t, type TextKey } from '../look/words'
 
-const verbs: { readonly [deed: string]: MoreKey } = {
+const verbs: { readonly [deed: string]: TextKey } = {
   allocated: 'didGive',
   cancelled: 'didTakeBack',
   converted: 'didGive',
@@ -21,7 +20,7 @@ const verbs: { readonly [deed: string]: MoreKey } = {
 }
 
 /** The verb for an action. Action names are the entity followed by the verb, as in "ip_hold_ended". */
-function verbOf({ action }: AuditEntry): MoreKey {
+function verbOf({ action }: AuditEntry): TextKey {
   if (action === 'reservation_created') return 'didPromise'
   return (
     verbs[action.replace(/^(?:ip|network|number_pool|number|pool|reservation|vrf)_/, '')] ??
@@ -38,7 +37,7 @@ export function WhatWasDone({ entry }: { readonly entry: AuditEntry }): ReactNod
   const isAddress = /^[\d.]+$|:/.test(ip) && !ip.includes('/')
   return (
     <>
-      {say(verbOf(entry))}{' '}
+      {t(verbOf(entry))}{' '}
       {network ? (
         <Link to={`networks/${network}${isAddress ? `?a=${ip}` : ''}`} className="mono">
           {subject}

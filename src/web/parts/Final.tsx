@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { Field, Form, type Typed } from './Form'
 
 type Props = {
@@ -35,11 +35,11 @@ export function Final({ name, button, send, children }: Props): ReactNode {
       button={button}
       onCancel={() => setAsked(false)}
       send={async typed => {
-        if (typed('typed') !== name) throw new Refusal(400, say('notTyped', { name }), 'typed')
+        if (typed('typed') !== name) throw new Refusal(400, t('notTyped', { name }), 'typed')
         await send(typed)
       }}
     >
-      <Field name="typed" label={say('typeIt', { name })} autoFocus />
+      <Field name="typed" label={t('typeIt', { name })} autoFocus />
       {children}
     </Form>
   )

@@ -4,7 +4,6 @@ import { askForSignIn } from '../api/call'
 import { client } from '../api/client'
 import { useSession } from '../api/session'
 import { t } from '../look/words'
-import { say } from '../texts/more'
 import { SentencePage } from './Page'
 
 type Props = { readonly title: string; readonly children: ReactNode }
@@ -17,7 +16,7 @@ export function SignedIn({ title, children }: Props): ReactNode {
     if (await askForSignIn()) await client.invalidateQueries()
   }
   return (
-    <SentencePage title={title} sentence={say('signInFirst')}>
+    <SentencePage title={title} sentence={t('signInFirst')}>
       <div className="bar">
         <Button onClick={() => void signIn()}>{t('signIn')}</Button>
       </div>

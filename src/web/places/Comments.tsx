@@ -2,10 +2,9 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
-import { exactly, when } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { live, useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 
 type Comment = {
   readonly comment_id: string
@@ -25,8 +24,8 @@ export function Comments({ path }: { readonly path: string }): ReactNode {
     await client.invalidateQueries({ queryKey: key })
   }
   return (
-    <section className="comments" aria-label={say('comments')}>
-      <h3>{say('comments')}</h3>
+    <section className="comments" aria-label={t('comments')}>
+      <h3>{t('comments')}</h3>
       <ul>
         {comments.map(({ comment_id: id, text, created_by: name, created_at: time }) => (
           <li key={id}>
@@ -39,8 +38,8 @@ export function Comments({ path }: { readonly path: string }): ReactNode {
         ))}
       </ul>
       {mayWrite && (
-        <Form button={say('addComment')} send={send}>
-          <Field name="text" label={say('newComment')} required />
+        <Form button={t('addComment')} send={send}>
+          <Field name="text" label={t('newComment')} required />
         </Form>
       )}
     </section>

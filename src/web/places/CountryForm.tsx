@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { type CountryFacts, changeCountry, deleteCountry, makeCountry } from './countries'
 import type { Country } from './regions'
 
@@ -33,7 +32,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
     go('places')
   }
   return (
-    <Panel title={before?.country ?? say('newCountry')} onClose={onClose}>
+    <Panel title={before?.country ?? t('newCountry')} onClose={onClose}>
       <Form
         button={t(before ? 'save' : 'create')}
         onCancel={onClose}
@@ -43,7 +42,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
         {!before && (
           <Field
             name="country_code"
-            label={say('countryCode')}
+            label={t('countryCode')}
             placeholder="DE"
             maxLength={2}
             autoFocus
@@ -53,20 +52,20 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
         <Field name="country" label={t('name')} defaultValue={before?.country} required />
         <Field
           name="continent"
-          label={say('continent')}
+          label={t('continent')}
           defaultValue={before?.continent ?? 'Europe'}
           required
         />
         <Field
           name="x_start"
-          label={say('firstSecond')}
+          label={t('firstSecond')}
           defaultValue={before?.x_start}
           inputMode="numeric"
           required
         />
         <Field
           name="x_end"
-          label={say('lastSecond')}
+          label={t('lastSecond')}
           defaultValue={before?.x_end}
           inputMode="numeric"
           required

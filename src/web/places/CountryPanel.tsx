@@ -2,13 +2,12 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { CountryForm } from './CountryForm'
 import { ReservedRegions } from './ReservedRegions'
 import {
@@ -45,7 +44,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
     <Panel title={name} onClose={onClose}>
       {mayMake && country.remaining_capacity > 0 && <NextRegion code={code} />}
       <ReservedRegions country={country} />
-      {made > 0 && <h3>{say('regions')}</h3>}
+      {made > 0 && <h3>{t('regions')}</h3>}
       <ul className="regions">
         {shown.map(({ region_id: id, region_name, cidr, utilization }) => (
           <li key={id}>
@@ -60,7 +59,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
       {total > shown.length && <p className="quiet">{t('andMore', { n: total - shown.length })}</p>}
       {month && (
         <p className="quiet">
-          {say('lastMonth', { made: month.total_allocations, gone: month.total_releases })}
+          {t('lastMonth', { made: month.total_allocations, gone: month.total_releases })}
         </p>
       )}
       <section className="more-deeds">
@@ -94,14 +93,14 @@ function NextRegion({ code }: { readonly code: string }): ReactNode {
   }
   return (
     <Form
-      button={say('takeValue', { value: next.cidr })}
-      others={<Act work={reserve}>{say('reserveIt')}</Act>}
+      button={t('takeValue', { value: next.cidr })}
+      others={<Act work={reserve}>{t('reserveIt')}</Act>}
       send={async (typed, form) => {
         await makeRegion(code, typed('region_name'))
         form.reset()
       }}
     >
-      <Field name="region_name" ref={name} label={say('newRegion')} required />
+      <Field name="region_name" ref={name} label={t('newRegion')} required />
     </Form>
   )
 }

@@ -1,11 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { Final } from '../parts/Final'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { changeRegion, type Region, retireRegion } from './regions'
 
 const fields = [
@@ -44,13 +43,13 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
       {mayRetire && (
         <Final
           name={region.region_name}
-          button={say('retireRegion')}
+          button={t('retireRegion')}
           send={async typed => {
             await retireRegion(region, typed('reason'))
             go('places')
           }}
         >
-          <Field name="reason" label={say('whyRetire')} required />
+          <Field name="reason" label={t('whyRetire')} required />
         </Final>
       )}
     </Panel>

@@ -1,8 +1,7 @@
 import './for-you.css'
 import type { ReactNode } from 'react'
-import { exactly, when } from '../look/words'
 import { Act } from '../parts/Act'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { markSeen, useTold } from './notices'
 
 /** The user's unread notifications. */
@@ -10,7 +9,7 @@ export function ForYou(): ReactNode {
   const unread = useTold()
   if (unread.length === 0) return null
   return (
-    <section className="for-you" aria-label={say('told')}>
+    <section className="for-you" aria-label={t('told')}>
       <ul>
         {unread.map(each => (
           <li key={each.notification_id}>
@@ -18,7 +17,7 @@ export function ForYou(): ReactNode {
             <time className="quiet" dateTime={each.created_at} title={exactly(each.created_at)}>
               {when(each.created_at)}
             </time>
-            <Act work={() => markSeen(each)}>{say('seen')}</Act>
+            <Act work={() => markSeen(each)}>{t('seen')}</Act>
           </li>
         ))}
       </ul>

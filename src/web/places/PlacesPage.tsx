@@ -7,12 +7,11 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go, type PageProps } from '../look/route'
-import { count, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { count, t } from '../look/words'
 import { CountryForm } from './CountryForm'
 import { CountryPanel } from './CountryPanel'
 import { ForYou } from './ForYou'
@@ -23,7 +22,7 @@ const NEARLY_FULL = 85
 
 export function PlacesPage({ rest }: PageProps): ReactNode {
   return (
-    <SignedIn title={say('places')}>
+    <SignedIn title={t('places')}>
       <Countries picked={rest} />
     </SignedIn>
   )
@@ -39,13 +38,13 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
   const country = countries.find(({ country_code }) => country_code === code)
   return (
     <SentencePage
-      title={say('places')}
+      title={t('places')}
       sentence={
         regions === 0
-          ? say('noRegions')
-          : say('placesSentence', {
-              regions: say('nRegions', { n: regions }),
-              countries: say('inCountries', { n: used }),
+          ? t('noRegions')
+          : t('placesSentence', {
+              regions: t('nRegions', { n: regions }),
+              countries: t('inCountries', { n: used }),
             })
       }
       panel={
@@ -65,12 +64,12 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
       {mayMake && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => go('places/new')}>
-            {say('newCountry')}
+            {t('newCountry')}
           </Button>
         </div>
       )}
       <List
-        label={say('countries')}
+        label={t('countries')}
         rows={[...countries].sort((a, b) => b.allocated_regions - a.allocated_regions)}
         columns={columns()}
         keyOf={({ country_code }) => country_code}
@@ -82,7 +81,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
 
 const columns = (): Column<Country>[] => [
   {
-    title: say('country'),
+    title: t('country'),
     cell: ({ country_code: code, country }) => (
       <Link to={`places/${code}`} className="row-link">
         <b>{country}</b>
@@ -95,7 +94,7 @@ const columns = (): Column<Country>[] => [
     cell: ({ x_start: first, x_end: last }) => `10.${first}.0.0–10.${last}.255.255`,
   },
   {
-    title: say('regions'),
+    title: t('regions'),
     looks: 'right num',
     cell: ({ allocated_regions: n }) => (n > 0 ? n : <span className="quiet">0</span>),
   },

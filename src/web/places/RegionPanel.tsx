@@ -2,12 +2,11 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { Comments } from './Comments'
 import { EditRegion } from './EditRegion'
 import { countriesKey, type Region } from './regions'
@@ -40,7 +39,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
         <dt>{t('network')}</dt>
         <dd className="mono">{cidr}</dd>
         <dt>{t('taken')}</dt>
-        <dd>{say('addressesUsed', { used, all })}</dd>
+        <dd>{t('addressesUsed', { used, all })}</dd>
         {owner && (
           <>
             <dt>{t('whose')}</dt>
@@ -56,7 +55,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
       </dl>
       {network && (
         <p className="way">
-          <Link to={`networks/${network.network.id}`}>{say('openNetwork')}</Link>
+          <Link to={`networks/${network.network.id}`}>{t('openNetwork')}</Link>
         </p>
       )}
       <Comments path={`ipam/regions/${id}/comments`} />

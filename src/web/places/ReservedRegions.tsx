@@ -1,11 +1,10 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
-import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { type Country, countriesKey, giveUp, makeReserved, type Reserved } from './regions'
 
 /** The user's own reservations; admins see everyone's. */
@@ -20,7 +19,7 @@ export function ReservedRegions({ country }: { readonly country: Country }): Rea
   if (!here?.length) return null
   return (
     <>
-      <h3>{say('reservedRegions')}</h3>
+      <h3>{t('reservedRegions')}</h3>
       <ul className="regions">
         {here.map(each => (
           <One key={each.reservation_id} reserved={each} />
@@ -36,11 +35,11 @@ function One({ reserved }: { readonly reserved: Reserved }): ReactNode {
   return (
     <li>
       <span className="mono">{cidr}</span>
-      <span className="cut grow">{reason ?? say('forNobody')}</span>
+      <span className="cut grow">{reason ?? t('forNobody')}</span>
       <span className="quiet">{holder}</span>
       {isMaking ? (
         <Form
-          button={say('makeRegion')}
+          button={t('makeRegion')}
           onCancel={() => setMaking(false)}
           send={typed => makeReserved(reserved, typed('region_name'))}
         >
@@ -55,7 +54,7 @@ function One({ reserved }: { readonly reserved: Reserved }): ReactNode {
       ) : (
         <div className="whole-line">
           <Button variant="default" onClick={() => setMaking(true)}>
-            {say('makeRegion')}
+            {t('makeRegion')}
           </Button>{' '}
           <Act work={() => giveUp(reserved)}>{t('release')}</Act>
         </div>

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react'
 import { Act } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { RULES, type Rule, rulesKey, stopTelling, tellAt, type Watched } from './notices'
 
 type Props = { readonly type: Watched; readonly id: string; readonly name: string }
@@ -21,20 +21,20 @@ export function TellMe(props: Props): ReactNode {
   if (rule)
     return (
       <p className="whole-line">
-        {say('toldAt', { n: rule.conditions.utilization_threshold })}{' '}
-        <Act work={() => stopTelling(rule)}>{say('stopTelling')}</Act>
+        {t('toldAt', { n: rule.conditions.utilization_threshold })}{' '}
+        <Act work={() => stopTelling(rule)}>{t('stopTelling')}</Act>
       </p>
     )
   if (!isAsking)
     return (
       <Button variant="default" onClick={() => setAsking(true)}>
-        {say('tellMe')}
+        {t('tellMe')}
       </Button>
     )
   return (
     <Form
       className="edit whole-line"
-      button={say('tellMe')}
+      button={t('tellMe')}
       onCancel={() => setAsking(false)}
       send={async typed => {
         await tellAt(props, Number(typed('utilization_threshold')))
@@ -43,7 +43,7 @@ export function TellMe(props: Props): ReactNode {
     >
       <Field
         name="utilization_threshold"
-        label={say('tellMeAt')}
+        label={t('tellMeAt')}
         defaultValue={DEFAULT_PERCENT}
         inputMode="numeric"
         autoFocus

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { type Country, countriesKey } from './regions'
 
 export type CountryFacts = Pick<
@@ -21,7 +21,7 @@ const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> =>
 export async function makeCountry(facts: CountryFacts): Promise<void> {
   const { country_code: code, country: name } = await call<Country>('POST', PATH, facts)
   tell(
-    say('isMade', { name }),
+    t('isMade', { name }),
     withRefresh(() => call('DELETE', `${PATH}/${code}`)),
   )
   await refresh()
@@ -33,7 +33,7 @@ export async function changeCountry(before: CountryFacts, facts: CountryFacts): 
   const { country_code: _, ...former } = before
   await call('PATCH', `${PATH}/${code}`, after)
   tell(
-    say('isSaved', { name: facts.country }),
+    t('isSaved', { name: facts.country }),
     withRefresh(() => call('PATCH', `${PATH}/${code}`, former)),
   )
   await refresh()
@@ -43,7 +43,7 @@ export async function changeCountry(before: CountryFacts, facts: CountryFacts): 
 export async function deleteCountry(facts: CountryFacts): Promise<void> {
   await call('DELETE', `${PATH}/${facts.country_code}`)
   tell(
-    say('isGone', { name: facts.country }),
+    t('isGone', { name: facts.country }),
     withRefresh(() => call('POST', PATH, facts)),
   )
   await refresh()

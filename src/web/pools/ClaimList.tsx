@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
-import { exactly, t, when } from '../look/words'
 import { Act } from '../parts/Act'
 import { type Column, List } from '../parts/List'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { type PoolRef, release } from './pools'
 import { isFree, type Row, type Stretch } from './stretches'
 
@@ -19,7 +18,7 @@ export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
   const [mayTake, mayRelease] = [useMay('allocate'), useMay('release')]
   const columns: (Column<Row> | false)[] = [
     {
-      title: pool.family === 'ip' ? t('block') : say('number'),
+      title: pool.family === 'ip' ? t('block') : t('number'),
       looks: 'mono',
       cell: row => <span className={isFree(row) ? 'free-word' : ''}>{row.value}</span>,
     },
@@ -28,7 +27,7 @@ export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
       cell: row => !isFree(row) && row.name,
     },
     {
-      title: say('forWhom'),
+      title: t('forWhom'),
       cell: row =>
         isFree(row) ? (
           <span className="free-word">{t('nFree', { n: row.count })}</span>
@@ -54,7 +53,7 @@ export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
         isFree(row)
           ? mayTake && (
               <button type="button" className="take" onClick={() => onTake(row)}>
-                {say('takeValue', { value: row.next })}
+                {t('takeValue', { value: row.next })}
               </button>
             )
           : mayRelease && (

@@ -1,10 +1,9 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { Final } from '../parts/Final'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import {
   changePool,
   deletePool,
@@ -37,13 +36,13 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
     onClose()
   }
   return (
-    <Panel title={say('editPool', { name })} onClose={onClose}>
+    <Panel title={t('editPool', { name })} onClose={onClose}>
       <Form button={t('save')} onCancel={onClose} send={save}>
         <Field name="description" label={t('about')} defaultValue={description ?? ''} autoFocus />
         {'cidr' in pool && (
           <Choice
             name="strategy"
-            label={say('whichFree')}
+            label={t('whichFree')}
             defaultValue={strategy}
             options={strategiesFor(pool.pool_type)}
           />
@@ -51,7 +50,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
       </Form>
       <Final
         name={name}
-        button={say('deletePool')}
+        button={t('deletePool')}
         send={async () => {
           await deletePool(family, name)
           go('pools')

@@ -1,9 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { kindNames, makePool, type NumberKind, strategiesFor } from './pools'
 
 /** Default ranges: the widest for each kind, except route targets and distinguishers, where nobody needs them all. */
@@ -37,15 +36,15 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
     go(`pools/${kind === 'ip' ? 'ip' : 'number'}/${encodeURIComponent(common.name)}`)
   }
   return (
-    <Panel title={say('newPool')} onClose={onClose}>
+    <Panel title={t('newPool')} onClose={onClose}>
       <Form button={t('create')} onCancel={onClose} send={make}>
         <Choice
-          label={say('givesOut')}
+          label={t('givesOut')}
           value={kind}
           onChange={next => setKind(next as NumberKind | 'ip')}
           options={[
-            ['ip', say('ipBlocks')],
-            ...Object.entries(kindNames).map(([name, label]) => [name, say(label)] as const),
+            ['ip', t('ipBlocks')],
+            ...Object.entries(kindNames).map(([name, label]) => [name, t(label)] as const),
           ]}
         />
         <Field name="name" label={t('name')} autoFocus required />
@@ -59,14 +58,14 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
               onChange={event => setCidr(event.currentTarget.value)}
               classNames={{ input: 'mono' }}
             />
-            <Choice name="strategy" label={say('whichFree')} options={strategiesFor(type)} />
+            <Choice name="strategy" label={t('whichFree')} options={strategiesFor(type)} />
           </>
         ) : (
           <>
             {kind !== 'asn' && (
               <Field
                 name="admin_value"
-                label={say(hasAdministrator ? 'administrator' : 'domain')}
+                label={t(hasAdministrator ? 'administrator' : 'domain')}
                 placeholder={hasAdministrator ? '64512' : ''}
                 required={hasAdministrator}
               />
@@ -74,14 +73,14 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
             <Field
               key={`${kind} first`}
               name="range_start"
-              label={say('firstNumber')}
+              label={t('firstNumber')}
               defaultValue={ranges[kind][0]}
               inputMode="numeric"
             />
             <Field
               key={`${kind} last`}
               name="range_end"
-              label={say('lastNumber')}
+              label={t('lastNumber')}
               defaultValue={ranges[kind][1]}
               inputMode="numeric"
             />

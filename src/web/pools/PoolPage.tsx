@@ -5,11 +5,10 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
-import { t } from '../look/words'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { ClaimList } from './ClaimList'
 import { EditPool } from './EditPool'
 import {
@@ -53,7 +52,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   return (
     <SentencePage
       title={name}
-      sentence={pool ? say(free === 0 ? 'poolIsFull' : 'poolHas', { name, n: free }) : name}
+      sentence={pool ? t(free === 0 ? 'poolIsFull' : 'poolHas', { name, n: free }) : name}
       panel={
         isEditing &&
         pool && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />
@@ -81,7 +80,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
         />
       )}
       {!rows && <Loading />}
-      {rows?.length === 0 && <p className="quiet">{say('nothingTaken')}</p>}
+      {rows?.length === 0 && <p className="quiet">{t('nothingTaken')}</p>}
       <div ref={end} className="list-end" />
     </SentencePage>
   )
@@ -95,11 +94,11 @@ function Facts({ pool, onEdit }: FactsProps): ReactNode {
   return (
     <p className="way">
       <Link to="pools">{t('pools')}</Link>
-      <span className="quiet">{say('cidr' in pool ? 'ipBlocks' : kindNames[pool.kind])}</span>
+      <span className="quiet">{t('cidr' in pool ? 'ipBlocks' : kindNames[pool.kind])}</span>
       <span className="quiet">{pool.description}</span>
       {strategy && (
         <span className="quiet">
-          {say('whichFree')} {say(strategyNames[strategy])}
+          {t('whichFree')} {t(strategyNames[strategy])}
         </span>
       )}
       {mayEdit && (
@@ -107,16 +106,14 @@ function Facts({ pool, onEdit }: FactsProps): ReactNode {
           {t('edit')}
         </button>
       )}
-      {'kind' in pool && (
-        <a
-          href={exportUrl({ format: 'xlsx', entries: 'number', pool: pool.name })}
+      <a
+          href={exportUrl({ format: 'xlsx', entries: 'kind' in pool ? 'number' : 'block', pool: pool.name })}
           aria-label={t('download')}
           title={t('download')}
           download
         >
           <Icon name="download" />
         </a>
-      )}
     </p>
   )
 }

@@ -8,12 +8,11 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go, type PageProps } from '../look/route'
-import { count, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { countriesKey, type Regions } from '../places/regions'
-import { say } from '../texts/more'
+import { count, t } from '../look/words'
 import { NewPool } from './NewPool'
 import { PoolPage } from './PoolPage'
 import { type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
@@ -46,10 +45,10 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
   const full = rows.filter(isNearlyFull)
   const sentence =
     rows.length === 0
-      ? say('noPools')
+      ? t('noPools')
       : full.length > 0
-        ? say('poolsFull', { n: full.length, name: full[0]?.name ?? '' })
-        : say('poolsHaveRoom')
+        ? t('poolsFull', { n: full.length, name: full[0]?.name ?? '' })
+        : t('poolsHaveRoom')
   return (
     <SentencePage
       title={t('pools')}
@@ -58,13 +57,13 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
     >
       {regions && regions.pagination.total_count > 0 && (
         <p className="way">
-          <Link to="places">{say('places')}</Link>
+          <Link to="places">{t('places')}</Link>
         </p>
       )}
       <div className="bar">
         {mayMake && (
           <Button leftSection={<Icon name="plus" />} onClick={() => go('pools/new')}>
-            {say('newPool')}
+            {t('newPool')}
           </Button>
         )}
         {numbers.length > 0 && (
@@ -88,13 +87,13 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
 
 function ipRow({ name, cidr, description, available_count: free, usable_addresses: all }: IpPool) {
   const to = `pools/ip/${encodeURIComponent(name)}`
-  return { to, name, kind: say('ipBlocks'), holds: cidr, about: description, free, all }
+  return { to, name, kind: t('ipBlocks'), holds: cidr, about: description, free, all }
 }
 
 function numberRow(pool: NumberPool): Row {
   const { name, kind, description: about, available_count: free, total_values: all } = pool
   const to = `pools/number/${encodeURIComponent(name)}`
-  return { to, name, kind: say(kindNames[kind]), holds: rangeOf(pool), about, free, all }
+  return { to, name, kind: t(kindNames[kind]), holds: rangeOf(pool), about, free, all }
 }
 
 /** "100–899", "64512:1–5000" */
@@ -121,7 +120,7 @@ const columns = (): Column<Row>[] => [
     ),
   },
   { title: t('kind'), cell: ({ kind }) => kind },
-  { title: say('holds'), looks: 'mono', cell: ({ holds }) => holds },
+  { title: t('holds'), looks: 'mono', cell: ({ holds }) => holds },
   { title: t('about'), looks: 'quiet', cell: ({ about }) => about },
   {
     title: t('taken'),

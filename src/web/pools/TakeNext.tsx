@@ -1,9 +1,8 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
-import { t } from '../look/words'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { type IpPool, type NumberPool, poolsKey, take } from './pools'
 
 type Props = {
@@ -18,15 +17,16 @@ type Props = {
   readonly whom: Ref<HTMLInputElement>
 }
 
-/** The prefixes offered are at most this many bits longer than the pool's. */
-const LENGTHS_MAX = 32
+/** What an unused pool proposes, where it is large enough: a LAN, or else a link. */
+const USUAL_LENGTHS = { ipv4: [24, 30], ipv6: [64, 127] }
 
 /** The allocation form. Its button shows the value that will be allocated. */
 export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): ReactNode {
   const { name } = pool
   const lengths = 'cidr' in pool ? lengthsIn(pool.cidr) : []
   const [chosen, setChosen] = useState<string>()
-  const length = chosen ?? last?.split('/')[1] ?? String(lengths[0])
+  const usual = 'cidr' in pool ? USUAL_LENGTHS[pool.pool_type] : []
+  const length = chosen ?? last?.split('/')[1] ?? String(usual.find(each => lengths.includes(each)) ?? lengths.at(-1))
   const block = useData<{ cidr: string | null }>(
     [...poolsKey, 'next', name, length],
     `api/v1/ip-pools/${encodeURIComponent(name)}/next?prefix_length=${length}`,
@@ -51,10 +51,10 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
   return (
     <Form
       className="bar"
-      button={next ? say('takeValue', { value: next }) : say('takeNext')}
+      button={next ? t('takeValue', { value: next }) : t('takeNext')}
       send={send}
     >
-      <Field name="allocated_to" ref={whom} label={say('forWhom')} autoFocus />
+      <Field name="allocated_to" ref={whom} label={t('forWhom')} autoFocus />
       {'cidr' in pool ? (
         <>
           <Choice
@@ -76,7 +76,7 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
         <>
           <Field
             name="value"
-            label={say('number')}
+            label={t('number')}
             placeholder={pool.next_free ?? ''}
             value={wanted}
             onChange={event => onWant(event.currentTarget.value.trim())}
@@ -91,6 +91,6 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
 
 function lengthsIn(cidr: string): number[] {
   const own = Number(cidr.split('/')[1])
-  const longest = Math.min(cidr.includes(':') ? 128 : 32, own + LENGTHS_MAX)
+  const longest = cidr.includes(':') ? 128 : 32
   return Array.from({ length: longest - own }, (_, index) => own + 1 + index)
 }

@@ -4,9 +4,8 @@ import { client } from '../api/client'
 import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
 import { tell } from '../look/Notice'
-import { t } from '../look/words'
 import { live } from '../parts/useData'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 export type IpPool = {
   readonly name: string
@@ -59,7 +58,7 @@ export const strategyNames = {
 export const strategiesFor = (type: IpPool['pool_type']) =>
   Object.entries(strategyNames)
     .filter(([strategy]) => strategy !== 'sparse' || type === 'ipv6')
-    .map(([strategy, name]) => [strategy, say(name)] as const)
+    .map(([strategy, name]) => [strategy, t(name)] as const)
 
 export const kindNames = { vlan: 'vlanIds', asn: 'asNumbers', rt: 'rts', rd: 'rds' } as const
 
@@ -122,7 +121,7 @@ export async function release(
 
 /** Finds the block's allocation record, which is needed to undo its release. */
 async function allocationOf(cidr: string): Promise<Allocation | undefined> {
-  const found = await call<Allocation[]>('GET', `api/v1/allocations?ip=${cidr.split('/')[0]}`)
+  const found = await call<Allocation[]>('GET', `api/v1/allocations?vrf=default&ip=${cidr.split('/')[0]}`)
   return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
 }
 
@@ -136,7 +135,7 @@ export async function changePool(
   const path = urlOf(family, name)
   const names = Object.keys(changed) as (keyof PoolFacts)[]
   await call('PATCH', path, changed)
-  tell(say('isSaved', { name }), async () => {
+  tell(t('isSaved', { name }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(field => [field, before[field]])))
     await refresh()
   })
@@ -147,7 +146,7 @@ type NewPool = { readonly name: string; readonly [field: string]: unknown }
 
 export async function makePool(family: 'ip' | 'number', body: NewPool): Promise<void> {
   await call('POST', `api/v1/${family}-pools`, body)
-  tell(say('isMade', { name: body.name }), async () => {
+  tell(t('isMade', { name: body.name }), async () => {
     await call('DELETE', urlOf(family, body.name))
     await refresh()
   })
@@ -157,6 +156,6 @@ export async function makePool(family: 'ip' | 'number', body: NewPool): Promise<
 /** Releases all the pool's allocations and cannot be undone. */
 export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
   await call('DELETE', urlOf(family, name))
-  tell(say('isGone', { name }))
+  tell(t('isGone', { name }))
   await refresh()
 }

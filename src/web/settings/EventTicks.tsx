@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { Tick } from '../parts/Form'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { events } from './hooks'
 
 export function EventTicks({ chosen }: { readonly chosen: readonly string[] }): ReactNode {
   return (
     <fieldset className="ticks">
-      <legend>{say('events')}</legend>
-      <p className="quiet">{say('eventsAre')}</p>
+      <legend>{t('events')}</legend>
+      <p className="quiet">{t('eventsAre')}</p>
       {events.map(event => (
         <Tick
           key={event}

@@ -1,9 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { wordsIn } from '../look/Form'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { Choice, Field, Tick } from '../parts/Form'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
@@ -44,12 +43,12 @@ function Type({ field }: { readonly field: CustomField | undefined }): ReactNode
         label={t('kind')}
         value={type}
         onChange={setType}
-        options={Object.entries(types).map(([each, name]) => [each, say(name)])}
+        options={Object.entries(types).map(([each, name]) => [each, t(name)])}
       />
       {type === 'select' && (
         <Field
           name="field_options"
-          label={say('choices')}
+          label={t('choices')}
           defaultValue={field?.field_options?.join(', ')}
           required
         />
@@ -65,9 +64,9 @@ export function Fields(props: SectionProps): ReactNode {
       to="fields"
       catalogue={customFields}
       words={{
-        title: say('fields'),
-        add: say('newField'),
-        sentence: n => (n === 0 ? say('noFields') : say('fieldsSentence', { n })),
+        title: t('fields'),
+        add: t('newField'),
+        sentence: n => (n === 0 ? t('noFields') : t('fieldsSentence', { n })),
       }}
       nameOf={({ field_name }) => field_name}
       columns={[
@@ -79,13 +78,13 @@ export function Fields(props: SectionProps): ReactNode {
             </Link>
           ),
         },
-        { title: say('ofWhat'), cell: ({ entity_type: type }) => say(owners[type]) },
+        { title: t('ofWhat'), cell: ({ entity_type: type }) => t(owners[type]) },
         {
           title: t('kind'),
           cell: ({ field_type: type, field_options: options }) =>
-            options ? options.join(', ') : say(types[type]),
+            options ? options.join(', ') : t(types[type]),
         },
-        { title: say('required'), cell: ({ is_required: is }) => is && t('yes') },
+        { title: t('required'), cell: ({ is_required: is }) => is && t('yes') },
       ]}
       fields={field => (
         <>
@@ -99,12 +98,12 @@ export function Fields(props: SectionProps): ReactNode {
           {!field && (
             <Choice
               name="entity_type"
-              label={say('ofWhat')}
-              options={Object.entries(owners).map(([type, name]) => [type, say(name)])}
+              label={t('ofWhat')}
+              options={Object.entries(owners).map(([type, name]) => [type, t(name)])}
             />
           )}
           <Type field={field} />
-          <Tick name="is_required" label={say('requiredLong')} isOn={field?.is_required} />
+          <Tick name="is_required" label={t('requiredLong')} isOn={field?.is_required} />
         </>
       )}
       read={typed => {

@@ -3,14 +3,13 @@ import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
 import { go } from '../look/route'
-import { exactly, when } from '../look/words'
 import { Act } from '../parts/Act'
 import { type Column, List } from '../parts/List'
 import { Panel, SentencePage } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { useData } from '../parts/useData'
 import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import type { SectionProps } from './SettingsPage'
 
 export function Links({ picked, sections }: SectionProps): ReactNode {
@@ -22,21 +21,21 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
   const close = (): void => go('settings/links')
   return (
     <SentencePage
-      title={say('links')}
+      title={t('links')}
       sentence={
-        open ? say('linksSentence', { n: open }) : say(open === undefined ? 'links' : 'noLinks')
+        open ? t('linksSentence', { n: open }) : t(open === undefined ? 'links' : 'noLinks')
       }
       panel={
         link && (
           <Panel key={picked} title={nameOf(link)} onClose={close}>
-            <Snippet label={say('link')} text={pageOf(link)} />
+            <Snippet label={t('link')} text={pageOf(link)} />
             <Act
               work={async () => {
                 await revokeLink(link)
                 close()
               }}
             >
-              {say('revokeLink')}
+              {t('revokeLink')}
             </Act>
           </Panel>
         )
@@ -45,7 +44,7 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
       {sections}
       {links && links.length > 0 && (
         <List
-          label={say('links')}
+          label={t('links')}
           rows={links}
           columns={columns()}
           keyOf={({ share_id }) => share_id}
@@ -61,21 +60,21 @@ const nameOf = ({ description, resource_type: type, resource_id: id }: PublicLin
 
 const columns = (): Column<PublicLink>[] => [
   {
-    title: say('link'),
+    title: t('link'),
     cell: link => (
       <Link to={`settings/links/${link.share_id}`} className="row-link">
         <b>{nameOf(link)}</b>
       </Link>
     ),
   },
-  { title: say('madeBy'), cell: ({ created_by }) => created_by },
+  { title: t('madeBy'), cell: ({ created_by }) => created_by },
   {
-    title: say('openedHead'),
+    title: t('openedHead'),
     looks: 'quiet titled',
-    cell: ({ view_count: n }) => (n > 0 ? say('nTimes', { n }) : '–'),
+    cell: ({ view_count: n }) => (n > 0 ? t('nTimes', { n }) : '–'),
   },
   {
-    title: say('endsHead'),
+    title: t('endsHead'),
     looks: 'quiet',
     cell: ({ expires_at: time, is_active: isOpen }) =>
       isOpen ? (
@@ -83,7 +82,7 @@ const columns = (): Column<PublicLink>[] => [
           {when(time)}
         </time>
       ) : (
-        say('isOver')
+        t('isOver')
       ),
   },
 ]

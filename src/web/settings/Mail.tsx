@@ -1,12 +1,10 @@
 // Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
 import { complain, tell } from '../look/Notice'
-import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form, type Typed } from '../parts/Form'
 import { SentencePage } from '../parts/Page'
-import { say } from '../texts/more'
-import type { MoreKey } from '../texts/more-en'
+import { t, type TextKey } from '../look/words'
 import type { SectionProps } from './SettingsPage'
 import { changeSettings, type SystemSettings, sendTestMail, useSystemSettings } from './system'
 
@@ -17,7 +15,7 @@ const fields = [
   { name: 'smtp_user', label: 'mailUser', placeholder: '' },
   { name: 'smtp_password', label: 'mailPassword', placeholder: '' },
   { name: 'smtp_from', label: 'mailFrom', placeholder: 'ipam@example.com' },
-] as const satisfies readonly { name: keyof SystemSettings; label: MoreKey; placeholder: string }[]
+] as const satisfies readonly { name: keyof SystemSettings; label: TextKey; placeholder: string }[]
 
 export function Mail({ sections }: SectionProps): ReactNode {
   const settings = useSystemSettings()
@@ -33,12 +31,12 @@ export function Mail({ sections }: SectionProps): ReactNode {
   const test = async (): Promise<void> => {
     const error = await sendTestMail()
     if (error) complain(error)
-    else tell(say('mailSent', { to: to ?? '' }))
+    else tell(t('mailSent', { to: to ?? '' }))
   }
   return (
     <SentencePage
-      title={say('mail')}
-      sentence={to && host ? say('mailSentence', { to }) : say(settings ? 'noMail' : 'mail')}
+      title={t('mail')}
+      sentence={to && host ? t('mailSentence', { to }) : t(settings ? 'noMail' : 'mail')}
     >
       {sections}
       {settings && (
@@ -47,13 +45,13 @@ export function Mail({ sections }: SectionProps): ReactNode {
           className="edit mail"
           button={t('save')}
           send={save}
-          others={to && host && <Act work={test}>{say('sendTestMail')}</Act>}
+          others={to && host && <Act work={test}>{t('sendTestMail')}</Act>}
         >
           {fields.map(({ name, label, placeholder }) => (
             <Field
               key={name}
               name={name}
-              label={say(label)}
+              label={t(label)}
               placeholder={placeholder}
               type={name === 'smtp_password' ? 'password' : 'text'}
               defaultValue={String(settings[name] ?? '')}

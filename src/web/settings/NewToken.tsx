@@ -3,12 +3,11 @@ import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { now } from '../api/clock'
-import { type TextKey, t } from '../look/words'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { say } from '../texts/more'
-import { curlSnippet, pythonSnippet } from './snippets'
+import { t, type TextKey } from '../look/words'
+import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
 import { type Token, tokensKey } from './Tokens'
 
 const DAY_MS = 86_400_000
@@ -36,29 +35,33 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
   }
   if (token)
     return (
-      <Panel title={say('newToken')} onClose={onClose}>
-        <p>{say('shownOnce')}</p>
-        <Snippet label={say('token')} text={token} />
+      <Panel title={t('newToken')} onClose={onClose}>
+        <p>{t('shownOnce')}</p>
+        <Snippet label={t('token')} text={token} />
         <h3>curl</h3>
         <Snippet label="curl" text={curlSnippet(token)} />
         <h3>Python</h3>
         <Snippet label="Python" isProgram text={pythonSnippet(token)} />
-        <Button onClick={onClose}>{say('done')}</Button>
+        <h3>Ansible (netbox.netbox)</h3>
+        <Snippet label="Ansible" text={ansibleSnippet(token)} />
+        <h3>Terraform (e-breuninger/netbox)</h3>
+        <Snippet label="Terraform" text={terraformSnippet(token)} />
+        <Button onClick={onClose}>{t('done')}</Button>
       </Panel>
     )
   return (
-    <Panel title={say('newToken')} onClose={onClose}>
-      <p className="quiet">{say('tokenMay')}</p>
-      <Form button={say('makeToken')} onCancel={onClose} send={make}>
-        <Field name="description" label={say('purpose')} placeholder="Ansible" autoFocus />
+    <Panel title={t('newToken')} onClose={onClose}>
+      <p className="quiet">{t('tokenMay')}</p>
+      <Form button={t('makeToken')} onCancel={onClose} send={make}>
+        <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />
         <Choice
           name="days"
-          label={say('endsHead')}
+          label={t('endsHead')}
           options={lengths.map(([days, name]) => [days, t(name)])}
         />
         <Field
           name="ip_restrictions"
-          label={say('onlyFrom')}
+          label={t('onlyFrom')}
           placeholder="10.0.0.0/8"
           classNames={{ input: 'mono' }}
         />

@@ -2,11 +2,10 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { EventTicks } from './EventTicks'
 import { refreshWebhooks, type Webhook } from './hooks'
 
@@ -25,18 +24,18 @@ export function NewWebhook({ onClose }: { readonly onClose: () => void }): React
   }
   if (made)
     return (
-      <Panel title={say('newWebhook')} onClose={onClose}>
-        <p>{say('secretOnce')}</p>
-        <Snippet label={say('secret')} text={made.secret_key} />
-        <Button onClick={() => go(`settings/webhooks/${made.webhook_id}`)}>{say('done')}</Button>
+      <Panel title={t('newWebhook')} onClose={onClose}>
+        <p>{t('secretOnce')}</p>
+        <Snippet label={t('secret')} text={made.secret_key} />
+        <Button onClick={() => go(`settings/webhooks/${made.webhook_id}`)}>{t('done')}</Button>
       </Panel>
     )
   return (
-    <Panel title={say('newWebhook')} onClose={onClose}>
+    <Panel title={t('newWebhook')} onClose={onClose}>
       <Form button={t('create')} onCancel={onClose} send={make}>
         <Field
           name="webhook_url"
-          label={say('url')}
+          label={t('url')}
           placeholder="https://example.com/ipam"
           autoFocus
           required

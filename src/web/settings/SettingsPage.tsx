@@ -5,10 +5,8 @@ import { may, useSession } from '../api/session'
 import type { Permission } from '../api/types'
 import { Link } from '../look/Link'
 import type { PageProps } from '../look/route'
-import { t } from '../look/words'
 import { SignedIn } from '../parts/SignedIn'
-import { say } from '../texts/more'
-import type { MoreKey } from '../texts/more-en'
+import { t, type TextKey } from '../look/words'
 import { Fields } from './Fields'
 import { Links } from './Links'
 import { Mail } from './Mail'
@@ -28,7 +26,7 @@ export type SectionProps = {
 
 type Section = {
   readonly to: string
-  readonly name: MoreKey
+  readonly name: TextKey
   readonly Section: ComponentType<SectionProps>
   readonly needs?: Permission
 }
@@ -54,7 +52,7 @@ export function SettingsPage({ rest }: PageProps): ReactNode {
     <nav className="sections" aria-label={t('settings')}>
       {mine.map(({ to, name }) => (
         <Link key={to} to={`settings/${to}`} aria-current={to === here.to ? 'page' : undefined}>
-          {say(name)}
+          {t(name)}
         </Link>
       ))}
     </nav>

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { Field } from '../parts/Form'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
@@ -30,9 +29,9 @@ export function Tags(props: SectionProps): ReactNode {
       to="tags"
       catalogue={tags}
       words={{
-        title: say('tagsHead'),
-        add: say('newTag'),
-        sentence: n => (n === 0 ? say('noTags') : say('tagsSentence', { n })),
+        title: t('tagsHead'),
+        add: t('newTag'),
+        sentence: n => (n === 0 ? t('noTags') : t('tagsSentence', { n })),
       }}
       nameOf={({ name }) => name}
       columns={[
@@ -54,7 +53,7 @@ export function Tags(props: SectionProps): ReactNode {
           <Field
             name="color"
             type="color"
-            label={say('colour')}
+            label={t('colour')}
             defaultValue={tag?.color ?? NO_COLOUR}
           />
         </>

@@ -7,12 +7,11 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { tell } from '../look/Notice'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
 import { Final } from '../parts/Final'
 import { type Column, List } from '../parts/List'
 import { Panel, SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { NewToken } from './NewToken'
 import type { SectionProps } from './SettingsPage'
 
@@ -40,19 +39,19 @@ export function Tokens({ picked, sections }: SectionProps): ReactNode {
     )
   return (
     <SentencePage
-      title={say('tokens')}
-      sentence={tokens ? sentenceOf(tokens.length) : say('tokens')}
+      title={t('tokens')}
+      sentence={tokens ? sentenceOf(tokens.length) : t('tokens')}
       panel={panel}
     >
       {sections}
       <div className="bar">
         <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/tokens/new')}>
-          {say('newToken')}
+          {t('newToken')}
         </Button>
       </div>
       {tokens && tokens.length > 0 && (
         <List
-          label={say('tokens')}
+          label={t('tokens')}
           rows={tokens}
           columns={columns()}
           keyOf={({ token_id }) => token_id}
@@ -63,20 +62,20 @@ export function Tokens({ picked, sections }: SectionProps): ReactNode {
   )
 }
 
-const sentenceOf = (n: number): string => (n > 0 ? say('tokensSentence', { n }) : say('noTokens'))
+const sentenceOf = (n: number): string => (n > 0 ? t('tokensSentence', { n }) : t('noTokens'))
 
 const columns = (): Column<Token>[] => [
   {
-    title: say('purpose'),
+    title: t('purpose'),
     cell: ({ token_id: id, description }) => (
       <Link to={`settings/tokens/${id}`} className="row-link">
-        <b>{description || say('noPurpose')}</b>
+        <b>{description || t('noPurpose')}</b>
       </Link>
     ),
   },
-  { title: say('beginsWith'), looks: 'mono', cell: ({ hint }) => hint },
+  { title: t('beginsWith'), looks: 'mono', cell: ({ hint }) => hint },
   {
-    title: say('endsHead'),
+    title: t('endsHead'),
     looks: 'quiet',
     cell: ({ expires_at: time }) =>
       time ? (
@@ -87,7 +86,7 @@ const columns = (): Column<Token>[] => [
         t('noEnd')
       ),
   },
-  { title: say('onlyFrom'), looks: 'mono', cell: ({ ip_restrictions: from }) => from.join(', ') },
+  { title: t('onlyFrom'), looks: 'mono', cell: ({ ip_restrictions: from }) => from.join(', ') },
 ]
 
 type Props = { readonly token: Token; readonly onClose: () => void }
@@ -97,19 +96,19 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
   const name = description || hint
   const revoke = async (): Promise<void> => {
     await call('DELETE', `${PATH}/${encodeURIComponent(id)}`)
-    tell(say('tokenRevoked', { name }))
+    tell(t('tokenRevoked', { name }))
     await client.invalidateQueries({ queryKey: tokensKey })
     onClose()
   }
   return (
     <Panel title={name} onClose={onClose}>
       <dl>
-        <dt>{say('beginsWith')}</dt>
+        <dt>{t('beginsWith')}</dt>
         <dd className="mono">{hint}</dd>
         <dt>{t('since')}</dt>
         <dd title={exactly(made)}>{when(made)}</dd>
       </dl>
-      <Final name={name} button={say('revokeToken')} send={revoke} />
+      <Final name={name} button={t('revokeToken')} send={revoke} />
     </Panel>
   )
 }

@@ -1,13 +1,12 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
-import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Final } from '../parts/Final'
 import { Choice, Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import {
   changeUser,
   deleteUser,
@@ -27,16 +26,16 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
     const text = [document.baseURI, `${t('userName')}: ${invited}`, `${t('password')}: ${password}`]
     return (
       <Panel title={invited} onClose={onClose}>
-        <p>{say('handOver')}</p>
-        <Snippet label={say('invitation')} text={text.join('\n')} />
-        <Button onClick={onClose}>{say('done')}</Button>
+        <p>{t('handOver')}</p>
+        <Snippet label={t('invitation')} text={text.join('\n')} />
+        <Button onClick={onClose}>{t('done')}</Button>
       </Panel>
     )
   }
   return (
-    <Panel title={say('inviteUser')} onClose={onClose}>
+    <Panel title={t('inviteUser')} onClose={onClose}>
       <Form
-        button={say('invite')}
+        button={t('invite')}
         onCancel={onClose}
         send={async typed => {
           const username = typed('username')
@@ -47,7 +46,7 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
         }}
       >
         <Field name="username" label={t('userName')} autoFocus required autoCapitalize="none" />
-        <Field name="email" label={say('email')} type="email" required />
+        <Field name="email" label={t('email')} type="email" required />
         <RoleChoice chosen="user" />
       </Form>
     </Panel>
@@ -78,24 +77,24 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
           if (Object.keys(changes).length > 0) await changeUser(user, changes)
         }}
       >
-        <Field name="email" label={say('email')} type="email" defaultValue={user.email} />
+        <Field name="email" label={t('email')} type="email" defaultValue={user.email} />
         {!isMe && <RoleChoice chosen={user.role} />}
       </Form>
       {password && (
         <>
-          <p>{say('newPasswordIs')}</p>
+          <p>{t('newPasswordIs')}</p>
           <Snippet label={t('password')} text={password} />
         </>
       )}
       {!isMe && (
         <section className="more-deeds">
-          <Act work={renew}>{say('makePassword')}</Act>
+          <Act work={renew}>{t('makePassword')}</Act>
           <Act work={() => changeUser(user, { is_active: !isActive })}>
-            {say(isActive ? 'lockOut' : 'letIn')}
+            {t(isActive ? 'lockOut' : 'letIn')}
           </Act>
           <Final
             name={name}
-            button={say('deleteUser')}
+            button={t('deleteUser')}
             send={async () => {
               await deleteUser(user)
               go('settings/users')
@@ -112,9 +111,9 @@ function RoleChoice({ chosen }: { readonly chosen: Role }): ReactNode {
   return (
     <Choice
       name="role"
-      label={say('role')}
+      label={t('role')}
       defaultValue={chosen}
-      options={roles.map(each => [each, `${say(roleNames[each])}: ${say(roleMeanings[each])}`])}
+      options={roles.map(each => [each, `${t(roleNames[each])}: ${t(roleMeanings[each])}`])}
     />
   )
 }

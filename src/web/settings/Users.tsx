@@ -4,11 +4,10 @@ import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { roleNames, type User } from './people'
 import type { SectionProps } from './SettingsPage'
 import { Invitation, UserPanel } from './UserPanel'
@@ -22,8 +21,8 @@ export function Users({ picked, sections }: SectionProps): ReactNode {
   const admins = active.filter(({ role }) => role === 'admin').length
   return (
     <SentencePage
-      title={say('users')}
-      sentence={users ? say('usersSentence', { n: active.length, admins }) : say('users')}
+      title={t('users')}
+      sentence={users ? t('usersSentence', { n: active.length, admins }) : t('users')}
       panel={
         picked === 'new' ? (
           <Invitation onClose={close} />
@@ -37,12 +36,12 @@ export function Users({ picked, sections }: SectionProps): ReactNode {
       {sections}
       <div className="bar">
         <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/users/new')}>
-          {say('inviteUser')}
+          {t('inviteUser')}
         </Button>
       </div>
       {users && (
         <List
-          label={say('users')}
+          label={t('users')}
           rows={users}
           columns={columns()}
           keyOf={({ id }) => id}
@@ -62,10 +61,10 @@ const columns = (): Column<User>[] => [
       </Link>
     ),
   },
-  { title: say('role'), cell: ({ role }) => say(roleNames[role]) },
-  { title: say('email'), cell: ({ email }) => email },
+  { title: t('role'), cell: ({ role }) => t(roleNames[role]) },
+  { title: t('email'), cell: ({ email }) => email },
   {
-    title: say('lastSignIn'),
+    title: t('lastSignIn'),
     looks: 'quiet',
     cell: ({ last_login: time, is_active: isActive }) =>
       isActive ? (
@@ -75,7 +74,7 @@ const columns = (): Column<User>[] => [
           </time>
         )
       ) : (
-        <span className="soon-word">{say('isLockedOut')}</span>
+        <span className="soon-word">{t('isLockedOut')}</span>
       ),
   },
 ]

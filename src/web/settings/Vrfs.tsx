@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { Field } from '../parts/Form'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
@@ -24,9 +23,9 @@ export function Vrfs(props: SectionProps): ReactNode {
       to="vrfs"
       catalogue={vrfs}
       words={{
-        title: say('vrfsHead'),
-        add: say('newVrf'),
-        sentence: n => (n > 1 ? say('vrfsSentence', { n }) : say('oneVrf')),
+        title: t('vrfsHead'),
+        add: t('newVrf'),
+        sentence: n => (n > 1 ? t('vrfsSentence', { n }) : t('oneVrf')),
       }}
       nameOf={({ name }) => name}
       columns={[

@@ -3,13 +3,12 @@ import { call } from '../api/call'
 import { useMay } from '../api/session'
 import { complain, tell } from '../look/Notice'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
 import { Act } from '../parts/Act'
 import { Final } from '../parts/Final'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { EventTicks } from './EventTicks'
 import { changeWebhook, type Delivery, deleteWebhook, type Webhook, webhooksKey } from './hooks'
 
@@ -27,20 +26,20 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
     const tested = await call<Tested>('POST', `ipam/webhooks/${id}/test`)
     if (tested.error_message) complain(tested.error_message)
     else
-      tell(say('testArrived', { status: tested.status_code ?? 0, n: tested.response_time_ms ?? 0 }))
+      tell(t('testArrived', { status: tested.status_code ?? 0, n: tested.response_time_ms ?? 0 }))
   }
   return (
     <Panel title={url} isMono onClose={onClose}>
       {mayChange && (
         <>
           <div className="buttons">
-            <Act work={test}>{say('sendTest')}</Act>
+            <Act work={test}>{t('sendTest')}</Act>
             <Act work={() => changeWebhook(hook, { is_active: !isOn })}>
-              {say(isOn ? 'switchOff' : 'switchOn')}
+              {t(isOn ? 'switchOff' : 'switchOn')}
             </Act>
           </div>
           <Form key={`${url} ${hook.events}`} button={t('save')} send={save}>
-            <Field name="webhook_url" label={say('url')} defaultValue={url} required />
+            <Field name="webhook_url" label={t('url')} defaultValue={url} required />
             <EventTicks chosen={hook.events} />
           </Form>
         </>
@@ -49,7 +48,7 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
       {mayChange && (
         <Final
           name={url}
-          button={say('deleteWebhook')}
+          button={t('deleteWebhook')}
           send={async () => {
             await deleteWebhook(hook)
             go('settings/webhooks')
@@ -65,8 +64,8 @@ function Deliveries({ id }: { readonly id: string }): ReactNode {
   const found = useData<{ deliveries: Delivery[] }>(key, `ipam/webhooks/${id}/deliveries`)
   return (
     <section className="deliveries">
-      <h3>{say('deliveries')}</h3>
-      {found?.deliveries.length === 0 && <p className="quiet">{say('nothingSent')}</p>}
+      <h3>{t('deliveries')}</h3>
+      {found?.deliveries.length === 0 && <p className="quiet">{t('nothingSent')}</p>}
       <ul>
         {found?.deliveries.map(delivery => (
           <li key={`${delivery.delivery_id} ${delivery.attempt_number}`}>

@@ -5,11 +5,10 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { go } from '../look/route'
-import { exactly, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { exactly, t, when } from '../look/words'
 import { type Webhook, webhooksKey } from './hooks'
 import { NewWebhook } from './NewWebhook'
 import type { SectionProps } from './SettingsPage'
@@ -24,7 +23,7 @@ export function Webhooks({ picked, sections }: SectionProps): ReactNode {
   const broken = hooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
   const active = hooks?.filter(({ is_active }) => is_active).length ?? 0
   const all =
-    active > 0 ? say('webhooksSentence', { n: active }) : say(hooks ? 'noWebhooks' : 'webhooks')
+    active > 0 ? t('webhooksSentence', { n: active }) : t(hooks ? 'noWebhooks' : 'webhooks')
   const panel =
     picked === 'new' && mayMake ? (
       <NewWebhook onClose={close} />
@@ -33,21 +32,21 @@ export function Webhooks({ picked, sections }: SectionProps): ReactNode {
     )
   return (
     <SentencePage
-      title={say('webhooks')}
-      sentence={broken > 0 ? `${all} ${say('webhooksBroken', { n: broken })}` : all}
+      title={t('webhooks')}
+      sentence={broken > 0 ? `${all} ${t('webhooksBroken', { n: broken })}` : all}
       panel={panel}
     >
       {sections}
       {mayMake && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/webhooks/new')}>
-            {say('newWebhook')}
+            {t('newWebhook')}
           </Button>
         </div>
       )}
       {hooks && hooks.length > 0 && (
         <List
-          label={say('webhooks')}
+          label={t('webhooks')}
           rows={hooks}
           columns={columns()}
           keyOf={({ webhook_id }) => webhook_id}
@@ -60,16 +59,16 @@ export function Webhooks({ picked, sections }: SectionProps): ReactNode {
 
 const columns = (): Column<Webhook>[] => [
   {
-    title: say('url'),
+    title: t('url'),
     cell: ({ webhook_id: id, webhook_url: url }) => (
       <Link to={`settings/webhooks/${id}`} className="row-link mono">
         {url}
       </Link>
     ),
   },
-  { title: say('events'), cell: ({ events }) => events.join(', ') },
+  { title: t('events'), cell: ({ events }) => events.join(', ') },
   {
-    title: say('lastSent'),
+    title: t('lastSent'),
     looks: 'quiet',
     cell: ({ last_delivery: time }) =>
       time && (
@@ -79,12 +78,12 @@ const columns = (): Column<Webhook>[] => [
       ),
   },
   {
-    title: say('arrives'),
+    title: t('arrives'),
     cell: ({ is_active: isOn, failure_count: failures }) =>
       isOn ? (
-        failures > 0 && <span className="soon-word">{say('nFailed', { n: failures })}</span>
+        failures > 0 && <span className="soon-word">{t('nFailed', { n: failures })}</span>
       ) : (
-        <span className="wrong-word">{say('switchedOff')}</span>
+        <span className="wrong-word">{t('switchedOff')}</span>
       ),
   },
 ]

@@ -3,11 +3,10 @@ import { call, Refusal } from '../api/call'
 import { client } from '../api/client'
 import { signIn } from '../api/session'
 import { tell } from '../look/Notice'
-import { t } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 import { type Role, roleMeanings } from './people'
 import type { SectionProps } from './SettingsPage'
 
@@ -24,11 +23,13 @@ export function You({ sections }: SectionProps): ReactNode {
   const save = async (typed: Typed): Promise<void> => {
     if (!me) return
     await setEmail(typed('email'))
-    tell(say('isSaved', { name: me.username }), () => setEmail(me.email))
+    tell(t('isSaved', { name: me.username }), () => setEmail(me.email))
   }
-  const change = async (typed: Typed, form: HTMLFormElement): Promise<void> => {
+  const change = async (_trimmed: Typed, form: HTMLFormElement): Promise<void> => {
+    // Spaces around a password belong to it.
+    const typed: Typed = name => String(new FormData(form).get(name))
     const next = typed('new_password')
-    if (next !== typed('again')) throw new Refusal(400, say('notTheSame'), 'again')
+    if (next !== typed('again')) throw new Refusal(400, t('notTheSame'), 'again')
     await call('PUT', 'api/auth/password', {
       old_password: typed('old_password'),
       new_password: next,
@@ -36,26 +37,26 @@ export function You({ sections }: SectionProps): ReactNode {
     form.reset()
     // Changing the password ends all the user's sessions, including this one.
     if (me) await signIn(me.username, next)
-    tell(say('passwordChanged'))
+    tell(t('passwordChanged'))
   }
   return (
     <SentencePage
-      title={say('you')}
+      title={t('you')}
       sentence={
-        me ? say('youAre', { name: me.username, may: say(roleMeanings[me.role]) }) : say('you')
+        me ? t('youAre', { name: me.username, may: t(roleMeanings[me.role]) }) : t('you')
       }
     >
       {sections}
       {me && (
         <Form key={me.email} className="edit mail" button={t('save')} send={save}>
-          <Field name="email" label={say('email')} type="email" defaultValue={me.email} required />
+          <Field name="email" label={t('email')} type="email" defaultValue={me.email} required />
         </Form>
       )}
-      <h2>{say('changePassword')}</h2>
-      <Form className="edit mail" button={say('changePassword')} send={change}>
-        <Field name="old_password" type="password" label={say('oldPassword')} required />
-        <Field name="new_password" type="password" label={say('newPassword')} required />
-        <Field name="again" type="password" label={say('onceMore')} required />
+      <h2>{t('changePassword')}</h2>
+      <Form className="edit mail" button={t('changePassword')} send={change}>
+        <Field name="old_password" type="password" label={t('oldPassword')} required />
+        <Field name="new_password" type="password" label={t('newPassword')} required />
+        <Field name="again" type="password" label={t('onceMore')} required />
       </Form>
     </SentencePage>
   )

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -36,20 +36,20 @@ export class Catalogue<Row extends { readonly id: number | string }> {
 
   async make(body: Body): Promise<void> {
     const made = await call<Row>('POST', this.path, body)
-    await this.#tell(say('isMade', { name: this.#nameOf(made) }), () => this.#delete(made))
+    await this.#tell(t('isMade', { name: this.#nameOf(made) }), () => this.#delete(made))
   }
 
   async change(row: Row, changes: Body): Promise<void> {
     const path = `${this.path}/${row.id}`
     const changed = await call<Row>(this.#method, path, changes)
-    await this.#tell(say('isSaved', { name: this.#nameOf(changed) }), () =>
+    await this.#tell(t('isSaved', { name: this.#nameOf(changed) }), () =>
       call(this.#method, path, this.#bodyOf(row)),
     )
   }
 
   async remove(row: Row): Promise<void> {
     await this.#delete(row)
-    await this.#tell(say('isGone', { name: this.#nameOf(row) }), () =>
+    await this.#tell(t('isGone', { name: this.#nameOf(row) }), () =>
       call('POST', this.path, this.#bodyOf(row)),
     )
   }

@@ -1,7 +1,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 export type Webhook = {
   readonly webhook_id: string
@@ -37,7 +37,7 @@ export async function changeWebhook(hook: Webhook, changes: Partial<Webhook>): P
   const path = `ipam/webhooks/${hook.webhook_id}`
   await call('PATCH', path, changes)
   const names = Object.keys(changes) as (keyof Webhook)[]
-  tell(say('isSaved', { name: hook.webhook_url }), async () => {
+  tell(t('isSaved', { name: hook.webhook_url }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(name => [name, hook[name]])))
     await refreshWebhooks()
   })
@@ -46,6 +46,6 @@ export async function changeWebhook(hook: Webhook, changes: Partial<Webhook>): P
 
 export async function deleteWebhook({ webhook_id: id, webhook_url: name }: Webhook): Promise<void> {
   await call('DELETE', `ipam/webhooks/${id}`)
-  tell(say('isGone', { name }))
+  tell(t('isGone', { name }))
   await refreshWebhooks()
 }

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 export type Role = 'admin' | 'manager' | 'user'
 export type User = {
@@ -42,13 +42,13 @@ export async function changeUser(user: User, changes: Changes): Promise<void> {
     await call('PUT', path, before)
     await refresh()
   }
-  tell(say('userChanged', { name: user.username }), changes.password ? undefined : undo)
+  tell(t('userChanged', { name: user.username }), changes.password ? undefined : undo)
   await refresh()
 }
 
 export async function deleteUser({ id, username }: User): Promise<void> {
   await call('DELETE', `api/users/${id}`)
-  tell(say('userDeleted', { name: username }))
+  tell(t('userDeleted', { name: username }))
   await refresh()
 }
 

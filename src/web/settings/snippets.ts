@@ -32,3 +32,13 @@ for network in ipam("networks"):
 # The next free address of a network:
 # print(ipam("allocations", {"network_id": "net-1", "hostname": "web-1"})["ip"])`
 }
+
+const serverUrl = (): string => apiUrl('').href.replace(/\/$/, '')
+
+export function ansibleSnippet(token: string): string {
+  return `netbox_url: ${serverUrl()}\nnetbox_token: ${token}`
+}
+
+export function terraformSnippet(token: string): string {
+  return `provider "netbox" {\n  server_url = "${serverUrl()}"\n  api_token  = "${token}"\n}`
+}

@@ -1,8 +1,7 @@
 import { type ReactNode, useState } from 'react'
-import { when } from '../look/words'
 import { Act } from '../parts/Act'
 import { Snippet } from '../parts/Snippet'
-import { say } from '../texts/more'
+import { t, when } from '../look/words'
 import { makeLink, type PublicLink, pageOf, type Shared } from './links'
 
 type Props = { readonly type: Shared; readonly id: string; readonly name: string }
@@ -11,11 +10,11 @@ type Props = { readonly type: Shared; readonly id: string; readonly name: string
 export function LinkMaker({ type, id, name }: Props): ReactNode {
   const [link, setLink] = useState<PublicLink>()
   if (link === undefined)
-    return <Act work={async () => setLink(await makeLink(type, id, name))}>{say('makeLink')}</Act>
+    return <Act work={async () => setLink(await makeLink(type, id, name))}>{t('makeLink')}</Act>
   return (
     <div className="whole-line">
-      <p className="quiet">{say('linkOpens', { when: when(link.expires_at) })}</p>
-      <Snippet label={say('link')} text={pageOf(link)} />
+      <p className="quiet">{t('linkOpens', { when: when(link.expires_at) })}</p>
+      <Snippet label={t('link')} text={pageOf(link)} />
     </div>
   )
 }

@@ -7,7 +7,6 @@ import { call } from '../api/call'
 import { Trouble } from '../frame/Trouble'
 import { Loading } from '../look/Loading'
 import { t } from '../look/words'
-import { say } from '../texts/more'
 
 type Seen = {
   readonly shared_by: string
@@ -30,7 +29,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
     queryFn: ({ signal }) =>
       call<Seen>('GET', `ipam/shares/${encodeURIComponent(token)}`, undefined, { signal }),
   })
-  if (isError) return <Sheet title={say('linkIsOver')} />
+  if (isError) return <Sheet title={t('linkIsOver')} />
   if (!data)
     return (
       <>
@@ -43,8 +42,8 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const facts: readonly (readonly [name: string, value: ReactNode])[] = [
     [t('network'), seen.cidr && <span className="mono">{seen.cidr}</span>],
     [t('address'), seen.hostname && <span className="mono">{seen.ip_address}</span>],
-    [say('regions'), seen.region_count],
-    [say('hosts'), seen.host_count],
+    [t('regions'), seen.region_count],
+    [t('hosts'), seen.host_count],
     [t('taken'), seen.utilization !== undefined && `${seen.utilization} %`],
     [t('tags'), tags.join(', ')],
   ]
@@ -60,7 +59,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
             </div>
           ))}
       </dl>
-      <p className="quiet">{say('sharedBy', { name })}</p>
+      <p className="quiet">{t('sharedBy', { name })}</p>
     </Sheet>
   )
 }

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { tell } from '../look/Notice'
-import { say } from '../texts/more'
+import { t } from '../look/words'
 
 export type Shared = 'country' | 'region' | 'host'
 export type PublicLink = {
@@ -36,6 +36,6 @@ export async function makeLink(type: Shared, id: string, name: string): Promise<
 
 export async function revokeLink({ share_id: id, description }: PublicLink): Promise<void> {
   await call('DELETE', `${PATH}/${id}`)
-  tell(say('isGone', { name: description ?? say('link') }))
+  tell(t('isGone', { name: description ?? t('link') }))
   await refresh()
 }

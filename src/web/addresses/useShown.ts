@@ -1,0 +1,27 @@
+// How a network's addresses are filtered and shown. It is kept in the URL, so a reload or a link shows the same.
+import { useTyped } from '../look/route'
+import { stateNames } from './States'
+import type { State } from './taken'
+import type { View } from './ViewSwitch'
+
+export function useShown() {
+  const [filter, setFilter] = useTyped('q')
+  const [state, setState] = useTyped('state')
+  const [view, setView] = useTyped('view')
+  return {
+    filter,
+    setFilter,
+    state: Object.hasOwn(stateNames, state) ? (state as State) : undefined,
+    setState: (next: State | undefined) => setState(next ?? ''),
+    view: (view === 'list' ? 'list' : 'grid') as View,
+    setView: (next: View) => setView(next === 'list' ? next : ''),
+  }
+}
+
+/** Carries these choices over into another query string of the same page. */
+export function withShown(query: string): string {
+  const all = [...new URLSearchParams(location.search)]
+  const kept = all.filter(([name]) => ['q', 'state', 'view'].includes(name))
+  if (kept.length === 0) return query
+  return `${query}${query === '' ? '?' : '&'}${new URLSearchParams(kept)}`
+}
