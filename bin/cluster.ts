@@ -131,7 +131,9 @@ async function refuseTakenPorts(): Promise<void> {
 function listenOnce({ host, port }: HostPort): Promise<number | null> {
   const server = createServer()
   return new Promise(resolve => {
-    server.once('error', () => resolve(null))
+    server.once('error', ({ code, message }: NodeJS.ErrnoException) =>
+      code === 'EADDRINUSE' ? resolve(null) : refuse(`${message}. Choose another: npm run cluster -- --listen 127.0.0.1:8090`),
+    )
     server.listen({ host, port }, () => {
       const address = server.address()
       server.close(() => resolve(typeof address === 'object' ? (address?.port ?? null) : null))

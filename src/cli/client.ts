@@ -87,8 +87,8 @@ export class Client {
   async callAt<Answer>(
     request: ApiRequest,
   ): Promise<{ answer: Answer; revision: number; link: string }> {
-    const signal = AbortSignal.timeout(request.timeoutMs ?? this.#options.timeoutMs)
-    const response = await this.#send(request, signal)
+    const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs
+    const response = await this.#send(request, () => AbortSignal.timeout(timeoutMs))
     const text = await textOf(response)
     if (response.status >= 300) throw refusal(request, response.status, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
@@ -100,10 +100,10 @@ export class Client {
   }
 
   /** Fetches every page of a paginated list. */
-  async pages<Row>(path: string): Promise<Row[]> {
+  async pages<Row>(path: string, filters: ApiRequest['query'] = {}): Promise<Row[]> {
     const rows: Row[] = []
     for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
-      const query: Record<string, string> = Object.fromEntries(new URLSearchParams(next))
+      const query: NonNullable<ApiRequest['query']> = { ...filters, ...Object.fromEntries(new URLSearchParams(next)) }
       const { answer, link } = await this.callAt<Row[]>({ method: 'GET', path, query })
       rows.push(...answer)
       next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
@@ -113,13 +113,14 @@ export class Client {
 
   /** Returns the response as a stream. @throws RefusedError, UnreachableError */
   async open(request: ApiRequest, signal: AbortSignal): Promise<Stream> {
-    const response = await this.#send(request, signal)
+    const response = await this.#send(request, () => signal)
     if (response.status >= 300) throw refusal(request, response.status, await textOf(response))
     const header = (name: string) => response.headers[name]?.toString() ?? null
     return { header, body: piecesOf(response) }
   }
 
-  async #send(request: ApiRequest, signal: AbortSignal): Promise<HttpAnswer> {
+  /** @param signalOf called for each server, so that one that hangs does not use up the time of the others */
+  async #send(request: ApiRequest, signalOf: () => AbortSignal): Promise<HttpAnswer> {
     const { method } = request
     const { ca } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
@@ -127,11 +128,12 @@ export class Client {
     // Every attempt uses the same Idempotency-Key, as a server that did not respond may have applied the write.
     const headers = this.#headers(request)
     for (const server of this.#servers) {
+      const signal = signalOf()
+      if (signal.aborted) break
       try {
         return await send(urlOf(server, request), { method, headers, body, signal, ca })
       } catch (error) {
         failures.push(`${server}: ${causeOf(error, server)}`)
-        if (signal.aborted) break
       }
     }
     throw new UnreachableError(`no server answered (${failures.join('; ')})`)

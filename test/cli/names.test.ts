@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import t, { type Test } from 'tap'
+import { Client } from '../../src/cli/client.js'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 
@@ -101,4 +102,26 @@ t.test('a write whose answer is lost is not done again at the next server', asyn
   const both = `http://127.0.0.1:${(dying.address() as AddressInfo).port},${url}`
   const { out } = await ipam(['allocate', '-n', 'net-1'], { IPAM_SERVER: both })
   t.equal(out, '10.1.0.1 allocated as alloc-1.\n')
+})
+
+t.test('a server that hangs is passed over', async t => {
+  const { url } = await startHarness(t)
+  const silent = createServer(socket => socket.resume())
+  await once(silent.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => silent.close())
+  const servers = [`http://127.0.0.1:${(silent.address() as AddressInfo).port}`, url]
+  const client = new Client({ servers, token: null, ca: null, timeoutMs: 3000 })
+  t.same(await client.call({ method: 'GET', path: '/api/v1/networks' }), [])
+})
+
+t.test('leases that end soon, of one network or of all', async t => {
+  const on = await begun(t)
+  for (const [cidr = '', ...more] of [['10.1.0.0/24', '-T', '1'], ['10.2.0.0/24', '-T', '2'], ['10.3.0.0/24']]) {
+    await on('network', 'add', cidr)
+    await on('allocate', '-n', cidr, ...more)
+  }
+  const listed = async (...args: string[]) => (await on('list', ...args)).out.match(/10\.\d\.0\.1/g)
+  t.same(await listed('--expires-before', '2999-01-01'), ['10.1.0.1', '10.2.0.1'])
+  t.same(await listed('--expires-before', '2999-01-01', '-n', '10.2.0.0/24'), ['10.2.0.1'])
+  t.match(await on('list', '--conflict'), { code: 0, out: /No allocations/ })
 })

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
+import { Client } from '../../src/cli/client.js'
 import { startHarness } from '../http/harness.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { ipam } from '../support/command-line.js'
@@ -48,4 +49,12 @@ t.test('a server is trusted by its CA, and the wrong scheme is named', async t =
   const plain = await startHarness(t)
   t.match(await list(plain.url.replace('http:', 'https:')), { code: 3, err: /try http:/ })
   t.match(await list(`http://${address}`), { code: 3, err: /try https:/ })
+})
+
+t.test('a node with TLS links to itself with https', async t => {
+  const made = newAuthority('an authority')()
+  const { url } = await startHarness(t, { tls: { cert: made.cert, key: made.key, ca: null } })
+  const server = url.replace('http:', 'https:')
+  const client = new Client({ servers: [server], token: null, ca: made.ca, timeoutMs: 60_000 })
+  t.match(await client.call({ method: 'GET', path: '/api/' }), { ipam: `${server}/api/ipam/` })
 })

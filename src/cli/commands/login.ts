@@ -89,13 +89,9 @@ async function checked(client: Client, token: string): Promise<Credentials> {
   return { token, token_id: null, user: null }
 }
 
-/** Best effort, as the token may already be gone. */
-async function revoke(client: Client, tokenId: string): Promise<void> {
-  try {
-    await client.call({ method: 'DELETE', path: `${TOKENS}/${encodeURIComponent(tokenId)}` })
-  } catch {
-    // The token will expire eventually anyway.
-  }
+/** Best effort. @returns whether the server confirmed it */
+function revoke(client: Client, tokenId: string): Promise<boolean> {
+  return client.call({ method: 'DELETE', path: `${TOKENS}/${encodeURIComponent(tokenId)}` }).then(() => true, () => false)
 }
 
 export function logoutCommand(surroundings: Surroundings): Command {
@@ -113,11 +109,13 @@ export function logoutCommand(surroundings: Surroundings): Command {
     const { [name]: _gone, ...others } = profiles.profiles
     const current = profiles.current === name ? null : profiles.current
     writeProfiles(environment, { current, profiles: others })
-    if (profile.token_id !== null) await revoke(client.with(profile.token), profile.token_id)
+    const { token, token_id: id } = profile
+    const isRevoked = id !== null && (await revoke(client.with(token), id))
+    const ofToken = isRevoked ? ', and its token revoked' : '. Its token was not revoked: see ipam token list'
     await show(
       output,
       { signed_out: name },
-      () => `Profile ${name} is gone, and its token revoked.`,
+      () => `Profile ${name} is gone${ofToken}.`,
     )
   })
 }

@@ -8,12 +8,13 @@ const HOST = /^(?:[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,253})|\[[0-9A-Fa-f:.]{2,45}\])
 
 /** `http.public_url`, or else the address the client used. No trailing slash. */
 export function publicUrlOf(call: Call): string {
-  const { publicUrl } = call.app.options
+  const { publicUrl, tls } = call.app.options
   if (publicUrl !== null) return publicUrl.replace(/\/+$/, '')
   const isForwarded = comesThroughProxy(call)
-  const scheme = isForwarded && lastOf(call.header('x-forwarded-proto')) === 'https' ? 's' : ''
+  const forwarded = isForwarded ? lastOf(call.header('x-forwarded-proto')) : ''
+  const isSecure = forwarded === '' ? tls !== null : forwarded === 'https'
   const named = (isForwarded ? lastOf(call.header('x-forwarded-host')) : '') || call.header('host')
-  return `http${scheme}://${named !== undefined && HOST.test(named) ? named : localHost(call)}`
+  return `http${isSecure ? 's' : ''}://${named !== undefined && HOST.test(named) ? named : localHost(call)}`
 }
 
 /** The value appended by the nearest proxy. */
