@@ -72,7 +72,7 @@ const words: { readonly [Name in Meaning]: string } = {
   section: 'section',
   rd: 'rd routedistinguisher',
   asn: 'asn asnumber asnummer autonomoussystem',
-  domain: 'domain vlandomain',
+  domain: 'domain vlandomain group vlangroup',
 }
 
 const meanings: ReadonlyMap<string, Meaning> = new Map(

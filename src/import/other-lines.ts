@@ -126,6 +126,7 @@ export function readVlanLine(line: Line, rows: Rows): void {
   rows.add(row, {
     type: 'number',
     kind: 'vlan',
+    pool: /^default$/i.test(line.text('domain')) ? null : line.maybe('domain'),
     value: String(vlan.id),
     name,
     description: describe(line),

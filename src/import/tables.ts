@@ -40,7 +40,7 @@ const subjects: readonly (readonly [Meaning, Subject])[] = [
     ),
   ],
   ['network', subject('network', `network mask gateway vlan location section ${always}`)],
-  ['vlan', subject('vlan', 'vlan vlanName hostname description comment owner')],
+  ['vlan', subject('vlan', 'vlan vlanName domain hostname description comment owner')],
   ['rd', subject('vrf', 'rd vrf hostname description comment')],
   ['asn', subject('asn', 'asn hostname description comment owner')],
 ]

@@ -88,6 +88,7 @@ t.test('files of DHCP servers', async t => {
       ['10.0.0.10', '10.0.0.12'],
       'one address a machine',
     )
+    t.ok(parsed.Dhcp4.subnet4[0].id > 2 ** 24, 'the id follows from the CIDR, not from the order')
     accepts(t, 'kea-dhcp4', ['-t', path])
   })
 })

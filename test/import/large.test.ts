@@ -47,6 +47,12 @@ t.test('VRFs whose names begin alike are kept apart', async t => {
   t.match(summary, { add: 6, refused: 0 })
 })
 
+t.test('two VLAN groups may have the same id', async t => {
+  const { summary, get } = await imported(t, ['vid,name,group', '10,a,Köln', '10,b,Bonn', '10,c,Bonn'])
+  t.match(summary, { add: 4, refused: 1 })
+  t.match(await get('number-pools/Bonn/allocations'), [{ value: '10', name: 'b' }])
+})
+
 t.test('the mask of an address and a link-local gateway are kept', async t => {
   const { get } = await imported(t, [
     ...['Subnet,Gateway', '2001:db8::/64,fe80::1', '10.0.0.0/24,10.0.0.254', ''],

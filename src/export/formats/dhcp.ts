@@ -45,6 +45,16 @@ export const dnsmasq = lines('dhcp-hosts', ({ ip, mac, hostname }) => {
   return `${parts.join(',')}\n`
 })
 
+/**
+ * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The address in the middle
+ * of a CIDR tells it from all others, except for a /32.
+ */
+function subnetIdOf(cidr: string): number {
+  const [address = '', length] = cidr.split('/')
+  const first = address.split('.').reduce((value, octet) => value * 256 + Number(octet), 0)
+  return first + Math.floor(2 ** (31 - Number(length)))
+}
+
 /** A kea-dhcp4 configuration with subnets and their reservations. */
 export const kea: Format = {
   mediaType: 'application/json; charset=utf-8',
@@ -53,7 +63,7 @@ export const kea: Format = {
   isOfOneVrf: true,
   open() {
     let network: string | null = null
-    let id = 0
+    const ids = new Set<number>()
     /** Kea allows one reservation per MAC in each subnet. */
     let macs = new Set<string>()
     const write = (entry: Entry): string => {
@@ -64,7 +74,9 @@ export const kea: Format = {
         if (network !== null) text += '\n  ]},\n'
         network = String(entry.network)
         macs = new Set()
-        id += 1
+        let id = subnetIdOf(network)
+        while (ids.has(id)) id++
+        ids.add(id)
         text += `  {"id": ${id}, "subnet": ${JSON.stringify(network)}, "reservations": [`
       }
       if (macs.has(fixed.mac)) return text

@@ -40,7 +40,9 @@ export class NumberPlan {
   /** @returns the planned row, preceded by one for its pool if that must be created */
   number(wanted: WantedRow, item: NumberItem): PlannedRow[] {
     const { kind, value, name: called, description, owner } = item
-    const key = `${kind} ${value}`
+    // Each VLAN group has its own ids; other numbers are unique across pools.
+    const isPerPool = kind === 'vlan' && !!item.pool
+    const key = isPerPool ? `${kind} ${value} ${item.pool}` : `${kind} ${value}`
     const seen = this.#seen.get(key)
     if (seen !== undefined) return [plannedRow(wanted, refused(`row ${seen} has the same number`))]
     this.#seen.set(key, wanted.row)
@@ -52,7 +54,7 @@ export class NumberPlan {
     // A value must be unique across all pools of its kind.
     const isGiven = (one: Numbers) => one.has(number) && one.text(number) === value
     const other = this.#state.numbers(kind).find(isGiven)
-    if (other !== undefined)
+    if (other !== undefined && !isPerPool)
       return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
     const usualPool = usualPools[kind]
     const name = item.pool ?? pool?.pool ?? usualPool?.name ?? ''

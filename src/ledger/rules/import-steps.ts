@@ -149,5 +149,5 @@ function fieldsAsWas(
 ): { readonly customFields?: CustomFieldChanges } {
   if (set === undefined) return {}
   const names = Object.keys(set)
-  return { customFields: Object.fromEntries(names.map(name => [name, before[name] ?? null])) }
+  return { customFields: Object.fromEntries(names.map(name => [name, Object.hasOwn(before, name) ? (before[name] ?? null) : null])) }
 }

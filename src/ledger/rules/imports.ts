@@ -52,6 +52,9 @@ export function fillImport(context: CommandContext, command: Command<'import.fil
 export function applyImport(context: CommandContext, { uid }: Command<'import.apply'>): Decision {
   const found = findImport(context, uid, ['planned', 'stopped', 'applying', 'applied'])
   if ('ok' in found) return found
+  // With no step left it was an undo that stopped, and only that can be continued.
+  if (found.state === 'stopped' && found.taken === found.stepCount && found.stepCount > 0)
+    return refuse({ code: 'import-state', uid, state: found.state })
   // Idempotent.
   if (found.state === 'planned' || found.state === 'stopped') begin(context, found, 'applying')
   return done()
