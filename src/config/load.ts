@@ -1,6 +1,6 @@
 // Merges file, environment and flags (later wins) into a validated Config. Errors name the option and its source.
 import { readFileSync } from 'node:fs'
-import { parse } from 'yaml'
+import { parse, parseDocument } from 'yaml'
 import type { CertificatePaths } from './certificates.js'
 import { textOf } from './file-text.js'
 import { nearest } from './nearest.js'
@@ -226,7 +226,8 @@ function checked(spec: OptionSpec, value: unknown, source: string): unknown {
         text => parseRange(text) ?? refuse('addresses or CIDRs such as 10.0.0.5 or 10.0.0.0/24'),
       )
     case 'nodes':
-      return parseNodes(typeof value === 'string' ? parse(value) : value)
+      if (typeof value !== 'string') return parseNodes(value)
+      return parseDocument(value).errors.length > 0 ? refuse('a list in YAML') : parseNodes(parse(value))
     case 'text': {
       const text = String(value)
       if (spec.oneOf !== undefined && !spec.oneOf.includes(text))

@@ -119,8 +119,13 @@ export class CertificateFiles {
 }
 
 function fingerprintOf(path: string): string {
-  const stat = statSync(path, { throwIfNoEntry: false })
-  return stat === undefined ? 'none' : `${stat.ino}:${stat.mtimeMs}:${stat.size}`
+  try {
+    const { ino, mtimeMs, size } = statSync(path)
+    return `${ino}:${mtimeMs}:${size}`
+  } catch {
+    // Missing or forbidden: reading it will log why, and the old certificate stays in use.
+    return 'none'
+  }
 }
 
 function ends({ endsMs }: Certificates): string {

@@ -230,7 +230,8 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const retired = this.#finder
       .change()
       .then(() => state.retire())
-      .then(() => removeReplaced(state.databasePath))
+      // A state in memory has no folder: its "path" would name the working directory.
+      .then(() => (state.background === null ? undefined : removeReplaced(state.databasePath)))
       .catch(error => log.warn({ error: String(error) }, 'a replaced state could not be removed'))
       .finally(() => this.#retiring.delete(state))
     this.#retiring.set(state, retired)

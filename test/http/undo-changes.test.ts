@@ -75,3 +75,23 @@ t.test('nobody is overruled, and what cannot be undone says why', async t => {
   t.equal((await undo(h, 999)).status, 404)
   t.equal((await undo(h, 0)).status, 400)
 })
+
+t.test('a VLAN gets its name back', async t => {
+  const h = await begun(t)
+  const pool = { name: 'lab', kind: 'vlan', range_start: 10, range_end: 20 }
+  await h.call('POST', '/api/v1/number-pools', pool)
+  await h.call('POST', '/api/v1/number-pools/lab/allocate', { name: 'cameras' })
+  await undo(h, await last(h))
+  t.equal((await undo(h, await last(h))).status, 200)
+  t.match((await h.call('GET', '/api/v1/number-pools/lab/allocations')).json, [{ name: 'cameras' }])
+})
+
+t.test('undoing an old reservation leaves a newer one of the same address', async t => {
+  const h = await begun(t)
+  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
+  const reserve = () => h.call('POST', '/api/v1/reservations', { cidr: '10.0.0.9' })
+  const { id, revision } = (await reserve()).json
+  await h.call('DELETE', `/api/v1/reservations/${id}`)
+  await reserve()
+  t.match(await undo(h, revision), { status: 409, text: /changed-since/ })
+})

@@ -1,4 +1,5 @@
 import t from 'tap'
+import type { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { type Command, formatCidr, type Network } from '../../src/ledger/index.js'
 import { stepsToNextRegion } from './region-steps.js'
 import { hosts, hostsOf, placeOf, region, regionBy, retire, updateRegion } from './regions-world.js'
@@ -409,7 +410,7 @@ t.test('regions of a ledger that was opened anew are the same', async t => {
 /** The address space of a ledger, to fill it without a command for each network. */
 function spaceOf(world: World) {
   return Reflect.get(world.ledger, 'state') as {
-    readonly space: { addNetwork(network: Network, moved: [], enclosure: 'none'): void }
+    readonly space: AddressSpace
   }
 }
 

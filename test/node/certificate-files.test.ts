@@ -1,5 +1,5 @@
 // Certificates are replaced while the node runs: the new one comes into use, and what cannot be used changes nothing.
-import { rmSync, writeFileSync } from 'node:fs'
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import t, { type Test } from 'tap'
 import { CertificateFiles } from '../../src/node/certificate-files.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
@@ -50,6 +50,7 @@ t.test('what cannot be used changes nothing, and the log says why, once', async 
   for (const [name, spoil, reason] of [
     ['key of another certificate', p => writeFileSync(p.key, other.key), /is not the key of/],
     ['no certificate', p => writeFileSync(p.cert, 'hello'), /holds no certificate in PEM/],
+    ['a link to itself', p => { rmSync(p.cert); symlinkSync(p.cert, p.cert) }, /cannot read .*tls\.pem/],
     ['file gone', p => rmSync(p.cert), /cannot read .*tls\.pem/],
     [
       'ended',

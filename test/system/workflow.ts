@@ -7,7 +7,7 @@ import { projectRoot } from '../support/processes.js'
 /** The port that the example's URLs name. */
 export const WORKFLOW_PORT = 8080
 
-/** Lines 408 to 432 of the seed document in ../shared/seeds whose name begins with 002. */
+/** A shell script that clients of the core API were written after. */
 export function workflowText(): string {
   return readFileSync(join(projectRoot(), 'test/fixtures/document-002-workflow.sh'), 'utf8')
 }

@@ -39,7 +39,9 @@ export class HostPlaces {
     const beginning = beginningOf(query.beginning, this.#wanted)
     this.#spans = spansOf(query, beginning)
     const { covered = null } = beginning ?? {}
-    this.#covering = new Set(covered?.family === 4 ? covering(covered) : [])
+    const runs = covered?.family === 4 ? covering(covered) : []
+    // A run that starts inside the spans is found there, and must not be listed twice.
+    this.#covering = new Set(runs.filter(id => !isIn(this.#spans ?? EVERYWHERE, addressOf(id))))
     const extra = [...this.#covering].map(id => ({ first: id, last: id }))
     const begun = (this.#spans ?? EVERYWHERE).flatMap(span => this.#rangesIn(span))
     const ranges = [...extra.filter(({ first }) => this.#isWanted(first)), ...begun]

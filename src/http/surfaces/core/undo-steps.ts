@@ -1,6 +1,6 @@
 // Builds the steps that undo a change. Most are conditional on its revision, so later changes are not overwritten.
 import { randomUUID } from 'node:crypto'
-import type { Change, Image, Permission, TransactionStep } from '../../../ledger/index.js'
+import type { Change, DetailChanges, Image, Permission, TransactionStep } from '../../../ledger/index.js'
 import { allocationEdits, networkEdits } from './undo-edits.js'
 
 /** The net effect of one log entry on one entity. */
@@ -99,7 +99,13 @@ function undoNumber({ revision, after }: Deed): readonly UndoStep[] {
   }
   const text = (field: string) => (typeof after?.[field] === 'string' ? after[field] : null)
   const fields = { description: text('description'), owner: text('owner') }
-  const command = { type: 'number.allocate', pool, value, ...fields } as const
+  const name = text('name')
+  const { title, tags, custom_fields: customFields } = after ?? {}
+  const more = {
+    ...(name !== null && { name }),
+    ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
+  }
+  const command = { type: 'number.allocate', pool, value, ...fields, ...more } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
 

@@ -72,11 +72,19 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const isFresh = isOwn && nowMs - (first?.timeMs ?? 0) < FRESH_MS
   const asker = { userId, nowMs, isFresh }
   const steps = deedsOf(changes).flatMap(deed => {
+    // A reservation is dropped by its address, where a newer one may stand by now.
+    if (isReservedAnew(call, deed)) throw changedError(deed.revision)
     const planned = undoStepsOf(deed, asker)
     if (typeof planned !== 'string') return planned
     throw new ApiError(409, 'not-undoable', `This cannot be undone: ${planned}.`)
   })
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
+}
+
+function isReservedAnew({ app }: Call, { entity, id, after }: Deed): boolean {
+  if (entity !== 'reservation' || after?.status !== 'active') return false
+  const now = app.store.reads.reservation(id)
+  return now === null || (now.status !== 'active' && app.store.reads.isReserved(now.vrfId, now))
 }
 
 /** Collapses the changes to one per entity, latest first. */
@@ -96,7 +104,11 @@ function changedSince(error: unknown, revision: number): Decided {
   const { refusal } = error
   const why = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code
   if (why !== 'revision-mismatch' && why !== 'allocation-ended') throw error
-  throw new ApiError(
+  throw changedError(revision)
+}
+
+function changedError(revision: number): ApiError {
+  return new ApiError(
     409,
     'changed-since',
     `Somebody has changed some of it since revision ${revision}, so nothing was undone.`,

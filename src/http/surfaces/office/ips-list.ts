@@ -55,16 +55,14 @@ const CONFLICTS_PAGE = 500
 export async function findAddresses(call: Call, asked: AskedAddresses): Promise<FoundAddresses> {
   const { subnet, status, order } = asked
   const searches = asked.text !== null || asked.tags.length > 0
+  if (searches && (status === 'available' || status === 'conflict')) {
+    const name = asked.text === null ? 'tags' : asked.textName
+    throw invalid(name, asked.text ?? asked.tags.join(), `it does not go with the status ${status}`)
+  }
   if (status === 'available') {
-    if (searches)
-      throw invalid(asked.textName, asked.text, 'it does not go with the status available')
     return subnet === null ? freeEverywhere(call, asked) : freeOf(call, subnet, asked)
   }
-  if (status === 'conflict') {
-    if (searches)
-      throw invalid(asked.textName, asked.text, 'it does not go with the status conflict')
-    return conflicts(call, asked)
-  }
+  if (status === 'conflict') return conflicts(call, asked)
   if (subnet === null || status !== null || searches) return taken(call, asked, status)
   return order === 'ip_address' ? all(call, subnet, asked) : takenThenFree(call, subnet, asked)
 }
@@ -164,7 +162,8 @@ async function freeEverywhere(call: Call, asked: AskedAddresses): Promise<FoundA
 
 function conflicts({ app }: Call, asked: AskedAddresses): FoundAddresses {
   const { reads } = app.store
-  const found = conflictsOf(reads).filter(
+  const everywhere = conflictsOf(reads)
+  const found = everywhere.filter(
     ({ networkId, vrfId }) =>
       vrfId === DEFAULT_VRF_ID && (asked.subnet === null || asked.subnet.id === networkId),
   )
@@ -173,7 +172,7 @@ function conflicts({ app }: Call, asked: AskedAddresses): FoundAddresses {
   const shown = found
     .slice(asked.skip, asked.skip + asked.limit)
     .map(allocation => presentOccupant(reads, { kind: 'allocation', allocation }))
-  return { shown, total: found.length, totalIsExact: found.length < CONFLICTS_MAX }
+  return { shown, total: found.length, totalIsExact: everywhere.length < CONFLICTS_MAX }
 }
 
 function conflictsOf(reads: Reads): Allocation[] {

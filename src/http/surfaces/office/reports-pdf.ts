@@ -10,7 +10,7 @@ const underWay = new WeakMap<App, number>()
 
 export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
 
-/** @param read called for every row included in the PDF */
+/** Goes over all items, so that the summary counts those too that are not printed. @param read called for each */
 export async function gather<Item>(
   call: Call,
   slices: AsyncIterable<readonly Item[]>,
@@ -18,14 +18,14 @@ export async function gather<Item>(
 ): Promise<Gathered> {
   const { pdfRowsMax } = call.app.options.reports
   const rows: Row[] = []
+  let count = 0
   for await (const items of slices) {
     for (const item of items) {
-      if (rows.length === pdfRowsMax) return { rows, cutAt: pdfRowsMax }
-      rows.push(cells(item))
+      if (++count <= pdfRowsMax) rows.push(cells(item))
       read?.(item)
     }
   }
-  return { rows, cutAt: null }
+  return { rows, cutAt: count > pdfRowsMax ? pdfRowsMax : null }
 }
 
 /** @throws ApiError 503 if too many PDFs are being generated */
