@@ -105,3 +105,37 @@ t.test('inventories find no device, and Prometheus every host name', async t => 
   ])
   t.equal(found.json.length, 1)
 })
+
+t.test('a token has the limits that were asked for, or is not made', async t => {
+  const { h } = (await startNetBox(t)).office
+  const user = { username: 'manager', password: PASSWORD }
+  const provision = (limits: object) =>
+    h.call('POST', '/api/users/tokens/provision/', { ...user, ...limits })
+  const statusWith = async ({ key }: { key: string }) =>
+    (await h.call('GET', '/api/ipam/vrfs/', undefined, { authorization: `Token ${key}` })).status
+  const { json: near } = await provision({
+    expires: '2030-01-15T12:00:00+01:00',
+    allowed_ips: ['127.0.0.1'],
+  })
+  t.match(near, { expires: '2030-01-15T11:00:00Z', allowed_ips: ['127.0.0.1/32'] })
+  t.equal(await statusWith(near), 200)
+  t.equal(await statusWith((await provision({ allowed_ips: ['192.0.2.0/24'] })).json), 403)
+  for (const wrong of [{ write_enabled: false }, { expires: '2020-01-01' }, { allowed_ips: ['x'] }])
+    t.same(Object.keys((await provision(wrong)).json), Object.keys(wrong))
+  h.gateway.timeMs = Date.parse(near.expires)
+  t.equal(await statusWith(near), 403)
+})
+
+t.test('a day must be in the calendar', async t => {
+  const netbox = await startNetBox(t)
+  const { id: rir } = await netbox.create('ipam/rirs/', { name: 'RIPE' })
+  for (const [date_added, status] of [
+    ['2027-02-30', 400],
+    ['soon', 400],
+    ['2028-02-29', 201],
+  ])
+    t.match(
+      await netbox.ask('POST', 'ipam/aggregates/', { prefix: '10.0.0.0/8', rir, date_added }),
+      { status },
+    )
+})

@@ -13,21 +13,20 @@ import { cidrField, familyField, shownFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { keptFields, tagsAfter } from './facts.js'
-import { textOrNull } from './fields.js'
 import { byNumber, byText } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
+import { dayField } from './times.js'
 
 const NOUN = 'Aggregate'
-const DATE_CHARACTERS_MAX = 10
 
 const fields = {
   family: familyField,
   prefix: cidrField,
   rir: { ...link('rir'), isRequired: true },
   tenant: link('tenant'),
-  date_added: textOrNull(DATE_CHARACTERS_MAX),
+  date_added: dayField,
 }
 type Said = SaidOf<typeof fields>
 

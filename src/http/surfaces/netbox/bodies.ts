@@ -3,7 +3,7 @@ import { BULK_STEPS_MAX } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Context } from './context.js'
 import { type FieldErrors, invalidBody, WrongFields, WrongValue } from './errors.js'
-import type { FieldTable } from './fields.js'
+import type { Field, FieldTable } from './fields.js'
 
 export type Body = { readonly [field: string]: unknown }
 /** One object or a list: the answer has the same form. */
@@ -38,7 +38,7 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
   const errors: { [field: string]: readonly string[] } = {}
   for (const [name, field] of Object.entries(table)) {
     const value = body[name]
-    if (value === undefined) {
+    if (value === undefined || (value === null && !takesNull(field))) {
       if (isNew && field.isRequired) errors[name] = ['This field is required.']
     } else if (field.taken !== null) {
       try {
@@ -51,6 +51,11 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
   }
   if (Object.keys(errors).length > 0) throw new WrongFields(errors)
   return said
+}
+
+/** Null empties a text, a number or a link. Of a flag, a list or custom fields it says nothing. */
+function takesNull({ taken }: Field): boolean {
+  return !['boolean', 'array', 'object'].includes(taken?.type)
 }
 
 /** Looks at all of them before it says what is wrong. @throws ApiError 400 */

@@ -6,7 +6,7 @@ import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
 import { changedDetails, keptValues, ownDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
-import { choice, derived, type Field, flag, shownChoice, text, wholeNumber } from './fields.js'
+import { choice, derived, flag, listOfTexts, shownChoice, text, wholeNumber } from './fields.js'
 import { byText } from './filters.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -39,21 +39,6 @@ type Joined = {
   readonly id: number
   readonly revision: number
   readonly newest: CustomField
-}
-
-function listOfTexts(
-  read: (texts: readonly string[]) => readonly string[],
-): Field<readonly string[]> {
-  const list = Type.Array(Type.String())
-  return {
-    shown: list,
-    taken: list,
-    isRequired: false,
-    read: value => {
-      if (Array.isArray(value) && value.every(one => typeof one === 'string')) return read(value)
-      throw new WrongValue('Expected a list of texts.')
-    },
-  }
 }
 
 const objectTypes = listOfTexts(given => {

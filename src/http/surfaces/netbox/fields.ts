@@ -77,6 +77,21 @@ export function wholeNumber(
   return { shown: Type.Integer({ nullable: !isRequired }), taken, isRequired, read }
 }
 
+export function listOfTexts(
+  read: (texts: readonly string[]) => readonly string[],
+): Field<readonly string[]> {
+  const list = Type.Array(Type.String())
+  return {
+    shown: list,
+    taken: list,
+    isRequired: false,
+    read: value => {
+      if (Array.isArray(value) && value.every(one => typeof one === 'string')) return read(value)
+      throw new WrongValue('Expected a list of texts.')
+    },
+  }
+}
+
 /** One of few words. Shown as `{value, label}`: with an id in it, pynetbox would take it for an object. */
 export function choice<Word extends string>(words: readonly Word[]): Field<Word | null> {
   const shown = Type.Object(

@@ -1,16 +1,20 @@
 // /api/users/tokens/: a permanent token for a name and a password, as pynetbox' `create_token` asks for one.
+
 import { Type } from '@sinclair/typebox'
 import { makeApiToken } from '../../../auth/index.js'
-import type { ApiToken, User } from '../../../ledger/index.js'
+import { type ApiToken, formatCidr, type User } from '../../../ledger/index.js'
 import { signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { resultOf, submitOwn } from '../../commands/submit.js'
 import type { Route } from '../../route.js'
-import { readSent } from './bodies.js'
+import { type Body, forEachBody, readBody, readSent } from './bodies.js'
+import { cidrOf, singleAddressOf } from './cidr-fields.js'
 import { type Context, contextOf, urlOf } from './context.js'
-import { notFound } from './errors.js'
+import { notFound, WrongFields } from './errors.js'
+import { flag, listOfTexts, type Said } from './fields.js'
 import { reader } from './query.js'
+import { endField } from './times.js'
 
 const PATH = 'users/tokens'
 const NOUN = 'Token'
@@ -18,26 +22,62 @@ const unstored = ['Cache-Control', 'no-store']
 const shown = Type.Object({}, { title: 'Token', additionalProperties: true })
 const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
 
+/** Members before this command version count the end from the log entry's time. */
+const EXACT_END_VERSION = 7
+
+const limitFields = {
+  expires: endField,
+  write_enabled: flag(),
+  allowed_ips: listOfTexts(texts =>
+    texts.map(text => formatCidr(text.includes('/') ? cidrOf(text) : singleAddressOf(text))),
+  ),
+}
+
+/** Until when and from where a token is to work. @throws WrongFields */
+function limitsOf(body: Body, context: Context) {
+  const said = readBody(body, limitFields, context, true) as Said<typeof limitFields>
+  const { expires: expiresMs = null, allowed_ips: addresses = [] } = said
+  if (said.write_enabled === false)
+    throw new WrongFields({
+      write_enabled: ['A token may do what its user may; ask as a user who only reads.'],
+    })
+  if (expiresMs === null) return { addresses, ttlMs: null }
+  const ttlMs = Math.ceil(expiresMs - context.call.app.nowMs())
+  const isExact = (context.reads.cluster()?.commandVersion ?? 1) >= EXACT_END_VERSION
+  return { addresses, ttlMs, ...(isExact ? { expiresMs } : {}) }
+}
+
 const provision: Route = {
   ...base,
   method: 'POST',
   paths: [`/api/${PATH}/provision/`],
   id: 'users_tokens_provision_create',
   summary: 'Make a token for a name and a password',
-  description: 'Only this answer has it. It lasts until it is revoked.',
+  description: 'Only this answer has it. It lasts until it expires or is revoked.',
   permission: 'open',
-  body: Type.Object({ username: Type.String(), password: Type.String({ format: 'password' }) }),
+  body: Type.Object({
+    username: Type.String(),
+    password: Type.String({ format: 'password' }),
+    expires: Type.Optional(limitFields.expires.shown),
+    allowed_ips: Type.Optional(limitFields.allowed_ips.shown),
+  }),
   example: { username: 'anna', password: 'correct horse battery staple' },
   answers: { 201: { description: 'The token.', schema: shown } },
   handle: async (call, { body }) => {
-    const { username, password, description } = readSent(body).bodies[0] ?? {}
+    const sent = readSent(body)
+    const { username, password, description } = sent.bodies[0] ?? {}
     if (typeof username !== 'string' || typeof password !== 'string')
       throw new ApiError(400, 'invalid', 'A username and a password are required.')
     const { user } = await signIn(call, { username, password })
+    const [limits] = forEachBody(sent, one => limitsOf(one, contextOf(call)))
     const { text, hash, hint } = makeApiToken(call.app.identity.random)
     const about = typeof description === 'string' && description !== '' ? description : null
     const what = { userId: user.id, description: about, hash, hint, addresses: [], ttlMs: null }
-    const decided = await submitOwn(call, { type: 'api-token.create', ...what }, user.username)
+    const decided = await submitOwn(
+      call,
+      { type: 'api-token.create', ...what, ...limits },
+      user.username,
+    )
     const { token } = resultOf(decided.result, 'api-token')
     const answer = { ...present(token, user, contextOf(call)), key: text, token: text }
     return { status: 201, body: JSON.stringify(answer), headers: unstored }
@@ -65,7 +105,7 @@ const retrieve: Route = {
 
 /** Of version 1: pynetbox takes `token` as it stands. */
 function present(
-  { id, hint, description, createdMs, expiresMs }: Omit<ApiToken, 'hash'>,
+  { id, hint, description, createdMs, expiresMs, addresses }: Omit<ApiToken, 'hash'>,
   { id: userId, username }: User,
   context: Context,
 ) {
@@ -78,6 +118,7 @@ function present(
     created: timestamp(createdMs),
     expires: expiresMs === null ? null : timestamp(expiresMs),
     write_enabled: true,
+    allowed_ips: addresses,
     description: description ?? '',
   }
 }
