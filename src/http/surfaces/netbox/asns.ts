@@ -81,8 +81,7 @@ export const asnRangeKind = poolObjects({
     asn_count: derived(Type.Integer()),
   },
   usualRange: null,
-  rangeIn: ({ start, end }) =>
-    start === undefined && end === undefined ? null : [Number(start), Number(end)],
+  rangeIn: ({ start, end }) => [start, end] as (number | undefined)[],
   show: ({ id, rangeStart, rangeEnd, details }, context) => ({
     rir: shownLink('rir', details?.tags ?? [], context),
     start: rangeStart,

@@ -53,7 +53,7 @@ const createAddresses: Handle = (call, { query, body }) => {
     if (length !== null && length < own)
       throw new WrongFields({ prefix_length: [`The prefix has /${own}; it cannot be shorter.`] })
     const mask = length === own ? null : length
-    return newAddress(said, { networkId, place: { count: 1 }, mask })
+    return newAddress(said, { networkId, place: { count: 1 }, mask }, context)
   }
   return createAs(writing, ipFields, commandOf, ipLookUps)
 }

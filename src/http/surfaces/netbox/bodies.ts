@@ -1,4 +1,5 @@
 // What bodies say: one object or a list of them, field by field.
+import { isDeepStrictEqual } from 'node:util'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Context } from './context.js'
@@ -76,4 +77,33 @@ export function forEachBody<Made>(
   })
   if (made.length < bodies.length) throw invalidBody(isList ? errors : (errors[0] ?? {}))
   return made
+}
+
+/**
+ * What a body says that is not shown already. The rest is neither checked nor written: other
+ * surfaces store values that this one would refuse, respell or not show in full.
+ */
+export function withoutShown(body: Body, shown: Body): Body {
+  const changes = differences(body, shown)
+  const { custom_fields: custom } = changes
+  if (!isObject(custom)) return changes
+  return { ...changes, custom_fields: differences(custom, shown.custom_fields as Body) }
+}
+
+function differences(body: Body, shown: Body): Body {
+  return Object.fromEntries(
+    Object.entries(body).filter(([name, value]) => !isDeepStrictEqual(value, shown[name])),
+  )
+}
+
+/** @returns a check for each body of one list, which throws WrongFields for a repeated value */
+export function repeatCheck(fields: readonly string[] = []): (said: Body) => void {
+  const seen = new Set<string>()
+  return said => {
+    for (const field of fields.filter(name => said[name])) {
+      const key = `${field}=${said[field]}`
+      if (seen.has(key)) throw new WrongFields({ [field]: ['An earlier item has the same.'] })
+      seen.add(key)
+    }
+  }
 }

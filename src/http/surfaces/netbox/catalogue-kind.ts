@@ -47,7 +47,7 @@ const slug: Field<string> = {
   ...text(NAME_CHARACTERS_MAX),
   read: (value, context) => {
     const said = text(NAME_CHARACTERS_MAX).read(value, context)
-    if (said === '' || isSlug(said)) return said
+    if (said === '' || isSlug(said) || said === slugOf(said)) return said
     throw new WrongValue('Enter a valid “slug”: letters, digits, - and _.')
   },
 }
@@ -72,6 +72,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     noun,
     nouns,
     fields: { name: text(NAME_CHARACTERS_MAX, true), slug, ...kind.fields },
+    unique: ['slug'],
     brief: ['name', 'slug', ...(key === null ? ['color'] : [])],
     filters: {
       name: byText(({ name }) => name),

@@ -1,5 +1,6 @@
 // What addresses and ranges have in common: both are allocations, whose mask belongs to the value. One that differs from
 // the network's is kept, or clients would see a change on every run.
+
 import {
   type Allocation,
   type AllocationFacts,
@@ -17,12 +18,15 @@ import { timestamp } from '../../answer/timestamps.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { cidrOf, type Interface } from './cidr-fields.js'
 import type { Context } from './context.js'
-import { WrongFields } from './errors.js'
+import { WrongFields, WrongValue } from './errors.js'
 import { keptFields } from './facts.js'
 import type { Common } from './object-kind.js'
+import { endField } from './times.js'
 
 /** Of a host without a prefix around it: what one usually has. */
 const USUAL_LENGTH = { 4: 24, 6: 64 } as const
+
+const SECOND_MS = 1000
 
 export type Place = Pick<CreateAllocationCommand, 'networkId' | 'place'> & {
   /** null: the network's. */
@@ -38,11 +42,13 @@ type Said = {
 type Kept = { readonly [name: string]: CustomFields[string] | null | undefined }
 
 export function newClaim(
-  said: Said,
+  given: Said,
   { mask, ...place }: Place,
   tags: readonly string[] | undefined,
   kept: Kept,
+  context: Context,
 ): Command {
+  const { said, ttlMs = null } = leaseIn(given, context)
   const { customFields, ...lines } = factsOf(said, { ...kept, mask_length: mask })
   const facts = { ...lines, customFields: newCustomFields(customFields) }
   const isSaid = Object.keys(facts.customFields).length > 0 || Object.values(lines).some(Boolean)
@@ -52,17 +58,19 @@ export function newClaim(
     hostname: said.dns_name || null,
     description: said.description || null,
     tags: tags ?? [],
-    ttlMs: null,
+    ttlMs,
     ...(isSaid ? { facts } : {}),
   }
 }
 
 export function changedClaim(
   { id, revision: ifRevision }: Allocation,
-  said: Said,
+  given: Said,
   tags: readonly string[] | undefined,
   kept: Kept,
+  context: Context,
 ): readonly Command[] {
+  const { said, ttlMs } = leaseIn(given, context)
   const { dns_name: name, description } = said
   const set: UpdateAllocationCommand['set'] = {
     ...factsOf(said, kept),
@@ -71,7 +79,34 @@ export function changedClaim(
     ...(tags === undefined ? {} : { tags }),
   }
   if (Object.keys(set).length === 0) return []
-  return [{ type: 'allocation.update', id, ifRevision, set }]
+  const update = { type: 'allocation.update', id, ifRevision, set } as const
+  if (ttlMs === undefined) return [update]
+  return [update, { type: 'allocation.renew', id, ifRevision: null, ttlMs }]
+}
+
+/** Takes the end of a lease out of the custom fields. `ttlMs` null: it has none. @throws WrongFields */
+function leaseIn(given: Said, context: Context): { said: Said; ttlMs?: number | null } {
+  const expires = given.custom_fields?.expires
+  if (expires === undefined || isExpiresDefined(context)) return { said: given }
+  const said = { ...given, custom_fields: { ...given.custom_fields, expires: null } }
+  try {
+    const endMs = endField.read(expires, context)
+    if (endMs === null) return { said, ttlMs: null }
+    // The ledger counts from the leader's time: the middle of the second leaves room both ways.
+    const middleMs = endMs - (endMs % SECOND_MS) + SECOND_MS / 2
+    return { said, ttlMs: Math.max(1, Math.round(middleMs - context.call.app.nowMs())) }
+  } catch (error) {
+    if (!(error instanceof WrongValue)) throw error
+    throw new WrongFields({ custom_fields: [`expires: ${error.message}`] })
+  }
+}
+
+/** Whoever defines a field of that name means a note, which must release no address. */
+function isExpiresDefined({ reads }: Context): boolean {
+  return reads
+    .catalogue()
+    .customFields()
+    .some(({ entityType, fieldName }) => entityType === 'ip' && fieldName === 'expires')
 }
 
 /** MAC address, owner, device type and location are custom fields to these clients. */
@@ -84,18 +119,19 @@ function factsOf({ custom_fields: given = {} }: Said, kept: Kept): AllocationFac
   return { ...Object.fromEntries(lines), ...(customFields === undefined ? {} : { customFields }) }
 }
 
-export function commonOf(allocation: Allocation, display: string, { reads }: Context): Common {
+export function commonOf(allocation: Allocation, display: string, context: Context): Common {
   const { owner, details, expiresMs, allocatedMs, revision, description, tags } = allocation
   const { mac = null, deviceType = null, location = null, customFields } = details ?? {}
-  const expires = expiresMs === null ? null : timestamp(expiresMs)
-  const lines = { mac, owner, device_type: deviceType, location, expires }
+  const lease =
+    expiresMs === null || isExpiresDefined(context) ? {} : { expires: timestamp(expiresMs) }
+  const lines = { mac, owner, device_type: deviceType, location }
   return {
     display,
     description,
     tags,
-    customFields: { ...newCustomFields(lines), ...customFields },
+    customFields: { ...newCustomFields(lines), ...customFields, ...lease },
     createdMs: allocatedMs,
-    updatedMs: () => reads.revisionTimeMs(revision) ?? allocatedMs,
+    updatedMs: () => context.reads.revisionTimeMs(revision) ?? allocatedMs,
   }
 }
 

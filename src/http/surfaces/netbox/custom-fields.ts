@@ -143,12 +143,19 @@ export const customFieldKind = defineKind({
       set: { ...set, ...detailsIn(said, details) },
     }))
   },
-  remove: (id, _ifRevision, context) => {
+  remove: (id, ifRevision, context) => {
     const newest = context.reads.catalogue().customField(id)
     if (newest === null) throw notFound(NOUN)
-    return namesakes(newest, context).map(field => {
-      return { type: 'custom-field.delete', id: field.id, ifRevision: null }
-    })
+    // The newest first: its revision is the one that clients know.
+    return namesakes(newest, context)
+      .toReversed()
+      .map(field => {
+        return {
+          type: 'custom-field.delete',
+          id: field.id,
+          ifRevision: field.id === id ? ifRevision : null,
+        }
+      })
   },
   made: (result: Result) => joined(resultOf(result, 'custom-field').field),
   refused: ({ code }) =>

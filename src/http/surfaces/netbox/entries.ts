@@ -1,6 +1,8 @@
 // Entries of the catalogue as NetBox's clients see them: tenants, sites, roles, RIRs and tags, each with an id, a name and a
 // slug. What bears a tag that nobody has entered has such an object all the same; its id follows from the tag.
+
 import { type Details, TAGS_MAX, type Tag } from '../../../ledger/index.js'
+import { fold } from '../../../lib/index.js'
 import type { Context } from './context.js'
 
 /** Key of the tag → where the objects are that it names. */
@@ -107,8 +109,7 @@ export function isSlug(text: string): boolean {
 
 /** As NetBox and its clients make one of a name: small letters, digits, `-` and `_`. */
 export function slugOf(text: string): string {
-  const slug = text
-    .toLowerCase()
+  const slug = fold(text)
     .replaceAll(/[^\p{L}\p{N}_]+/gu, '-')
     .replaceAll(/^-+|-+$/g, '')
   return slug === '' ? '-' : slug

@@ -100,9 +100,10 @@ export function choice<Word extends string>(words: readonly Word[]): Field<Word 
   )
   const read = (value: unknown) => {
     if (value === null || value === '') return null
-    const word = words.find(one => one === value)
+    const said = typeof value === 'object' && 'value' in value ? value.value : value
+    const word = words.find(one => one === said)
     if (word !== undefined) return word
-    const given = typeof value === 'string' ? value.slice(0, 100) : 'This'
+    const given = typeof said === 'string' ? said.slice(0, 100) : 'This'
     throw new WrongValue(`${given} is not a valid choice; there are ${words.join(', ')}.`)
   }
   const taken = Type.String({ enum: [...words, ''], nullable: true })

@@ -158,7 +158,7 @@ export const addressKind = defineKind({
       dns_name: name ?? '',
     }
   },
-  create: (said, context) => newAddress(said, placeOfNew(said, context)),
+  create: (said, context) => newAddress(said, placeOfNew(said, context), context),
   update: changes,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   made: expectAllocation,
@@ -180,8 +180,14 @@ function briefAddress(id: number, context: Context): object | null {
 }
 
 /** @throws WrongFields */
-export function newAddress(said: Said, place: Place): Command {
-  return newClaim(said, place, tagsAfter([], said, { [ROLE_KEY]: said.role }), keptOf(said))
+export function newAddress(said: Said, place: Place, context: Context): Command {
+  return newClaim(
+    said,
+    place,
+    tagsAfter([], said, { [ROLE_KEY]: said.role }),
+    keptOf(said),
+    context,
+  )
 }
 
 /** @throws WrongFields */
@@ -200,7 +206,7 @@ function changes(allocation: Allocation, said: Said, context: Context): readonly
   if (said.vrf !== undefined && said.vrf.id !== vrfId)
     throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(vrfId, context)}.`] })
   const newTags = tagsAfter(tags, said, { [ROLE_KEY]: said.role })
-  return changedClaim(allocation, said, newTags, { ...keptOf(said), mask_length: mask })
+  return changedClaim(allocation, said, newTags, { ...keptOf(said), mask_length: mask }, context)
 }
 
 /** @returns undefined: it stays @throws WrongFields */

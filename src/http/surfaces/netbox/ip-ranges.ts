@@ -118,14 +118,14 @@ export const rangeKind = defineKind({
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
     const tags = tagsAfter([], said, { role: said.role })
-    return newClaim(said, { networkId: network.id, place, mask }, tags, keptOf(said))
+    return newClaim(said, { networkId: network.id, place, mask }, tags, keptOf(said), context)
   },
   update: (range, said, context) => {
     const mask = changedMask(range, said, context)
     if (said.vrf !== undefined && said.vrf.id !== range.vrfId)
       throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(range.vrfId, context)}.`] })
     const tags = tagsAfter(range.tags, said, { role: said.role })
-    return changedClaim(range, said, tags, { ...keptOf(said), mask_length: mask })
+    return changedClaim(range, said, tags, { ...keptOf(said), mask_length: mask }, context)
   },
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   made: expectAllocation,

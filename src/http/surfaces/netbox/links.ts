@@ -129,7 +129,9 @@ export function changedTags(
       !(list !== undefined && isPlain(tag)) && !said.some(([key]) => tag.startsWith(`${key}=`)),
   )
   const added = said.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
-  return [...new Set([...left, ...(list ?? []), ...added])]
+  const wanted = new Set([...left, ...(list ?? []), ...added])
+  // Those that stay keep their order: to the ledger another order is a change.
+  return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
 }
 
 function linkedBy(tags: readonly string[], key: LinkKey, context: Context): Entry | null {

@@ -22,8 +22,8 @@ export type PoolObjects = {
   readonly fields: FieldTable
   readonly filters?: FilterTable<NumberPool>
   readonly kept?: Kept
-  /** First and last number that a body names; null: it says nothing of it. @throws WrongFields */
-  readonly rangeIn: (said: SaidOfNumber) => readonly [number, number] | null
+  /** First and last number, as far as a body names them. */
+  readonly rangeIn: (said: SaidOfNumber) => readonly (number | undefined)[]
   /** Of a group about which nothing is said. */
   readonly usualRange: readonly [number, number] | null
   readonly show: (pool: NumberPool, context: Context) => { readonly [field: string]: unknown }
@@ -46,6 +46,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       slug: text(NAME_CHARACTERS_MAX),
       ...objects.fields,
     },
+    unique: ['slug'],
     brief: ['name', 'slug'],
     filters: {
       name: byText(nameOf),
@@ -74,9 +75,9 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     create: given => {
       const { name: title = '', slug = '', ...said } = given as Said
       const name = slug || slugOf(title)
-      const range = rangeIn(said) ?? usualRange
-      if (range === null) throw new WrongFields({ start: ['This field is required.'] })
-      const [rangeStart, rangeEnd] = range
+      const [rangeStart = usualRange?.[0], rangeEnd = usualRange?.[1]] = rangeIn(said)
+      if (rangeStart === undefined || rangeEnd === undefined)
+        throw new WrongFields({ start: ['This field is required.'] })
       return {
         type: 'number-pool.create',
         name,
@@ -92,7 +93,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     },
     update: (pool, given) => {
       const { name: title, slug, ...said } = given as Said
-      const [start, end] = rangeIn(said) ?? [pool.rangeStart, pool.rangeEnd]
+      const [start = pool.rangeStart, end = pool.rangeEnd] = rangeIn(said)
       if (start !== pool.rangeStart || end !== pool.rangeEnd)
         throw new WrongFields({ __all__: ['The range stays as it was made; make another one.'] })
       if (slug && slug !== slugOfPool(pool))

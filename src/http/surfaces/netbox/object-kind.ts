@@ -48,7 +48,9 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   readonly customFieldsOf?: FieldEntity
   /** Default: `update`. */
   readonly permissions?: { readonly create: Permission; readonly remove: Permission }
-  /** Fields that a PUT without them sets to null; others stay. */
+  /** Fields in which the objects of one request must differ. */
+  readonly unique?: readonly (keyof Fields & string)[]
+  /** Fields that a PUT without any of them sets to null; others stay. */
   readonly clearedByPut?: readonly (keyof Fields & string)[]
 
   readonly find: (id: number, context: Context) => Item | null

@@ -1,10 +1,12 @@
 // The endpoints of one kind of object: its list, and each by its id.
+
 import { type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
 import { isNotModified } from '../../request/request-headers.js'
 import type { Answer, Method, Route } from '../../route.js'
 import { commonFields, filtersOf, identifyingFields } from './common.js'
 import { contextOf } from './context.js'
+import { entityTag } from './entity-tag.js'
 import { notFound } from './errors.js'
 import { type FieldTable, labelOf } from './fields.js'
 import { answerList, shownPart } from './lists.js'
@@ -136,10 +138,11 @@ async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answ
   await call.awaitRead()
   const context = contextOf(call)
   const item = required(kind, pathId(kind, call), context)
-  const headers = ['ETag', `"${item.revision}"`]
-  if (isNotModified(call, item.revision)) return { status: 304, body: null, headers }
-  const shown = shownPart(kind, item, readPart(searchOf(query)), context)
-  return { status: 200, body: JSON.stringify(shown), headers }
+  const body = JSON.stringify(shownPart(kind, item, readPart(searchOf(query)), context))
+  const tag = entityTag(item.revision, body)
+  const headers = ['ETag', `"${tag}"`]
+  if (isNotModified(call, tag)) return { status: 304, body: null, headers }
+  return { status: 200, body, headers }
 }
 
 function writing(

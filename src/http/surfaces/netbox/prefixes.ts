@@ -77,7 +77,7 @@ export const prefixKind = defineKind({
   fields: prefixFields,
   brief: ['family', 'prefix', '_depth'],
   filters,
-  clearedByPut: ['scope_type', 'scope_id'],
+  clearedByPut: ['scope_type', 'scope_id', 'site'],
   find: (id, { reads }) => reads.network(id),
   all: candidates,
   common: network => ({
@@ -151,7 +151,12 @@ function changes(network: Network, said: Said): readonly Command[] {
   if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
     commands.push({ type: 'network.resize', id, ifRevision, cidr: formatCidr(prefix) })
   if (vrf !== undefined && vrf.id !== network.vrfId)
-    commands.push({ type: 'network.move', id, ifRevision: null, vrf: vrf.name })
+    commands.push({
+      type: 'network.move',
+      id,
+      ifRevision: commands.length > 0 ? null : ifRevision,
+      vrf: vrf.name,
+    })
   const newTags = tagsAfter(tags, inTags(said), { role: said.role })
   const set = {
     ...factsOf(said),

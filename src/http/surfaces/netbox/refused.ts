@@ -26,7 +26,9 @@ type Asked = {
 /** pynetbox takes every 409 to a POST for a lack of room, so other conflicts are 400. */
 export function refusalError({ refusal: whole, headers }: Refused, asked: Asked): Error {
   const [refusal, place] =
-    whole.code === 'step-refused' ? [whole.refusal, asked.placeOf(whole.step)] : [whole, 0]
+    whole.code === 'step-refused'
+      ? [whole.refusal, asked.placeOf(whole.step)]
+      : [whole, asked.placeOf(0)]
   const message = messageOf(refusal, plainIds)
   const say = (status: number, text: string) =>
     new ApiError(status, refusal.code, text, {}, headers)

@@ -77,8 +77,7 @@ export const vlanGroupKind = poolObjects({
   rangeIn: said => {
     const { vid_ranges: range, min_vid: first, max_vid: last } = said
     if (range !== undefined) return range as [number, number]
-    if (first == null && last == null) return null
-    return [Number(first ?? 1), Number(last ?? VID_MAX)]
+    return [first ?? undefined, last ?? undefined] as (number | undefined)[]
   },
   show: (pool, context) => {
     const { total = 0, allocated = 0 } = context.reads.numberFigures(pool.id) ?? {}

@@ -35,6 +35,7 @@ export const vrfKind = defineKind({
   noun: 'VRF',
   nouns: 'VRFs',
   fields,
+  unique: ['name', 'rd'],
   brief: ['name', 'rd'],
   filters: {
     name: byText(({ name }: Vrf) => name),
@@ -89,7 +90,9 @@ function checked(said: Said, id: number | null, { reads }: Context): Said {
   if (said.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
   const { rd = null } = said
-  const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== id && rdOf(vrf) === rd)
+  // The ledger refuses a second one of a name, or knows the request as one that is sent again.
+  const ownId = id ?? reads.vrfNamed(said.name ?? '')?.id
+  const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== ownId && rdOf(vrf) === rd)
   if (isTaken) throw new WrongFields({ rd: ['VRF with this route distinguisher already exists.'] })
   return said
 }

@@ -1,5 +1,6 @@
 // From one body or a list of them to commands and their answer. A list is done wholly or not at all wherever the
 // ledger takes its commands in one transaction.
+
 import {
   BULK_STEPS_MAX,
   type Command,
@@ -8,12 +9,21 @@ import {
 } from '../../../ledger/index.js'
 import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
-import { ifMatchRevision } from '../../request/request-headers.js'
+import { submit } from '../../commands/submit.js'
+import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request-headers.js'
 import type { Answer } from '../../route.js'
-import { type Body, forEachBody, idOf, readBody, readSent } from './bodies.js'
-import { commonFields } from './common.js'
+import {
+  type Body,
+  forEachBody,
+  idOf,
+  readBody,
+  readSent,
+  repeatCheck,
+  withoutShown,
+} from './bodies.js'
+import { commonFields, showWhole } from './common.js'
 import { type Context, contextOf } from './context.js'
+import { entityTag } from './entity-tag.js'
 import { invalidBody, notFound } from './errors.js'
 import type { FieldTable } from './fields.js'
 import { shownPart } from './lists.js'
@@ -26,7 +36,12 @@ const ATTEMPTS_MAX = 10
 
 const joinable: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
   ...(['network.create', 'network.update', 'subnet.update'] as const),
-  ...(['allocation.create', 'allocation.update', 'allocation.release'] as const),
+  ...([
+    'allocation.create',
+    'allocation.update',
+    'allocation.renew',
+    'allocation.release',
+  ] as const),
   ...(['number-pool.create', 'number.allocate', 'number.release'] as const),
 ])
 
@@ -62,8 +77,10 @@ export async function createAs(
   const looksUp = (one: Body) => lookUps?.some(field => isSaid(one[field])) ?? true
   if (sent.bodies.some(looksUp)) await call.awaitNewest()
   const context = contextOf(call)
+  const checkRepeat = repeatCheck(writing.kind.unique)
   const planned = forEachBody(sent, one => {
     const said = readBody(one, fields, context, true)
+    checkRepeat(said)
     return { said, command: commandOf(said, context) }
   })
   const commands = planned.map(({ command }) => command)
@@ -85,7 +102,7 @@ async function completed(
     const made = kind.made(result)
     const said = planned[n]?.said as never
     const rest = kind.createRest?.(made, said, context) ?? []
-    const { results: last } = await decide(writing, rest, false, n + 1)
+    const { results: last } = await decide(writing, rest, false, { attempt: n + 1 })
     items.push(last.length === 0 ? made : kind.made(last.at(-1) as Result))
   }
   return items
@@ -96,25 +113,29 @@ export async function update(writing: Writing): Promise<Answer> {
   const sent = readSent(body)
   if (sent.isList !== (id === null))
     throw invalidBody({ __all__: [`Expected ${id === null ? 'a list' : 'one object'}.`] })
-  const cleared = call.request.method === 'PUT' ? (kind.clearedByPut ?? []) : []
-  const defaults = Object.fromEntries(cleared.map(field => [field, null]))
   for (let attempt = 0; ; attempt += 1) {
     await call.awaitNewest()
     const context = contextOf(call)
+    const checkRepeat = repeatCheck(kind.unique)
     const planned = forEachBody(sent, one => {
       const item = required(kind, id ?? idOf(one), context)
       if (id !== null) checkIfMatch(call, item)
-      const fields = { ...kind.fields, ...commonFields }
-      const said = readBody({ ...defaults, ...one }, fields, context, false)
-      return { item, commands: kind.update(item, said as never, context) }
+      const said = changesIn(one, kind, item, context)
+      checkRepeat(said)
+      const isSaid = Object.keys(said).length > 0
+      return { item, commands: isSaid ? kind.update(item, said as never, context) : [] }
     })
     const commands = planned.flatMap(one => one.commands)
+    const places = planned.flatMap((one, n) => one.commands.map(() => n))
     try {
-      const decided = await decide(writing, commands, sent.isList, attempt)
+      const decided = await decide(writing, commands, sent.isList, { attempt, places })
+      // By id where it stays: the first answer to a repeated request may have had more steps.
+      const changed = new Map(decided.ofSteps.map(kind.made).map(item => [item.id, item]))
       let done = 0
       const items = planned.map(({ item, commands }) => {
         done += commands.length
-        return commands.length === 0 ? item : kind.made(decided.results[done - 1] as Result)
+        if (commands.length === 0) return item
+        return changed.get(item.id) ?? kind.made(decided.results[done - 1] as Result)
       })
       const { headers } = decided
       return writtenAnswer(writing, items, { status: 200, headers, isList: sent.isList })
@@ -122,6 +143,20 @@ export async function update(writing: Writing): Promise<Answer> {
       if (!isOvertaken(error) || attempt === ATTEMPTS_MAX) throw error
     }
   }
+}
+
+/** @throws WrongFields */
+function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): Body {
+  const { call } = context
+  const { clearedByPut = [] } = kind
+  const clears = call.request.method === 'PUT' && clearedByPut.every(field => body[field] == null)
+  const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
+  const shown = showWhole(kind, item, context)
+  const changes = withoutShown({ ...cleared, ...body }, shown)
+  const said = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
+  // A request with a key must reach the ledger even if it changes nothing: its first answer is there.
+  const hasKey = call.header('idempotency-key') !== undefined
+  return hasKey ? { description: shown.description, ...said } : said
 }
 
 export async function remove(writing: Writing): Promise<Answer> {
@@ -149,47 +184,66 @@ export function required(kind: AnyKind, id: number, context: Context): Stored {
 /** @throws Refused */
 function checkIfMatch(call: Call, { revision: actual }: Stored): void {
   const expected = ifMatchRevision(call)
-  if (expected !== null && expected !== actual)
+  if (expected !== null && !revisionsOf(ifMatchTags(call) ?? []).includes(actual))
     throw new Refused({ code: 'revision-mismatch', expected, actual })
 }
 
-type Decided = { readonly results: readonly Result[]; readonly headers: readonly string[] }
+type Decided = {
+  readonly results: readonly Result[]
+  /** With one for each step of a transaction. */
+  readonly ofSteps: readonly Result[]
+  readonly headers: readonly string[]
+}
 
 /**
  * One result for each command. @param attempt how often the request was decided before
+ * @param places which item of the list each command is for; default: one command each
  * @throws ApiError; Refused revision-mismatch
  */
 async function decide(
   { kind, call, body }: Pick<Writing, 'kind' | 'call' | 'body'>,
   commands: readonly Command[],
   isList: boolean,
-  attempt = 0,
+  {
+    attempt = 0,
+    places = [],
+  }: { readonly attempt?: number; readonly places?: readonly number[] } = {},
 ): Promise<Decided> {
   const count = commands.length
   const first = attempt * BULK_STEPS_MAX
   const joined = count > 1 ? joinedSteps(commands) : null
+  const results: Result[] = []
   try {
     if (joined !== null) {
       const { steps, ends } = joined
       const decided = await submit(call, { type: 'transaction', steps }, body ?? null, first)
-      const { results } = resultOf(decided.result, 'transaction')
-      return { ...decided, results: ends.map(end => results[end - 1] as Result) }
+      const ofSteps = resultsIn(decided.result)
+      return { ...decided, ofSteps, results: ends.map(end => ofSteps[end - 1] as Result) }
     }
-    const results: Result[] = []
     let headers: readonly string[] = []
     for (const [n, command] of commands.entries()) {
       const decided = await submit(call, command, body ?? null, first + n)
       results.push(decided.result)
       headers = decided.headers
     }
-    return { results, headers }
+    return { results, ofSteps: results.flatMap(resultsIn), headers }
   } catch (error) {
     if (!(error instanceof Refused) || isOvertaken(error)) throw error
     const fieldsOf = (refusal: Refused['refusal']) =>
       kind.refused?.(refusal, contextOf(call)) ?? null
-    const placeOf = (step: number) => joined?.ends.findIndex(end => step < end) ?? 0
-    throw refusalError(error, { count, isList, fieldsOf, placeOf })
+    const commandAt = (step: number) => joined?.ends.findIndex(end => step < end) ?? results.length
+    const placeOf = (step: number) => places[commandAt(step)] ?? commandAt(step)
+    throw refusalError(error, {
+      count: Array.isArray(body) ? body.length : 1,
+      isList,
+      fieldsOf,
+      placeOf,
+    })
   }
+}
+
+function resultsIn(result: Result): readonly Result[] {
+  return result.type === 'transaction' ? result.results : [result]
 }
 
 /** Their steps one after the other, and behind which each command ends. @returns null when one cannot be a step */
@@ -228,6 +282,7 @@ function writtenAnswer(
   const [context, part] = [contextOf(call), readPart(searchOf(query))]
   const shown = items.map(item => shownPart(kind, item, part, context))
   if (isList) return { status, body: JSON.stringify(shown), headers }
-  const tag = ['ETag', `"${items[0]?.revision}"`]
-  return { status, body: JSON.stringify(shown[0]), headers: [...headers, ...tag] }
+  const body = JSON.stringify(shown[0])
+  const tag = ['ETag', `"${entityTag(items[0]?.revision ?? 0, body)}"`]
+  return { status, body, headers: [...headers, ...tag] }
 }

@@ -1,0 +1,142 @@
+// Changes by NetBox's clients: what is sent back, leases, conditions, and lists.
+import t from 'tap'
+import { startNetBox } from './netbox.js'
+
+const PREFIX = 'ipam/prefixes/1/'
+const IP = 'ipam/ip-addresses/1/'
+
+t.test('an object of any kind can be sent back, which changes nothing', async t => {
+  const netbox = await startNetBox(t)
+  const { office, token } = netbox
+  // With what this surface would refuse, respell or not show.
+  await office.as(token, 'POST', '/api/subnets', { network: '10.0.0.0/24', vlan_id: 77 })
+  const tags = ['status=odd', 'büro', 'tenant=other', 'a']
+  const lease = { network_id: 'net-1', hostname: 'Web', tags, ttl_hours: 2 }
+  t.equal((await netbox.elsewhere('POST', 'allocations', lease)).status, 201)
+  const kinds = {
+    'tenancy/tenants': { name: 'Acme' },
+    'dcim/sites': { name: 'HQ', tenant: 1 },
+    'ipam/rirs': { name: 'RIPE' },
+    'ipam/roles': { name: 'Web' },
+    'extras/tags': { name: 'Grün', slug: 'grün' },
+    'extras/custom-fields': { name: 'rack' },
+    'ipam/route-targets': { name: '65000:1' },
+    'ipam/vrfs': { name: 'a', rd: '1:1', import_targets: [1] },
+    'ipam/vlan-groups': { name: 'Campus', scope_id: { slug: 'hq' } },
+    'ipam/vlans': { vid: 3, name: 'web' },
+    'ipam/asn-ranges': { name: 'Own', start: 64512, end: 64600 },
+    'ipam/asns': { asn: 64512 },
+    'ipam/aggregates': { prefix: '10.0.0.0/8', rir: { slug: 'ripe' } },
+    'ipam/prefixes': { prefix: '10.1.0.0/24', scope_id: { slug: 'hq' }, status: 'reserved' },
+    'ipam/ip-ranges': { start_address: '10.1.0.5/24', end_address: '10.1.0.9/24' },
+    'ipam/ip-addresses': { address: '10.1.0.1/24', role: 'vip' },
+  }
+  for (const [kind, body] of Object.entries(kinds)) {
+    await netbox.create(kind, body)
+    for (const { id } of (await netbox.ask('GET', kind)).json.results) {
+      const { json, headers } = await netbox.ask('GET', `${kind}/${id}`)
+      const back = await netbox.ask('PUT', `${kind}/${id}`, json)
+      t.same([back.json, back.headers.get('etag')], [json, headers.get('etag')], kind)
+      const changed = await netbox.ask('PUT', `${kind}/${id}`, { ...json, description: 'new' })
+      t.match(changed, { status: 200, json: { description: 'new' } }, kind)
+    }
+  }
+  t.equal((await office.as(token, 'GET', '/api/subnets/1')).json.vlan_id, 77)
+  const [range] = (await netbox.ask('GET', 'ipam/asn-ranges')).json.results
+  t.equal(
+    (await netbox.ask('PATCH', `ipam/asn-ranges/${range.id}`, { start: '64512' })).status,
+    200,
+  )
+})
+
+t.test('null for a list or a flag, and the same tags once more, change nothing', async t => {
+  const netbox = await startNetBox(t)
+  await netbox.elsewhere('POST', 'networks', {
+    cidr: '10.0.0.0/24',
+    tags: ['status=reserved', 'a', 'b'],
+  })
+  const { headers } = await netbox.ask('PATCH', PREFIX, { is_pool: true })
+  for (const body of [
+    { tags: null, custom_fields: null, is_pool: null },
+    { status: { value: 'reserved' } },
+    { tags: [{ slug: 'b' }, { slug: 'a' }] },
+  ])
+    t.equal((await netbox.ask('PATCH', PREFIX, body)).headers.get('etag'), headers.get('etag'))
+})
+
+t.test('expires is the end of the lease, unless a field of that name is defined', async t => {
+  const netbox = await startNetBox(t)
+  await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
+  const until = (expires: string | null) => ({ custom_fields: { expires } })
+  const end = async () =>
+    (await netbox.elsewhere('GET', 'allocations/alloc-1')).json.expires_at ?? null
+  const [first, second] = ['2030-02-01T00:00:00Z', '2030-03-01T00:00:00Z'] as const
+  await netbox.create(`${PREFIX}available-ips/`, until(first))
+  t.equal(await end(), first)
+  const renew = () => netbox.ask('PATCH', IP, until(second), { 'idempotency-key': 'once' })
+  t.match((await renew()).json, until(second))
+  t.match((await renew()).json, until(second), 'sent again')
+  t.equal(await end(), second)
+  t.equal((await netbox.ask('PATCH', IP, until('2020-01-01'))).status, 400)
+  t.same((await netbox.ask('PATCH', IP, until(null))).json.custom_fields, {})
+  await netbox.create('extras/custom-fields/', { name: 'expires' })
+  t.match((await netbox.ask('PATCH', IP, until(first))).json, until(first))
+  t.equal(await end(), null)
+})
+
+t.test('an ETag changes with what is shown, and If-Match holds', async t => {
+  const netbox = await startNetBox(t)
+  const { id: vrf } = await netbox.create('ipam/vrfs/', { name: 'a' })
+  await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24', vrf })
+  const tagOf = async (path: string) => (await netbox.ask('GET', path)).headers.get('etag')
+  const tag = await tagOf(PREFIX)
+  await netbox.ask('PATCH', `ipam/vrfs/${vrf}/`, { name: 'b' })
+  t.equal((await netbox.ask('GET', PREFIX, undefined, { 'if-none-match': tag })).status, 200)
+  const move = (to: number | null) =>
+    netbox.ask('PATCH', PREFIX, { vrf: to }, { 'if-match': `"1", ${tag}` })
+  t.equal((await move(null)).status, 200)
+  t.equal((await move(vrf)).status, 412)
+  const field = await netbox.create('extras/custom-fields/', { name: 'rack' })
+  const path = `extras/custom-fields/${field.id}/`
+  t.equal((await netbox.ask('DELETE', path, undefined, { 'if-match': '"1"' })).status, 412)
+  t.same((await netbox.ask('GET', path)).json, field)
+  t.equal(
+    (await netbox.ask('DELETE', path, undefined, { 'if-match': await tagOf(path) })).status,
+    204,
+  )
+})
+
+t.test('a list may not give a route distinguisher twice', async t => {
+  const netbox = await startNetBox(t)
+  const [path, rd] = ['ipam/vrfs/', '65000:1']
+  const refused = { status: 400, json: [{}, { rd: [String] }] }
+  t.match(
+    await netbox.ask(
+      'POST',
+      path,
+      ['a', 'b'].map(name => ({ name, rd })),
+    ),
+    refused,
+  )
+  await netbox.create(path, [{ name: 'a' }, { name: 'b' }])
+  t.match(
+    await netbox.ask(
+      'PATCH',
+      path,
+      [2, 3].map(id => ({ id, rd })),
+    ),
+    refused,
+  )
+  const renamed = await netbox.ask(
+    'PATCH',
+    path,
+    [2, 3].map(id => ({ id, name: 'a' })),
+  )
+  t.match(renamed.json, [{}, { name: [String] }], 'an error stands at its item')
+  for (const time of ['first', 'again'])
+    t.equal(
+      (await netbox.ask('POST', path, { name: 'c', rd }, { 'idempotency-key': 'c' })).status,
+      201,
+      time,
+    )
+})
