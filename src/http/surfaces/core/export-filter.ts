@@ -54,7 +54,8 @@ export function exportFilter({ q, tags, state, expires_before: before }: Conditi
     network: (network, vrf) => !isOfAddresses && hasTag(network.tags) && isMeant(network, vrf),
     occupant: occupant =>
       hasTag(tagsOf(occupant)) && hasState(occupant) && endsInTime(occupant) && hasWords(occupant),
-    other: entry => !isOfAddresses && tags === undefined && isOther(entry),
+    other: entry =>
+      !isOfAddresses && hasTag(Array.isArray(entry.tags) ? entry.tags : []) && isOther(entry),
   }
 }
 

@@ -1,9 +1,11 @@
 // Finds addresses by what is said of them, through the node's search index: others need not be looked at.
+
 import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import type { Occupant, SearchField } from '../../../store/index.js'
 import { withSignal } from '../../call-signal.js'
+import { visitInSlices } from '../../lists/slices.js'
 import type { Context } from './context.js'
-import { type EntryKey, entriesOf } from './entries.js'
+import { allEntriesOf, type EntryKey } from './entries.js'
 import type { ListQuery } from './query.js'
 
 type Filters = ListQuery['filters']
@@ -40,7 +42,7 @@ export async function searchAddresses(
   filters: Filters,
   vrfIds: readonly number[],
 ): Promise<readonly Allocation[] | null> {
-  const wanted = wantedOf(filters, context)
+  const wanted = await wantedOf(filters, context)
   if (wanted === null) return null
   const found: Occupant[] = []
   if (vrfIds.includes(DEFAULT_VRF_ID)) {
@@ -94,22 +96,22 @@ async function elsewhere(
 }
 
 /** @returns null: nothing that the index knows */
-function wantedOf(filters: Filters, context: Context): Wanted | null {
-  const tags = tagsOf(filters, context)
+async function wantedOf(filters: Filters, context: Context): Promise<Wanted | null> {
+  const tags = await tagsOf(filters, context)
   for (const [parameter, field] of textParameters) {
     const [text, ...others] = filters.get(parameter) ?? []
     // Of several texts, one is to fit: the index would want all.
-    if (text === undefined || text === '' || text === 'null' || others.length > 0) continue
+    if (text === undefined || text === 'null' || others.length > 0) continue
     return { text, fields: [field], tags }
   }
   return tags.length === 0 ? null : { text: null, fields: [], tags }
 }
 
 /** Of the first filter that goes by a tag. */
-function tagsOf(filters: Filters, context: Context): readonly string[] {
+async function tagsOf(filters: Filters, context: Context): Promise<readonly string[]> {
   const { tag, tenant, role, status } = Object.fromEntries(filters)
   // All of several tags are to be there: one of them finds enough.
-  if (tag !== undefined) return tagsBySlug(null, tag.slice(0, 1), context)
+  if (tag !== undefined && !tag.includes('null')) return tagsBySlug(null, tag.slice(0, 1), context)
   if (tenant !== undefined && !tenant.includes('null')) return tagsBySlug('tenant', tenant, context)
   for (const [key, values = []] of Object.entries({ 'ip-role': role, status }))
     if (values.length > 0 && !values.some(value => value === 'null' || value === 'active'))
@@ -117,7 +119,15 @@ function tagsOf(filters: Filters, context: Context): readonly string[] {
   return []
 }
 
-function tagsBySlug(key: EntryKey, slugs: readonly string[], context: Context): readonly string[] {
-  const found = [...entriesOf(key, context)].filter(({ slug }) => slugs.includes(slug))
-  return found.length === 0 ? [NO_TAG] : found.map(({ tag }) => tag)
+async function tagsBySlug(
+  key: EntryKey,
+  slugs: readonly string[],
+  context: Context,
+): Promise<readonly string[]> {
+  const wanted = new Set(slugs.map(slug => slug.normalize('NFC')))
+  const found: string[] = []
+  await visitInSlices(context.call, allEntriesOf(key, context), ({ slug, tag }) => {
+    if (wanted.has(slug)) found.push(tag)
+  })
+  return found.length === 0 ? [NO_TAG] : found
 }

@@ -9,11 +9,11 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, familyField, shownFamily } from './cidr-fields.js'
+import { cidrField, familyField, prefixFilter, shownFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { keptFields, tagsAfter } from './facts.js'
-import { byNumber, byText } from './filters.js'
+import { byNumber } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -41,7 +41,7 @@ export const aggregateKind = defineKind({
   fields,
   brief: ['family', 'prefix'],
   filters: {
-    prefix: byText(formatCidr),
+    prefix: prefixFilter,
     family: byNumber(({ family }: Network) => family),
     ...linkFilters<Network>(['rir', 'tenant']),
   },

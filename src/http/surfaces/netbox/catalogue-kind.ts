@@ -80,7 +80,10 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       ...kind.filters,
     },
     find: (id, context) => entryWithId(id, key, context),
-    all: context => [...entriesOf(key, context)].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    all: (context, asked) =>
+      [...entriesOf(key, context, asked.get('name') ?? asked.get('slug'))].sort((a, b) =>
+        a.name < b.name ? -1 : 1,
+      ),
     common: ({ name, description, details, createdMs, updatedMs }) => ({
       display: name,
       description,

@@ -14,7 +14,7 @@ import {
   textOrNull,
   wholeNumber,
 } from './fields.js'
-import { byText } from './filters.js'
+import { byFlag, byText } from './filters.js'
 import { link, shownLink, USUAL_COLOR } from './links.js'
 import { objectRoutes } from './object-routes.js'
 
@@ -144,7 +144,7 @@ export const rirKind = catalogueKind({
   fields: { is_private: flag(), aggregate_count: counted },
   kept: { is_private: false },
   filters: {
-    is_private: byText(({ details }) => String(details?.customFields.is_private === true)),
+    is_private: byFlag(({ details }) => details?.customFields.is_private === true),
   },
   show: (entry, context) => ({ aggregate_count: usesOf(entry, context, 'network') }),
 })

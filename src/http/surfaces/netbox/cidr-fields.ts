@@ -1,4 +1,5 @@
 // Networks and addresses with their mask, as fields and as filters.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Address,
@@ -8,11 +9,13 @@ import {
   explainAddress,
   type Family,
   lastAddress,
+  type Network,
   parseAddress,
   parseCidr,
 } from '../../../ledger/index.js'
 import { WrongValue } from './errors.js'
 import { derived, type Field } from './fields.js'
+import { byOwnTest, type Filter } from './filters.js'
 
 /** An address with the mask that it was given. */
 export type Interface = Address & { readonly prefixLength: number }
@@ -86,3 +89,15 @@ export function placeOf(vrfId: number, { family, first, prefixLength }: Cidr): s
   const address = Buffer.from(addressToBytes(first)).toString('hex')
   return `${String(vrfId).padStart(9, '0')} ${family} ${address} ${String(prefixLength).padStart(3, '0')}`
 }
+
+/** However it is spelled. As in NetBox, what has host bits or is no network finds nothing. */
+export const prefixFilter: Filter<Network> = byOwnTest(
+  wanted => {
+    const cidr = parseCidr(wanted)
+    const address = parseAddress(wanted.split('/')[0] ?? '')
+    if ('reason' in cidr || address?.value !== cidr.first) return () => false
+    return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
+  },
+  // Whatever VRF it is in.
+  network => placeOf(0, network),
+)

@@ -1,13 +1,23 @@
 // Fields and filters that every object has.
+
 import { Type } from '@sinclair/typebox'
 import type { CustomFieldChanges, CustomFields, FieldEntity } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { derived, type Field, text } from './fields.js'
-import { byNumber, bySearch, byText, type Filter, type FilterTable } from './filters.js'
+import {
+  byNumber,
+  bySearch,
+  byText,
+  byTime,
+  type Filter,
+  type FilterTable,
+  matcher,
+} from './filters.js'
 import { shownTags, slugsOf, tagList } from './links.js'
 import type { AnyKind, Stored } from './object-kind.js'
+import type { ListQuery } from './query.js'
 
 const DESCRIPTION_CHARACTERS_MAX = 4096
 const COMMENTS_CHARACTERS_MAX = 1000
@@ -110,13 +120,21 @@ export function filtersOf(kind: AnyKind): FilterTable<Stored> {
       ...byText((item, context) => slugsOf(common(item, context).tags, context)),
       isEvery: true,
     },
-    created: byNumber((item, context) => timestamp(common(item, context).createdMs)),
-    last_updated: byNumber((item, context) => timestamp(common(item, context).updatedMs())),
+    created: byTime((item, context) => common(item, context).createdMs),
+    last_updated: byTime((item, context) => common(item, context).updatedMs()),
     ...kind.filters,
   }
 }
 
-export function filterNamed(kind: AnyKind, table: FilterTable<Stored>, name: string) {
+/** @throws ApiError 400 about a filter that is not known, even an empty one */
+export function matcherOf(kind: AnyKind, query: ListQuery, context: Context) {
+  const table = filtersOf(kind)
+  const named = (name: string) => filterNamed(kind, table, name)
+  matcher(named, new Map(query.emptyFilters.map(name => [name, []])), context)
+  return matcher(named, query.filters, context)
+}
+
+function filterNamed(kind: AnyKind, table: FilterTable<Stored>, name: string) {
   if (Object.hasOwn(table, name)) return table[name]
   const field = /^cf_(.+)$/.exec(name)?.[1]
   if (field === undefined) return undefined

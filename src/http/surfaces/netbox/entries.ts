@@ -72,16 +72,32 @@ export function entryWithId(id: number, key: EntryKey, context: Context): Entry 
   return tag !== null && entryKeyOf(tag.name) === key ? entryOf(tag) : null
 }
 
-/** Of those that nobody has entered, not without end: every thing may bear a tag of its own. */
-export function* entriesOf(key: EntryKey, context: Context): Generator<Entry> {
-  for (const tag of context.reads.catalogue().tags())
-    if (entryKeyOf(tag.name) === key) yield entryOf(tag)
+/**
+ * Of those that nobody has entered, not without end: every thing may bear a tag of its own.
+ * @param names of such ones that are given in any case
+ */
+export function* entriesOf(
+  key: EntryKey,
+  context: Context,
+  names: readonly string[] = [],
+): Generator<Entry> {
+  const missing = new Set(names.map(name => (key === null ? name : `${key}=${name}`)))
   let left = UNENTERED_MAX
-  for (const entry of unenteredOf(key, context)) {
-    if (left === 0) return
-    left -= 1
+  for (const entry of allEntriesOf(key, context)) {
+    if (entry.revision === 0) left -= 1
+    if (left < 0) break
+    missing.delete(entry.tag)
     yield entry
   }
+  for (const tag of missing)
+    if (entryKeyOf(tag) === key && context.reads.tagUses().count(tag) > 0) yield unentered(tag)
+}
+
+/** However many they are: to be gone through in slices. */
+export function* allEntriesOf(key: EntryKey, context: Context): Generator<Entry> {
+  for (const tag of context.reads.catalogue().tags())
+    if (entryKeyOf(tag.name) === key) yield entryOf(tag)
+  yield* unenteredOf(key, context)
 }
 
 function* unenteredOf(key: EntryKey, { reads }: Context): Generator<Entry> {

@@ -1,13 +1,17 @@
 // Filters of lists: a value of each object, compared as the ending of the parameter's name says (`name__ic=web`).
+import { fold } from '../../../lib/index.js'
 import type { Context } from './context.js'
 import { invalidBody, WrongValue } from './errors.js'
+import { parseTime } from './times.js'
+
+const SECOND_MS = 1000
 
 type Value = string | number | null
 type Test = (value: Value) => boolean
 
 export type Filter<Item> = {
-  /** Numbers, and times as we write them, also have an order. */
-  readonly kind: 'text' | 'number' | 'search'
+  /** Numbers and times also have an order. */
+  readonly kind: 'text' | 'number' | 'time' | 'flag' | 'search'
   /** Several: one is to fit. Also what `ordering` goes by. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
   /** All values asked for are to fit, not one of them. */
@@ -25,6 +29,15 @@ export function byNumber<Item>(read: Filter<Item>['read']): Filter<Item> {
   return { kind: 'number', read }
 }
 
+/** @param read milliseconds since 1970 */
+export function byTime<Item>(read: Filter<Item>['read']): Filter<Item> {
+  return { kind: 'time', read }
+}
+
+export function byFlag<Item>(read: (item: Item) => boolean): Filter<Item> {
+  return { kind: 'flag', read: item => String(read(item)) }
+}
+
 /** @param read what `ordering` goes by; default: nothing */
 export function byOwnTest<Item>(
   matches: NonNullable<Filter<Item>['matches']>,
@@ -39,11 +52,11 @@ export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
 }
 
 const textTests: { readonly [ending: string]: (wanted: string) => Test } = {
-  '': wanted => value => (value ?? '') === wanted,
-  ie: wanted => folded(value => value === wanted.toLowerCase()),
-  ic: wanted => folded(value => value.includes(wanted.toLowerCase())),
-  isw: wanted => folded(value => value.startsWith(wanted.toLowerCase())),
-  iew: wanted => folded(value => value.endsWith(wanted.toLowerCase())),
+  '': wanted => value => String(value ?? '').normalize('NFC') === wanted.normalize('NFC'),
+  ie: wanted => folded(value => value === fold(wanted)),
+  ic: wanted => folded(value => value.includes(fold(wanted))),
+  isw: wanted => folded(value => value.startsWith(fold(wanted))),
+  iew: wanted => folded(value => value.endsWith(fold(wanted))),
 }
 
 const numberTests: { readonly [ending: string]: (wanted: string) => Test } = {
@@ -54,8 +67,29 @@ const numberTests: { readonly [ending: string]: (wanted: string) => Test } = {
   lte: wanted => compared(wanted, (value, limit) => value <= limit),
 }
 
+/** A time without a fraction is compared with what is shown: whole seconds. */
+const timeTests = Object.fromEntries(
+  Object.entries(numberTests).map(([ending, make]) => [
+    ending,
+    (wanted: string): Test => {
+      const timeMs = parseTime(wanted)
+      const test = make(String(timeMs))
+      if (timeMs % SECOND_MS !== 0) return test
+      return value => test(Number(value) - (Number(value) % SECOND_MS))
+    },
+  ]),
+)
+
+/** Python writes `True`. */
+const flagTests = { '': (wanted: string) => textTests.ie?.(wanted) as Test }
 const searchTests = { '': (wanted: string) => textTests.ic?.(wanted) as Test }
-const testsOf = { text: textTests, number: numberTests, search: searchTests }
+const testsOf = {
+  text: textTests,
+  number: numberTests,
+  time: timeTests,
+  flag: flagTests,
+  search: searchTests,
+}
 
 /** What `n` in front of an ending turns round. */
 const negated: { readonly [ending: string]: string } = {
@@ -143,15 +177,9 @@ function listOf(value: Value | readonly Value[]): readonly Value[] {
 }
 
 function folded(test: (value: string) => boolean): Test {
-  return value => test(String(value ?? '').toLowerCase())
+  return value => test(fold(String(value ?? '')))
 }
 
-function compared<T extends string | number>(
-  wanted: string,
-  test: (value: T, limit: T) => boolean,
-): Test {
-  return value => {
-    if (value === null) return false
-    return test(value as T, (typeof value === 'number' ? Number(wanted) : wanted) as T)
-  }
+function compared(wanted: string, test: (value: number, limit: number) => boolean): Test {
+  return value => value !== null && test(Number(value), Number(wanted))
 }

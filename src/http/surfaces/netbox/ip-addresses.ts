@@ -36,7 +36,7 @@ import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
 import { statusOf, tagsAfter } from './facts.js'
 import { choice, derived, type Field, shownChoice, text, wholeNumber } from './fields.js'
-import { byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byOwnTest, bySearch, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -89,6 +89,10 @@ type Said = Partial<SaidOf<typeof addressFields>>
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
   ...linkFilters(['tenant']),
+  q: bySearch((allocation, context) => {
+    const { description, hostname: name, details } = allocation
+    return [textOf(allocation, context), description, name, ...macSpellings(details?.mac ?? null)]
+  }),
   address: byOwnTest(
     (wanted, context) => {
       const { family, value, prefixLength } = interfaceOf(wanted)
@@ -110,9 +114,7 @@ const filters: FilterTable<Allocation> = {
   dns_name: byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
   status: byText(({ tags }) => statusOf(tags)),
   role: byText(({ tags }) => tagValue(tags, ROLE_KEY)),
-  assigned_to_interface: byText(allocation =>
-    String(assignedTo(allocation, /interface$/) !== null),
-  ),
+  assigned_to_interface: byFlag(allocation => assignedTo(allocation, /interface$/) !== null),
   interface_id: byNumber(allocation => assignedTo(allocation, /^dcim\.interface$/)),
   vminterface_id: byNumber(allocation => assignedTo(allocation, /^virtualization\.vminterface$/)),
   // Devices are not kept here, so no address has one.
@@ -164,6 +166,12 @@ export const addressKind = defineKind({
   made: expectAllocation,
   refused: refusedAddress,
 })
+
+function macSpellings(mac: string | null): readonly string[] {
+  if (mac === null) return []
+  const digits = mac.replaceAll(':', '')
+  return [mac, mac.replaceAll(':', '-'), digits, digits.replace(/(.{4})(.{4})/, '$1.$2.')]
+}
 
 function findAddress(id: number, { reads }: Context): Allocation | null {
   const found = reads.allocation(id)

@@ -147,7 +147,9 @@ function isPlain(tag: string): boolean {
 function chosen(value: unknown, key: EntryKey, context: Context): Entry {
   const { wanted, asked } = wantedBy(value, ['id', 'slug', 'name'])
   const { id } = wanted
-  const entries = typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context)
+  const names = [wanted.name, wanted.slug].filter(name => typeof name === 'string')
+  const entries =
+    typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context, names)
   for (const entry of entries)
     if (entry !== null && asked.every(field => entry[field] === wanted[field])) return entry
   throw notFoundBy(wanted, asked)

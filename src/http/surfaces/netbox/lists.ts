@@ -2,10 +2,10 @@
 
 import { visitInSlices } from '../../lists/slices.js'
 import type { Answer } from '../../route.js'
-import { filterNamed, filtersOf, type Shown, showWhole } from './common.js'
+import { filtersOf, matcherOf, type Shown, showWhole } from './common.js'
 import type { Context } from './context.js'
 import { invalidBody } from './errors.js'
-import { type Filter, matcher } from './filters.js'
+import type { Filter } from './filters.js'
 import type { AnyKind, Stored } from './object-kind.js'
 import type { ListQuery, Part } from './query.js'
 
@@ -44,7 +44,7 @@ export function shownPart(kind: AnyKind, item: Stored, part: Part, context: Cont
 async function pageOf(kind: AnyKind, query: ListQuery, context: Context): Promise<Page> {
   const { limit, offset, start, filters } = query
   const table = filtersOf(kind)
-  const fits = matcher(name => filterNamed(kind, table, name), filters, context)
+  const fits = matcherOf(kind, query, context)
   if (start !== null) return pageById(kind, fits, { start, limit }, context)
   const page = await kind.page?.(query, context)
   if (page) return page

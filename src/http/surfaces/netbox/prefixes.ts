@@ -13,11 +13,18 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, cidrOf, familyField, isWithin, shownFamily } from './cidr-fields.js'
+import {
+  cidrField,
+  cidrOf,
+  familyField,
+  isWithin,
+  prefixFilter,
+  shownFamily,
+} from './cidr-fields.js'
 import type { Context } from './context.js'
 import { keptFields, statusOf, tagsAfter } from './facts.js'
 import { choice, derived, flag, shownChoice } from './fields.js'
-import { byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, scopeFields, shownLink, shownScope } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -46,7 +53,7 @@ type Said = Partial<SaidOf<typeof prefixFields>>
 const filters: FilterTable<Network> = {
   ...vrfFilters,
   ...linkFilters(['tenant', 'site', 'role']),
-  prefix: byText(formatCidr),
+  prefix: prefixFilter,
   within: byOwnTest(wanted => {
     const outer = cidrOf(wanted)
     return network => isWithin(network, outer) && network.prefixLength > outer.prefixLength
@@ -64,8 +71,11 @@ const filters: FilterTable<Network> = {
   family: byNumber(({ family }) => family),
   mask_length: byNumber(({ prefixLength }) => prefixLength),
   status: byText(({ tags }) => statusOf(tags)),
-  is_pool: byText(({ subnet }) => String(subnet?.customFields.is_pool === true)),
-  mark_utilized: byText(({ subnet }) => String(subnet?.customFields.mark_utilized === true)),
+  is_pool: byFlag(({ subnet }) => subnet?.customFields.is_pool === true),
+  mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
+  vlan_id: byNumber(({ subnet }, context) => shownVlan(subnet, context)?.id ?? null),
+  // NetBox's regions are not kept here, so no prefix has one.
+  region_id: byNumber(() => null),
   vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
 }
 

@@ -5,11 +5,10 @@ import { type Allocation, formatAddress } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { visitInSlices } from '../../lists/slices.js'
 import type { Route } from '../../route.js'
-import { filterNamed, filtersOf } from './common.js'
+import { matcherOf } from './common.js'
 import { type Context, contextOf } from './context.js'
 import { entryNamed } from './entries.js'
 import { statusOf } from './facts.js'
-import { matcher } from './filters.js'
 import { addressKind } from './ip-addresses.js'
 import { shownLink, slugsOf } from './links.js'
 import { describedQuery, reader, readList, searchOf } from './query.js'
@@ -39,13 +38,12 @@ export const prometheusRoutes: readonly Route[] = [
     bodyOptional: false,
     answers: { 200: { description: 'All of them.', schema: Type.Array(target) } },
     handle: async (call, { query }) => {
-      const { filters } = readList(searchOf(query))
+      const asked = readList(searchOf(query))
       await call.awaitRead()
       const context = contextOf(call)
-      const table = filtersOf(addressKind)
-      const fits = matcher(name => filterNamed(addressKind, table, name), filters, context)
+      const fits = matcherOf(addressKind, asked, context)
       const targets: string[] = []
-      await visitInSlices(call, await addressKind.all(context, filters), item => {
+      await visitInSlices(call, await addressKind.all(context, asked.filters), item => {
         const allocation = item as unknown as Allocation
         if (allocation.hostname === null || !fits(item)) return
         if (targets.length === TARGETS_MAX)

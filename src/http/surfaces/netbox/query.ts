@@ -21,6 +21,8 @@ export type ListQuery = {
   readonly part: Part
   /** Filter → values, of which one is to fit. */
   readonly filters: ReadonlyMap<string, readonly string[]>
+  /** Given without a value: as in NetBox they leave nothing out. */
+  readonly emptyFilters: readonly string[]
 }
 
 export type Part = {
@@ -89,7 +91,7 @@ export function readList(parameters: URLSearchParams): ListQuery {
     start,
     ordering: listed(ordering),
     part: readPart(parameters),
-    filters: filtersOf(parameters),
+    ...filtersOf(parameters),
   }
 }
 
@@ -102,15 +104,17 @@ export function readPart(parameters: URLSearchParams): Part {
   }
 }
 
-function filtersOf(parameters: URLSearchParams): ReadonlyMap<string, readonly string[]> {
+function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'emptyFilters'> {
+  const emptyFilters: string[] = []
   const filters = new Map<string, string[]>()
   for (const [name, value] of parameters) {
     if (own.has(name) || Object.hasOwn(readParameters, name)) continue
     const values = filters.get(name)
-    if (values === undefined) filters.set(name, [value])
+    if (value === '') emptyFilters.push(name)
+    else if (values === undefined) filters.set(name, [value])
     else if (!values.includes(value)) values.push(value)
   }
-  return filters
+  return { filters, emptyFilters }
 }
 
 /** null: not there, or empty. Clients that follow `next` send their parameters once more. */

@@ -198,7 +198,7 @@ export const vlanField: Field<Numbered | null> = {
 }
 
 /** The one that was named, or the only one with that number. */
-export function shownVlan(subnet: SubnetFacet | null, context: Context): object | null {
+export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const { vlanId = null, customFields = {} } = subnet ?? {}
   if (vlanId === null) return null
   const named = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
