@@ -101,3 +101,49 @@ t.test('the search index and the rows say the same', async t => {
   t.same(await found('dns_name=host-3&vrf_id=null'), [all[3]])
   t.same(await found('dns_name=host-3&dns_name=host-4&vrf_id=null'), [all[3], all[4]])
 })
+
+t.test('a client that deletes what it has read misses nothing', async t => {
+  const lists = [
+    `${IPS}?`,
+    `${IPS}?family=4`,
+    `${IPS}?status=reserved`,
+    `${IPS}?ordering=-dns_name`,
+    'ipam/vlans/?',
+    'ipam/roles/?',
+  ]
+  for (const list of lists) {
+    const { netbox } = await filled(t)
+    const named = Array.from({ length: 17 }, (_, n) => ({ vid: n + 1, name: `name-${n}` }))
+    if (!list.startsWith(IPS)) await netbox.create(list, named)
+    const all: Page = (await netbox.ask('GET', `${list}&limit=0`)).json
+    const seen: Page['results'][number][] = []
+    for (let path: string | undefined = `${list}&limit=5`; path !== undefined; ) {
+      // As pynetbox: the second page by offset, then by links, which need nothing remembered.
+      const headers = seen.length > 5 ? { 'user-agent': `client ${seen.length}` } : {}
+      const page: Page = (await netbox.ask('GET', path, undefined, headers)).json
+      seen.push(...page.results)
+      t.equal((await netbox.ask('DELETE', list, page.results)).status, 204)
+      path = seen.length === 5 ? `${list}&limit=5&offset=5` : page.next?.split('/api/')[1]
+    }
+    t.same(seen, all.results, list)
+  }
+})
+
+t.test('an offset gives the same rows in any order as the whole list has there', async t => {
+  const { netbox, all } = await filled(t)
+  const rows = async (query: string) =>
+    addressesOf((await netbox.ask('GET', `${IPS}?${query}`)).json)
+  const parents = 'parent=10.0.3.0/24&parent=10.0.0.0/22&vrf_id=2&vrf_id=null'
+  t.same(await rows('ordering=-address'), all.toReversed())
+  t.same(await rows(parents), [...all.slice(0, 16), ...all.slice(0, 16)])
+  for (const query of ['ordering=address', 'ordering=-address', 'ordering=status,-id', parents]) {
+    const whole = await rows(query)
+    for (const offset of [0, 7, 30])
+      t.same(
+        await rows(`${query}&limit=4&offset=${offset}`),
+        whole.slice(offset, offset + 4),
+        query,
+      )
+  }
+  t.equal((await netbox.ask('GET', `${IPS}?offset=1&after=x`)).status, 400)
+})

@@ -1,4 +1,5 @@
 // Finds the addresses that a list may contain: by id, by address, or along the networks in address order.
+
 import {
   type AddressRange,
   type Allocation,
@@ -8,6 +9,7 @@ import {
   networkRange,
 } from '../../../ledger/index.js'
 import { type Reads, rangeOfOccupant } from '../../../store/index.js'
+import { inTreeOrder, isWithin } from './cidr-fields.js'
 import type { Context } from './context.js'
 
 /** Rows read at once. */
@@ -17,19 +19,30 @@ type Kind = 'address' | 'run'
 /** In a VRF, behind this address. */
 export type Place = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
-/** By VRF, then address. @param places null: anywhere */
+/** By VRF, then address, with null where others may have a turn. @param places null: anywhere */
 export function* claimsIn(
   { reads }: Context,
   vrfIds: readonly number[],
   places: readonly Cidr[] | null,
   kind: Kind = 'address',
-): Generator<Allocation> {
+): Generator<Allocation | null> {
+  const apart = outermost(places ?? [])
   for (const vrfId of vrfIds) {
     if (places === null) yield* alongNetworks(reads, reads.networksInTreeOrder(vrfId), { kind })
     else
-      for (const place of places)
+      for (const place of apart)
         yield* alongNetworks(reads, networksAround(reads, vrfId, place), { kind, place })
   }
+}
+
+/** In address order, without those that lie in another. */
+function outermost(places: readonly Cidr[]): readonly Cidr[] {
+  const kept: Cidr[] = []
+  for (const place of inTreeOrder(places)) {
+    const last = kept.at(-1)
+    if (last === undefined || !isWithin(place, last)) kept.push(place)
+  }
+  return kept
 }
 
 type Way = {
@@ -39,20 +52,20 @@ type Way = {
   readonly place: Cidr | null
 }
 
-/** All of the VRFs, but for those up to `after`, or for the first `skip`: null stands for one that was passed over. */
+/** All of the VRFs, but for those up to `after`, or for the first `skip`: null stands for what was passed over. */
 export function* addressesFrom(
   reads: Reads,
   vrfIds: readonly number[],
   { after, skip, place }: Way,
 ): Generator<Allocation | null> {
   const left = { skip }
-  const from = after === null ? 0 : vrfIds.indexOf(after.vrfId)
-  for (const [n, vrfId] of vrfIds.slice(from).entries()) {
-    const behind = n === 0 && after !== null ? after : undefined
+  for (const vrfId of vrfIds) {
+    if (after !== null && vrfId < after.vrfId) continue
+    const behind = vrfId === after?.vrfId ? after : undefined
     const networks = networksOf(reads, vrfId, place)
     for (const allocation of alongNetworks(reads, networks, { kind: 'address', left, behind })) {
       yield left.skip === 0 ? allocation : null
-      left.skip = Math.max(0, left.skip - 1)
+      if (allocation !== null) left.skip = Math.max(0, left.skip - 1)
     }
   }
 }
@@ -75,9 +88,12 @@ function* alongNetworks(
   reads: Reads,
   networks: Iterable<Network>,
   { kind, place, behind, left }: Part,
-): Generator<Allocation> {
+): Generator<Allocation | null> {
   let open: Open[] = []
+  // Empty VRFs and networks take time too.
+  yield null
   for (const network of networks) {
+    yield null
     open = yield* upTo(open, network)
     const count = reads.claimCount(network.id, kind)
     if (count === 0 || isBefore(network, behind)) continue

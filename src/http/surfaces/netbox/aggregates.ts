@@ -9,7 +9,7 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, familyField, prefixFilter, shownFamily } from './cidr-fields.js'
+import { cidrField, familyField, placeOf, prefixFilter, shownFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { keptFields, tagsAfter } from './facts.js'
@@ -46,6 +46,7 @@ export const aggregateKind = defineKind({
     ...linkFilters<Network>(['rir', 'tenant']),
   },
   find: withId,
+  sortedBy: network => placeOf(network.vrfId, network),
   all: function* ({ reads }) {
     for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
       if (isAggregate(network)) yield network

@@ -80,10 +80,8 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       ...kind.filters,
     },
     find: (id, context) => entryWithId(id, key, context),
-    all: (context, asked) =>
-      [...entriesOf(key, context, asked.get('name') ?? asked.get('slug'))].sort((a, b) =>
-        a.name < b.name ? -1 : 1,
-      ),
+    sortedBy: ({ name }) => name,
+    all: (context, asked) => [...entriesOf(key, context, asked.get('name') ?? asked.get('slug'))],
     common: ({ name, description, details, createdMs, updatedMs }) => ({
       display: name,
       description,

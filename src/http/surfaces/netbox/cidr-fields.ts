@@ -4,7 +4,6 @@ import { Type } from '@sinclair/typebox'
 import {
   type Address,
   addressBits,
-  addressToBytes,
   type Cidr,
   explainAddress,
   type Family,
@@ -86,8 +85,21 @@ export function isWithin(inner: Cidr, outer: Cidr): boolean {
 
 /** Sorts as text: by VRF, family, address, the larger network first. */
 export function placeOf(vrfId: number, { family, first, prefixLength }: Cidr): string {
-  const address = Buffer.from(addressToBytes(first)).toString('hex')
+  const address = first.toString(16).padStart(32, '0')
   return `${String(vrfId).padStart(9, '0')} ${family} ${address} ${String(prefixLength).padStart(3, '0')}`
+}
+
+/** The reverse of `placeOf`. @returns null for any other text */
+export function parsePlace(text: string): Pick<Network, 'vrfId' | 'family' | 'first'> | null {
+  const [, vrfId, family, address] = /^(\d+) ([46]) ([0-9a-f]{32}) /.exec(text) ?? []
+  if (address === undefined) return null
+  return { vrfId: Number(vrfId), family: Number(family) as Family, first: BigInt(`0x${address}`) }
+}
+
+/** Each once, by address, the larger network first. */
+export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
+  const byPlace = new Map(cidrs.map(cidr => [placeOf(0, cidr), cidr]))
+  return [...byPlace.keys()].sort().map(place => byPlace.get(place) as Cidr)
 }
 
 /** However it is spelled. As in NetBox, what has host bits or is no network finds nothing. */

@@ -16,7 +16,7 @@ import {
 } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { newCustomFields } from '../../commands/address-facts.js'
-import { cidrOf, type Interface } from './cidr-fields.js'
+import { cidrOf, type Interface, placeOf } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
 import { keptFields } from './facts.js'
@@ -133,6 +133,11 @@ export function commonOf(allocation: Allocation, display: string, context: Conte
     createdMs: allocatedMs,
     updatedMs: () => context.reads.revisionTimeMs(revision) ?? allocatedMs,
   }
+}
+
+/** What lists are sorted by. */
+export function placeOfClaim({ vrfId, family, first }: Allocation): string {
+  return placeOf(vrfId, { family, first, prefixLength: 0 })
 }
 
 export function maskOf({ networkId, details, family }: Allocation, { reads }: Context): number {

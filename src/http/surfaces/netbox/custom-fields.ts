@@ -83,12 +83,13 @@ export const customFieldKind = defineKind({
     const newest = context.reads.catalogue().customField(id)
     return newest === null || namesakes(newest, context).at(-1)?.id !== id ? null : joined(newest)
   },
+  sortedBy: ({ newest }) => newest.fieldName,
   all: context => {
     const newest = context.reads
       .catalogue()
       .customFields()
       .filter(field => namesakes(field, context).at(-1)?.id === field.id)
-    return newest.map(joined).sort((a, b) => (a.newest.fieldName < b.newest.fieldName ? -1 : 1))
+    return newest.map(joined)
   },
   common: ({ newest }) => {
     const { description, ...customFields } = ownDetails(newest.details, kept).customFields

@@ -20,7 +20,6 @@ import {
   interfaceField,
   interfaceOf,
   isWithin,
-  placeOf,
   shownFamily,
 } from './cidr-fields.js'
 import {
@@ -31,6 +30,7 @@ import {
   networkOf,
   newClaim,
   type Place,
+  placeOfClaim,
 } from './claims.js'
 import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
@@ -93,17 +93,14 @@ const filters: FilterTable<Allocation> = {
     const { description, hostname: name, details } = allocation
     return [textOf(allocation, context), description, name, ...macSpellings(details?.mac ?? null)]
   }),
-  address: byOwnTest(
-    (wanted, context) => {
-      const { family, value, prefixLength } = interfaceOf(wanted)
-      const hasMask = wanted.includes('/')
-      return allocation =>
-        allocation.first === value &&
-        allocation.family === family &&
-        (!hasMask || maskOf(allocation, context) === prefixLength)
-    },
-    ({ vrfId, family, first }) => placeOf(vrfId, { family, first, prefixLength: 0 }),
-  ),
+  address: byOwnTest((wanted, context) => {
+    const { family, value, prefixLength } = interfaceOf(wanted)
+    const hasMask = wanted.includes('/')
+    return allocation =>
+      allocation.first === value &&
+      allocation.family === family &&
+      (!hasMask || maskOf(allocation, context) === prefixLength)
+  }, placeOfClaim),
   parent: byOwnTest(wanted => {
     const outer = cidrOf(wanted)
     return ({ family, first }) =>
@@ -134,6 +131,7 @@ export const addressKind = defineKind({
   filters,
   permissions: { create: 'allocate', remove: 'release' },
   find: findAddress,
+  sortedBy: placeOfClaim,
   all: candidates,
   inIdOrder,
   page: pageOfAll,

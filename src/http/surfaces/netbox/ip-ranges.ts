@@ -22,7 +22,15 @@ import {
   shownFamily,
   singleAddressOf,
 } from './cidr-fields.js'
-import { changedClaim, commonOf, maskOf, maskToKeep, networkOf, newClaim } from './claims.js'
+import {
+  changedClaim,
+  commonOf,
+  maskOf,
+  maskToKeep,
+  networkOf,
+  newClaim,
+  placeOfClaim,
+} from './claims.js'
 import { type Context, contextOf } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
 import { statusOf, tagsAfter } from './facts.js'
@@ -91,6 +99,7 @@ export const rangeKind = defineKind({
     const found = reads.allocation(id)
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
+  sortedBy: placeOfClaim,
   all: (context, asked) => claimsIn(context, vrfsAsked(context, asked), placesAsked(asked), 'run'),
   common: (range, context) => commonOf(range, nameOf(range, context), context),
   show: (range, context) => {

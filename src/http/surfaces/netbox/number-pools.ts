@@ -55,10 +55,8 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       ...objects.filters,
     },
     find: (id, context) => poolWithId(id, kind, context),
-    all: context =>
-      [...poolsOf(kind, context)]
-        .filter(pool => !isUnseen(pool))
-        .sort((left, right) => (nameOf(left) < nameOf(right) ? -1 : 1)),
+    sortedBy: nameOf,
+    all: context => [...poolsOf(kind, context)].filter(pool => !isUnseen(pool)),
     common: pool => ({
       display: nameOf(pool),
       description: pool.description,

@@ -75,6 +75,7 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       ...objects.filters,
     },
     find: (id, context) => numberWithId(id, kind, context),
+    sortedBy: ({ pool }) => pool.id,
     all: context => numbersOf(kind, context),
     common: (item, { reads }) => {
       const { details, description, allocatedMs, revision } = item.claim

@@ -12,7 +12,7 @@ import type { Context } from './context.js'
 import type { FieldErrors } from './errors.js'
 import type { FieldTable, Said } from './fields.js'
 import type { FilterTable } from './filters.js'
-import type { Page } from './lists.js'
+import type { Page, Window } from './lists.js'
 import type { ListQuery } from './query.js'
 
 export type Stored = { readonly id: number; readonly revision: number }
@@ -54,15 +54,24 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   readonly clearedByPut?: readonly (keyof Fields & string)[]
 
   readonly find: (id: number, context: Context) => Item | null
-  /** In the order of lists. Filters are checked afterwards; whoever can find fewer candidates by them does. */
+  /** What lists are sorted by, before the id. */
+  readonly sortedBy: (item: Item, context: Context) => string | number
+  /**
+   * An array in any order, or else in the order of lists, with null wherever others may have a turn.
+   * Filters are checked afterwards; whoever can find fewer candidates by them does.
+   */
   readonly all: (
     context: Context,
     filters: ListQuery['filters'],
-  ) => Iterable<Item> | Promise<Iterable<Item>>
+  ) => Iterable<Item | null> | Promise<Iterable<Item | null>>
   /** From that id on. Default: by looking at all. */
   readonly inIdOrder?: (from: number, context: Context) => Iterable<Item>
   /** Where it can count without looking at all; null: it cannot. */
-  readonly page?: (query: ListQuery, context: Context) => Promise<Page<Item> | null>
+  readonly page?: (
+    filters: ListQuery['filters'],
+    window: Window,
+    context: Context,
+  ) => Promise<Page<Item> | null>
   readonly common: (item: Item, context: Context) => Common
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
 

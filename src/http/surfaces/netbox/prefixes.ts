@@ -17,7 +17,9 @@ import {
   cidrField,
   cidrOf,
   familyField,
+  inTreeOrder,
   isWithin,
+  placeOf,
   prefixFilter,
   shownFamily,
 } from './cidr-fields.js'
@@ -89,6 +91,7 @@ export const prefixKind = defineKind({
   filters,
   clearedByPut: ['scope_type', 'scope_id', 'site'],
   find: (id, { reads }) => reads.network(id),
+  sortedBy: network => placeOf(network.vrfId, network),
   all: candidates,
   common: network => ({
     display: formatCidr(network),
@@ -219,16 +222,13 @@ function shownFields({ family, subnet }: Network) {
 }
 
 /** By VRF and address; those of one CIDR are found without looking at others. */
-function* candidates(context: Context, asked: ListQuery['filters']): Generator<Network> {
+function* candidates(context: Context, asked: ListQuery['filters']): Generator<Network | null> {
   const { reads } = context
-  const exact = asked.get('prefix')?.map(text => parseCidr(text))
+  const parsed = asked.get('prefix')?.map(text => parseCidr(text))
+  const exact = parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
   for (const vrfId of vrfsAsked(context, asked)) {
     if (exact === undefined) yield* reads.networksInTreeOrder(vrfId)
-    else
-      for (const cidr of exact) {
-        const found = 'reason' in cidr ? null : reads.surroundings(vrfId, cidr, 0).exact
-        if (found !== null) yield found
-      }
+    else for (const cidr of exact) yield reads.surroundings(vrfId, cidr, 0).exact
   }
 }
 

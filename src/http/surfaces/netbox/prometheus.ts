@@ -45,7 +45,7 @@ export const prometheusRoutes: readonly Route[] = [
       const targets: string[] = []
       await visitInSlices(call, await addressKind.all(context, asked.filters), item => {
         const allocation = item as unknown as Allocation
-        if (allocation.hostname === null || !fits(item)) return
+        if (item === null || allocation.hostname === null || !fits(item)) return
         if (targets.length === TARGETS_MAX)
           throw new ApiError(400, 'invalid', `These are more than ${TARGETS_MAX}: add a filter.`)
         targets.push(JSON.stringify(targetOf(allocation, context)))

@@ -13,6 +13,8 @@ export type ListQuery = {
   /** 1 to PAGE_LIMIT_MAX. */
   readonly limit: number
   readonly offset: number
+  /** Where the page before ended, from its `next` link. */
+  readonly after: string | null
   /** From this id on, in order of ids; null: by offset. */
   readonly start: number | null
   /** Fields, with `-` in front for the other direction. */
@@ -46,6 +48,9 @@ export const listParameters = {
     }),
   ),
   offset: Type.Optional(Type.Integer({ minimum: 0 })),
+  after: Type.Optional(
+    Type.String({ description: 'As `next` has it: where the page before ended.' }),
+  ),
   start: Type.Optional(
     Type.Integer({
       minimum: 0,
@@ -88,6 +93,7 @@ export function readList(parameters: URLSearchParams): ListQuery {
   return {
     limit: limit === 0 ? PAGE_LIMIT_MAX : Math.min(limit, PAGE_LIMIT_MAX),
     offset: offset ?? 0,
+    after: lastOf(parameters, 'after'),
     start,
     ordering: listed(ordering),
     part: readPart(parameters),

@@ -65,9 +65,11 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
   }),
 }
 
-/** In which one has to look. */
+/** In which one has to look, in order of ids. */
 export function vrfsAsked({ reads }: Context, filters: ListQuery['filters']): readonly number[] {
   const asked = filters.get('vrf_id')
-  if (asked === undefined) return reads.vrfs().map(({ id }) => id)
-  return asked.map(id => (id === 'null' ? DEFAULT_VRF_ID : Number(id)))
+  const ids =
+    asked?.map(id => (id === 'null' ? DEFAULT_VRF_ID : Number(id))).filter(Number.isInteger) ??
+    reads.vrfs().map(({ id }) => id)
+  return [...new Set(ids)].sort((left, right) => left - right)
 }

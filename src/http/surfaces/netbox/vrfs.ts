@@ -43,10 +43,8 @@ export const vrfKind = defineKind({
     ...linkFilters<Vrf>(['tenant'], tagsOf),
   },
   find: (id, { reads }) => (id === DEFAULT_VRF_ID ? null : reads.vrf(id)),
-  all: ({ reads }) => {
-    const named = reads.vrfs().filter(({ id }) => id !== DEFAULT_VRF_ID)
-    return named.sort((left, right) => (left.name < right.name ? -1 : 1))
-  },
+  sortedBy: ({ name }) => name,
+  all: ({ reads }) => reads.vrfs().filter(({ id }) => id !== DEFAULT_VRF_ID),
   common: (vrf, { reads }) => ({
     display: displayOf(vrf),
     description: vrf.description,

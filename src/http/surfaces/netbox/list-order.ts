@@ -1,0 +1,46 @@
+// The order of a list. Each row has a position, which still means something when the row is gone.
+import { filtersOf } from './common.js'
+import type { Context } from './context.js'
+import { invalidBody } from './errors.js'
+import type { AnyKind, Stored } from './object-kind.js'
+
+/** The values that a row is sorted by, and last its id. */
+export type Position = readonly (string | number)[]
+
+export type ListOrder = {
+  readonly positionOf: (item: Stored) => Position
+  readonly compare: (left: Position, right: Position) => number
+  /** It is the one in which the kind lists its objects. */
+  readonly isUsual: boolean
+}
+
+/** @throws ApiError 400 */
+export function listOrder(kind: AnyKind, ordering: readonly string[], context: Context): ListOrder {
+  const table = filtersOf(kind)
+  const asked = ordering.map(text => {
+    const name = text.replace(/^-/, '')
+    const filter = Object.hasOwn(table, name) ? table[name] : undefined
+    if (filter === undefined) throw invalidBody({ ordering: [`There is no order by ${name}.`] })
+    return filter.read
+  })
+  const signs = ordering.map(text => (text.startsWith('-') ? -1 : 1))
+  const readers = asked.length === 0 ? [kind.sortedBy] : asked
+  return {
+    isUsual: readers.length === 1 && readers[0] === kind.sortedBy && signs[0] !== -1,
+    positionOf: item => [...readers.map(read => sortable(read(item, context))), item.id],
+    compare: (left, right) => {
+      const at = left.findIndex((value, n) => value !== right[n])
+      if (at < 0) return 0
+      return (signs[at] ?? 1) * (isLess(left[at], right[at]) ? -1 : 1)
+    },
+  }
+}
+
+function sortable(value: unknown): string | number {
+  return typeof value === 'number' ? value : String(value ?? '')
+}
+
+function isLess(left: unknown, right: unknown): boolean {
+  if (typeof left === 'number' && typeof right === 'number') return left < right
+  return String(left) < String(right)
+}
