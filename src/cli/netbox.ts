@@ -21,11 +21,15 @@ const ENDPOINTS = [
 /** NetBox gives no more at once unless it is told to. */
 const PAGE = 1000
 const PAGE_MS = 60_000
+/** How often the reading of one list goes back because rows were deleted. */
+const STEPS_BACK_MAX = 1000
+/** Every NetBox has it; older ones lack some of the others. */
+const ALWAYS_THERE = 'ipam/prefixes'
 const REASON_MAX = 200
 /** Neither an import nor a person needs them. */
 const noise = /^(?:id|url|display|display_url|created|last_updated|_depth|.*_count)$/
 
-type Page = { readonly count: number; readonly results: readonly object[] }
+type Page = { readonly count: number; readonly results: readonly { readonly id: number }[] }
 
 /** @throws UsageError, CommandError */
 export async function readNetBox(
@@ -33,17 +37,39 @@ export async function readNetBox(
   onProgress: (text: string) => void,
 ): Promise<{ readonly name: string; readonly bytes: Uint8Array }> {
   const lists: { [endpoint: string]: readonly unknown[] } = {}
-  for (const endpoint of ENDPOINTS) {
-    const found: unknown[] = []
-    for (;;) {
-      const page = await pageOf(netbox, endpoint, found.length)
-      found.push(...page.results.map(tidied))
-      onProgress(`${endpoint}: ${found.length} of ${page.count}`)
-      if (page.results.length === 0 || found.length >= page.count) break
-    }
-    lists[endpoint] = found
-  }
+  for (const endpoint of ENDPOINTS) lists[endpoint] = await readList(netbox, endpoint, onProgress)
   return { name: base(netbox.url).host, bytes: Buffer.from(JSON.stringify({ netbox: lists })) }
+}
+
+/**
+ * Pages overlap by one row. If a page begins with an unknown one, rows before it were deleted and
+ * others have moved up unseen: so it goes back.
+ */
+async function readList(
+  netbox: NetBox,
+  endpoint: string,
+  onProgress: (text: string) => void,
+): Promise<readonly unknown[]> {
+  const found = new Map<number, unknown>()
+  let [offset, overlap, stepsBack] = [0, 0, 0]
+  while (stepsBack <= STEPS_BACK_MAX) {
+    const { count, results } = await pageOf(netbox, endpoint, offset)
+    const [first] = results
+    if (offset > 0 && overlap > 0 && (first === undefined || !found.has(first.id))) {
+      offset = Math.max(0, offset - PAGE / 2)
+      stepsBack += 1
+      continue
+    }
+    for (const row of results) found.set(row.id, tidied(row))
+    onProgress(`${endpoint}: ${offset + results.length} of ${count}`)
+    if (first === undefined || offset + results.length >= count) return [...found.values()]
+    overlap = results.length > 1 ? 1 : 0
+    offset += results.length - overlap
+  }
+  throw new CommandError(
+    `${endpoint} changes too fast to be read; try again later`,
+    exitCodes.refused,
+  )
 }
 
 async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: number): Promise<Page> {
@@ -57,6 +83,11 @@ async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: numb
   }
   const request = { method: 'GET', headers, body: null, signal: AbortSignal.timeout(PAGE_MS), ca }
   const { status, text } = await answerOf(address, request)
+  if (status === 404 && endpoint === ALWAYS_THERE)
+    throw new CommandError(
+      `${url} is no NetBox: ${address.pathname} is not there (404)`,
+      exitCodes.refused,
+    )
   if (status === 404 && offset === 0) return { count: 0, results: [] }
   if (status !== 200)
     throw new CommandError(

@@ -1,5 +1,9 @@
 // A running NetBox is read through its API. Ours stands in for it here; what only NetBox has is in recorded answers.
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import t from 'tap'
+import { readNetBox } from '../../src/cli/netbox.js'
 import { readFile } from '../../src/import/read-file.js'
 import { startNetBox } from '../http/netbox.js'
 import { ipam } from '../support/command-line.js'
@@ -85,4 +89,26 @@ t.test('sites, devices and VLANs of NetBox', t => {
     },
   ])
   t.end()
+})
+
+t.test('no row is lost while others are deleted, and a wrong path is no empty NetBox', async t => {
+  const all = Array.from({ length: 12 }, (_, id) => ({ id, prefix: `10.${id}.0.0/16` }))
+  let rows = all
+  const server = createServer((request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost')
+    if (pathname !== '/api/ipam/prefixes/') return void response.writeHead(404).end()
+    const offset = Number(searchParams.get('offset'))
+    response.end(JSON.stringify({ count: rows.length, results: rows.slice(offset, offset + 4) }))
+    rows = all.slice(3)
+  }).listen(0, '127.0.0.1')
+  t.teardown(() => server.close())
+  await once(server, 'listening')
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const read = (url: string) => readNetBox({ url, token: null, ca: null }, () => undefined)
+  const { netbox } = JSON.parse(String((await read(origin)).bytes))
+  t.same(
+    netbox['ipam/prefixes'],
+    all.map(({ prefix }) => ({ prefix })),
+  )
+  await t.rejects(read(`${origin}/wrong`), /is no NetBox/)
 })
