@@ -114,3 +114,12 @@ t.test('a prefix names its VLAN, and is made with all that is said or not at all
   const right = await netbox.ask('POST', 'ipam/prefixes/', list('10.22.0.1'))
   t.match(right, { status: 201, json: [{ vlan: null }, { vlan: { name: 'web' } }] })
 })
+
+t.test('a group has a tenant, and is not empty with one VLAN', async t => {
+  const netbox = await startNetBox(t)
+  const { id: tenant } = await netbox.create('tenancy/tenants/', { name: 'Acme' })
+  const { id: group } = await netbox.create('ipam/vlan-groups/', { name: 'Campus', tenant })
+  await netbox.create('ipam/vlans/', { vid: 3, name: 'web', group })
+  const { json } = await netbox.ask('GET', `ipam/vlan-groups/${group}/`)
+  t.same([json.utilization, json.tenant.id], ['0.02', tenant])
+})

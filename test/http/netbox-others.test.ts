@@ -71,6 +71,7 @@ t.test('inventories find no device, and Prometheus every host name', async t => 
   }
   for (const path of [
     'dcim/devices/',
+    'ipam/services/',
     'virtualization/virtual-machines/',
     'tenancy/tenant-groups/',
   ]) {

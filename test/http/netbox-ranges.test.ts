@@ -49,3 +49,17 @@ t.test('a range takes its addresses, and no other may overlap it', async t => {
   t.equal((await netbox.ask('DELETE', path)).status, 204)
   t.equal((await netbox.ask('GET', path)).status, 404)
 })
+
+t.test('a range is made without its VRF and then given it, as Terraform does', async t => {
+  const netbox = await startNetBox(t)
+  const [a, b] = await netbox.create('ipam/vrfs/', [{ name: 'a', rd: '1:1' }, { name: 'b' }])
+  await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', vrf: { rd: '1:1' } })
+  const body = { start_address: '10.20.0.1/24', end_address: '10.20.0.9/24', vrf: null }
+  const { id } = await netbox.create(RANGES, body)
+  t.match(await netbox.ask('PUT', `${RANGES}${id}/`, { ...body, vrf: a.id }), {
+    status: 200,
+    json: { vrf: { id: a.id } },
+  })
+  await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', vrf: b.id })
+  t.match(await netbox.ask('POST', RANGES, body), { status: 400, json: { vrf: [/^Several/] } })
+})

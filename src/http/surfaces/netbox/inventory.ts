@@ -16,6 +16,7 @@ const absent: { readonly [app: string]: { readonly [reason: string]: readonly st
     [GROUPS]: ['regions', 'site-groups', 'locations'],
   },
   virtualization: { [DEVICES]: ['virtual-machines', 'clusters', 'interfaces'] },
+  ipam: { [DEVICES]: ['services'] },
   tenancy: { [GROUPS]: ['tenant-groups'] },
 }
 

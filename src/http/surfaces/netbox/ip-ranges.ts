@@ -122,7 +122,7 @@ export const rangeKind = defineKind({
     const [start, end] = [said.start_address as Interface, said.end_address as Interface]
     if (end.family !== start.family || end.value <= start.value)
       throw new WrongFields({ end_address: ['It must be behind start_address.'] })
-    const network = networkOf('start_address', start, said.vrf?.id ?? DEFAULT_VRF_ID, context)
+    const network = networkOf('start_address', start, vrfOfNew(said, start, context), context)
     const [first, last] = [start, end].map(({ family, value }) => formatAddress(family, value))
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
@@ -140,6 +140,18 @@ export const rangeKind = defineKind({
   made: expectAllocation,
   refused,
 })
+
+/**
+ * Terraform names the VRF only in a second request, and a range cannot move. So one that has no
+ * prefix in the global table goes to the only VRF that has one for it.
+ */
+function vrfOfNew({ vrf }: Said, start: Interface, { reads }: Context): number {
+  const asked = vrf?.id ?? DEFAULT_VRF_ID
+  if (asked !== DEFAULT_VRF_ID || reads.networkAt(asked, start) !== null) return asked
+  const [only, other] = reads.vrfs().filter(({ id }) => reads.networkAt(id, start) !== null)
+  if (other === undefined) return only?.id ?? asked
+  throw new WrongFields({ vrf: ['Several VRFs have a prefix for this range: name one.'] })
+}
 
 function keptOf({ comments, mark_populated, mark_utilized }: Said) {
   return { comments, mark_populated, mark_utilized }

@@ -1,7 +1,9 @@
 // /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids, and what they handed out. VLANs without a group belong to a pool
 // of their site that clients do not see.
+
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
+import { percentHundredths } from '../../answer/percent.js'
 import type { Route } from '../../route.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
@@ -36,7 +38,6 @@ const VID_MAX = 4094
 const NAME_CHARACTERS_MAX = 64
 const GROUPS = 'ipam/vlan-groups'
 const VLANS = 'ipam/vlans'
-const TENTH_PERCENTS = 1000
 
 /** `[[1, 4094]]`: one range. */
 const ranges: Field<readonly [number, number]> = {
@@ -59,6 +60,7 @@ export const vlanGroupKind = poolObjects({
   nouns: 'VLAN groups',
   fields: {
     ...scopeFields,
+    tenant: link('tenant'),
     vid_ranges: ranges,
     // As clients of NetBox before 4.2 name the range.
     min_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
@@ -83,12 +85,13 @@ export const vlanGroupKind = poolObjects({
     const { total = 0, allocated = 0 } = context.reads.numberFigures(pool.id) ?? {}
     return {
       ...shownScope(pool.details?.tags ?? [], context),
+      tenant: shownLink('tenant', pool.details?.tags ?? [], context),
       vid_ranges: [[pool.rangeStart, pool.rangeEnd]],
       min_vid: pool.rangeStart,
       max_vid: pool.rangeEnd,
       total_vlan_ids: total,
       vlan_count: allocated,
-      utilization: String(Math.round((allocated / total) * TENTH_PERCENTS) / 10),
+      utilization: String(percentHundredths(BigInt(allocated), BigInt(total))),
     }
   },
 })

@@ -9,17 +9,25 @@ import type { ListQuery } from './query.js'
 
 const PATH = 'ipam/vrfs'
 
-/** What a body names by its id, or by an object with an id or name. An object with neither is none, as Terraform sends it. */
+/** What a body names by its id, or by an object with an id, name or rd. An object without them is none, as Terraform sends it. */
 export const vrfField: Field<Vrf> = {
   shown: Type.Object({}, { additionalProperties: true, nullable: true }),
   taken: Type.Unsafe<object>({ description: 'An id, an object with a name, or null.' }),
   isRequired: false,
   read: (value, { reads }) => {
-    const { id = null, name = null } = (
-      typeof value === 'object' ? (value ?? {}) : { id: value }
-    ) as {
+    const {
+      id = null,
+      name = null,
+      rd = null,
+    } = (typeof value === 'object' ? (value ?? {}) : { id: value }) as {
       readonly id?: unknown
       readonly name?: unknown
+      readonly rd?: unknown
+    }
+    if (id === null && name === null && rd) {
+      const found = reads.vrfs().find(vrf => rdOf(vrf) === rd)
+      if (found !== undefined) return found
+      throw new WrongValue(`Related object not found using rd ${JSON.stringify(rd)}.`)
     }
     const wanted = id ?? (name === null ? DEFAULT_VRF_ID : null)
     const found = wanted === null ? reads.vrfNamed(String(name)) : reads.vrf(Number(wanted))
