@@ -287,6 +287,14 @@ t.test('regions and hosts are sorted together by what is wanted', async t => {
     ],
   ]
   for (const [sort_by, wanted] of cases) t.same(await found(ipam, { sort_by }), wanted, sort_by)
+  const { json } = await search(ipam, { hostname: 'web', sort_by: 'relevance_score' })
+  const scores: number[] = json.results.map((hit: Shown) => hit.relevance_score)
+  t.ok(new Set(scores).size > 1)
+  t.same(
+    scores,
+    scores.toSorted((one, other) => other - one),
+    'the best match first',
+  )
 })
 
 t.test('an order that there is not is refused', async t => {

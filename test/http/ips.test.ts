@@ -1,6 +1,9 @@
 // Addresses on the office surface: lists, search, single ones, history, conflicts.
+
 import t from 'tap'
 import { addressOrders, FinderBusyError } from '../../src/store/index.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { Harness } from './harness.js'
 import { type Office, refusal, startOffice } from './office.js'
 
 const PATH = '/api/ips'
@@ -104,6 +107,7 @@ t.test('what takes up addresses is listed without a subnet, every address with o
     ['?search=front%20web', [taken[1]]],
     ['?search=10.0.0.3', [taken[2]]],
     ['?search=printer&subnet_id=1', [taken[2]]],
+    ['?search=44:66', [taken[1]]],
     ['?search=nobody', []],
   ] as const)
     t.strictSame(told((await rows(query)).data), expected, query)
@@ -377,5 +381,34 @@ t.test('invalid parameters are refused by name, in the language asked for', asyn
     t.equal(refusal(answer), code, path)
     t.equal(answer.json.error.message, message, path)
     t.equal(refusal(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
+  }
+})
+
+t.test('addresses are sorted by each of their fields', async t => {
+  const gateway = await StoreGateway.open()
+  t.teardown(() => gateway.store.close())
+  const office = await startOffice(t, {}, new Harness(gateway))
+  const [manager, admin] = [await office.token('manager'), await office.token('admin')]
+  for (const [n, digit] of [2, 3, 1].entries()) {
+    const [token, text] = [n === 0 ? admin : manager, `text${4 - digit}`]
+    await office.as(token, 'POST', '/api/subnets', { network: `10.0.${digit}.0/24` })
+    const texts = ['hostname', 'device_type', 'location', 'assigned_to', 'description']
+    const said = Object.fromEntries(texts.map(field => [field, text]))
+    const mac_address = `00:11:22:33:44:0${n}`
+    await office.as(token, 'POST', `${PATH}/allocate`, { subnet_id: n + 1, mac_address, ...said })
+    office.h.gateway.timeMs += 1000
+  }
+  // The status last: a reservation has few of the other fields.
+  for (const field of [...addressOrders.filter(name => name !== 'status'), 'status']) {
+    if (field === 'status')
+      await office.as(manager, 'PUT', `${PATH}/10.0.1.9/reserve`, { reason: 'printer' })
+    const valuesBy = async (order: string): Promise<unknown[]> => {
+      const { json } = await office.as(manager, 'GET', `${PATH}?sort=${field}&order=${order}`)
+      return json.data.map((row: { [field: string]: unknown }) => row[field])
+    }
+    const values = await valuesBy('asc')
+    t.ok(new Set(values).size > 1, field)
+    t.strictSame(values, values.toSorted(), field)
+    t.strictSame(await valuesBy('desc'), values.toReversed(), field)
   }
 })

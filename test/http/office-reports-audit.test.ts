@@ -36,6 +36,11 @@ t.test('the audit log says who did what from where, and what it was before', asy
   t.match(mine, { user_id: id, user_name: 'manager', old_values: null, ip_address: '127.0.0.1' })
   t.match(mine?.new_values, { hostname: 'mine', allocated_at: '2024-01-15T10:30:00Z' })
   t.match(mine?.user_agent, /./)
+  const created = await entries(office, manager, '?action=CREATE')
+  t.ok(
+    created.some(entry => entry.id === mine?.id),
+    'CREATE finds allocations too',
+  )
   const [subnet] = await entries(office, manager, '?entity_type=subnet&size=1&page=2')
   t.match(subnet, { action: 'CREATE', new_values: { network: '192.168.1.0/24', vlan_id: 100 } })
   const [reserved] = await entries(office, manager, '?action=reserve')

@@ -1,9 +1,14 @@
 // One box for whatever people have in hand.
+
 import t from 'tap'
-import { startHarness } from './harness.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { Harness, startHarness } from './harness.js'
+import { startOffice } from './office.js'
 
 t.test('an address, a part of a name, a MAC and a network are found', async t => {
-  const h = await startHarness(t)
+  const gateway = await StoreGateway.open()
+  t.teardown(() => gateway.store.close())
+  const { h } = await startOffice(t, {}, new Harness(gateway))
   const make = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
   await make('networks', { cidr: '10.64.0.0/16', description: 'Frankfurt' })
   await make('networks', { cidr: '10.64.5.0/24', description: 'Storage', tags: ['fra'] })
@@ -21,7 +26,7 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
   for (const text of ['10.64.5.2', 'https://10.64.5.2:8443/x', '10.64.5.2:53'])
     t.same(await find(text), ['10.64.5.2', ...around], text)
   t.same(await find('10.64.5.9'), ['10.64.5.9', ...around], 'a free one')
-  for (const text of ['nas fra', 'FRA nas-01', '0200.5e10.002a', '00-2a'])
+  for (const text of ['nas fra', 'FRA nas-01', '0200.5e10.002a', '00-2a', '10:00:2A'])
     t.same(await find(text), ['10.64.5.2'], text)
   t.same(await find('storage fra'), ['10.64.5.0/24'])
   t.same(await find('10.64.5.0/24'), ['10.64.5.0/24'])
@@ -34,6 +39,13 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
   t.same(await find('10.64.5.2:53'), ['10.64.5.2', ...around])
   await h.call('PATCH', '/api/v1/allocations/alloc-2', { tags: ['x,y', 'env=later'] })
   for (const text of ['x,y', 'env', 'env=later']) t.same(await find(text), ['10.64.5.20'], text)
+  const spellings = ['B\u00fcro', 'Bu\u0308ro']
+  for (const description of spellings) {
+    await h.call('PATCH', '/api/v1/allocations/alloc-2', { description })
+    await h.call('PATCH', '/api/v1/networks/net-1', { description })
+    for (const text of spellings)
+      t.same(await find(text), ['10.64.5.20', '10.64.0.0/16'], 'letters composed either way')
+  }
   const [free] = (await h.call('GET', '/api/v1/search?q=10.64.5.9')).json
   t.match(free, { kind: 'address', network_id: 'net-2', taken: null })
   const [taken] = (await h.call('GET', '/api/v1/search?q=nas')).json

@@ -50,7 +50,14 @@ function open(world: World): readonly Alert[] {
 }
 
 t.test('a full point-to-point link raises no alert', t => {
-  const cidrs = ['10.0.0.0/30', '10.0.0.4/31', '10.0.0.6/32', 'fd00::/126', 'fd00::4/127']
+  const cidrs = [
+    '10.0.0.0/30',
+    '10.0.0.4/31',
+    '10.0.0.6/32',
+    'fd00::/126',
+    'fd00::4/127',
+    'fd00::6/128',
+  ]
   for (const version of [6, 7]) {
     const world = new World(true, version)
     const ids = cidrs.map(cidr => {

@@ -4,7 +4,7 @@ import type { Command } from '../../src/ledger/index.js'
 import { asUser, subnet, updateSubnet } from './office.js'
 import { merge, region, rule, worldOfUsers } from './personal.js'
 import { hosts, updateHost, updateRegion } from './regions-world.js'
-import { allocate, HOUR_MS, network, numberPool, pool, renew, type World } from './world.js'
+import { allocate, HOUR_MS, network, number, numberPool, pool, renew, type World } from './world.js'
 
 const ADMIN = 1
 const at = { id: 1, ifRevision: null }
@@ -74,6 +74,23 @@ t.test('an edit that says what is so already leaves no trace', async t => {
     asUser(older, ADMIN, command)
     t.ok(older.lastChanges().length > 0, `${command.type} left a Change before version 7`)
   }
+})
+
+t.test('an edit of a number that says what is so already leaves no trace', async t => {
+  const world = filled(8)
+  world.number(number('targets'))
+  const set = { name: 'core', tags: ['a'], customFields: { rack: 7 } }
+  const edit: Command = {
+    type: 'number.update',
+    pool: 'targets',
+    value: '65000:0',
+    ifRevision: null,
+    set,
+  }
+  const first = world.result(edit)
+  t.equal(world.lastChanges().length, 1)
+  t.strictSame(world.result(edit), first)
+  t.strictSame(world.lastChanges(), [])
 })
 
 t.test('one word that differs counts', async t => {

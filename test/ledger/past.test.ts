@@ -1,6 +1,8 @@
 // What is over goes with the history that speaks of it, in slices; a pool that goes by age keeps what it chooses by.
+
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
+import { cancel, reserve } from './office.js'
 import {
   allocate,
   block,
@@ -32,10 +34,14 @@ t.test('allocations, numbers and reservations that are over go, live ones stay',
   for (const id of [1, 2]) world.result(release(id))
   for (const pool of ['a', 'a']) world.number(number(pool))
   world.result(releaseNumber('a', '65000:0'))
+  for (const ip of ['10.0.0.8', '10.0.0.9']) world.result(reserve(ip))
+  world.result(cancel(1))
   const kept = world.revision + 1
   world.result(release(3))
   t.strictSame(world.result(forget(kept, 1)), slice(1, true))
-  t.strictSame(world.result(forget(kept)), slice(2, false))
+  t.strictSame(world.result(forget(kept)), slice(3, false))
+  t.equal(world.rows.reservation(1), null)
+  t.equal(world.rows.reservation(2)?.status, 'active')
   t.strictSame(world.lastChanges(), [], 'what is forgotten was told of when it ended')
   t.strictSame(
     world.rows.allocations().map(row => row.id),
