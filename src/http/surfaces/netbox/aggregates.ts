@@ -9,25 +9,24 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, familyField, shownFamily } from './cidr-fields.js'
+import { cidrField, familyField, placeOf, prefixFilter, shownFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { keptFields, tagsAfter } from './facts.js'
-import { textOrNull } from './fields.js'
-import { byNumber, byText } from './filters.js'
+import { byNumber } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
+import { dayField } from './times.js'
 
 const NOUN = 'Aggregate'
-const DATE_CHARACTERS_MAX = 10
 
 const fields = {
   family: familyField,
   prefix: cidrField,
   rir: { ...link('rir'), isRequired: true },
   tenant: link('tenant'),
-  date_added: textOrNull(DATE_CHARACTERS_MAX),
+  date_added: dayField,
 }
 type Said = SaidOf<typeof fields>
 
@@ -42,11 +41,12 @@ export const aggregateKind = defineKind({
   fields,
   brief: ['family', 'prefix'],
   filters: {
-    prefix: byText(formatCidr),
+    prefix: prefixFilter,
     family: byNumber(({ family }: Network) => family),
     ...linkFilters<Network>(['rir', 'tenant']),
   },
   find: withId,
+  sortedBy: network => placeOf(network.vrfId, network),
   all: function* ({ reads }) {
     for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
       if (isAggregate(network)) yield network

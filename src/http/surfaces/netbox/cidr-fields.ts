@@ -1,18 +1,20 @@
 // Networks and addresses with their mask, as fields and as filters.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Address,
   addressBits,
-  addressToBytes,
   type Cidr,
   explainAddress,
   type Family,
   lastAddress,
+  type Network,
   parseAddress,
   parseCidr,
 } from '../../../ledger/index.js'
 import { WrongValue } from './errors.js'
 import { derived, type Field } from './fields.js'
+import { byOwnTest, type Filter } from './filters.js'
 
 /** An address with the mask that it was given. */
 export type Interface = Address & { readonly prefixLength: number }
@@ -83,6 +85,31 @@ export function isWithin(inner: Cidr, outer: Cidr): boolean {
 
 /** Sorts as text: by VRF, family, address, the larger network first. */
 export function placeOf(vrfId: number, { family, first, prefixLength }: Cidr): string {
-  const address = Buffer.from(addressToBytes(first)).toString('hex')
+  const address = first.toString(16).padStart(32, '0')
   return `${String(vrfId).padStart(9, '0')} ${family} ${address} ${String(prefixLength).padStart(3, '0')}`
 }
+
+/** The reverse of `placeOf`. @returns null for any other text */
+export function parsePlace(text: string): Pick<Network, 'vrfId' | 'family' | 'first'> | null {
+  const [, vrfId, family, address] = /^(\d+) ([46]) ([0-9a-f]{32}) /.exec(text) ?? []
+  if (address === undefined) return null
+  return { vrfId: Number(vrfId), family: Number(family) as Family, first: BigInt(`0x${address}`) }
+}
+
+/** Each once, by address, the larger network first. */
+export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
+  const byPlace = new Map(cidrs.map(cidr => [placeOf(0, cidr), cidr]))
+  return [...byPlace.keys()].sort().map(place => byPlace.get(place) as Cidr)
+}
+
+/** However it is spelled. As in NetBox, what has host bits or is no network finds nothing. */
+export const prefixFilter: Filter<Network> = byOwnTest(
+  wanted => {
+    const cidr = parseCidr(wanted)
+    const address = parseAddress(wanted.split('/')[0] ?? '')
+    if ('reason' in cidr || address?.value !== cidr.first) return () => false
+    return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
+  },
+  // Whatever VRF it is in.
+  network => placeOf(0, network),
+)

@@ -6,7 +6,7 @@ import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
 import { changedDetails, keptValues, ownDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
-import { choice, derived, type Field, flag, shownChoice, text, wholeNumber } from './fields.js'
+import { choice, derived, flag, listOfTexts, shownChoice, text, wholeNumber } from './fields.js'
 import { byText } from './filters.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -39,21 +39,6 @@ type Joined = {
   readonly id: number
   readonly revision: number
   readonly newest: CustomField
-}
-
-function listOfTexts(
-  read: (texts: readonly string[]) => readonly string[],
-): Field<readonly string[]> {
-  const list = Type.Array(Type.String())
-  return {
-    shown: list,
-    taken: list,
-    isRequired: false,
-    read: value => {
-      if (Array.isArray(value) && value.every(one => typeof one === 'string')) return read(value)
-      throw new WrongValue('Expected a list of texts.')
-    },
-  }
 }
 
 const objectTypes = listOfTexts(given => {
@@ -98,12 +83,13 @@ export const customFieldKind = defineKind({
     const newest = context.reads.catalogue().customField(id)
     return newest === null || namesakes(newest, context).at(-1)?.id !== id ? null : joined(newest)
   },
+  sortedBy: ({ newest }) => newest.fieldName,
   all: context => {
     const newest = context.reads
       .catalogue()
       .customFields()
       .filter(field => namesakes(field, context).at(-1)?.id === field.id)
-    return newest.map(joined).sort((a, b) => (a.newest.fieldName < b.newest.fieldName ? -1 : 1))
+    return newest.map(joined)
   },
   common: ({ newest }) => {
     const { description, ...customFields } = ownDetails(newest.details, kept).customFields
@@ -158,12 +144,19 @@ export const customFieldKind = defineKind({
       set: { ...set, ...detailsIn(said, details) },
     }))
   },
-  remove: (id, _ifRevision, context) => {
+  remove: (id, ifRevision, context) => {
     const newest = context.reads.catalogue().customField(id)
     if (newest === null) throw notFound(NOUN)
-    return namesakes(newest, context).map(field => {
-      return { type: 'custom-field.delete', id: field.id, ifRevision: null }
-    })
+    // The newest first: its revision is the one that clients know.
+    return namesakes(newest, context)
+      .toReversed()
+      .map(field => {
+        return {
+          type: 'custom-field.delete',
+          id: field.id,
+          ifRevision: field.id === id ? ifRevision : null,
+        }
+      })
   },
   made: (result: Result) => joined(resultOf(result, 'custom-field').field),
   refused: ({ code }) =>

@@ -77,6 +77,21 @@ export function wholeNumber(
   return { shown: Type.Integer({ nullable: !isRequired }), taken, isRequired, read }
 }
 
+export function listOfTexts(
+  read: (texts: readonly string[]) => readonly string[],
+): Field<readonly string[]> {
+  const list = Type.Array(Type.String())
+  return {
+    shown: list,
+    taken: list,
+    isRequired: false,
+    read: value => {
+      if (Array.isArray(value) && value.every(one => typeof one === 'string')) return read(value)
+      throw new WrongValue('Expected a list of texts.')
+    },
+  }
+}
+
 /** One of few words. Shown as `{value, label}`: with an id in it, pynetbox would take it for an object. */
 export function choice<Word extends string>(words: readonly Word[]): Field<Word | null> {
   const shown = Type.Object(
@@ -85,9 +100,10 @@ export function choice<Word extends string>(words: readonly Word[]): Field<Word 
   )
   const read = (value: unknown) => {
     if (value === null || value === '') return null
-    const word = words.find(one => one === value)
+    const said = typeof value === 'object' && 'value' in value ? value.value : value
+    const word = words.find(one => one === said)
     if (word !== undefined) return word
-    const given = typeof value === 'string' ? value.slice(0, 100) : 'This'
+    const given = typeof said === 'string' ? said.slice(0, 100) : 'This'
     throw new WrongValue(`${given} is not a valid choice; there are ${words.join(', ')}.`)
   }
   const taken = Type.String({ enum: [...words, ''], nullable: true })

@@ -20,7 +20,6 @@ import {
   interfaceField,
   interfaceOf,
   isWithin,
-  placeOf,
   shownFamily,
 } from './cidr-fields.js'
 import {
@@ -31,12 +30,13 @@ import {
   networkOf,
   newClaim,
   type Place,
+  placeOfClaim,
 } from './claims.js'
 import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
 import { statusOf, tagsAfter } from './facts.js'
 import { choice, derived, type Field, shownChoice, text, wholeNumber } from './fields.js'
-import { byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byOwnTest, bySearch, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -89,17 +89,18 @@ type Said = Partial<SaidOf<typeof addressFields>>
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
   ...linkFilters(['tenant']),
-  address: byOwnTest(
-    (wanted, context) => {
-      const { family, value, prefixLength } = interfaceOf(wanted)
-      const hasMask = wanted.includes('/')
-      return allocation =>
-        allocation.first === value &&
-        allocation.family === family &&
-        (!hasMask || maskOf(allocation, context) === prefixLength)
-    },
-    ({ vrfId, family, first }) => placeOf(vrfId, { family, first, prefixLength: 0 }),
-  ),
+  q: bySearch((allocation, context) => {
+    const { description, hostname: name, details } = allocation
+    return [textOf(allocation, context), description, name, ...macSpellings(details?.mac ?? null)]
+  }),
+  address: byOwnTest((wanted, context) => {
+    const { family, value, prefixLength } = interfaceOf(wanted)
+    const hasMask = wanted.includes('/')
+    return allocation =>
+      allocation.first === value &&
+      allocation.family === family &&
+      (!hasMask || maskOf(allocation, context) === prefixLength)
+  }, placeOfClaim),
   parent: byOwnTest(wanted => {
     const outer = cidrOf(wanted)
     return ({ family, first }) =>
@@ -110,9 +111,7 @@ const filters: FilterTable<Allocation> = {
   dns_name: byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
   status: byText(({ tags }) => statusOf(tags)),
   role: byText(({ tags }) => tagValue(tags, ROLE_KEY)),
-  assigned_to_interface: byText(allocation =>
-    String(assignedTo(allocation, /interface$/) !== null),
-  ),
+  assigned_to_interface: byFlag(allocation => assignedTo(allocation, /interface$/) !== null),
   interface_id: byNumber(allocation => assignedTo(allocation, /^dcim\.interface$/)),
   vminterface_id: byNumber(allocation => assignedTo(allocation, /^virtualization\.vminterface$/)),
   // Devices are not kept here, so no address has one.
@@ -132,6 +131,7 @@ export const addressKind = defineKind({
   filters,
   permissions: { create: 'allocate', remove: 'release' },
   find: findAddress,
+  sortedBy: placeOfClaim,
   all: candidates,
   inIdOrder,
   page: pageOfAll,
@@ -158,12 +158,18 @@ export const addressKind = defineKind({
       dns_name: name ?? '',
     }
   },
-  create: (said, context) => newAddress(said, placeOfNew(said, context)),
+  create: (said, context) => newAddress(said, placeOfNew(said, context), context),
   update: changes,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   made: expectAllocation,
   refused: refusedAddress,
 })
+
+function macSpellings(mac: string | null): readonly string[] {
+  if (mac === null) return []
+  const digits = mac.replaceAll(':', '')
+  return [mac, mac.replaceAll(':', '-'), digits, digits.replace(/(.{4})(.{4})/, '$1.$2.')]
+}
 
 function findAddress(id: number, { reads }: Context): Allocation | null {
   const found = reads.allocation(id)
@@ -180,8 +186,14 @@ function briefAddress(id: number, context: Context): object | null {
 }
 
 /** @throws WrongFields */
-export function newAddress(said: Said, place: Place): Command {
-  return newClaim(said, place, tagsAfter([], said, { [ROLE_KEY]: said.role }), keptOf(said))
+export function newAddress(said: Said, place: Place, context: Context): Command {
+  return newClaim(
+    said,
+    place,
+    tagsAfter([], said, { [ROLE_KEY]: said.role }),
+    keptOf(said),
+    context,
+  )
 }
 
 /** @throws WrongFields */
@@ -200,7 +212,7 @@ function changes(allocation: Allocation, said: Said, context: Context): readonly
   if (said.vrf !== undefined && said.vrf.id !== vrfId)
     throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(vrfId, context)}.`] })
   const newTags = tagsAfter(tags, said, { [ROLE_KEY]: said.role })
-  return changedClaim(allocation, said, newTags, { ...keptOf(said), mask_length: mask })
+  return changedClaim(allocation, said, newTags, { ...keptOf(said), mask_length: mask }, context)
 }
 
 /** @returns undefined: it stays @throws WrongFields */

@@ -22,7 +22,15 @@ import {
   shownFamily,
   singleAddressOf,
 } from './cidr-fields.js'
-import { changedClaim, commonOf, maskOf, maskToKeep, networkOf, newClaim } from './claims.js'
+import {
+  changedClaim,
+  commonOf,
+  maskOf,
+  maskToKeep,
+  networkOf,
+  newClaim,
+  placeOfClaim,
+} from './claims.js'
 import { type Context, contextOf } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
 import { statusOf, tagsAfter } from './facts.js'
@@ -91,6 +99,7 @@ export const rangeKind = defineKind({
     const found = reads.allocation(id)
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
+  sortedBy: placeOfClaim,
   all: (context, asked) => claimsIn(context, vrfsAsked(context, asked), placesAsked(asked), 'run'),
   common: (range, context) => commonOf(range, nameOf(range, context), context),
   show: (range, context) => {
@@ -113,24 +122,36 @@ export const rangeKind = defineKind({
     const [start, end] = [said.start_address as Interface, said.end_address as Interface]
     if (end.family !== start.family || end.value <= start.value)
       throw new WrongFields({ end_address: ['It must be behind start_address.'] })
-    const network = networkOf('start_address', start, said.vrf?.id ?? DEFAULT_VRF_ID, context)
+    const network = networkOf('start_address', start, vrfOfNew(said, start, context), context)
     const [first, last] = [start, end].map(({ family, value }) => formatAddress(family, value))
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
     const tags = tagsAfter([], said, { role: said.role })
-    return newClaim(said, { networkId: network.id, place, mask }, tags, keptOf(said))
+    return newClaim(said, { networkId: network.id, place, mask }, tags, keptOf(said), context)
   },
   update: (range, said, context) => {
     const mask = changedMask(range, said, context)
     if (said.vrf !== undefined && said.vrf.id !== range.vrfId)
       throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(range.vrfId, context)}.`] })
     const tags = tagsAfter(range.tags, said, { role: said.role })
-    return changedClaim(range, said, tags, { ...keptOf(said), mask_length: mask })
+    return changedClaim(range, said, tags, { ...keptOf(said), mask_length: mask }, context)
   },
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   made: expectAllocation,
   refused,
 })
+
+/**
+ * Terraform names the VRF only in a second request, and a range cannot move. So one that has no
+ * prefix in the global table goes to the only VRF that has one for it.
+ */
+function vrfOfNew({ vrf }: Said, start: Interface, { reads }: Context): number {
+  const asked = vrf?.id ?? DEFAULT_VRF_ID
+  if (asked !== DEFAULT_VRF_ID || reads.networkAt(asked, start) !== null) return asked
+  const [only, other] = reads.vrfs().filter(({ id }) => reads.networkAt(id, start) !== null)
+  if (other === undefined) return only?.id ?? asked
+  throw new WrongFields({ vrf: ['Several VRFs have a prefix for this range: name one.'] })
+}
 
 function keptOf({ comments, mark_populated, mark_utilized }: Said) {
   return { comments, mark_populated, mark_utilized }

@@ -129,7 +129,9 @@ export function changedTags(
       !(list !== undefined && isPlain(tag)) && !said.some(([key]) => tag.startsWith(`${key}=`)),
   )
   const added = said.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
-  return [...new Set([...left, ...(list ?? []), ...added])]
+  const wanted = new Set([...left, ...(list ?? []), ...added])
+  // Those that stay keep their order: to the ledger another order is a change.
+  return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
 }
 
 function linkedBy(tags: readonly string[], key: LinkKey, context: Context): Entry | null {
@@ -145,7 +147,9 @@ function isPlain(tag: string): boolean {
 function chosen(value: unknown, key: EntryKey, context: Context): Entry {
   const { wanted, asked } = wantedBy(value, ['id', 'slug', 'name'])
   const { id } = wanted
-  const entries = typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context)
+  const names = [wanted.name, wanted.slug].filter(name => typeof name === 'string')
+  const entries =
+    typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context, names)
   for (const entry of entries)
     if (entry !== null && asked.every(field => entry[field] === wanted[field])) return entry
   throw notFoundBy(wanted, asked)

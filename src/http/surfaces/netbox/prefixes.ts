@@ -13,11 +13,20 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, cidrOf, familyField, isWithin, shownFamily } from './cidr-fields.js'
+import {
+  cidrField,
+  cidrOf,
+  familyField,
+  inTreeOrder,
+  isWithin,
+  placeOf,
+  prefixFilter,
+  shownFamily,
+} from './cidr-fields.js'
 import type { Context } from './context.js'
 import { keptFields, statusOf, tagsAfter } from './facts.js'
 import { choice, derived, flag, shownChoice } from './fields.js'
-import { byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, scopeFields, shownLink, shownScope } from './links.js'
 import { defineKind, type SaidOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -46,7 +55,7 @@ type Said = Partial<SaidOf<typeof prefixFields>>
 const filters: FilterTable<Network> = {
   ...vrfFilters,
   ...linkFilters(['tenant', 'site', 'role']),
-  prefix: byText(formatCidr),
+  prefix: prefixFilter,
   within: byOwnTest(wanted => {
     const outer = cidrOf(wanted)
     return network => isWithin(network, outer) && network.prefixLength > outer.prefixLength
@@ -64,8 +73,11 @@ const filters: FilterTable<Network> = {
   family: byNumber(({ family }) => family),
   mask_length: byNumber(({ prefixLength }) => prefixLength),
   status: byText(({ tags }) => statusOf(tags)),
-  is_pool: byText(({ subnet }) => String(subnet?.customFields.is_pool === true)),
-  mark_utilized: byText(({ subnet }) => String(subnet?.customFields.mark_utilized === true)),
+  is_pool: byFlag(({ subnet }) => subnet?.customFields.is_pool === true),
+  mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
+  vlan_id: byNumber(({ subnet }, context) => shownVlan(subnet, context)?.id ?? null),
+  // NetBox's regions are not kept here, so no prefix has one.
+  region_id: byNumber(() => null),
   vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
 }
 
@@ -77,8 +89,9 @@ export const prefixKind = defineKind({
   fields: prefixFields,
   brief: ['family', 'prefix', '_depth'],
   filters,
-  clearedByPut: ['scope_type', 'scope_id'],
+  clearedByPut: ['scope_type', 'scope_id', 'site'],
   find: (id, { reads }) => reads.network(id),
+  sortedBy: network => placeOf(network.vrfId, network),
   all: candidates,
   common: network => ({
     display: formatCidr(network),
@@ -151,7 +164,12 @@ function changes(network: Network, said: Said): readonly Command[] {
   if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
     commands.push({ type: 'network.resize', id, ifRevision, cidr: formatCidr(prefix) })
   if (vrf !== undefined && vrf.id !== network.vrfId)
-    commands.push({ type: 'network.move', id, ifRevision: null, vrf: vrf.name })
+    commands.push({
+      type: 'network.move',
+      id,
+      ifRevision: commands.length > 0 ? null : ifRevision,
+      vrf: vrf.name,
+    })
   const newTags = tagsAfter(tags, inTags(said), { role: said.role })
   const set = {
     ...factsOf(said),
@@ -204,16 +222,13 @@ function shownFields({ family, subnet }: Network) {
 }
 
 /** By VRF and address; those of one CIDR are found without looking at others. */
-function* candidates(context: Context, asked: ListQuery['filters']): Generator<Network> {
+function* candidates(context: Context, asked: ListQuery['filters']): Generator<Network | null> {
   const { reads } = context
-  const exact = asked.get('prefix')?.map(text => parseCidr(text))
+  const parsed = asked.get('prefix')?.map(text => parseCidr(text))
+  const exact = parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
   for (const vrfId of vrfsAsked(context, asked)) {
     if (exact === undefined) yield* reads.networksInTreeOrder(vrfId)
-    else
-      for (const cidr of exact) {
-        const found = 'reason' in cidr ? null : reads.surroundings(vrfId, cidr, 0).exact
-        if (found !== null) yield found
-      }
+    else for (const cidr of exact) yield reads.surroundings(vrfId, cidr, 0).exact
   }
 }
 

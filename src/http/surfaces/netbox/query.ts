@@ -13,6 +13,8 @@ export type ListQuery = {
   /** 1 to PAGE_LIMIT_MAX. */
   readonly limit: number
   readonly offset: number
+  /** Where the page before ended, from its `next` link. */
+  readonly after: string | null
   /** From this id on, in order of ids; null: by offset. */
   readonly start: number | null
   /** Fields, with `-` in front for the other direction. */
@@ -21,6 +23,8 @@ export type ListQuery = {
   readonly part: Part
   /** Filter → values, of which one is to fit. */
   readonly filters: ReadonlyMap<string, readonly string[]>
+  /** Given without a value: as in NetBox they leave nothing out. */
+  readonly emptyFilters: readonly string[]
 }
 
 export type Part = {
@@ -44,6 +48,9 @@ export const listParameters = {
     }),
   ),
   offset: Type.Optional(Type.Integer({ minimum: 0 })),
+  after: Type.Optional(
+    Type.String({ description: 'As `next` has it: where the page before ended.' }),
+  ),
   start: Type.Optional(
     Type.Integer({
       minimum: 0,
@@ -86,10 +93,11 @@ export function readList(parameters: URLSearchParams): ListQuery {
   return {
     limit: limit === 0 ? PAGE_LIMIT_MAX : Math.min(limit, PAGE_LIMIT_MAX),
     offset: offset ?? 0,
+    after: lastOf(parameters, 'after'),
     start,
     ordering: listed(ordering),
     part: readPart(parameters),
-    filters: filtersOf(parameters),
+    ...filtersOf(parameters),
   }
 }
 
@@ -102,15 +110,17 @@ export function readPart(parameters: URLSearchParams): Part {
   }
 }
 
-function filtersOf(parameters: URLSearchParams): ReadonlyMap<string, readonly string[]> {
+function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'emptyFilters'> {
+  const emptyFilters: string[] = []
   const filters = new Map<string, string[]>()
   for (const [name, value] of parameters) {
     if (own.has(name) || Object.hasOwn(readParameters, name)) continue
     const values = filters.get(name)
-    if (values === undefined) filters.set(name, [value])
+    if (value === '') emptyFilters.push(name)
+    else if (values === undefined) filters.set(name, [value])
     else if (!values.includes(value)) values.push(value)
   }
-  return filters
+  return { filters, emptyFilters }
 }
 
 /** null: not there, or empty. Clients that follow `next` send their parameters once more. */

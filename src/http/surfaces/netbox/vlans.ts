@@ -1,7 +1,9 @@
 // /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids, and what they handed out. VLANs without a group belong to a pool
 // of their site that clients do not see.
+
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
+import { percentHundredths } from '../../answer/percent.js'
 import type { Route } from '../../route.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
@@ -36,7 +38,6 @@ const VID_MAX = 4094
 const NAME_CHARACTERS_MAX = 64
 const GROUPS = 'ipam/vlan-groups'
 const VLANS = 'ipam/vlans'
-const TENTH_PERCENTS = 1000
 
 /** `[[1, 4094]]`: one range. */
 const ranges: Field<readonly [number, number]> = {
@@ -59,6 +60,7 @@ export const vlanGroupKind = poolObjects({
   nouns: 'VLAN groups',
   fields: {
     ...scopeFields,
+    tenant: link('tenant'),
     vid_ranges: ranges,
     // As clients of NetBox before 4.2 name the range.
     min_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
@@ -77,19 +79,19 @@ export const vlanGroupKind = poolObjects({
   rangeIn: said => {
     const { vid_ranges: range, min_vid: first, max_vid: last } = said
     if (range !== undefined) return range as [number, number]
-    if (first == null && last == null) return null
-    return [Number(first ?? 1), Number(last ?? VID_MAX)]
+    return [first ?? undefined, last ?? undefined] as (number | undefined)[]
   },
   show: (pool, context) => {
     const { total = 0, allocated = 0 } = context.reads.numberFigures(pool.id) ?? {}
     return {
       ...shownScope(pool.details?.tags ?? [], context),
+      tenant: shownLink('tenant', pool.details?.tags ?? [], context),
       vid_ranges: [[pool.rangeStart, pool.rangeEnd]],
       min_vid: pool.rangeStart,
       max_vid: pool.rangeEnd,
       total_vlan_ids: total,
       vlan_count: allocated,
-      utilization: String(Math.round((allocated / total) * TENTH_PERCENTS) / 10),
+      utilization: String(percentHundredths(BigInt(allocated), BigInt(total))),
     }
   },
 })
@@ -199,7 +201,7 @@ export const vlanField: Field<Numbered | null> = {
 }
 
 /** The one that was named, or the only one with that number. */
-export function shownVlan(subnet: SubnetFacet | null, context: Context): object | null {
+export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const { vlanId = null, customFields = {} } = subnet ?? {}
   if (vlanId === null) return null
   const named = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
