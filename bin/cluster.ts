@@ -132,7 +132,9 @@ function listenOnce({ host, port }: HostPort): Promise<number | null> {
   const server = createServer()
   return new Promise(resolve => {
     server.once('error', ({ code, message }: NodeJS.ErrnoException) =>
-      code === 'EADDRINUSE' ? resolve(null) : refuse(`${message}. Choose another: npm run cluster -- --listen 127.0.0.1:8090`),
+      code === 'EADDRINUSE'
+        ? resolve(null)
+        : refuse(`${message}. Choose another: npm run cluster -- --listen 127.0.0.1:8090`),
     )
     server.listen({ host, port }, () => {
       const address = server.address()

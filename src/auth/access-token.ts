@@ -22,7 +22,7 @@ const SHAPE = /^[\w-]+\.[\w-]+\.[\w-]*$/
 /** 32 bytes in canonical base64url: the two spare bits are zero, so the encoding is unique (RFC 4648, 3.5). */
 const SIGNATURE = /\.[\w-]{42}[AEIMQUYcgkosw048]$/
 
-export type AccessOrder = {
+export type AccessTokenRequest = {
   readonly user: Pick<User, 'id' | 'epoch'>
   readonly key: SigningKey
   readonly clusterUuid: string
@@ -39,7 +39,7 @@ export type IssuedToken = {
 }
 
 export async function issueAccessToken(
-  order: AccessOrder,
+  order: AccessTokenRequest,
   random: RandomBytes,
 ): Promise<IssuedToken> {
   const { user, key, clusterUuid, nowMs, ttlSeconds = ACCESS_TTL_SECONDS } = order

@@ -1,6 +1,6 @@
 // Passwords, tokens, permissions, encrypted values.
 export type { AccessClaims, AccessFailure, AccessTrust } from './access-claims.js'
-export type { AccessOrder, IssuedToken } from './access-token.js'
+export type { AccessTokenRequest, IssuedToken } from './access-token.js'
 export { ACCESS_TTL_SECONDS, issueAccessToken, verifyAccessToken } from './access-token.js'
 export { isAddressAllowed } from './address-limits.js'
 export type { MadeApiToken } from './api-token.js'
@@ -15,6 +15,8 @@ export type {
   IdentityView,
 } from './authenticate.js'
 export { authenticate, BEARER_CHARS_MAX } from './authenticate.js'
+export type { Timer } from './concurrency-limiter.js'
+export { TooBusyError } from './concurrency-limiter.js'
 export type { FirstAdminPassword, FirstAdminSources } from './first-admin.js'
 export {
   FIRST_ADMIN_NAME,
@@ -23,8 +25,6 @@ export {
   firstAdminPassword,
 } from './first-admin.js'
 export { KeyRing } from './key-ring.js'
-export type { Timer } from './limited-work.js'
-export { TooBusyError } from './limited-work.js'
 export type { PasswordHasherOptions } from './password-hasher.js'
 export { PasswordHasher, passwordHasherDefaults } from './password-hasher.js'
 export type { PasswordReason } from './password-rules.js'

@@ -2,7 +2,7 @@
 // fsyncs the Raft log.
 import { assert } from '../lib/index.js'
 import { type Argon2, type Argon2Parameters, argon2Defaults, isMadeWith } from './argon2.js'
-import { LimitedWork, type Timer } from './limited-work.js'
+import { ConcurrencyLimiter, type Timer } from './concurrency-limiter.js'
 import { normalizePassword, PASSWORD_UNITS_MAX } from './password-rules.js'
 import type { RandomBytes } from './random.js'
 
@@ -29,7 +29,7 @@ type Dependencies = {
 
 export class PasswordHasher {
   readonly #parameters: Argon2Parameters
-  readonly #work: LimitedWork
+  readonly #work: ConcurrencyLimiter
   readonly #argon2: Argon2
   /** Hash of a random password, to verify unknown users against. */
   readonly #dummyHash: string
@@ -40,7 +40,7 @@ export class PasswordHasher {
     dummyHash: string,
   ) {
     this.#parameters = options.parameters
-    this.#work = new LimitedWork(options, { timer })
+    this.#work = new ConcurrencyLimiter(options, { timer })
     this.#argon2 = argon2
     this.#dummyHash = dummyHash
   }

@@ -1,7 +1,7 @@
 // Follows the cluster's changes live, with no gaps or duplicates across reconnects.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, RefusedError, type Stream, UnreachableError } from './client.js'
-import { lineOf } from './plain-text.js'
+import { escapeControls } from './plain-text.js'
 
 type Image = { readonly [field: string]: unknown }
 
@@ -88,7 +88,7 @@ export class ChangeStream {
     if (type !== 'end') return this.#onEvent(JSON.parse(data) as WatchEvent)
     const { error, reason } = JSON.parse(data) as WatchEnd
     // If the node is only shutting down, reconnect to another one.
-    if (reason !== 'closing') throw new RefusedError(410, lineOf(error))
+    if (reason !== 'closing') throw new RefusedError(410, escapeControls(error))
   }
 }
 

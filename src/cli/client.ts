@@ -1,6 +1,6 @@
 // The CLI's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
 // can be retried on another server if the connection breaks.
-import { lineOf } from './plain-text.js'
+import { escapeControls } from './plain-text.js'
 import { causeOf, type HttpAnswer, send } from './request.js'
 
 export type ClientOptions = {
@@ -103,7 +103,10 @@ export class Client {
   async pages<Row>(path: string, filters: ApiRequest['query'] = {}): Promise<Row[]> {
     const rows: Row[] = []
     for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
-      const query: NonNullable<ApiRequest['query']> = { ...filters, ...Object.fromEntries(new URLSearchParams(next)) }
+      const query: NonNullable<ApiRequest['query']> = {
+        ...filters,
+        ...Object.fromEntries(new URLSearchParams(next)),
+      }
       const { answer, link } = await this.callAt<Row[]>({ method: 'GET', path, query })
       rows.push(...answer)
       next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
@@ -202,7 +205,7 @@ function refusal({ path }: ApiRequest, status: number, text: string): RefusedErr
     // Not JSON, e.g. a proxy's error page.
   }
   const hint = status === 401 && path !== LOGIN_PATH ? 'sign in with: ipam login' : null
-  return new RefusedError(status, `${lineOf(message) || 'refused'} (${status})`, hint)
+  return new RefusedError(status, `${escapeControls(message) || 'refused'} (${status})`, hint)
 }
 
 /** Each surface has its own error envelope: {error}, {detail}, {message} or {error: {message}}. */

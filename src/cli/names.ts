@@ -23,7 +23,10 @@ export async function networkId(client: Client, name: string, vrf?: string): Pro
 }
 
 /** @returns the options with a network id replaced by that network's CIDR and VRF */
-export async function byCidr<Options extends Place>(client: Client, options: Options): Promise<Options> {
+export async function byCidr<Options extends Place>(
+  client: Client,
+  options: Options,
+): Promise<Options> {
   const { network } = options
   if (network === undefined || !/^net-\d+$/.test(network)) return options
   const path = `/api/v1/networks/${network}`

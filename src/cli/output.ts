@@ -1,5 +1,5 @@
 // Output formatting: tables and text for humans; JSON, YAML and CSV for scripts.
-import { lineOf } from './plain-text.js'
+import { escapeControls } from './plain-text.js'
 import type { Paint } from './terminal.js'
 
 export const FORMATS = ['table', 'wide', 'json', 'yaml', 'csv'] as const
@@ -77,8 +77,9 @@ export function formatFields(fields: object): string {
 /** Always returns a single line. */
 export function formatCell(value: unknown): string {
   if (value === null || value === undefined || value === '') return '-'
-  if (Array.isArray(value)) return value.length === 0 ? '-' : lineOf(value.map(String).join(','))
-  return typeof value === 'object' ? JSON.stringify(value, exactly) : lineOf(String(value))
+  if (Array.isArray(value))
+    return value.length === 0 ? '-' : escapeControls(value.map(String).join(','))
+  return typeof value === 'object' ? JSON.stringify(value, exactly) : escapeControls(String(value))
 }
 
 export function isForPeople({ format }: Pick<Output, 'format'>): boolean {

@@ -28,7 +28,9 @@ export async function table<Row>(
     ...rows.map(row => columns.map(column => formatCell(column.value(row)))),
   ]
   const { width, cut } = await measureFor(cells)
-  const widest = columns.map((_, at) => cells.reduce((most, line) => Math.max(most, width(line[at] ?? '')), 0))
+  const widest = columns.map((_, at) =>
+    cells.reduce((most, line) => Math.max(most, width(line[at] ?? '')), 0),
+  )
   if (room !== null && leastWidth(widest, columns) > room) {
     const spare = columns.findLastIndex(column => column.spare)
     if (spare >= 0) return table(columns.toSpliced(spare, 1), rows, { columns: room, paint })

@@ -227,7 +227,9 @@ function checked(spec: OptionSpec, value: unknown, source: string): unknown {
       )
     case 'nodes':
       if (typeof value !== 'string') return parseNodes(value)
-      return parseDocument(value).errors.length > 0 ? refuse('a list in YAML') : parseNodes(parse(value))
+      return parseDocument(value).errors.length > 0
+        ? refuse('a list in YAML')
+        : parseNodes(parse(value))
     case 'text': {
       const text = String(value)
       if (spec.oneOf !== undefined && !spec.oneOf.includes(text))

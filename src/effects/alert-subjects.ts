@@ -7,11 +7,11 @@ import {
   type Allocation,
   type ClusterIdentity,
   conditionsOfClaim,
-  conditionsOfUse,
   DEFAULT_VRF_ID,
   ENDS_SOON_MS,
+  isAlertCurrent,
   type Network,
-  shows,
+  utilizationConditions,
 } from '../ledger/index.js'
 
 export type AlertSubject = { readonly kind: 'network' | 'allocation'; readonly id: number }
@@ -57,9 +57,7 @@ export function* subjectsToReview(
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
     yield open.lacks(useOf(reads, network, null))
   for (const claim of endingClaims(reads, moment))
-    yield isShortRenewal(reads, claim)
-      ? null
-      : open.lacks(conditionsOfClaim(claim, moment.nowMs))
+    yield isShortRenewal(reads, claim) ? null : open.lacks(conditionsOfClaim(claim, moment.nowMs))
   for (const claim of pagesOf(page => reads.conflictPage(page)))
     yield open.lacks(conditionsOfClaim(claim, moment.nowMs))
 }
@@ -94,7 +92,7 @@ function* withAlerts(
   for (const alert of pagesOf(page => reads.openAlertPage(page))) {
     open.add(alert)
     const condition = conditionsAbout(reads, alert, nowMs).find(({ kind }) => kind === alert.kind)
-    yield condition !== undefined && shows(alert, condition) ? null : subjectOf(alert)
+    yield condition !== undefined && isAlertCurrent(alert, condition) ? null : subjectOf(alert)
   }
 }
 
@@ -119,7 +117,7 @@ function useOf(
   alert: Alert | null,
 ): readonly AlertCondition[] {
   const version = reads.cluster()?.commandVersion ?? 1
-  return conditionsOfUse(network, reads.utilization(network.id), { alert, version })
+  return utilizationConditions(network, reads.utilization(network.id), { alert, version })
 }
 
 function* endingClaims(

@@ -1,7 +1,7 @@
 // Maintains cluster time on the leader. It records whole-cluster downtime, steps the time to the voters' clocks when
 // they stay far from it, and shifts all pending expiry times to match.
 import type { GatewayView } from '../gateway/index.js'
-import { type ClusterTime, type Command, releaseMs, STANDSTILL_WAIT_MS } from '../ledger/index.js'
+import { type ClusterTime, type Command, DOWNTIME_GRACE_MS, graceEndMs } from '../ledger/index.js'
 import { deferred, roughDuration } from '../lib/index.js'
 import { attempt, submitStep } from './step.js'
 
@@ -100,7 +100,7 @@ export class ClockJob {
     if (lead === null || lead.hasToldStandstill || (reading()?.standstillMs ?? 0) === 0)
       return false
     // If a member is too old for `clock.set`, the leader enforces the waiting period locally.
-    return clock.monotonicMs() - lead.sinceMs < STANDSTILL_WAIT_MS
+    return clock.monotonicMs() - lead.sinceMs < DOWNTIME_GRACE_MS
   }
 
   async #run(): Promise<void> {
@@ -143,7 +143,7 @@ export class ClockJob {
     const { endedCount, timeMs, effectsOff, log } = this.#dependencies
     const ended = endedCount(timeMs())
     const off = `all nodes were off for ${roughDuration(byMs)}`
-    const at = new Date(timeMs() + STANDSTILL_WAIT_MS).toISOString().replace(/\.\d+/, '')
+    const at = new Date(timeMs() + DOWNTIME_GRACE_MS).toISOString().replace(/\.\d+/, '')
     const when = effectsOff() ? 'when effects are switched on' : `at ${at}`
     log.warn(
       { standstillMs: Math.round(byMs), ended },
@@ -212,7 +212,7 @@ export class ClockJob {
   /** Lets whatever fell due during downtime expire, once the clocks have been right for long enough. */
   async #settle(time: ClusterTime): Promise<void> {
     const { gateway, effectsOff, timeMs } = this.#dependencies
-    const dueMs = releaseMs(time)
+    const dueMs = graceEndMs(time)
     if (dueMs !== null && dueMs <= timeMs() && !effectsOff())
       await submitStep(gateway, { type: 'clock.settle', keep: false })
   }

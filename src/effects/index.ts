@@ -16,7 +16,7 @@ export type { Mail, MailLocale } from './mail-text.js'
 export { type Mailer, type MailServer, openMailer } from './mail-transport.js'
 export type { MemberJobDependencies, MemberJobOptions } from './member-job.js'
 export { MemberJob, memberJobDefaults } from './member-job.js'
-export type { MetNode } from './member-steps.js'
+export type { ConnectedNode } from './member-steps.js'
 export type { Kept, Retention } from './retention.js'
 export type { RuleReads } from './rule-crossings.js'
 export { RuleJob, type RuleJobDependencies, type RuleJobOptions } from './rule-job.js'
@@ -26,7 +26,7 @@ export {
   type StateComparisonDependencies,
   stateComparisonDefaults,
 } from './state-comparison.js'
-export { Trials, type TriedWebhook } from './trials.js'
+export { TestDeliveries, type WebhookTestResult } from './test-deliveries.js'
 export { TargetPolicy } from './webhooks/target-policy.js'
 export type { WebhookJobDependencies, WebhookJobOptions } from './webhooks/webhook-job.js'
 export { WebhookJob, webhookJobDefaults } from './webhooks/webhook-job.js'

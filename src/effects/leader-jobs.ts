@@ -9,7 +9,7 @@ import {
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
-import { isOver, type Kept, prunedTo, type Retention } from './retention.js'
+import { exceedsRetention, type Kept, pruneTarget, type Retention } from './retention.js'
 import { stepContext, submitStep } from './step.js'
 
 export type LeaderJobsOptions = {
@@ -164,8 +164,8 @@ export class LeaderJobs {
     if (what === 'changes' && effectsOff()) return
     const byAge = what === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
     const nowMs = byAge ? entryTimeMs() : 0
-    if (!isOver(kept()[what], retention, nowMs)) return
-    const { beforeMs, rowsMax } = prunedTo(retention, nowMs)
+    if (!exceedsRetention(kept()[what], retention, nowMs)) return
+    const { beforeMs, rowsMax } = pruneTarget(retention, nowMs)
     const half =
       what === 'changes'
         ? { changesBeforeMs: beforeMs, changesMax: rowsMax }

@@ -2,9 +2,9 @@
 // recorded in the log. If the leader dies in between, the next one resends the mail with the same Message-ID.
 import type { GatewayView } from '../gateway/index.js'
 import type { Alert, Settings } from '../ledger/index.js'
+import { MailBackoff } from './mail-backoff.js'
 import { failureOf, type MailFailure } from './mail-failure.js'
-import { MailPatience } from './mail-patience.js'
-import { type MailRoute, routeOf, shown } from './mail-route.js'
+import { type MailRoute, routeLogFields, routeOf } from './mail-route.js'
 import { composeMail, type Mail, type MailLocale } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
 import { Rounds } from './rounds.js'
@@ -63,7 +63,7 @@ export class MailJob {
   readonly #options: MailJobOptions
   readonly #dependencies: MailJobDependencies
   readonly #rounds: Rounds
-  readonly #backoff: MailPatience
+  readonly #backoff: MailBackoff
   readonly #lead: SettledLead
   readonly #abort = new AbortController()
   #mailer: { readonly key: string; readonly mailer: Mailer } | null = null
@@ -75,7 +75,7 @@ export class MailJob {
   constructor(options: MailJobOptions, dependencies: MailJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#backoff = new MailPatience(dependencies.random)
+    this.#backoff = new MailBackoff(dependencies.random)
     this.#lead = new SettledLead(options.settleMs, dependencies)
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
@@ -146,7 +146,7 @@ export class MailJob {
     this.#unrecorded = { id: alert.id, number: alert.mails }
     this.#backoff.taken(alert)
     this.#logOnce('', () =>
-      this.#dependencies.log.info(shown(route), 'the mail server takes mail again'),
+      this.#dependencies.log.info(routeLogFields(route), 'the mail server takes mail again'),
     )
   }
 
@@ -164,13 +164,16 @@ export class MailJob {
     const { kind, ...why } = failure
     if (kind === 'refused') {
       const isNew = this.#backoff.refused(alert, clock.monotonicMs())
-      const fields = { ...shown(route), alert: alert.id, ...why }
+      const fields = { ...routeLogFields(route), alert: alert.id, ...why }
       if (isNew) log.warn(fields, 'the mail server refuses a mail; it is tried again now and then')
       return
     }
     this.#backoff.serverFailed(clock.monotonicMs())
     this.#logOnce(`${why.code} ${why.responseCode}`, () =>
-      log.warn({ ...shown(route), ...why }, 'the mail server takes no mail; it is tried again'),
+      log.warn(
+        { ...routeLogFields(route), ...why },
+        'the mail server takes no mail; it is tried again',
+      ),
     )
   }
 

@@ -31,6 +31,6 @@ export function routeOf(
 }
 
 /** The fields of a route that are safe to log. */
-export function shown({ server: { host, port } }: MailRoute): object {
+export function routeLogFields({ server: { host, port } }: MailRoute): object {
   return { host, port }
 }

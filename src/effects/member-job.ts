@@ -1,7 +1,12 @@
 // Reconciles the Raft configuration with the address book, one step at a time, on the leader.
 import { describeRisk, type GatewayView } from '../gateway/index.js'
 import type { Member, MemberCommand, Origin } from '../ledger/index.js'
-import { type MemberChange, type MemberStep, type MetNode, nextMemberStep } from './member-steps.js'
+import {
+  type ConnectedNode,
+  type MemberChange,
+  type MemberStep,
+  nextMemberStep,
+} from './member-steps.js'
 
 export type MemberJobOptions = {
   /** Polling interval, ms. */
@@ -47,7 +52,7 @@ export type MemberJobDependencies = {
   }
   /** null before the cluster's first command. */
   readonly book: () => readonly Member[] | null
-  readonly met: () => readonly MetNode[]
+  readonly met: () => readonly ConnectedNode[]
   readonly clock: {
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void

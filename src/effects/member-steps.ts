@@ -4,7 +4,7 @@ import { type QuorumRisk, quorumRisk, riskWithout } from '../gateway/index.js'
 import type { Member } from '../ledger/index.js'
 
 /** A connected node, as it describes itself. */
-export type MetNode = {
+export type ConnectedNode = {
   readonly nodeId: number
   readonly dataUuid: string
   readonly raftAddress: string
@@ -24,7 +24,7 @@ export type MembersView = {
   readonly active: ReadonlySet<number>
   /** Learners that have been caught up for long enough. */
   readonly ready: ReadonlySet<number>
-  readonly met: readonly MetNode[]
+  readonly met: readonly ConnectedNode[]
   /** How many leadership transfers the leader has tried before removing itself. */
   readonly transfersTried: number
 }
@@ -75,7 +75,7 @@ function bookUpdate({ book, met }: MembersView): MemberStep | null {
 function changedAddress(
   field: 'raftAddress' | 'apiAddress',
   member: Member,
-  node: MetNode,
+  node: ConnectedNode,
   book: readonly Member[],
 ): { readonly [Field in typeof field]?: string } {
   const address = node[field]
@@ -139,7 +139,8 @@ function removal(view: MembersView): MemberStep | null {
   if (removedId === undefined || book.length === 0) return null
   if (voters.every(id => id === removedId)) return null
   // Voters may have failed since the removal was requested.
-  const risk = leaving?.forced === true ? null : riskWithout(removedId, voters, id => active.has(id))
+  const risk =
+    leaving?.forced === true ? null : riskWithout(removedId, voters, id => active.has(id))
   if (risk !== null) return { type: 'hold', nodeId: removedId, risk }
   const handOver = removedId === self ? transfer(view) : null
   return handOver ?? { type: 'change', changes: [{ type: 'remove', nodeId: removedId }] }

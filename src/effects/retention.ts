@@ -11,14 +11,18 @@ const SLACK_PARTS = 100
 const SLACK_MS_MAX = 3_600_000
 
 /** Whether pruning is due. Rows never age out early, and the row limit is exceeded only until the next check. */
-export function isOver({ count, oldestMs }: Kept, retention: Retention, nowMs: number): boolean {
+export function exceedsRetention(
+  { count, oldestMs }: Kept,
+  retention: Retention,
+  nowMs: number,
+): boolean {
   const { keptMs, rowsMax } = retention
   const slackMs = Math.min(SLACK_MS_MAX, keptMs / SLACK_PARTS)
   return count > rowsMax || (oldestMs !== null && oldestMs < nowMs - keptMs - slackMs)
 }
 
 /** The pruning target: delete everything older than `beforeMs` and keep at most `rowsMax` of the rest. */
-export function prunedTo(
+export function pruneTarget(
   { keptMs, rowsMax }: Retention,
   nowMs: number,
 ): { readonly beforeMs: number; readonly rowsMax: number } {

@@ -156,7 +156,11 @@ export class StateComparison {
     this.#onVerdict(this.#options.nodeId, index, diverged)
   }
 
-  #logMismatch(index: number, groups: ReadonlyMap<string, readonly number[]>, diverged: number[]): void {
+  #logMismatch(
+    index: number,
+    groups: ReadonlyMap<string, readonly number[]>,
+    diverged: number[],
+  ): void {
     const { log, metrics } = this.#dependencies
     metrics.mismatch()
     const hashes = Object.fromEntries(

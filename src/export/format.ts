@@ -1,7 +1,7 @@
 // The interface of an export format: which entries it supports, and its incremental writer.
 import type { Entry, EntryKind } from './entry.js'
 
-export type About = {
+export type ExportContext = {
   /** The kinds of entry being exported. */
   readonly kinds: readonly EntryKind[]
   /** DNS domain for unqualified host names; null = none. */
@@ -24,5 +24,5 @@ export type Format = {
   readonly kinds: readonly EntryKind[]
   /** The format cannot tell VRFs apart, so it holds only one. */
   readonly isOfOneVrf?: true
-  open(about: About): Writer
+  open(about: ExportContext): Writer
 }

@@ -1,6 +1,6 @@
 // Writes the data in the formats of other programs.
 export { type Entry, type EntryKind, entryKinds } from './entry.js'
-export type { About } from './format.js'
+export type { ExportContext } from './format.js'
 export { reverseZoneOf } from './formats/zone.js'
 export { type FormatName, formats } from './formats.js'
 export { WORKBOOK_ROWS_MAX, WORKBOOK_TYPE, Workbook } from './workbook.js'

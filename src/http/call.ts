@@ -3,7 +3,7 @@ import { IncomingMessage, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { GatewayError, type ReadContext } from '../gateway/index.js'
 import type { Permission } from '../ledger/index.js'
-import { type Caller, requireStanding } from './access/caller.js'
+import { type Caller, requireStillAuthorized } from './access/caller.js'
 import type { App } from './app.js'
 import type { Endpoint } from './endpoint.js'
 import { type Language, languageOf } from './request/language.js'
@@ -71,13 +71,13 @@ export class Call {
   async awaitRead(): Promise<void> {
     if (this.caller !== null && this.readContext.level === 'none') await this.#hearOfCaller()
     this.revision = await this.app.gateway.read(this.readContext)
-    requireStanding(this)
+    requireStillAuthorized(this)
   }
 
   /** A linearizable read, whatever level was asked for. */
   async awaitNewest(timeoutMs = this.timeoutMs): Promise<void> {
     this.revision = await this.app.gateway.read({ ...this.app.defaultRead, timeoutMs })
-    requireStanding(this)
+    requireStillAuthorized(this)
   }
 
   /**

@@ -11,7 +11,7 @@ import { short } from './fitting.js'
 import { type Cell, textOf } from './sheet.js'
 import { isTotal } from './words.js'
 
-export type Spelled =
+export type ParsedAddressCell =
   | { readonly kind: 'address'; readonly ip: string; readonly prefixLength: number | null }
   | { readonly kind: 'network'; readonly cidr: string; readonly note?: string }
   | {
@@ -34,7 +34,7 @@ const MANGLED = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
 const HAS_ADDRESS = /\d+\.\d+\.\d+\.\d+/
 
 /** An empty cell gives an empty list. */
-export function readAddresses(cell: Cell | undefined): Spelled[] {
+export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
   const text = tidy(textOf(cell))
   if (text === '') return []
   if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
@@ -52,7 +52,7 @@ export function readAddresses(cell: Cell | undefined): Spelled[] {
   return each.some(one => one.kind === 'unclear') ? [whole] : each
 }
 
-function readOne(text: string): Spelled {
+function readOne(text: string): ParsedAddressCell {
   const range = RANGE.exec(text)
   if (range !== null && !/^[0-9a-f]+$/i.test(range[1] ?? '')) return readRange(range, text)
   const wild = /^(\d{1,3}\.\d{1,3}\.\d{1,3})\.[x*]$/i.exec(text)
@@ -67,7 +67,7 @@ function readOne(text: string): Spelled {
 }
 
 /** Treats the address as a network if its host bits are zero and the prefix has room for hosts; otherwise null. */
-export function asNetwork(ip: string, prefixLength: number): Spelled | null {
+export function asNetwork(ip: string, prefixLength: number): ParsedAddressCell | null {
   const cidr = parseCidr(`${ip}/${prefixLength}`)
   if ('reason' in cidr || prefixLength > addressBits(cidr.family) - 2) return null
   return formatAddress(cidr.family, cidr.first) === ip
@@ -103,7 +103,7 @@ export function readMask(text: string, ip: string): number | null {
   return /^1*0*$/.test(ones) ? ones.replaceAll('0', '').length : null
 }
 
-function readRange(match: RegExpExecArray, text: string): Spelled {
+function readRange(match: RegExpExecArray, text: string): ParsedAddressCell {
   const first = readAddress(match[1] ?? '')
   if (first === null) return notAnAddress(text)
   const last = endOf(first, match[3] ?? '')
@@ -113,7 +113,11 @@ function readRange(match: RegExpExecArray, text: string): Spelled {
 }
 
 /** Both ends are inclusive. */
-export function rangeOf(first: string, last: string, prefixLength: number | null): Spelled {
+export function rangeOf(
+  first: string,
+  last: string,
+  prefixLength: number | null,
+): ParsedAddressCell {
   const from = parseAddress(first)
   const to = parseAddress(last)
   if (from === null || to === null || from.family !== to.family)
@@ -132,13 +136,13 @@ function endOf(first: string, text: string): string | null {
   return readAddress([...first.split('.').slice(0, 4 - octets.length), ...octets].join('.'))
 }
 
-function readWild(octets: string, text: string): Spelled {
+function readWild(octets: string, text: string): ParsedAddressCell {
   const ip = readAddress(`${octets}.0`)
   if (ip === null) return notAnAddress(text)
   return { kind: 'network', cidr: `${ip}/24`, note: `${text} is taken for the network ${ip}/24` }
 }
 
-function notAnAddress(text: string): Spelled {
+function notAnAddress(text: string): ParsedAddressCell {
   const bare = text.split('/')[0] ?? ''
   if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f:]*:[0-9a-f:]*$/i.test(bare)) {
     const why = explainAddress(bare) ?? 'it is no address'
@@ -154,7 +158,7 @@ function numberFault(value: number): string {
   return `${value} may stand for ${dotted}; write it with dots if that is meant`
 }
 
-function unclear(reason: string): Spelled {
+function unclear(reason: string): ParsedAddressCell {
   return { kind: 'unclear', result: 'refused', reason }
 }
 

@@ -2,11 +2,11 @@
 import { parseAddress } from '../ledger/index.js'
 import {
   asNetwork,
+  type ParsedAddressCell,
   rangeOf,
   readAddress,
   readAddresses,
   readMask,
-  type Spelled,
 } from './address-cell.js'
 import { type DayOrder, readMoment } from './date-cell.js'
 import { joined, short } from './fitting.js'
@@ -88,7 +88,7 @@ export class AddressLines {
     }
   }
 
-  #take(line: Line, parsed: Exclude<Spelled, { kind: 'unclear' }>): void {
+  #take(line: Line, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
     const { row } = line
     if (parsed.kind === 'network') {
       const { vrf, customFields } = line
@@ -119,7 +119,13 @@ export class AddressLines {
     const prefixLength = parsed.prefixLength ?? this.#lengthBeside(line, first)
     const description = joined(line.maybe('hostname'), describe(line))
     const { vrf, customFields } = line
-    const fields = { vrf, description, owner: line.maybe('owner'), tags: tagsOf(line), customFields }
+    const fields = {
+      vrf,
+      description,
+      owner: line.maybe('owner'),
+      tags: tagsOf(line),
+      customFields,
+    }
     this.rows.range(row, { ...fields, first, last, prefixLength })
   }
 
@@ -249,7 +255,7 @@ function isReserved(line: Line): boolean {
 }
 
 /** Handles tables that give the end of a range in a separate column. */
-function withLast(parsed: Spelled[], line: Line): Spelled[] {
+function withLast(parsed: ParsedAddressCell[], line: Line): ParsedAddressCell[] {
   const last = readAddress(line.text('last'))
   const [first] = parsed
   return last === null || first?.kind !== 'address' || parsed.length > 1

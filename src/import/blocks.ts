@@ -1,7 +1,7 @@
 // Splits a sheet into tables. Each starts with a header row, and the text above it is its title.
 import { readAddresses } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
-import { leading, type Meaning, meaningOf } from './header-words.js'
+import { keyMeanings, type Meaning, meaningOf } from './header-words.js'
 import { type Cell, isEmpty, isEmptyRow, type Sheet, type SheetRow, textOf } from './sheet.js'
 
 /** `use` is null for an unrecognized column, which is skipped. */
@@ -47,7 +47,7 @@ function useOf(title: string, chosen: ChosenUses): ColumnUse | null {
 function isHead({ cells }: SheetRow, chosen: ChosenUses): boolean {
   if (cells.some(startsAsAddress)) return false
   const known = new Set(cells.map(cell => useOf(textOf(cell), chosen)).filter(use => use !== null))
-  if (known.size < 2 || ![...known].some(use => leading.has(use as Meaning))) return false
+  if (known.size < 2 || ![...known].some(use => keyMeanings.has(use as Meaning))) return false
   return !cells.some(isAddress)
 }
 
@@ -64,7 +64,7 @@ function isAddress(cell: Cell | undefined): boolean {
 function isLonelyHead(row: SheetRow, next: SheetRow | undefined, chosen: ChosenUses): boolean {
   return row.cells.some(
     (cell, at) =>
-      leading.has(useOf(textOf(cell), chosen) as Meaning) && isAddress(next?.cells[at] ?? null),
+      keyMeanings.has(useOf(textOf(cell), chosen) as Meaning) && isAddress(next?.cells[at] ?? null),
   )
 }
 
@@ -156,7 +156,8 @@ const detectors: readonly Detector[] = [
 function guess(rows: readonly SheetRow[], at: number, among: readonly Detector[]): Meaning | null {
   const texts = rows.slice(0, SAMPLE_ROWS).map(({ cells }) => textOf(cells[at]))
   const values = texts.filter(text => text !== '')
-  const found = among.find(([, fits]) => values.filter(fits).length > values.length / 2)?.[0] ?? null
+  const found =
+    among.find(([, fits]) => values.filter(fits).length > values.length / 2)?.[0] ?? null
   // Host names are mostly unique, so a column of repeated values is something else.
   const isRepetitive = found === 'hostname' && new Set(values).size <= values.length / 2
   return isRepetitive ? null : found

@@ -7,7 +7,7 @@ import type { Encoding } from './text.js'
 export type ColumnUse = Meaning | 'field' | 'none'
 
 /** A user's correction to a cell. `column` is its title in `Reading.columns`. */
-export type MendedCell = {
+export type CellCorrection = {
   readonly sheet: string | null
   readonly row: number
   readonly column: string
@@ -19,7 +19,7 @@ export type Choices = {
   readonly encoding: Encoding | null
   /** Keyed by the titles in `Reading.columns`. */
   readonly columns: { readonly [header: string]: ColumnUse }
-  readonly cells: readonly MendedCell[]
+  readonly cells: readonly CellCorrection[]
   readonly dayOrder: DayOrder | null
   /** Import active DHCP leases as allocations with the same expiry. */
   readonly leases: boolean

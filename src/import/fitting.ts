@@ -63,7 +63,8 @@ export function fitted<One extends Item>(
   if (typeof input.holder === 'string')
     fit.holder = cut('owner', line(input.holder), OWNER_MAX, notes)
   if (typeof input.title === 'string') fit.title = cut('title', line(input.title), NAME_MAX, notes)
-  if (typeof input.name === 'string') fit.name = cut('name', line(input.name), NAME_MAX, notes) ?? ''
+  if (typeof input.name === 'string')
+    fit.name = cut('name', line(input.name), NAME_MAX, notes) ?? ''
   return { item: { ...item, ...fit }, notes }
 }
 

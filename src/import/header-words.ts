@@ -85,7 +85,7 @@ const meanings: ReadonlyMap<string, Meaning> = new Map(
 export const meaningNames = Object.keys(words) as readonly Meaning[]
 
 /** Key columns: a header row must have at least one. */
-export const leading: ReadonlySet<Meaning> = new Set([
+export const keyMeanings: ReadonlySet<Meaning> = new Set([
   'address',
   'first',
   'network',

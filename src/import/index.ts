@@ -1,5 +1,5 @@
 // Reads files of other programs, and plans what an import would change.
-export { type Choices, type ColumnUse, type MendedCell, noChoices } from './choices.js'
+export { type CellCorrection, type Choices, type ColumnUse, noChoices } from './choices.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
@@ -8,14 +8,14 @@ export { type Counts, PART_ROWS, PlanParts, type ShownRow, unpackRows } from './
 export {
   type FieldChange,
   type Holder,
+  type MergeMode,
+  mergeModes,
   type Numbers,
   type PlannedRow,
   type PlanOptions,
   type RowResult,
   results,
   type State,
-  type Taking,
-  takings,
 } from './plan/types.js'
 export { readInThread } from './read-in-thread.js'
 export { FileRefused } from './refusal.js'

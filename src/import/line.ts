@@ -42,7 +42,8 @@ export class Columns {
     const known = columns.map(({ use }, at) => [use ?? 'none', at] as const)
     this.#at = new Map(known)
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
-    const isOwn = ({ use, title }: Column) => use === 'status' && phpipamHeaders.has(simplified(title))
+    const isOwn = ({ use, title }: Column) =>
+      use === 'status' && phpipamHeaders.has(simplified(title))
     this.isPhpipam = this.has('section') || columns.some(isOwn)
   }
 

@@ -11,7 +11,7 @@ export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
 
 /** Optional details of a VRF, number or number pool. */
-export type MoreSaid = {
+export type ItemDetails = {
   readonly title?: string | null
   readonly tags?: readonly string[]
   readonly customFields?: Fields
@@ -20,7 +20,7 @@ export type VrfItem = {
   readonly type: 'vrf'
   readonly name: string
   readonly description: string | null
-} & MoreSaid
+} & ItemDetails
 /** A null `vrf` means the default VRF. */
 export type NetworkItem = {
   readonly type: 'network'
@@ -105,7 +105,7 @@ export type PoolItem = {
   readonly first: number
   readonly last: number
   readonly description: string | null
-} & MoreSaid
+} & ItemDetails
 export type NumberItem = {
   readonly type: 'number'
   readonly kind: NumberKind
@@ -115,7 +115,7 @@ export type NumberItem = {
   readonly name: string | null
   readonly description: string | null
   readonly owner: string | null
-} & MoreSaid
+} & ItemDetails
 export type Item =
   | VrfItem
   | NetworkItem
@@ -131,7 +131,7 @@ export type Item =
 /** `row` is 1-based, as shown in a spreadsheet or editor. */
 export type Place = { readonly row: number; readonly sheet: string | null }
 export type Wanted = Place & { readonly item: Item; readonly notes: readonly string[] }
-export type Unwanted = Place & {
+export type SkippedRow = Place & {
   readonly result: 'left-out' | 'refused'
   readonly type: RowType
   readonly value: string
@@ -140,7 +140,7 @@ export type Unwanted = Place & {
 /** The row's original cells; null if it is not from a table. */
 type Shown = { cells: readonly string[] | null }
 export type WantedRow = Wanted & Shown
-export type ReadRow = WantedRow | (Unwanted & Shown)
+export type ReadRow = WantedRow | (SkippedRow & Shown)
 
 export const emptyNetwork = {
   type: 'network',

@@ -1,7 +1,7 @@
 // Reads generic tables, inferring from the columns what each one lists.
 import { AddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
-import type { MendedCell } from './choices.js'
+import type { CellCorrection } from './choices.js'
 import { orderIn } from './date-cell.js'
 import { shownCells } from './file-columns.js'
 import type { Meaning } from './header-words.js'
@@ -59,7 +59,7 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
 }
 
 /** @returns false if the table lists nothing importable */
-function readBlock(block: Block, mended: readonly MendedCell[], rows: Rows): boolean {
+function readBlock(block: Block, mended: readonly CellCorrection[], rows: Rows): boolean {
   const { titles, head } = block
   const about = subjects.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
   if (about === undefined) return false
@@ -105,8 +105,8 @@ function readLines(
 }
 
 /** Applies the user's cell corrections. */
-function mend({ columns, rows }: Block, mended: readonly MendedCell[]): SheetRow[] {
-  const byRow = new Map<number, MendedCell[]>()
+function mend({ columns, rows }: Block, mended: readonly CellCorrection[]): SheetRow[] {
+  const byRow = new Map<number, CellCorrection[]>()
   for (const one of mended) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
   return rows.map(line => {
     const own = byRow.get(line.row)

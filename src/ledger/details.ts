@@ -1,6 +1,13 @@
 // Extra attributes of VRFs, tags, custom fields, numbers and number pools.
 import type { CustomFields } from './entities.js'
-import { customFieldChanges, customFields, later, maybe, text, texts } from './records/field.js'
+import {
+  addedLater,
+  customFieldChanges,
+  customFields,
+  maybe,
+  text,
+  texts,
+} from './records/field.js'
 import { changes, part, type RecordOf, record, type ValueOf } from './records/record.js'
 
 export const Details = record({
@@ -13,7 +20,7 @@ export const Details = record({
 export type Details = RecordOf<typeof Details>
 
 /** The last field of a record that has details; null if none are set. */
-export const details = later(maybe(part(Details)), () => null)
+export const details = addedLater(maybe(part(Details)), () => null)
 
 /** The detail fields of an update command. Omitted fields are unchanged. */
 export const detailChanges = {

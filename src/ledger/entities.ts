@@ -7,18 +7,18 @@ import type { Cidr } from './address/range.js'
 import { details } from './details.js'
 import type { ChangeAction, EntityKind } from './kinds.js'
 import {
+  addedLater,
   address,
   count,
   customFields,
-  later,
+  historyAs,
   maybe,
+  notInHistory,
   number,
   oneOf,
-  silent,
   text,
   texts,
   time,
-  toldAs,
 } from './records/field.js'
 import type { NameOf } from './records/name-codes.js'
 import {
@@ -52,14 +52,14 @@ export type PlacementStrategy = NameOf<typeof strategies>
 /** Makes a network a named pool, which allocates aligned blocks from its whole range, including both edges. */
 export const PoolFacet = record({
   /** Pools have their own id sequence. */
-  id: toldAs('pool_id', count),
+  id: historyAs('pool_id', count),
   /** Unique among address pools. */
-  name: toldAs('pool_name', text),
-  description: toldAs('pool_description', maybe(text)),
-  strategy: toldAs('pool_strategy', oneOf(strategies)),
+  name: historyAs('pool_name', text),
+  description: historyAs('pool_description', maybe(text)),
+  strategy: historyAs('pool_strategy', oneOf(strategies)),
   /** Log index at which the strategy was set. The strategy ignores earlier releases. */
-  strategyRevision: silent(count),
-  createdMs: toldAs('pool_created_at', time),
+  strategyRevision: notInHistory(count),
+  createdMs: historyAs('pool_created_at', time),
 })
 export type PoolFacet = RecordOf<typeof PoolFacet>
 
@@ -74,7 +74,7 @@ export const SubnetFacet = record({
    * A usable address outside any child network, counted as allocated although it has no allocation.
    * If a live or held claim has the address, that claim counts instead until it ends.
    */
-  gateway: toldAs('gateway', maybe(address), (gateway, { family }: Cidr) =>
+  gateway: historyAs('gateway', maybe(address), (gateway, { family }: Cidr) =>
     gateway === null ? null : formatAddress(family, gateway),
   ),
   /** 1 to 4094 (IEEE 802.1Q). */
@@ -90,10 +90,10 @@ export type SubnetFacet = RecordOf<typeof SubnetFacet>
 export const Network = record({
   id: count,
   vrfId: count,
-  family: silent(oneOf(families)),
+  family: notInHistory(oneOf(families)),
   /** First address of the range, host bits cleared. */
-  first: toldAs('cidr', address, (_, cidr: Cidr) => formatCidr(cidr)),
-  prefixLength: silent(count),
+  first: historyAs('cidr', address, (_, cidr: Cidr) => formatCidr(cidr)),
+  prefixLength: notInHistory(count),
   description: maybe(text),
   /** In the order given, without duplicates. */
   tags: texts,
@@ -103,11 +103,11 @@ export const Network = record({
   updatedMs: time,
   revision: count,
   /** null: no pool. */
-  pool: later(maybe(spread(PoolFacet)), () => null),
+  pool: addedLater(maybe(spread(PoolFacet)), () => null),
   /** null if no subnet attributes were set. */
-  subnet: later(maybe(part(SubnetFacet)), () => null),
+  subnet: addedLater(maybe(part(SubnetFacet)), () => null),
   /** null: no region. */
-  region: later(maybe(part(RegionFacet)), () => null),
+  region: addedLater(maybe(part(RegionFacet)), () => null),
 })
 export type Network = RecordOf<typeof Network>
 
@@ -116,7 +116,7 @@ export type AllocationStatus = NameOf<typeof allocationStatuses>
 /** An allocation's optional attributes. */
 export const AllocationDetails = record({
   /** Lowercase, as in `aa:bb:cc:dd:ee:ff`. */
-  mac: toldAs('mac_address', maybe(text)),
+  mac: historyAs('mac_address', maybe(text)),
   /** Up to 8 previous MACs, newest first. Any entry means a conflict; setting the current MAC again clears the list. */
   formerMacs: texts,
   deviceType: maybe(text),
@@ -127,7 +127,7 @@ export const AllocationDetails = record({
   /** Free text given on release. */
   releaseReason: maybe(text),
   /** null if no host attributes are set. */
-  host: later(maybe(part(HostFacts)), () => null),
+  host: addedLater(maybe(part(HostFacts)), () => null),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 
@@ -180,9 +180,9 @@ export const NumberPool = record({
   description: maybe(text),
   kind: oneOf(numberKinds),
   /** Set for RT and RD pools only. */
-  format: toldAs('format_type', maybe(oneOf(routeFormats))),
+  format: historyAs('format_type', maybe(oneOf(routeFormats))),
   /** RT and RD: the ASN or IPv4 address as canonical text. VLAN: the VLAN domain, or null. ASN: null. */
-  administrator: toldAs('admin_value', maybe(text)),
+  administrator: historyAs('admin_value', maybe(text)),
   rangeStart: count,
   rangeEnd: count,
   createdMs: time,
@@ -205,7 +205,7 @@ export const NumberClaim = record({
   releasedMs: maybe(time),
   revision: count,
   /** For example, a VLAN name. */
-  name: later(maybe(text), () => null),
+  name: addedLater(maybe(text), () => null),
   details,
 })
 export type NumberClaim = RecordOf<typeof NumberClaim>

@@ -83,10 +83,10 @@ export * from './reservations/rows.js'
 export {
   type AlertCondition,
   conditionsOfClaim,
-  conditionsOfUse,
   ENDS_SOON_MS,
+  isAlertCurrent,
   isLink,
-  shows,
+  utilizationConditions,
 } from './rules/alert-conditions.js'
 export { HOLD_HOURS_MAX } from './rules/checks.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'

@@ -87,7 +87,7 @@ export const answers = {
 type Answers = typeof answers
 
 /** Excludes secrets, because results are stored for retries. */
-export type ThingResult = {
+export type EntityResult = {
   [Type in keyof Answers]: { readonly type: Type } & {
     readonly [Name in Answers[Type][1]]: ShownOf<Answers[Type][2]>
   }

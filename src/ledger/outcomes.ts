@@ -11,7 +11,7 @@ import type {
 import type { IdentityRefusal, IdentityResult } from './identity/outcomes.js'
 import type { ImportRefusal } from './imports/outcomes.js'
 import type { JobResult } from './jobs/outcomes.js'
-import type { ThingResult } from './kinds.js'
+import type { EntityResult } from './kinds.js'
 import type { RefitRefusal } from './networks/outcomes.js'
 import type { PersonalRefusal, PersonalResult } from './personal/outcomes.js'
 import type { RegionRefusal, RegionResult } from './regions/outcomes.js'
@@ -178,7 +178,7 @@ export type ClaimHolder = {
 }
 
 export type Result =
-  | ThingResult
+  | EntityResult
   | IdentityResult
   | ReservationResult
   | RegionResult

@@ -1,7 +1,6 @@
 // Verifies the data directory of a stopped node: identity, log and state, each alone and against the others.
 import { join } from 'node:path'
 import {
-  checkMarks,
   DataDirectoryError,
   DirectoryLock,
   type Entry,
@@ -10,6 +9,7 @@ import {
   type LogReport,
   RefusalToVote,
   readIdentity,
+  verifyLogAtStartup,
 } from '../raft/index.js'
 import { type CheckReport, checkState } from '../store/index.js'
 
@@ -70,7 +70,7 @@ function contradictions(identity: Identity | null, log: LogReport, state: CheckR
   const { hardState, compacted } = log
   try {
     const loaded = { hardState, compacted, entries: outlineOf(log) }
-    checkMarks({
+    verifyLogAtStartup({
       loaded,
       identity,
       applied: { index: appliedIndex, term: appliedTerm },

@@ -14,7 +14,7 @@ import {
 import type { Config } from '../config/index.js'
 import type { IdentityTools } from '../http/index.js'
 import { systemClock } from '../raft/index.js'
-import type { Surroundings } from './opened.js'
+import type { NodeEnvironment } from './opened.js'
 import { ownSecret, readOwnSecret } from './own-secret.js'
 
 /** Takes as long as one hash. */
@@ -35,7 +35,7 @@ export async function openIdentity({
 /** Rereads the password on every call, since the file may be added after startup. */
 export function firstPasswordOf(
   config: Pick<Config, 'adminPasswordFile'>,
-  environment: Surroundings['environment'],
+  environment: NodeEnvironment['environment'],
 ): () => FirstAdminPassword {
   return () => firstAdminPassword({ environment, file: config.adminPasswordFile }, systemRandom)
 }

@@ -28,7 +28,7 @@ import { firstPasswordOf } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { Opened, RunningMember } from './opened.js'
 import { SecretsToSeal } from './secret-to-seal.js'
-import { mailWay, webhookWay } from './ways-out.js'
+import { mailerFactory, webhookTransportFactory } from './ways-out.js'
 
 /** Keys and failed logins are kept this much longer than needed, as clocks and options may differ between nodes. */
 const SLACK_MS = 5 * 60_000
@@ -215,7 +215,7 @@ function startMailJob(opened: Opened, { gateway, driver, registry }: RunningMemb
       clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
       alertsToMail: limit => store.reads.alertsToMail(limit),
       alert: id => store.reads.alert(id),
-      openMailer: mailWay(opened),
+      openMailer: mailerFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       clock: systemClock,
       random: Math.random,
@@ -265,7 +265,7 @@ function startWebhookJob(opened: Opened, { gateway, driver, registry }: RunningM
         return store.reads
       },
       openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET),
-      openTransport: webhookWay(opened),
+      openTransport: webhookTransportFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       clock: systemClock,
       log,

@@ -1,11 +1,11 @@
 // Connects to the peers and waits until the cluster is bootstrapped or this node is added to it.
 import { type Config, formatHostPort } from '../config/index.js'
-import type { MetNode } from '../effects/index.js'
+import type { ConnectedNode } from '../effects/index.js'
 import { type ClusterIdentity, COMMAND_VERSION, type Member } from '../ledger/index.js'
 import { programVersion } from '../lib/index.js'
 import {
   type Clock,
-  ClusterBeginning,
+  ClusterBootstrap,
   createPeerPolicy,
   type Log,
   type PeerAddress,
@@ -14,15 +14,15 @@ import {
   WsTransport,
 } from '../raft/index.js'
 import type { CertificateFiles } from './certificate-files.js'
-import { LonelyTransport } from './lonely-transport.js'
 import type { NodeLog } from './open-log-and-state.js'
+import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
 
 export type Joining = {
-  readonly transport: WsTransport | LonelyTransport
-  readonly beginning: ClusterBeginning
+  readonly transport: WsTransport | StandaloneTransport
+  readonly beginning: ClusterBootstrap
   /** Connected nodes and this one, as they describe themselves. */
-  met(): readonly MetNode[]
+  met(): readonly ConnectedNode[]
   /** Software versions of this node and of every peer seen since startup, by node id. */
   heard(): ReadonlyMap<number, ProgramVersion>
   /** Why this node is no longer a member, as a sentence; null if it knows of no removal. */
@@ -48,7 +48,7 @@ export function prepareJoining(
   const { dataUuid, bootstrap } = directory.identity
   const listed = config.join ? [] : config.nodes.length > 0 ? [...config.nodes] : [self]
   listed.sort((left, right) => left.nodeId - right.nodeId)
-  const beginning = new ClusterBeginning(
+  const beginning = new ClusterBootstrap(
     { listed, join: config.join },
     {
       ...self,
@@ -69,7 +69,7 @@ export function prepareJoining(
   })
   const transport =
     config.peerListen.length === 0 || config.secret === null
-      ? new LonelyTransport()
+      ? new StandaloneTransport()
       : new WsTransport(
           {
             nodeId: config.nodeId,
@@ -180,7 +180,7 @@ function ownNodeSpec(config: Config): { nodeId: number; raftAddress: string; api
  * Rejects once a member says that this data directory does not belong to its cluster (wiped, copied, removed).
  * Waiting cannot change that, so the process ends and says what to do.
  */
-export function refusedForGood(beginning: ClusterBeginning): Promise<never> {
+export function rejectOnFinalRefusal(beginning: ClusterBootstrap): Promise<never> {
   return new Promise((_, reject) => {
     const check = (): void => {
       const refusal = beginning.refusal()
@@ -205,7 +205,7 @@ export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Pr
  * Why a listening node cannot serve requests yet, as a clause.
  * @param isRead whether its state has been loaded
  */
-export function describeWait(beginning: ClusterBeginning, isRead: boolean): string {
+export function describeWait(beginning: ClusterBootstrap, isRead: boolean): string {
   const state = beginning.state()
   const refusal = beginning.refusal()
   if (refusal !== null) return `${refusal.code}: ${refusal.message}`

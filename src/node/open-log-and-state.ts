@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import type { Config } from '../config/index.js'
 import {
   type BootstrapMember,
-  checkMarks,
   DataDirectory,
   DurableLogStore,
   LevelLogStore,
@@ -12,6 +11,7 @@ import {
   type LogStore,
   loadedAbove,
   type Membership,
+  verifyLogAtStartup,
 } from '../raft/index.js'
 import { Store } from '../store/index.js'
 import type { Closing } from './closing.js'
@@ -77,7 +77,7 @@ export async function openState(
   assertKnownVersion(store.reads.cluster()?.commandVersion ?? 1)
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? null
   const marks = { loaded, identity: directory.identity, applied, clusterUuid }
-  const found = checkMarks(marks)
+  const found = verifyLogAtStartup(marks)
   if (found === 'finish-install') await level.compact(applied)
   await directory.recordInstalling(null)
   const logStore = await DurableLogStore.open(level, directory, loaded.hardState)

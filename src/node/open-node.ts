@@ -13,12 +13,12 @@ import {
   describeWait,
   type Joining,
   prepareJoining,
-  refusedForGood,
+  rejectOnFinalRefusal,
   unlessAborted,
 } from './joining.js'
 import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
-import type { Opened, RunningMember, Surroundings } from './opened.js'
+import type { NodeEnvironment, Opened, RunningMember } from './opened.js'
 import { httpOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember } from './running-member.js'
@@ -38,7 +38,7 @@ export type IpamNode = {
 }
 
 /** @throws an error with a one-sentence message for the operator */
-export async function openNode(config: Config, surroundings: Surroundings): Promise<IpamNode> {
+export async function openNode(config: Config, surroundings: NodeEnvironment): Promise<IpamNode> {
   checkFirstPassword(firstPasswordOf(config, surroundings.environment))
   const log = createLogger({ level: config.logLevel, nodeId: config.nodeId })
   const closing = new Closing()
@@ -101,7 +101,7 @@ async function join(
   await transport.start()
   closing.add('peer link', () => transport.close())
   beginning.start()
-  return unlessAborted(Promise.race([beginning.begun, refusedForGood(beginning)]), abort)
+  return unlessAborted(Promise.race([beginning.begun, rejectOnFinalRefusal(beginning)]), abort)
 }
 
 async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {

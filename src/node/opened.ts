@@ -11,7 +11,7 @@ import type { Joining } from './joining.js'
 import type { NodeLog, NodeState } from './open-log-and-state.js'
 
 /** What the caller provides. */
-export type Surroundings = {
+export type NodeEnvironment = {
   /** Aborts the wait for the cluster to bootstrap. */
   readonly abort: AbortSignal
   readonly environment: Readonly<Record<string, string | undefined>>
@@ -21,7 +21,7 @@ export type Surroundings = {
 
 export type Opened = {
   readonly config: Config
-  readonly surroundings: Surroundings
+  readonly surroundings: NodeEnvironment
   readonly log: Log
   readonly closing: Closing
   readonly nodeLog: NodeLog

@@ -6,8 +6,6 @@ import { join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { createLogger } from '../observe/index.js'
 import {
-  aloneWith,
-  checkMarks,
   DirectoryLock,
   type Entry,
   type Identity,
@@ -17,13 +15,15 @@ import {
   readIdentity,
   refoundLog,
   replaceIdentity,
+  singleNodeBootstrap,
+  verifyLogAtStartup,
 } from '../raft/index.js'
 import {
   adoptState,
+  type OfflineState,
+  readOfflineState,
   refoundState,
-  type StandingState,
   Store,
-  standingState,
 } from '../store/index.js'
 
 export type Recovered = {
@@ -46,11 +46,11 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
   const directory = resolve(path)
   const lock = await DirectoryLock.take(directory)
   try {
-    const { identity, standing } = await survivorIn(directory)
+    const { identity, standing } = await loadRecoverableNode(directory)
     const { nodeId, dataUuid } = identity
     const begun = identity.recovering?.clusterUuid ?? null
     const clusterUuid = begun ?? randomUUID()
-    const after = { ...identity, clusterUuid, bootstrap: aloneWith(nodeId, dataUuid) }
+    const after = { ...identity, clusterUuid, bootstrap: singleNodeBootstrap(nodeId, dataUuid) }
     if (standing.cluster?.clusterUuid !== clusterUuid) {
       await replaceIdentity(directory, { ...identity, recovering: { clusterUuid } })
       const termAbove = await applyWholeLog(directory, identity, standing)
@@ -66,9 +66,9 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
 }
 
 /** Checks that a recovery makes sense here. @throws a readable error */
-export async function survivorIn(
+export async function loadRecoverableNode(
   directory: string,
-): Promise<{ readonly identity: Identity; readonly standing: StandingState }> {
+): Promise<{ readonly identity: Identity; readonly standing: OfflineState }> {
   const identity = await readIdentity(directory)
   if (identity === null) throw new Error(`${directory} holds no node.`)
   const standing = await requireState(directory)
@@ -87,8 +87,8 @@ export async function survivorIn(
   return { identity, standing }
 }
 
-async function requireState(directory: string): Promise<StandingState> {
-  const standing = standingState(directory)
+async function requireState(directory: string): Promise<OfflineState> {
+  const standing = readOfflineState(directory)
   if (standing === null)
     throw new Error(`${directory} holds no state: there is nothing to recover.`)
   return standing
@@ -101,7 +101,7 @@ async function requireState(directory: string): Promise<StandingState> {
 async function applyWholeLog(
   directory: string,
   identity: Identity,
-  standing: StandingState,
+  standing: OfflineState,
 ): Promise<number> {
   const { dataUuid } = identity
   const { membership, cluster } = standing
@@ -115,7 +115,7 @@ async function applyWholeLog(
     try {
       const { applied } = store
       const clusterUuid = cluster?.clusterUuid ?? null
-      checkMarks({ loaded, identity, applied, clusterUuid })
+      verifyLogAtStartup({ loaded, identity, applied, clusterUuid })
       const { entries } = loadedAbove(loaded, applied)
       await apply(store, entries, membership)
     } finally {

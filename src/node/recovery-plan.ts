@@ -1,7 +1,7 @@
 // A dry run of recovery. It reports what this node holds, so that operators can compare the surviving nodes.
 import { resolve } from 'node:path'
 import { checkDirectory } from './check-directory.js'
-import { survivorIn } from './recover-directory.js'
+import { loadRecoverableNode } from './recover-directory.js'
 
 export type RecoveryPlan = {
   readonly nodeId: number
@@ -23,7 +23,7 @@ export type RecoveryPlan = {
 /** @throws a readable error when there is nothing to recover, or the directory is not sound */
 export async function planRecovery(path: string): Promise<RecoveryPlan> {
   const directory = resolve(path)
-  const { identity, standing } = await survivorIn(directory)
+  const { identity, standing } = await loadRecoverableNode(directory)
   const unfinished = identity.recovering !== undefined
   const { log, state, findings } = await checkDirectory(directory)
   const damage = [

@@ -7,7 +7,7 @@ import {
   openMailer,
   openWebhookTransport,
   TargetPolicy,
-  Trials,
+  TestDeliveries,
 } from '../effects/index.js'
 import { systemClock } from '../raft/index.js'
 import { passwordNeedsTls } from './mail-password.js'
@@ -16,7 +16,7 @@ import type { Opened } from './opened.js'
 const PASSWORD_IN_CLEAR =
   'the mail server offers no TLS: its password went out unencrypted; with alerts.smtp_tls: required it never does'
 
-export function mailWay({ config, state, log }: Opened): (server: MailServer) => Mailer {
+export function mailerFactory({ config, state, log }: Opened): (server: MailServer) => Mailer {
   return server =>
     openMailer(server, {
       needsTls: passwordNeedsTls(config, state.store),
@@ -24,20 +24,22 @@ export function mailWay({ config, state, log }: Opened): (server: MailServer) =>
     })
 }
 
-export function webhookWay({ config }: Opened): () => ReturnType<typeof openWebhookTransport> {
+export function webhookTransportFactory({
+  config,
+}: Opened): () => ReturnType<typeof openWebhookTransport> {
   const { deny, allow, timeoutMs } = config.webhooks
   const policy = new TargetPolicy({ deny, allow })
   return () => openWebhookTransport({ timeoutMs, policy })
 }
 
 /** @param timeMs the cluster's time */
-export function openTrials(opened: Opened, timeMs: () => number): Trials {
+export function openTrials(opened: Opened, timeMs: () => number): TestDeliveries {
   const { state, identity } = opened
-  return new Trials({
+  return new TestDeliveries({
     openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET),
     openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD),
-    openTransport: webhookWay(opened),
-    openMailer: mailWay(opened),
+    openTransport: webhookTransportFactory(opened),
+    openMailer: mailerFactory(opened),
     settings: () => state.store.reads.catalogue().settings(),
     timeMs,
     monotonicMs: () => systemClock.monotonicMs(),

@@ -32,7 +32,7 @@ import type {
   Transport,
   TransportHandlers,
 } from './ports.js'
-import { SnapshotDuties } from './snapshots/snapshot-duties.js'
+import { SnapshotCoordinator } from './snapshots/snapshot-coordinator.js'
 import type { SnapshotPorts, SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 import { Ticker } from './ticker.js'
 
@@ -82,7 +82,7 @@ export class CoreLoop {
   readonly #campaigns: Campaigns
   readonly contact = new LeaderContact()
   /** null when snapshots are not sent. */
-  readonly #snapshots: SnapshotDuties | null
+  readonly #snapshots: SnapshotCoordinator | null
 
   #running = false
   #failed = false
@@ -136,10 +136,10 @@ export class CoreLoop {
     this.#snapshots = this.#snapshotDuties()
   }
 
-  #snapshotDuties(): SnapshotDuties | null {
+  #snapshotDuties(): SnapshotCoordinator | null {
     const { snapshots } = this.#dependencies
     if (snapshots === undefined) return null
-    return new SnapshotDuties(this.#options, {
+    return new SnapshotCoordinator(this.#options, {
       ...this.#dependencies,
       ...snapshots,
       logWriter: this.#logWriter,

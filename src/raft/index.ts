@@ -1,5 +1,5 @@
 // Raft: the replicated log, elections, members, snapshots.
-export { ClusterBeginning } from './beginning/cluster-beginning.js'
+export { ClusterBootstrap } from './beginning/cluster-bootstrap.js'
 export type { AddressBook } from './beginning/cluster-policy.js'
 export { createPeerPolicy } from './beginning/cluster-policy.js'
 export type {
@@ -31,9 +31,14 @@ export { replaceFile } from './data-directory/durable-file.js'
 export { DurableLogStore } from './data-directory/durable-log-store.js'
 export { DurableSnapshotStore } from './data-directory/durable-snapshot-store.js'
 export type { BootstrapMember, Identity } from './data-directory/identity.js'
-export { aloneWith, freshIdentity, refoundLog, replaceIdentity } from './data-directory/refound.js'
+export {
+  freshIdentity,
+  refoundLog,
+  replaceIdentity,
+  singleNodeBootstrap,
+} from './data-directory/refound.js'
 export type { Marks, RefusalCode } from './data-directory/verify-start.js'
-export { checkMarks, loadedAbove, RefusalToVote } from './data-directory/verify-start.js'
+export { loadedAbove, RefusalToVote, verifyLogAtStartup } from './data-directory/verify-start.js'
 export type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
 export { RaftError } from './driver.js'
 export type { HistoryConflict } from './history/conflict.js'

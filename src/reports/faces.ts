@@ -2,7 +2,7 @@
 import type { Font } from 'fontkit'
 import { findFont } from './fonts.js'
 import { openFont } from './open-font.js'
-import { ownFontsWith } from './own-fonts.js'
+import { bundledFontsWith } from './own-fonts.js'
 import { openWebFont } from './web-font.js'
 
 export type Weight = 'regular' | 'bold'
@@ -35,7 +35,7 @@ export class Faces {
       this.#open(name, open)?.hasGlyphForCodePoint(code) === true
     const { configured } = this
     if (configured !== null && has(configured, () => openFont(configured))) return configured
-    for (const path of ownFontsWith(code)) {
+    for (const path of bundledFontsWith(code)) {
       const name = `${path} ${weight}`
       if (has(name, () => openWebFont(path, weights[weight]))) return name
     }

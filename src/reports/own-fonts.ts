@@ -12,7 +12,7 @@ type Piece = { readonly path: string; readonly ranges: readonly (readonly [numbe
 let pieces: readonly Piece[] | null = null
 
 /** Font files that have the character, in order of preference. */
-export function ownFontsWith(code: number): readonly string[] {
+export function bundledFontsWith(code: number): readonly string[] {
   pieces ??= families.flatMap(piecesOf)
   const has = ({ ranges }: Piece) => ranges.some(([first, last]) => first <= code && code <= last)
   return pieces.filter(has).map(({ path }) => path)

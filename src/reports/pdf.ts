@@ -11,7 +11,7 @@ export type PdfOutcome = {
   readonly fontFailure: string | null
 }
 
-export type PdfOrder = PdfWork & {
+export type PdfRequest = PdfWork & {
   /** Batches of at most a few hundred rows, as each is copied to the worker synchronously. */
   readonly rows: AsyncIterable<readonly Row[]>
   readonly signal: AbortSignal
@@ -23,7 +23,7 @@ const ENTRY = new URL('./pdf-worker.js', import.meta.url)
 const HEAP_MB_MAX = 512
 
 /** @throws whatever `rows` throws, the signal's reason, or an Error if the worker fails */
-export async function* makePdf(order: PdfOrder): AsyncGenerator<Uint8Array, void, void> {
+export async function* makePdf(order: PdfRequest): AsyncGenerator<Uint8Array, void, void> {
   const { document, fontPath, rows, signal, onDone } = order
   signal.throwIfAborted()
   const worker = startWorker(ENTRY, { document, fontPath } satisfies PdfWork, {

@@ -1,7 +1,7 @@
 // Runs periodic checkpoints in the worker, to make applied entries durable and keep the write-ahead log short.
 import { stat } from 'node:fs/promises'
 import type { Clock, Index, Log } from '../raft/index.js'
-import { syncLater } from './layout.js'
+import { syncPathAsync } from './layout.js'
 import type { CheckpointReport } from './scan/messages.js'
 import type { ScanSlots } from './scan/scan-slots.js'
 import type { StateWorker } from './scan/state-worker-client.js'
@@ -119,7 +119,7 @@ export class Checkpointer {
     const { walPath } = this.#options
     transaction.commit()
     const index = appliedIndex()
-    await syncLater(walPath)
+    await syncPathAsync(walPath)
     this.#durableIndex = index
     return (await stat(walPath)).size
   }

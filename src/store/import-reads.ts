@@ -6,7 +6,7 @@ import { SqliteImportRows } from './tables/import-rows.js'
 export interface ImportReads {
   import(uid: string): Import | null
   part(uid: string, part: number): ImportPart | null
-  /** Each part's stored `ImportNews` JSON (the rows that did not go as planned), in part order. */
+  /** Each part's stored `ImportExceptions` JSON (the rows that did not go as planned), in part order. */
   news(uid: string): readonly string[]
   /** Up to `limit` imports that the leader is applying or undoing. */
   underWay(limit: number): readonly Import[]

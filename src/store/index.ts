@@ -18,32 +18,32 @@ export type {
   ChangeRow,
   Counted,
   DayCount,
-  ElsewhereQuery,
   Figures,
   Finder,
   Found,
   HostOrder,
   HostQuery,
   JobReads,
-  Kept,
   Occupant,
+  OtherVrfQuery,
   PageRequest,
   Reads,
   RegionDay,
   RegionDayQuery,
   RegionReads,
   ReservationFilter,
+  RetentionStats,
   SearchField,
   Surroundings,
   Window,
 } from './reads.js'
 export { addressOrders } from './reads.js'
-export type { Refounding, StandingState } from './refound/refound-state.js'
+export type { OfflineState, Refounding } from './refound/refound-state.js'
 export {
   adoptState,
   REVISIONS_SKIPPED,
+  readOfflineState,
   refoundState,
-  standingState,
 } from './refound/refound-state.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'

@@ -61,8 +61,8 @@ export async function pointAt(
   const folder = dirname(databasePath)
   const name = `${STATES_FOLDER}/${folder.slice(join(directory, STATES_FOLDER).length + 1)}`
   onStep('sync-folder')
-  await syncLater(folder)
-  await syncLater(dirname(folder))
+  await syncPathAsync(folder)
+  await syncPathAsync(dirname(folder))
   onStep('write-pointer')
   const beside = join(directory, `${POINTER_FILE}.new`)
   const file = await open(beside, 'w', 0o600)
@@ -75,7 +75,7 @@ export async function pointAt(
   onStep('rename-pointer')
   await rename(beside, join(directory, POINTER_FILE))
   onStep('sync-pointer')
-  await syncLater(directory)
+  await syncPathAsync(directory)
 }
 
 export type PointStep = 'sync-folder' | 'write-pointer' | 'rename-pointer' | 'sync-pointer'
@@ -101,7 +101,7 @@ export function syncPath(path: string): void {
 }
 
 /** The same, off the main thread. */
-export async function syncLater(path: string): Promise<void> {
+export async function syncPathAsync(path: string): Promise<void> {
   const handle = await open(path, 'r')
   try {
     await handle.sync()

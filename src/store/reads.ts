@@ -49,7 +49,7 @@ export type ChangeRow = Change & { readonly hash: Uint8Array }
 export type ChangePosition = { readonly revision: number; readonly n: number }
 
 /** `oldestMs`: entry time of the oldest row; null when there is none. */
-export type Kept = { readonly count: number; readonly oldestMs: number | null }
+export type RetentionStats = { readonly count: number; readonly oldestMs: number | null }
 
 /** Whatever occupies an address or range directly in a network. A gateway belongs to the network itself. */
 export type Occupant =
@@ -225,7 +225,7 @@ export interface Reads {
   /** Counts the leases, holds and reservations that end at or before that time. */
   endedCount(timeMs: number): number
   /** Row counts and oldest timestamps, which drive pruning. */
-  kept(): { readonly changes: Kept; readonly idempotency: Kept }
+  kept(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
   /** Oldest revision whose Changes are still kept; 0 when nothing was ever pruned. */
   oldestRevision(): number
   /** Scans up to `limit` ended rows for any that `prune` may delete. */
@@ -281,7 +281,7 @@ export type AddressQuery = {
 }
 
 /** Searches all VRFs except the default one. */
-export type ElsewhereQuery = {
+export type OtherVrfQuery = {
   /** Each word must occur in the hostname, description, address or a tag, or be a prefix or suffix of the MAC. */
   readonly text: string
   /** null searches all networks. */
@@ -379,7 +379,7 @@ export type RegionDay = {
 export interface Finder {
   addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>>
   /** The first matching allocations, holds and reservations, sorted by address. */
-  elsewhere(query: ElsewhereQuery, signal: AbortSignal): Promise<readonly Occupant[]>
+  elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>>
   /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */
   days(

@@ -37,11 +37,11 @@ import type {
   ChangePosition,
   ChangeRow,
   Figures,
-  Kept,
   Occupant,
   PageRequest,
   PlainReads,
   Reads,
+  RetentionStats,
   Surroundings,
 } from './reads.js'
 import { PlainTables } from './records/record-table.js'
@@ -354,7 +354,7 @@ export class SqliteReads implements Reads {
     return this.#ended.get(timeMs, timeMs, timeMs) ?? 0
   }
 
-  kept(): { readonly changes: Kept; readonly idempotency: Kept } {
+  kept(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
     const line = this.#oldestLine.get()
     return {

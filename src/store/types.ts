@@ -4,7 +4,7 @@ import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Finder, Reads } from './reads.js'
 import type { Scans } from './scan/scans.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
-import type { Room } from './snapshot/no-room-error.js'
+import type { DiskSpace } from './snapshot/no-room-error.js'
 
 /** A request and its outcome. Also reported for duplicate requests. */
 export type AppliedRequest = {
@@ -39,7 +39,7 @@ export type StoreDependencies = {
   /** Called if the disk fails outside `apply`. The store must not be used afterwards. */
   readonly onFailure?: (error: Error) => void
   /** Reports free disk space; defaults to asking the operating system. */
-  readonly room?: Room
+  readonly room?: DiskSpace
   /** Called before each disk operation of a snapshot install, so tests can simulate a crash there. */
   readonly onInstallStep?: (step: InstallStep) => void
 }

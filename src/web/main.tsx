@@ -18,12 +18,12 @@ import { client } from './api/client'
 import { App } from './frame/App'
 import { currentPlace } from './look/route'
 import { theme } from './look/theme'
-import { preferredLanguage, speak } from './look/words'
-import { askEarly } from './networks/forest'
+import { loadLanguage, preferredLanguage } from './look/words'
+import { prefetchForest } from './networks/forest'
 
 // Prefetch the network tree for the pages that depend on it.
-if (/^(?:networks|overview|$)/.test(currentPlace().path)) void askEarly()
-await speak(preferredLanguage())
+if (/^(?:networks|overview|$)/.test(currentPlace().path)) void prefetchForest()
+await loadLanguage(preferredLanguage())
 createRoot(document.getElementById('page') as HTMLElement).render(
   // Mantine's variables are in mantine.css, because an injected style element would need a CSP exception.
   <MantineProvider

@@ -116,7 +116,11 @@ t.test('a server that hangs is passed over', async t => {
 
 t.test('leases that end soon, of one network or of all', async t => {
   const on = await begun(t)
-  for (const [cidr = '', ...more] of [['10.1.0.0/24', '-T', '1'], ['10.2.0.0/24', '-T', '2'], ['10.3.0.0/24']]) {
+  for (const [cidr = '', ...more] of [
+    ['10.1.0.0/24', '-T', '1'],
+    ['10.2.0.0/24', '-T', '2'],
+    ['10.3.0.0/24'],
+  ]) {
     await on('network', 'add', cidr)
     await on('allocate', '-n', cidr, ...more)
   }

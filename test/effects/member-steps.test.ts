@@ -1,8 +1,8 @@
 // The next step from what is applied: for each situation that a leader may find, also one that another leader left.
 import t from 'tap'
 import {
+  type ConnectedNode,
   type MembersView,
-  type MetNode,
   nextMemberStep,
   TRANSFERS_MAX,
 } from '../../src/effects/member-steps.js'
@@ -15,7 +15,7 @@ const member = (nodeId: number, set: Partial<Member> = {}): Member => ({
   dataUuid: `d-${nodeId}`,
   ...set,
 })
-const met = (nodeId: number, set: Partial<MetNode> = {}): MetNode => ({
+const met = (nodeId: number, set: Partial<ConnectedNode> = {}): ConnectedNode => ({
   nodeId,
   dataUuid: `d-${nodeId}`,
   raftAddress: `n${nodeId}:1`,
@@ -150,7 +150,7 @@ t.test('what Raft has and the book has not is taken out', async t => {
 })
 
 t.test('an address follows what the node’s own configuration names, and no wildcard', async t => {
-  const moved = (set: Partial<MetNode>) => nextMemberStep(view({ met: [met(2, set)] }))
+  const moved = (set: Partial<ConnectedNode>) => nextMemberStep(view({ met: [met(2, set)] }))
   t.strictSame(moved({ raftAddress: 'new:1' }), {
     type: 'update',
     nodeId: 2,

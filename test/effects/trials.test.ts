@@ -1,6 +1,11 @@
 // What somebody sends to see whether it arrives, against a real receiver and a real mail server.
 import t from 'tap'
-import { openMailer, openWebhookTransport, TargetPolicy, Trials } from '../../src/effects/index.js'
+import {
+  openMailer,
+  openWebhookTransport,
+  TargetPolicy,
+  TestDeliveries,
+} from '../../src/effects/index.js'
 import type { Settings } from '../../src/ledger/index.js'
 import { MailServer } from '../support/mail-server.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
@@ -17,9 +22,9 @@ const noSettings: Settings = {
   },
 }
 
-function trialsWith(settings: Settings = noSettings): Trials {
+function trialsWith(settings: Settings = noSettings): TestDeliveries {
   const open = (sealed: string) => (sealed.startsWith('sealed ') ? sealed.slice(7) : null)
-  return new Trials({
+  return new TestDeliveries({
     openSecret: open,
     openPassword: open,
     openTransport: () =>

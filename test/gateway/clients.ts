@@ -10,7 +10,7 @@ import {
 } from '../support/gateway-cluster.js'
 
 /** One thing that a client wants, asked for again until it is answered or the client gives up. */
-export type MemberChange = {
+export type ClientRequest = {
   readonly key: string
   /** Whether an attempt ended so that it may have happened, or may happen yet. */
   maybe: boolean
@@ -21,10 +21,10 @@ export type MemberChange = {
 /** An allocation that was wished for, and what became of it. */
 export type Claim = {
   readonly hostname: string
-  readonly wish: MemberChange
+  readonly wish: ClientRequest
   /** Once acknowledged. */
   allocation: Allocation | null
-  release: MemberChange | null
+  release: ClientRequest | null
 }
 
 type Attempt = { readonly node: GatewayNode; readonly life: number } & {
@@ -46,9 +46,9 @@ export type ClientDependencies = {
   /** Every claim of every client. */
   readonly claims: Claim[]
   /** Before a wish is asked for the first time. */
-  readonly onBegin?: (wish: MemberChange) => void
+  readonly onBegin?: (wish: ClientRequest) => void
   /** A wish was answered; null: it was given up, and may have happened. */
-  readonly onEnd?: (wish: MemberChange, claim: Claim, outcome: Outcome | null) => void
+  readonly onEnd?: (wish: ClientRequest, claim: Claim, outcome: Outcome | null) => void
 }
 
 const GIVE_UP_RATE = 0.4
@@ -113,7 +113,7 @@ export class Client {
     )
     const given = random() < RELEASE_RATE ? mine[Math.floor(random() * mine.length)] : undefined
     const key = `${name}-${++this.#count}`
-    const wish: MemberChange = { key, maybe: false, attempts: 0, ending: 'open' }
+    const wish: ClientRequest = { key, maybe: false, attempts: 0, ending: 'open' }
     this.#dependencies.onBegin?.(wish)
     if (given !== undefined) {
       given.release = wish

@@ -1,12 +1,12 @@
 // How requests are counted, and how they wait for their turn, apart from any server.
 import { Counter } from 'prom-client'
 import t, { type Test } from 'tap'
-import { countedAddress } from '../../src/http/access/counted-address.js'
+import { rateLimitAddress } from '../../src/http/access/counted-address.js'
 import type { Call } from '../../src/http/call.js'
+import { LimitQueues, WaitingRoom } from '../../src/http/limits/limit-queues.js'
 import { Limits } from '../../src/http/limits/limits.js'
-import { Lines, WaitingRoom } from '../../src/http/limits/lines.js'
 import { callerKey } from '../../src/http/limits/rule.js'
-import { type Standing, Windows } from '../../src/http/limits/windows.js'
+import { type LimitStatus, Windows } from '../../src/http/limits/windows.js'
 import { defaultHttpOptions } from '../../src/http/options.js'
 import { defineRoute } from '../../src/http/route.js'
 import type { Surface } from '../../src/http/surface.js'
@@ -43,11 +43,11 @@ class HandClock {
   }
 }
 
-const allowedOf = (standings: readonly Standing[]) => standings.map(({ allowed }) => allowed)
+const allowedOf = (standings: readonly LimitStatus[]) => standings.map(({ allowed }) => allowed)
 
 function linesOf(clock: HandClock, points: number, places = 100, windowMs = HOUR) {
   const windows = new Windows({ points, windowMs }, 100, clock)
-  return new Lines(windows, new WaitingRoom(places), clock)
+  return new LimitQueues(windows, new WaitingRoom(places), clock)
 }
 
 t.test('a window begins with the first request and has room for so many', async t => {
@@ -138,7 +138,7 @@ t.test('where too many wait already, under whatever key, nobody more does', asyn
 
 t.test('an address counts as itself, one of IPv6 as its /64', async t => {
   const same = (one: string | null, other: string | null) =>
-    countedAddress(one) === countedAddress(other)
+    rateLimitAddress(one) === rateLimitAddress(other)
   t.ok(same('2001:db8::1', '2001:db8:0:0:ffff::2'))
   t.notOk(same('2001:db8::1', '2001:db8:0:1::1'))
   t.ok(same('fe80::1%eth0', 'fe80::2%eth1'))
@@ -147,7 +147,7 @@ t.test('an address counts as itself, one of IPv6 as its /64', async t => {
   t.ok(same('192.0.2.1', '::ffff:192.0.2.1'), 'as a proxy on a dual-stack socket writes it')
   t.ok(same('192.0.2.1', '::FFFF:c000:201'))
   t.notOk(same('::ffff:192.0.2.1', '::ffff:192.0.2.2'))
-  t.equal(countedAddress(null), '')
+  t.equal(rateLimitAddress(null), '')
 })
 
 /** A request as the gate sees it. */

@@ -48,7 +48,12 @@ t.test('VRFs whose names begin alike are kept apart', async t => {
 })
 
 t.test('two VLAN groups may have the same id', async t => {
-  const { summary, get } = await imported(t, ['vid,name,group', '10,a,Köln', '10,b,Bonn', '10,c,Bonn'])
+  const { summary, get } = await imported(t, [
+    'vid,name,group',
+    '10,a,Köln',
+    '10,b,Bonn',
+    '10,c,Bonn',
+  ])
   t.match(summary, { add: 4, refused: 1 })
   t.match(await get('number-pools/Bonn/allocations'), [{ value: '10', name: 'b' }])
 })

@@ -5,7 +5,7 @@ import {
   IMPORTS_MAX,
   type Import,
   type ImportCommand,
-  type ImportNews,
+  type ImportExceptions,
   partId,
 } from '../../src/ledger/index.js'
 import { asUser, refusalOf, subnet } from './office.js'
@@ -26,7 +26,7 @@ function create(commands: readonly ImportCommand[], set: object = {}): Command {
 
 const kept = (world: World, uid = UID) => world.rows.imports.imports.byKey(uid) as Import
 const news = (world: World, part = 0) =>
-  JSON.parse(world.rows.imports.parts.byKey(partId(UID, part))?.news ?? '{}') as ImportNews
+  JSON.parse(world.rows.imports.parts.byKey(partId(UID, part))?.news ?? '{}') as ImportExceptions
 
 /** As the leader does. @returns how many commands it took */
 function goOn(world: World): number {

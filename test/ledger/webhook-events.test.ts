@@ -1,6 +1,11 @@
 // Which Changes are events, and what these say: of the Change alone, from real commands.
 import t from 'tap'
-import { type Change, type Command, eventHeard, webhookEventsOf } from '../../src/ledger/index.js'
+import {
+  type Change,
+  type Command,
+  subscribedEvent,
+  webhookEventsOf,
+} from '../../src/ledger/index.js'
 import { worldOfUsers } from './users.js'
 import { allocate, expire, network, release, renew, type World } from './world.js'
 
@@ -146,10 +151,10 @@ t.test('a region that fills up warns, and is critical, once for each level', asy
   t.match(world.lastChanges(), [{ action: 'alert.resolved' }])
   const both = fill(203)
   t.match(both, [{ event: 'capacity.warning' }, { event: 'capacity.critical' }], 'and once more')
-  t.match(eventHeard(both, ['capacity.warning']), { event: 'capacity.warning' })
-  t.match(eventHeard(both, ['capacity.critical']), { event: 'capacity.critical' })
-  t.match(eventHeard(both, ['capacity.critical', 'capacity.warning']), both[1], 'one of them')
-  t.equal(eventHeard(both, ['region.created']), null)
+  t.match(subscribedEvent(both, ['capacity.warning']), { event: 'capacity.warning' })
+  t.match(subscribedEvent(both, ['capacity.critical']), { event: 'capacity.critical' })
+  t.match(subscribedEvent(both, ['capacity.critical', 'capacity.warning']), both[1], 'one of them')
+  t.equal(subscribedEvent(both, ['region.created']), null)
 })
 
 t.test('a mailed alert, and one about no region, are nothing to tell of', async t => {

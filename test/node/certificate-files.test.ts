@@ -50,7 +50,14 @@ t.test('what cannot be used changes nothing, and the log says why, once', async 
   for (const [name, spoil, reason] of [
     ['key of another certificate', p => writeFileSync(p.key, other.key), /is not the key of/],
     ['no certificate', p => writeFileSync(p.cert, 'hello'), /holds no certificate in PEM/],
-    ['a link to itself', p => { rmSync(p.cert); symlinkSync(p.cert, p.cert) }, /cannot read .*tls\.pem/],
+    [
+      'a link to itself',
+      p => {
+        rmSync(p.cert)
+        symlinkSync(p.cert, p.cert)
+      },
+      /cannot read .*tls\.pem/,
+    ],
     ['file gone', p => rmSync(p.cert), /cannot read .*tls\.pem/],
     [
       'ended',

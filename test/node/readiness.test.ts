@@ -2,12 +2,12 @@
 import t from 'tap'
 import { describeWait } from '../../src/node/joining.js'
 import { readinessChecks } from '../../src/node/readiness.js'
-import type { ClusterBeginning } from '../../src/raft/index.js'
+import type { ClusterBootstrap } from '../../src/raft/index.js'
 
 t.test('a member whose state is being read waits for no leader', async t => {
   const beginning = (state: object) => ({ state: () => state, refusal: () => null })
   const said = (state: object, isRead: boolean) =>
-    describeWait(beginning(state) as unknown as ClusterBeginning, isRead)
+    describeWait(beginning(state) as unknown as ClusterBootstrap, isRead)
   t.equal(said({ type: 'member' }, false), 'its state is being read')
   t.match(said({ type: 'member' }, true), /first leader/)
   t.match(said({ type: 'waiting', reason: 'nobody has added it' }, false), /nobody has added it/)

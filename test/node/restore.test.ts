@@ -8,7 +8,7 @@ import { writeBackup } from '../../src/backup/index.js'
 import { loadConfig, type OptionKey } from '../../src/config/index.js'
 import { checkBackup, checkDirectory, openNode, restoreDirectory } from '../../src/node/index.js'
 import { readIdentity } from '../../src/raft/index.js'
-import { REVISIONS_SKIPPED, standingState } from '../../src/store/index.js'
+import { REVISIONS_SKIPPED, readOfflineState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import {
   createAllocation,
@@ -94,7 +94,7 @@ t.test(
     const restored = await restoreDirectory({ file, directory, nodeId: 4 })
     t.match(restored, { header: { clusterUuid: 'c-old' }, index: ENTRIES + REVISIONS_SKIPPED })
     t.match(await checkDirectory(directory), { ok: true, state: { appliedIndex: restored.index } })
-    t.match(standingState(directory), {
+    t.match(readOfflineState(directory), {
       membership: { voters: [4], learners: [] },
       cluster: {
         clusterId: 100,

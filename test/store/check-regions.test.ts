@@ -1,7 +1,12 @@
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
-import { checkState, checkStateFile, refoundState, standingState } from '../../src/store/index.js'
+import {
+  checkState,
+  checkStateFile,
+  readOfflineState,
+  refoundState,
+} from '../../src/store/index.js'
 import { findsDamage, STATE_FILE, stateAfter } from './damaged-state.js'
 import {
   createAllocation,
@@ -136,12 +141,12 @@ t.test('a row that somebody changed is found', async t => {
 t.test('a cluster that was refounded twice keeps its UUIDs', async t => {
   const directory = await makeState(t)
   const path = join(directory, STATE_FILE)
-  const first = standingState(directory)?.cluster?.clusterUuid ?? ''
+  const first = readOfflineState(directory)?.cluster?.clusterUuid ?? ''
   const member = { nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd' }
   for (const clusterUuid of ['second', 'third']) {
     const refounding = { clusterUuid, member, removed: [], effectsOff: false, termAbove: 0 }
     refoundState(path, { action: 'cluster.restored', ...refounding })
-    t.match(standingState(directory)?.cluster, { clusterUuid, idSpace: first })
+    t.match(readOfflineState(directory)?.cluster, { clusterUuid, idSpace: first })
   }
   t.strictSame(checkStateFile(path).findings, [])
 })

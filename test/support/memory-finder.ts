@@ -14,10 +14,10 @@ import type {
   ChangeQuery,
   ChangeRow,
   DayCount,
-  ElsewhereQuery,
   Finder,
   Found,
   Occupant,
+  OtherVrfQuery,
   SearchField,
 } from '../../src/store/index.js'
 import { type MemoryAddressReads, rangeOf } from './memory-address-reads.js'
@@ -44,7 +44,7 @@ export class MemoryFinder implements Finder {
     return this.#page(sorted(found, query.order, query.descending), query)
   }
 
-  async elsewhere(query: ElsewhereQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
+  async elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     this.#ask(signal)
     return [...this.reads.ledger.vrfs()]
       .filter(({ id }) => id !== DEFAULT_VRF_ID)

@@ -104,7 +104,7 @@ export class RaftLife {
   }
 }
 
-/** A crash fell between the state's install and the log's cut: as checkMarks finds it on a real disk. */
+/** A crash fell between the state's install and the log's cut: as verifyLogAtStartup finds it on a real disk. */
 function finishInstall(disk: MemoryDisk, { applied }: StateMachine): void {
   const { index, term, timeMs } = applied
   const isAhead = disk.installing?.index === index && disk.installing.term === term

@@ -21,7 +21,9 @@ const namesIn = (text: Text): string[] => [
 ]
 
 t.test('no text is missing in any language', async t => {
-  const languages = new Map(readdirSync(directory).map(file => [basename(file, '.json'), textsOf(file)]))
+  const languages = new Map(
+    readdirSync(directory).map(file => [basename(file, '.json'), textsOf(file)]),
+  )
   const english = languages.get('en') ?? {}
   const keys = Object.keys(english).sort()
   t.ok(keys.length > 100)

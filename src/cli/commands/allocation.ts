@@ -118,8 +118,19 @@ export function listCommand(surroundings: Surroundings): Command {
         'only with this status; other than allocated implies --all',
       ).choices(['allocated', 'released', 'expired']),
     )
-    .addOption(new Option('--conflict', 'only addresses that several MACs have claimed').conflicts(['ip', 'all', 'expiresBefore']))
-    .addOption(new Option('--expires-before <time>', 'only leases that end before it, such as 2030-01-31').conflicts(['ip', 'all']))
+    .addOption(
+      new Option('--conflict', 'only addresses that several MACs have claimed').conflicts([
+        'ip',
+        'all',
+        'expiresBefore',
+      ]),
+    )
+    .addOption(
+      new Option(
+        '--expires-before <time>',
+        'only leases that end before it, such as 2030-01-31',
+      ).conflicts(['ip', 'all']),
+    )
     .option('-a, --all', 'also released and expired ones')
   return command.action(async (options: ListOptions) => {
     const { client, output } = contextOf(command, surroundings)
@@ -142,7 +153,9 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
   // The server selects these from all networks.
   const rows =
     conflict || expiresBefore
-      ? await client.pages<AllocationAnswer>(PATH, { conflict, expires_before: expiresBefore }).then(all => all.filter(row => !id || row.network_id === id))
+      ? await client
+          .pages<AllocationAnswer>(PATH, { conflict, expires_before: expiresBefore })
+          .then(all => all.filter(row => !id || row.network_id === id))
       : await client.call<AllocationAnswer[]>({ method: 'GET', path: PATH, query })
   // An unknown network must not look like an empty one.
   if (rows.length === 0 && id)

@@ -91,7 +91,10 @@ async function checked(client: Client, token: string): Promise<Credentials> {
 
 /** Best effort. @returns whether the server confirmed it */
 function revoke(client: Client, tokenId: string): Promise<boolean> {
-  return client.call({ method: 'DELETE', path: `${TOKENS}/${encodeURIComponent(tokenId)}` }).then(() => true, () => false)
+  return client.call({ method: 'DELETE', path: `${TOKENS}/${encodeURIComponent(tokenId)}` }).then(
+    () => true,
+    () => false,
+  )
 }
 
 export function logoutCommand(surroundings: Surroundings): Command {
@@ -111,12 +114,10 @@ export function logoutCommand(surroundings: Surroundings): Command {
     writeProfiles(environment, { current, profiles: others })
     const { token, token_id: id } = profile
     const isRevoked = id !== null && (await revoke(client.with(token), id))
-    const ofToken = isRevoked ? ', and its token revoked' : '. Its token was not revoked: see ipam token list'
-    await show(
-      output,
-      { signed_out: name },
-      () => `Profile ${name} is gone${ofToken}.`,
-    )
+    const ofToken = isRevoked
+      ? ', and its token revoked'
+      : '. Its token was not revoked: see ipam token list'
+    await show(output, { signed_out: name }, () => `Profile ${name} is gone${ofToken}.`)
   })
 }
 

@@ -4,7 +4,7 @@ import { ChangeStream, type WatchEvent } from '../change-stream.js'
 import { clientOptions, contextOf, type Surroundings } from '../context.js'
 import { formatCell, isForPeople, type Output, show } from '../output.js'
 import { wholeNumber } from '../parse.js'
-import { lineOf } from '../plain-text.js'
+import { escapeControls } from '../plain-text.js'
 import { cutLine } from '../table.js'
 
 export function watchCommand(surroundings: Surroundings): Command {
@@ -30,15 +30,17 @@ async function print(event: WatchEvent, output: Output): Promise<void> {
 }
 
 function csvLine({ time, revision, action, resource, user, details = '' }: WatchEvent): string {
-  const cells = [time, revision, action, resource, user, details].map(cell => lineOf(String(cell)))
+  const cells = [time, revision, action, resource, user, details].map(cell =>
+    escapeControls(String(cell)),
+  )
   return cells.map(cell => `"${cell.replaceAll('"', '""')}"`).join(',')
 }
 
 async function describe(event: WatchEvent, { columns, paint }: Output): Promise<string> {
   const { time, revision, action, resource, user, details = '' } = event
   const colour = /(released|expired|deleted|removed)$/.test(action) ? 'bad' : 'good'
-  const summary = `${lineOf(details)}${changesOf(event)}`
-  const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${lineOf(user)}  ${summary}`
+  const summary = `${escapeControls(details)}${changesOf(event)}`
+  const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${escapeControls(user)}  ${summary}`
   // In a narrow terminal, show only the time and the description.
   const isTight = columns !== null && line.trimEnd().length > columns && summary !== ''
   const shown = isTight ? `${time}  ${summary}` : line

@@ -11,7 +11,7 @@ const secrets = {
 } as const
 
 /** @returns one warning line per exposed file */
-export function openSecrets(values: { readonly [option: string]: unknown }): string[] {
+export function exposedSecretWarnings(values: { readonly [option: string]: unknown }): string[] {
   const files = Object.entries<string>(secrets).map(([option, what]) => [values[option], what])
   // Without a secret_file, the node generates its own in the data directory.
   if (values.secret_file === null)

@@ -11,7 +11,7 @@ import {
 } from '../../config/index.js'
 import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type Surroundings } from '../index.js'
-import { openSecrets } from './open-secrets.js'
+import { exposedSecretWarnings } from './open-secrets.js'
 import { explainStart } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
 
@@ -48,7 +48,7 @@ async function serve(
 ): Promise<void> {
   const file = options.config ?? environment.IPAM_CONFIG ?? null
   const { config, values } = load(file, options, environment)
-  for (const warning of openSecrets(values)) stderr(warning)
+  for (const warning of exposedSecretWarnings(values)) stderr(warning)
   if (options.check) {
     stdout(describeEffective(values))
     return

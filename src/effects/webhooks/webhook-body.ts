@@ -1,9 +1,15 @@
 // What a webhook receives: the body, the headers, and the signature over exactly these bytes.
 import { createHmac } from 'node:crypto'
-import type { Change, ToldCapacity, ToldEvent, ToldHost, ToldRegion } from '../../ledger/index.js'
+import type {
+  CapacityPayload,
+  Change,
+  HostPayload,
+  RegionPayload,
+  WebhookPayload,
+} from '../../ledger/index.js'
 import { programVersion, uuidIn } from '../../lib/index.js'
 
-export type TellingContext = {
+export type PayloadContext = {
   /** Namespace for deriving UUIDs from the ledger's numeric ids. */
   readonly idSpace: string
   /** ISO code of the country that X belongs to; null: none. */
@@ -11,7 +17,7 @@ export type TellingContext = {
 }
 
 /** Depends only on the change, except for the country's code. */
-export function bodyOf(change: Change, told: ToldEvent, context: TellingContext): Buffer {
+export function bodyOf(change: Change, told: WebhookPayload, context: PayloadContext): Buffer {
   const { userId } = change.origin
   const body = {
     event_type: told.event,
@@ -43,7 +49,7 @@ export function headersOf(
   }
 }
 
-function dataOf(data: ToldEvent['data'], context: TellingContext): object {
+function dataOf(data: WebhookPayload['data'], context: PayloadContext): object {
   switch (data.kind) {
     case 'region':
       return regionData(data, context)
@@ -54,7 +60,7 @@ function dataOf(data: ToldEvent['data'], context: TellingContext): object {
   }
 }
 
-function regionData({ id, name, cidr, x, status }: ToldRegion, context: TellingContext): object {
+function regionData({ id, name, cidr, x, status }: RegionPayload, context: PayloadContext): object {
   return {
     region_id: uuidIn(context.idSpace, 'region', id),
     region_name: name,
@@ -65,8 +71,8 @@ function regionData({ id, name, cidr, x, status }: ToldRegion, context: TellingC
 }
 
 function hostData(
-  { id, regionId, hostname, ipAddress }: ToldHost,
-  context: TellingContext,
+  { id, regionId, hostname, ipAddress }: HostPayload,
+  context: PayloadContext,
 ): object {
   return {
     host_id: uuidIn(context.idSpace, 'host', id),
@@ -76,7 +82,7 @@ function hostData(
   }
 }
 
-function capacityData(capacity: ToldCapacity, context: TellingContext): object {
+function capacityData(capacity: CapacityPayload, context: PayloadContext): object {
   const { regionId, cidr, x, utilization, severity, message } = capacity
   const uuid = uuidIn(context.idSpace, 'region', regionId)
   return {

@@ -12,7 +12,7 @@ const HALF = 'the connection was closed before the end of the answer'
 const TOO_MUCH = 'more was sent than an answer may be long'
 
 /** Node's client for http or https. */
-export type Way = {
+export type ProtocolClient = {
   readonly agent: Agent
   readonly request: (url: URL, options: RequestOptions) => ClientRequest
 }
@@ -29,7 +29,11 @@ export type Sending = {
  * @returns the status, once the response is complete or has reached the size limit
  * @throws request errors, or the abort reason of `signal`
  */
-export async function exchange(way: Way, sending: Sending, signal: AbortSignal): Promise<number> {
+export async function exchange(
+  way: ProtocolClient,
+  sending: Sending,
+  signal: AbortSignal,
+): Promise<number> {
   const { url, headers, lookup, body } = sending
   for (;;) {
     signal.throwIfAborted()

@@ -14,8 +14,8 @@ import { Rounds } from '../rounds.js'
 import { SettledLead } from '../settled-lead.js'
 import { attempt } from '../step.js'
 import { DeliveryReports } from './delivery-reports.js'
-import type { Delivery, WebhookLine } from './webhook-line.js'
-import { type WebhookLineReads, WebhookLines } from './webhook-lines.js'
+import type { Delivery, WebhookQueue } from './webhook-queue.js'
+import { type WebhookLineReads, WebhookQueues } from './webhook-queues.js'
 import {
   type PreparedDelivery,
   prepareDelivery,
@@ -102,7 +102,7 @@ export class WebhookJob {
   readonly #dependencies: WebhookJobDependencies
   readonly #rounds: Rounds
   readonly #lead: SettledLead
-  readonly #lines: WebhookLines
+  readonly #lines: WebhookQueues
   readonly #reports: DeliveryReports
   readonly #abort = new AbortController()
   readonly #underWay = new Set<Promise<void>>()
@@ -117,7 +117,7 @@ export class WebhookJob {
     // Each running attempt adds a listener.
     setMaxListeners(options.concurrency + 1, this.#abort.signal)
     this.#lead = new SettledLead(options.settleMs, dependencies)
-    this.#lines = new WebhookLines(
+    this.#lines = new WebhookQueues(
       () => dependencies.reads,
       () => dependencies.clock.monotonicMs(),
     )
@@ -204,7 +204,7 @@ export class WebhookJob {
   }
 
   /** @returns whether the webhook may have more attempts to start */
-  #beginNext(line: WebhookLine): boolean {
+  #beginNext(line: WebhookQueue): boolean {
     const { clock, reads, entryTimeMs } = this.#dependencies
     const times = { entryMs: entryTimeMs(), monotonicMs: clock.monotonicMs() }
     const { retryMs } = this.#options
@@ -222,7 +222,7 @@ export class WebhookJob {
     return true
   }
 
-  #hasQuota(line: WebhookLine): boolean {
+  #hasQuota(line: WebhookQueue): boolean {
     const { reads, entryTimeMs, clock } = this.#dependencies
     const made = reads.webhooks.attemptsSince(line.id, Math.max(0, entryTimeMs() - HOUR_MS))
     if (made + line.underWay < this.#options.perHour) return true
@@ -247,7 +247,7 @@ export class WebhookJob {
     }
   }
 
-  #begin(line: WebhookLine, delivery: Delivery, prepared: PreparedDelivery): void {
+  #begin(line: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): void {
     line.begin(delivery)
     const work = this.#send(line, delivery, prepared).finally(() => this.#underWay.delete(work))
     this.#underWay.add(work)
@@ -256,7 +256,7 @@ export class WebhookJob {
   }
 
   /** Never rejects. */
-  async #send(line: WebhookLine, delivery: Delivery, prepared: PreparedDelivery): Promise<void> {
+  async #send(line: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): Promise<void> {
     const { clock, metrics } = this.#dependencies
     const startMs = clock.monotonicMs()
     let ended: ReportedAttempt
@@ -284,7 +284,7 @@ export class WebhookJob {
     )
   }
 
-  #report(line: WebhookLine, seen: HistoryPosition, ended: ReportedAttempt | null): void {
+  #report(line: WebhookQueue, seen: HistoryPosition, ended: ReportedAttempt | null): void {
     line.reportedAtMs = this.#dependencies.clock.monotonicMs()
     this.#reports.add(line.id, seen, ended)
   }

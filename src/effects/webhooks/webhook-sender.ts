@@ -4,17 +4,17 @@ import {
   type Change,
   comparePositions,
   type DeliveryAttempt,
-  eventHeard,
   type HistoryPosition,
   type ReportedAttempt,
-  type ToldEvent,
+  subscribedEvent,
   type Webhook,
   type WebhookEvent,
+  type WebhookPayload,
   webhookEventsOf,
 } from '../../ledger/index.js'
 import { deliveryUuid } from '../../lib/index.js'
-import { bodyOf, headersOf, type TellingContext } from './webhook-body.js'
-import { type Delivery, waitMs } from './webhook-line.js'
+import { bodyOf, headersOf, type PayloadContext } from './webhook-body.js'
+import { type Delivery, waitMs } from './webhook-queue.js'
 import type { WebhookAnswer, WebhookPost, WebhookTransport } from './webhook-transport.js'
 
 export type WebhookSenderDependencies = {
@@ -23,7 +23,7 @@ export type WebhookSenderDependencies = {
   readonly attemptsOf: (webhookId: number, limit: number) => readonly DeliveryAttempt[]
   /** Decrypts a webhook's secret; null = it was encrypted with another cluster secret. */
   readonly openSecret: (sealed: string) => string | null
-  readonly context: TellingContext & { readonly idSpace: string }
+  readonly context: PayloadContext & { readonly idSpace: string }
   readonly transport: WebhookTransport
   readonly clock: { monotonicMs(): number }
 }
@@ -49,7 +49,7 @@ export function prepareDelivery(
   const change = dependencies.changeAt(delivery.position)
   const events = change === null ? [] : webhookEventsOf(change)
   // A retry is sent even if the webhook no longer subscribes to the event.
-  const told = eventHeard(events, webhook.events) ?? events.at(-1) ?? null
+  const told = subscribedEvent(events, webhook.events) ?? events.at(-1) ?? null
   if (change === null || told === null) return lostDelivery(webhook, delivery, dependencies)
   const secret = dependencies.openSecret(webhook.secret)
   if (secret === null) return { event: told.event, error: SECRET_LOST }
@@ -76,7 +76,7 @@ function lostDelivery(
 function postOf(
   { id, url }: Webhook,
   { position, attempt }: Delivery,
-  { change, told, secret }: { change: Change; told: ToldEvent; secret: string },
+  { change, told, secret }: { change: Change; told: WebhookPayload; secret: string },
   { context }: WebhookSenderDependencies,
 ): WebhookPost {
   const body = bodyOf(change, told, context)

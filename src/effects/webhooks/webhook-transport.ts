@@ -9,7 +9,7 @@ import {
   RefusedTargetError,
 } from './delivery-errors.js'
 import type { TargetPolicy } from './target-policy.js'
-import { exchange, type Sending, type Way } from './webhook-exchange.js'
+import { exchange, type ProtocolClient, type Sending } from './webhook-exchange.js'
 
 export type WebhookPost = {
   readonly url: string
@@ -38,9 +38,9 @@ const IDLE_SOCKETS_MAX = 4
 
 /** Loads and opens nothing before the first post. */
 export function openWebhookTransport(options: WebhookTransportOptions): WebhookTransport {
-  const ways = new Map<string, Promise<Way>>()
+  const ways = new Map<string, Promise<ProtocolClient>>()
   const { timeoutMs, policy } = options
-  const wayOf = (protocol: string): Promise<Way> => {
+  const wayOf = (protocol: string): Promise<ProtocolClient> => {
     const way = ways.get(protocol) ?? openWay(protocol)
     ways.set(protocol, way)
     return way
@@ -66,7 +66,7 @@ export function openWebhookTransport(options: WebhookTransportOptions): WebhookT
   }
 }
 
-async function openWay(protocol: string): Promise<Way> {
+async function openWay(protocol: string): Promise<ProtocolClient> {
   const { Agent, request } =
     protocol === 'https:' ? await import('node:https') : await import('node:http')
   const agent = new Agent({ keepAlive: true, maxFreeSockets: IDLE_SOCKETS_MAX, timeout: IDLE_MS })

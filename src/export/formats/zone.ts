@@ -1,20 +1,20 @@
 // DNS zone files, forward and reverse.
 import { type Address, parseAddress } from '../../ledger/index.js'
 import type { Entry } from '../entry.js'
-import type { About, Format } from '../format.js'
+import type { ExportContext, Format } from '../format.js'
 
 /** How long a name server may cache the previous version. */
 const TTL_SECONDS = 300
 
-function headOf(zone: string, { revision }: About): string {
+function headOf(zone: string, { revision }: ExportContext): string {
   // The serial is 32 bits wide and wraps around (RFC 1982).
   const soa = `localhost. hostmaster.localhost. ${revision % 2 ** 32} 3600 600 604800 ${TTL_SECONDS}`
   return `$ORIGIN ${zone}.\n$TTL ${TTL_SECONDS}\n@\tIN SOA\t${soa}\n@\tIN NS\tlocalhost.\n`
 }
 
 function format(
-  zoneOf: (about: About) => string,
-  recordOf: (entry: Entry, zone: string, about: About) => string | null,
+  zoneOf: (about: ExportContext) => string,
+  recordOf: (entry: Entry, zone: string, about: ExportContext) => string | null,
 ): Format {
   return {
     mediaType: 'text/dns; charset=utf-8',

@@ -6,9 +6,9 @@ import type { Permission as LedgerPermission } from '../../ledger/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
-import { type Caller, requireStanding, stronger } from './caller.js'
+import { type Caller, requireStillAuthorized, stronger } from './caller.js'
 import { clientAddressOf } from './client-address.js'
-import { refuseForeignPage } from './foreign-page.js'
+import { refuseCrossSite } from './foreign-page.js'
 import { requireKnownHost } from './known-host.js'
 import { isLoopback } from './loopback.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
@@ -22,7 +22,7 @@ const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 /** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; GatewayError */
 export function authorize(call: Call, route: Route): Promise<void> | null {
   const bearer = bearerOf(call)
-  if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseForeignPage(call)
+  if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseCrossSite(call)
   if (route.permission === 'open') return null
   if (bearer !== null) return signIn(call, route, route.permission, bearer)
   const session = sessionTokenOf(call)
@@ -129,6 +129,6 @@ async function verifyDirect(call: Call, route: Route): Promise<void> {
     await call.awaitNewest(Math.min(call.timeoutMs, DIRECT_VERIFY_MS))
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error
-    requireStanding(call)
+    requireStillAuthorized(call)
   }
 }

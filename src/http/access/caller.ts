@@ -40,7 +40,7 @@ export function idempotencyScope({ caller }: Call): string {
 }
 
 /** Checks that this node's current state still allows the request. @throws Refused not-signed-in, not-permitted */
-export function requireStanding(call: Call): void {
+export function requireStillAuthorized(call: Call): void {
   const refusal = refusalOf(call)
   if (refusal !== null) throw new Refused(refusal)
 }

@@ -8,7 +8,7 @@ const MAPPED_PREFIX = 0xffffn
 const IPV4_BITS = 32n
 
 /** @param text as reported by the socket @returns a key shared by addresses counted together; empty if unknown */
-export function countedAddress(text: string | null): string {
+export function rateLimitAddress(text: string | null): string {
   const address = text === null ? null : parseAddress(text.split('%', 1)[0] ?? '')
   if (address === null) return ''
   const { family, value } = address

@@ -7,7 +7,7 @@ import type { Call } from '../call.js'
  * in http.cors_origins. Non-browser clients send neither header, and browsers never add a bearer token on their own.
  * @throws ApiError 403
  */
-export function refuseForeignPage(call: Call): void {
+export function refuseCrossSite(call: Call): void {
   const site = call.request.headers['sec-fetch-site']
   if (site === 'same-origin' || site === 'none') return
   const origin = call.request.headers.origin

@@ -10,9 +10,9 @@ import { Refused } from '../answer/fail.js'
 import type { App } from '../app.js'
 import type { Call } from '../call.js'
 import { withSignal } from '../call-signal.js'
-import { resultOf, submitOwn } from '../commands/submit.js'
+import { resultOf, submitInternal } from '../commands/submit.js'
 import { clientAddressOf } from './client-address.js'
-import { countedAddress } from './counted-address.js'
+import { rateLimitAddress } from './counted-address.js'
 
 /** @throws ApiError 401, 429, 503; TooBusyError */
 export async function signIn(
@@ -85,9 +85,9 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
   const command = { type: 'login.fail', lockAfter, lockMs } as const
   const failuresKey = addressKey(call, username)
   const [counted] = await Promise.all([
-    submitOwn(call, { ...command, userId: user?.id ?? null, failuresKey, windowMs }),
+    submitInternal(call, { ...command, userId: user?.id ?? null, failuresKey, windowMs }),
     user === null &&
-      submitOwn(call, {
+      submitInternal(call, {
         ...command,
         userId: null,
         failuresKey: nameKey(username),
@@ -109,7 +109,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
   const failuresKey = addressKey(call, username)
   const command = { type: 'login.record', userId, failuresKey, renewedHash } as const
   try {
-    const { user: now } = resultOf((await submitOwn(call, command, username)).result, 'user')
+    const { user: now } = resultOf((await submitInternal(call, command, username)).result, 'user')
     if (now.epoch === epoch) return now
   } catch (error) {
     if (!(error instanceof Refused)) throw error
@@ -172,7 +172,7 @@ function tooManyAttempts({ app }: Call): ApiError {
 
 /** Hashed, so that mistyped names are not stored. */
 function addressKey(call: Call, username: string): string {
-  return hashed(`${lowerCase(username)}\n${countedAddress(clientAddressOf(call))}`)
+  return hashed(`${lowerCase(username)}\n${rateLimitAddress(clientAddressOf(call))}`)
 }
 
 function nameKey(username: string): string {

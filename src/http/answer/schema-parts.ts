@@ -1,7 +1,7 @@
 // Schema fragments shared by all surfaces: strings, times, revisions, names.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NameCodes } from '../../ledger/index.js'
-import { SAYS } from '../request/validation.js'
+import { ERROR_CLAUSE } from '../request/validation.js'
 
 export const strict = { additionalProperties: false }
 
@@ -22,7 +22,7 @@ export const line = (minLength: number, maxLength: number) => ({
   minLength,
   maxLength,
   pattern: '^[^\\p{Cc}\\p{Cs}]*$',
-  [SAYS]: 'it must be text without control characters',
+  [ERROR_CLAUSE]: 'it must be text without control characters',
 })
 
 export const timestamp = { pattern: '^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$' }
@@ -32,14 +32,15 @@ export const stringOrNull = Type.String({ nullable: true })
 export const description = Type.String({
   maxLength: DESCRIPTION_CHARS_MAX,
   pattern: '^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\n\\r])*$',
-  [SAYS]: 'it must be text without control characters',
+  [ERROR_CLAUSE]: 'it must be text without control characters',
   nullable: true,
 })
 
 export const hostname = Type.String({
   maxLength: HOSTNAME_CHARS_MAX,
   pattern: `^(?:${LABEL}(?:\\.${LABEL})*\\.?)?$`,
-  [SAYS]: 'it must be a host name: labels of letters, digits, - and _, with dots between them',
+  [ERROR_CLAUSE]:
+    'it must be a host name: labels of letters, digits, - and _, with dots between them',
   nullable: true,
 })
 
@@ -67,7 +68,7 @@ export const idText = (example: string) =>
 export const poolName = Type.String({
   ...line(1, NAME_CHARS_MAX),
   pattern: '^(?!\\.{1,2}$)[^\\p{Cc}\\p{Cs}]*$',
-  [SAYS]: 'it must be text without control characters, and not . or ..',
+  [ERROR_CLAUSE]: 'it must be text without control characters, and not . or ..',
   examples: ['datacenter-mgmt'],
 })
 

@@ -7,7 +7,7 @@ import type {
   CustomFields,
 } from '../../ledger/index.js'
 import { line, stringOrNull } from '../answer/schema-parts.js'
-import { SAYS } from '../request/validation.js'
+import { ERROR_CLAUSE } from '../request/validation.js'
 
 const MAC_CHARS_MAX = 17
 const DEVICE_TYPE_CHARS_MAX = 50
@@ -30,7 +30,7 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
       maxProperties: CUSTOM_FIELDS_OF_ONE_MAX,
       additionalProperties: Type.Union(
         [Type.String(), Type.Number(), Type.Boolean(), Type.Null()],
-        { [SAYS]: 'it must be a text, a number, true or false' },
+        { [ERROR_CLAUSE]: 'it must be a text, a number, true or false' },
       ),
       description:
         'Values by name; names need no definition. In an update, fields left out stay, and null deletes one.',
@@ -55,7 +55,7 @@ export const vlanId = Type.Integer({
   description: 'IEEE 802.1Q.',
 })
 
-export const factsTaken = {
+export const factInputSchemas = {
   mac_address: Type.Optional(macAddress),
   device_type: Type.Optional(
     Type.String({ ...line(0, DEVICE_TYPE_CHARS_MAX), nullable: true, examples: ['server'] }),

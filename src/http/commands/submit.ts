@@ -57,7 +57,11 @@ function otherRevision(call: Call, command: Command, outcome: Outcome): number |
  * Submits a command on the server's own behalf, with no permission check or idempotency key.
  * @param actor the name recorded in history; default: the caller
  */
-export async function submitOwn(call: Call, command: Command, actor?: string): Promise<Decided> {
+export async function submitInternal(
+  call: Call,
+  command: Command,
+  actor?: string,
+): Promise<Decided> {
   const outcome = await call.app.gateway.submit(command, {
     origin: originOf(call, actor),
     principal: null,

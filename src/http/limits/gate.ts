@@ -3,13 +3,13 @@ import type { Counter } from 'prom-client'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { ClientGone } from '../request/body.js'
-import type { Lines } from './lines.js'
+import type { LimitQueues } from './limit-queues.js'
 import type { LimitRule, RefusalWords } from './rule.js'
-import type { Standing } from './windows.js'
+import type { LimitStatus } from './windows.js'
 
 export type LimitInForce = {
   readonly rule: LimitRule
-  readonly lines: Lines
+  readonly lines: LimitQueues
   readonly refused: Counter.Internal
 }
 
@@ -36,7 +36,7 @@ export class Gate {
   /** Headers show the limit with the fewest requests left. @throws ApiError 429; ClientGone */
   async #take(call: Call): Promise<void> {
     const patienceMs = Math.min(this.waitMs, call.timeoutMs)
-    let strictest: Standing | null = null
+    let strictest: LimitStatus | null = null
     for (const { rule, lines, refused } of this.limits) {
       const waitMs = rule.refusesAtOnce === true ? 0 : patienceMs
       const standing = await lines.take(rule.key(call), waitMs)
@@ -52,7 +52,7 @@ export class Gate {
   }
 }
 
-function show(call: Call, { points, remaining, resetMs }: Standing): void {
+function show(call: Call, { points, remaining, resetMs }: LimitStatus): void {
   const resetSeconds = Math.ceil((call.app.clock.wallMs() + resetMs) / 1000)
   call.addHeaders(
     'X-RateLimit-Limit',
@@ -64,7 +64,7 @@ function show(call: Call, { points, remaining, resetMs }: Standing): void {
   )
 }
 
-function tooMany(rule: LimitRule, { resetMs }: Standing): ApiError {
+function tooMany(rule: LimitRule, { resetMs }: LimitStatus): ApiError {
   const retrySeconds = Math.max(Math.ceil(resetMs / 1000), 1)
   const { message, fields } = rule.refusal?.(retrySeconds) ?? wordsOf(rule)
   return new ApiError(429, 'rate-limited', message, fields, ['Retry-After', String(retrySeconds)])

@@ -5,7 +5,7 @@ import type { HttpClock } from '../ports.js'
 import type { Route } from '../route.js'
 import type { Surface } from '../surface.js'
 import { Gate, type LimitInForce } from './gate.js'
-import { Lines, WaitingRoom } from './lines.js'
+import { LimitQueues, WaitingRoom } from './limit-queues.js'
 import type { LimitRule } from './rule.js'
 import { Windows } from './windows.js'
 
@@ -54,7 +54,7 @@ export class Limits {
     const windows = new Windows(rule, this.options.keysMax, clock)
     return {
       rule,
-      lines: new Lines(windows, this.#room, clock),
+      lines: new LimitQueues(windows, this.#room, clock),
       refused: limited.labels({ rule: rule.name }),
     }
   }

@@ -1,7 +1,7 @@
 // Declarative rate limit rules; each surface has a table of them.
 
 import { clientAddressOf } from '../access/client-address.js'
-import { countedAddress } from '../access/counted-address.js'
+import { rateLimitAddress } from '../access/counted-address.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
@@ -29,6 +29,6 @@ export type RefusalWords = { readonly message: string; readonly fields: ErrorFie
 /** Keys by user, or by address if there is no valid token. */
 export function callerKey(call: Call): string {
   return call.caller === null
-    ? `address ${countedAddress(clientAddressOf(call))}`
+    ? `address ${rateLimitAddress(clientAddressOf(call))}`
     : `user ${call.caller.user.id}`
 }

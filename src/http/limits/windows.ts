@@ -4,7 +4,7 @@ import RateLimiterMemory from 'rate-limiter-flexible/lib/RateLimiterMemory.js'
 import type { HttpClock } from '../ports.js'
 import type { Allowance } from './rule.js'
 
-export type Standing = {
+export type LimitStatus = {
   readonly allowed: boolean
   /** Requests allowed per window. */
   readonly points: number
@@ -33,7 +33,7 @@ export class Windows {
   }
 
   /** Counts synchronously, so that simultaneous requests keep their order. */
-  async take(key: string): Promise<Standing> {
+  async take(key: string): Promise<LimitStatus> {
     this.#remember(key)
     try {
       return this.#standing(true, await this.#limiter.consume(key))
@@ -43,7 +43,7 @@ export class Windows {
     }
   }
 
-  #standing(allowed: boolean, { remainingPoints, msBeforeNext }: RateLimiterRes): Standing {
+  #standing(allowed: boolean, { remainingPoints, msBeforeNext }: RateLimiterRes): LimitStatus {
     const { points } = this.allowance
     return { allowed, points, remaining: remainingPoints, resetMs: Math.max(msBeforeNext, 0) }
   }

@@ -28,7 +28,7 @@ export type EndingQuery = {
 }
 
 /** @param page returns items expiring by `untilMs`, sorted by (expiresMs, id) @throws ApiError 400 */
-export function answerEnding<Item extends Ending>(
+export function answerByExpiry<Item extends Ending>(
   call: Call,
   query: EndingQuery,
   page: (untilMs: number, after: Place | null, limit: number) => readonly Item[],

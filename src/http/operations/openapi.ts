@@ -3,7 +3,7 @@ import type { TSchema } from '@sinclair/typebox'
 import { publicPathOf } from '../answer/public-path.js'
 import { queryOf } from '../endpoint.js'
 import type { HttpOptions } from '../options.js'
-import { FILTERS, SAYS } from '../request/validation.js'
+import { ERROR_CLAUSE, FILTERS } from '../request/validation.js'
 import type { AnswerNote, Example, MakeUuid, Route } from '../route.js'
 import type { Surface, TagNote } from '../surface.js'
 import { groupNotes } from './groups.js'
@@ -257,7 +257,7 @@ function described(schema: TSchema, schemas: Schemas): Json {
 function translated(schema: TSchema, schemas: Schemas): Json {
   const json: Json = {}
   for (const [key, value] of Object.entries(schema)) {
-    if (key === 'nullable' || key === SAYS || key === FILTERS) continue
+    if (key === 'nullable' || key === ERROR_CLAUSE || key === FILTERS) continue
     if (key === 'properties')
       json[key] = Object.fromEntries(
         Object.entries(value as { [name: string]: TSchema }).map(([name, property]) => [

@@ -1,7 +1,7 @@
 // Dates and times in filters: YYYY-MM-DD, or a full ISO 8601 timestamp for history queries.
 import { Type } from '@sinclair/typebox'
 import { invalid } from '../answer/api-error.js'
-import { SAYS } from './validation.js'
+import { ERROR_CLAUSE } from './validation.js'
 
 export const DAY_MS = 86_400_000
 const DAY = '\\d{4}-\\d{2}-\\d{2}'
@@ -16,14 +16,14 @@ const TIME_CLAUSE = 'it must be a day like 2024-01-31 or a time like 2024-01-31T
 
 export const dayText = Type.String({
   pattern: `^${DAY}$`,
-  [SAYS]: DAY_CLAUSE,
+  [ERROR_CLAUSE]: DAY_CLAUSE,
   description: 'A day of UTC, included.',
   examples: ['2024-01-31'],
 })
 
 export const momentText = Type.String({
   pattern: `^${DAY}(?:${QUERY_CLOCK})?$`,
-  [SAYS]: TIME_CLAUSE,
+  [ERROR_CLAUSE]: TIME_CLAUSE,
   description: 'A day (UTC) or a time, included.',
   examples: ['2024-01-31', '2024-01-31T23:59:59Z'],
 })
@@ -31,7 +31,7 @@ export const momentText = Type.String({
 export const endText = (description: string) =>
   Type.String({
     pattern: `^${DAY}${CLOCK}$`,
-    [SAYS]: END_CLAUSE,
+    [ERROR_CLAUSE]: END_CLAUSE,
     nullable: true,
     description,
     examples: ['2026-12-31T23:59:59Z'],
@@ -40,7 +40,7 @@ export const endText = (description: string) =>
 const TIME_MS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999)
 
 /** @throws ApiError 400 if the time is invalid or not in the future */
-export function timeToCome(field: string, text: string, nowMs: number): number {
+export function parseFutureTime(field: string, text: string, nowMs: number): number {
   midnight(field, text.slice(0, 'YYYY-MM-DD'.length), END_CLAUSE)
   const timeMs = Date.parse(text)
   if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, END_CLAUSE)

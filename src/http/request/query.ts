@@ -3,7 +3,7 @@
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import type { ReadContext, ReadLevel } from '../../gateway/index.js'
 import { ApiError, invalid, quoted } from '../answer/api-error.js'
-import { type Check, compileCheck, SAYS } from './validation.js'
+import { type Check, compileCheck, ERROR_CLAUSE } from './validation.js'
 
 export type Query = { readonly [name: string]: string | number | boolean }
 export type QueryParser = (search: string) => Query
@@ -69,7 +69,7 @@ export const readParameters = {
   freshness: Type.Optional(
     Type.String({
       pattern: '^[0-9]{1,9}(ms|s|m|h)$',
-      [SAYS]: 'it must be a duration like 500ms, 5s, 1m or 1h',
+      [ERROR_CLAUSE]: 'it must be a duration like 500ms, 5s, 1m or 1h',
       description:
         'With level=none: refuse (503) when this node last heard of a leader longer ago, e.g. 5s.',
     }),

@@ -4,7 +4,7 @@ import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
 import { ApiError, type Clauses, invalid, invalidSecret, quoted } from '../answer/api-error.js'
 
 /** Custom schema keyword: the error clause for a failed pattern or range. */
-export const SAYS = 'says'
+export const ERROR_CLAUSE = 'says'
 /** Custom schema keyword: the fields are filters, so an empty string counts as absent. */
 export const FILTERS = 'filters'
 
@@ -19,7 +19,7 @@ const ajv = new Ajv({
   meta: false,
   validateSchema: false,
 })
-ajv.addVocabulary([SAYS, FILTERS])
+ajv.addVocabulary([ERROR_CLAUSE, FILTERS])
 
 /** @throws ApiError 400 */
 export type Check = (value: unknown) => void
@@ -130,10 +130,10 @@ function clauseOf({ keyword, parentSchema, params, message }: ErrorObject): stri
     case 'anyOf':
     case 'not':
     case 'pattern':
-      return (parentSchema as TSchema)[SAYS] ?? message ?? 'it is not valid'
+      return (parentSchema as TSchema)[ERROR_CLAUSE] ?? message ?? 'it is not valid'
     case 'minimum':
     case 'maximum':
-      return (parentSchema as TSchema)[SAYS] ?? `it ${message ?? 'is not valid'}`
+      return (parentSchema as TSchema)[ERROR_CLAUSE] ?? `it ${message ?? 'is not valid'}`
     case 'enum':
       return `it must be one of ${(params.allowedValues as unknown[]).join(', ')}`
     default:

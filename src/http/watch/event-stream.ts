@@ -9,7 +9,7 @@ import type { WatchSink } from './watcher.js'
 export const EVENT_STREAM = 'text/event-stream; charset=utf-8'
 const RETRY_MS = 1000
 /** How long a client may take to read the last event. */
-export const FAREWELL_MS = 1000
+export const WATCH_CLOSE_GRACE_MS = 1000
 
 /** Sends the position first, so that a client can resume before its first event. */
 export function openEventStream(call: Call, position: ChangePosition): WatchSink {
@@ -34,7 +34,7 @@ export function openEventStream(call: Call, position: ChangePosition): WatchSink
       response.end(`event: end\ndata: ${data}\n\n`)
       response.once(
         'close',
-        call.app.clock.after(FAREWELL_MS, () => response.destroy()),
+        call.app.clock.after(WATCH_CLOSE_GRACE_MS, () => response.destroy()),
       )
     },
     drop: () => response.destroy(),

@@ -3,7 +3,7 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import { countAnswer } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
 import type { HttpClock } from '../ports.js'
-import { FAREWELL_MS } from './event-stream.js'
+import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
 import type { WatchSink } from './watcher.js'
 
 /** A client with more than this unread is behind. */
@@ -80,7 +80,7 @@ function openSink(socket: WebSocket, clock: HttpClock): WatchSink {
       // The library would wait half a minute for a client that is gone.
       socket.once(
         'close',
-        clock.after(FAREWELL_MS, () => socket.terminate()),
+        clock.after(WATCH_CLOSE_GRACE_MS, () => socket.terminate()),
       )
     },
     drop: () => socket.terminate(),

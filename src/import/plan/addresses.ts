@@ -16,12 +16,12 @@ import type { PackedRows } from '../packed-rows.js'
 import type { AddressItem, RangeItem, ReservationItem, WantedRow } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { addressFrom, compareAddress } from './filling.js'
-import { type Home, type Networks, usualNetwork } from './networks.js'
+import { defaultNetworkFor, type EnclosingNetwork, type Networks } from './networks.js'
 import type { Prefixes } from './prefixes.js'
 import { Ranges, without } from './ranges.js'
 import { claimStep, networkStep, reserveStep } from './steps.js'
-import { holderWords, inTheWay, nameOf, rangeText } from './taken.js'
-import type { Holder, PlannedRow, State, Taking } from './types.js'
+import { holderWords, nameOf, overlapVerdict, rangeText } from './taken.js'
+import type { Holder, MergeMode, PlannedRow, State } from './types.js'
 import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
 
 type Item = AddressItem | RangeItem | ReservationItem
@@ -35,7 +35,7 @@ export class Addresses {
   constructor(
     readonly rows: PackedRows,
     readonly prefixes: Prefixes,
-    readonly taking: Taking,
+    readonly taking: MergeMode,
   ) {
     this.state = prefixes.state
     this.networks = prefixes.networks
@@ -84,9 +84,9 @@ export class Addresses {
     last: bigint,
     item: Item,
   ): PlannedRow {
-    let cidr = usualNetwork(first, item.prefixLength)
+    let cidr = defaultNetworkFor(first, item.prefixLength)
     while (networkRange(cidr).last < last && cidr.prefixLength > 0)
-      cidr = usualNetwork(first, cidr.prefixLength - 1)
+      cidr = defaultNetworkFor(first, cidr.prefixLength - 1)
     const text = formatCidr(cidr)
     const vlanId = item.type === 'address' ? item.vlanId : null
     const subnet = { gateway: null, vlanId, location: null, customFields: {} }
@@ -103,7 +103,7 @@ export class Addresses {
     vrf: string,
     item: AddressItem | ReservationItem,
     address: Address,
-    home: Home,
+    home: EnclosingNetwork,
   ): Verdict {
     if (item.type === 'address') {
       const asGateway = this.#gateway(item, address, home)
@@ -129,7 +129,7 @@ export class Addresses {
   }
 
   /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
-  #gateway(item: AddressItem, address: Address, home: Home): Verdict | null {
+  #gateway(item: AddressItem, address: Address, home: EnclosingNetwork): Verdict | null {
     const cidr = () => formatCidr(home.cidr)
     if ('known' in home) {
       const { id, subnet } = home.known
@@ -154,7 +154,7 @@ export class Addresses {
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
-  #range(wanted: WantedRow, vrf: string, item: RangeItem, home: Home): PlannedRow[] {
+  #range(wanted: WantedRow, vrf: string, item: RangeItem, home: EnclosingNetwork): PlannedRow[] {
     const { family, value } = addressFrom(item.first)
     const range = { first: value, last: addressFrom(item.last).value }
     const fault = this.#faultOf(vrf, range, home)
@@ -174,7 +174,7 @@ export class Addresses {
   }
 
   /** @returns why the range does not fit in the network, or null if it does */
-  #faultOf(vrf: string, range: AddressRange, home: Home): string | null {
+  #faultOf(vrf: string, range: AddressRange, home: EnclosingNetwork): string | null {
     const cidr = formatCidr(home.cidr)
     if (!rangeContains(networkRange(home.cidr), range))
       return `it leaves ${cidr}, in which it begins`
@@ -186,7 +186,7 @@ export class Addresses {
     return inside === null ? null : `the network ${formatCidr(inside.cidr)} is in it`
   }
 
-  #holes(vrf: string, range: AddressRange, home: Home): readonly bigint[] {
+  #holes(vrf: string, range: AddressRange, home: EnclosingNetwork): readonly bigint[] {
     const sorted = this.#index.within(vrf, home.cidr.family, range)
     const gateway = 'known' in home ? home.known.subnet?.gateway : home.made.command.subnet.gateway
     if (gateway === null || gateway === undefined) return sorted
@@ -194,7 +194,13 @@ export class Addresses {
     return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
   }
 
-  #piece(row: number, vrf: string, item: RangeItem, range: AddressRange, home: Home): Verdict {
+  #piece(
+    row: number,
+    vrf: string,
+    item: RangeItem,
+    range: AddressRange,
+    home: EnclosingNetwork,
+  ): Verdict {
     const first = addressFrom(item.first)
     const key = `${vrf} ${first.family}`
     const ranges = this.#ranges.get(key) ?? new Ranges()
@@ -202,7 +208,9 @@ export class Addresses {
     const other = ranges.take({ ...range, row })
     if (other !== null) return refused(`some of it is in the range of row ${other}`)
     const [holder] = 'known' in home ? this.state.holders(home.known, range, 1) : []
-    return holder === undefined ? add(claimStep(vrf, item)) : inTheWay(holder, first.family, range)
+    return holder === undefined
+      ? add(claimStep(vrf, item))
+      : overlapVerdict(holder, first.family, range)
   }
 }
 
@@ -213,7 +221,7 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
 }
 
-function filling(allocation: Allocation, item: AddressItem, taking: Taking): Verdict {
+function filling(allocation: Allocation, item: AddressItem, taking: MergeMode): Verdict {
   const { set, changes, kept } = compareAddress(allocation, item, taking)
   if (set !== null) {
     const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const

@@ -1,9 +1,9 @@
 // Converts the title, tags and custom fields of a VRF, number or number pool to command form.
 import type { DetailChanges } from '../../ledger/index.js'
-import type { MoreSaid } from '../rows.js'
+import type { ItemDetails } from '../rows.js'
 
 /** @returns `{}` if the file has no details, as nodes on older versions do not support them */
-export function detailsOf({ title = null, tags = [], customFields = {} }: MoreSaid): {
+export function detailsOf({ title = null, tags = [], customFields = {} }: ItemDetails): {
   readonly details?: DetailChanges
 } {
   const details = {

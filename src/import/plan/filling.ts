@@ -2,7 +2,7 @@
 import type { Allocation, Command, CustomFields, Network } from '../../ledger/index.js'
 import { formatAddress, parseAddress } from '../../ledger/index.js'
 import type { AddressItem, NetworkItem } from '../rows.js'
-import type { FieldChange, Taking } from './types.js'
+import type { FieldChange, MergeMode } from './types.js'
 
 export type Difference<Set> = {
   /** null: nothing is to be changed. */
@@ -19,7 +19,7 @@ class Comparison {
   readonly changes: FieldChange[] = []
   readonly kept: string[] = []
 
-  constructor(readonly taking: Taking) {}
+  constructor(readonly taking: MergeMode) {}
 
   value(name: string, here: Value, there: Value): void {
     if (there === null || here === there) return
@@ -66,7 +66,7 @@ class Comparison {
 export function compareNetwork(
   here: Network,
   there: NetworkItem,
-  taking: Taking,
+  taking: MergeMode,
 ): Difference<Command<'subnet.update'>['set']> {
   const comparison = new Comparison(taking)
   const { subnet } = here
@@ -81,7 +81,7 @@ export function compareNetwork(
   return comparison.end()
 }
 
-export function compareAddress(here: Allocation, there: AddressItem, taking: Taking) {
+export function compareAddress(here: Allocation, there: AddressItem, taking: MergeMode) {
   const comparison = new Comparison(taking)
   const { details } = here
   comparison.value('hostname', here.hostname, there.hostname)

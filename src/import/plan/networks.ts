@@ -24,7 +24,7 @@ export type NewNetwork = {
   readonly cidr: Cidr
   command: NetworkStep
 }
-export type Home =
+export type EnclosingNetwork =
   | { readonly cidr: Cidr; readonly known: Network }
   | { readonly cidr: Cidr; readonly made: NewNetwork }
 
@@ -77,7 +77,7 @@ export class Networks {
   }
 
   /** The most specific network containing the address, new or existing. */
-  at(vrf: string, address: Address): Home | null {
+  at(vrf: string, address: Address): EnclosingNetwork | null {
     const known = this.state.networkAt(vrf, address)
     const own = this.#new.get(vrf)
     for (const length of own === undefined ? [] : this.#lengths[address.family]) {
@@ -93,7 +93,7 @@ export class Networks {
 const firstOf = ({ cidr }: NewNetwork) => cidr.first
 
 /** The network to create for an address that has none. */
-export function usualNetwork(address: Address, length: number | null): Cidr {
+export function defaultNetworkFor(address: Address, length: number | null): Cidr {
   const { family } = address
   const isHost = length !== null && length > addressBits(family) - 2
   return around(address, length === null || isHost ? USUAL_LENGTH[family] : length)

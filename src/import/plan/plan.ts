@@ -10,7 +10,7 @@ import { cidrFrom, mayBeGateway, Networks } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { Prefixes } from './prefixes.js'
 import { networkStep } from './steps.js'
-import { amongTaken } from './taken.js'
+import { checkAgainstAllocations } from './taken.js'
 import type { PlannedRow, PlanOptions, State } from './types.js'
 import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
 
@@ -136,7 +136,7 @@ class Planner {
     const gateway = isFit ? item.gateway : null
     const known = this.state.network(vrf, text)
     if (known === null) {
-      const among = amongTaken(this.state, vrf, cidr)
+      const among = checkAgainstAllocations(this.state, vrf, cidr)
       if (among !== null) return among
       const subnet = { gateway, vlanId, location, customFields }
       const made = {

@@ -12,7 +12,7 @@ import type { BlockItem, IpPoolItem, ReservedCidrItem } from '../rows.js'
 import { cidrFrom, type Networks } from './networks.js'
 import { Ranges } from './ranges.js'
 import { blockStep, reserveStep } from './steps.js'
-import { inTheWay } from './taken.js'
+import { overlapVerdict } from './taken.js'
 import type { State } from './types.js'
 import { add, leftOut, refused, same, type Verdict } from './verdict.js'
 
@@ -51,7 +51,7 @@ export class Prefixes {
       return refused(`it does not lie in ${item.network}`)
     const known = this.state.network(vrf, item.network)
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
-    if (holder !== undefined) return inTheWay(holder, cidr.family, range)
+    if (holder !== undefined) return overlapVerdict(holder, cidr.family, range)
     const pool = known?.pool ?? this.networks.made(vrf, item.network)?.command.pool
     if (pool === undefined && !rangeContains(usableRange(around), range))
       return refused(

@@ -12,7 +12,7 @@ import type { Holder, State } from './types.js'
 import { refused, same, type Verdict } from './verdict.js'
 
 /** Checks a new network against existing allocations. @returns null if there is no conflict */
-export function amongTaken(state: State, vrf: string, cidr: Cidr): Verdict | null {
+export function checkAgainstAllocations(state: State, vrf: string, cidr: Cidr): Verdict | null {
   const range = networkRange(cidr)
   for (const value of [range.first, range.last]) {
     const around = state.networkAt(vrf, { family: cidr.family, value })
@@ -38,7 +38,7 @@ export const holderWords = {
 } as const
 
 /** For a range or block that overlaps `holder`: unchanged if it matches an allocation exactly, otherwise refused. */
-export function inTheWay(holder: Holder, family: Family, range: AddressRange): Verdict {
+export function overlapVerdict(holder: Holder, family: Family, range: AddressRange): Verdict {
   if (holder.kind !== 'allocation')
     return refused(
       `${formatAddress(family, holder.range.first)} in it is ${holderWords[holder.kind]}`,

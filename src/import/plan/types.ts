@@ -71,12 +71,12 @@ export interface State {
 }
 
 /** How to handle an existing object that differs from the file. */
-export const takings = ['fill', 'overwrite', 'keep'] as const
+export const mergeModes = ['fill', 'overwrite', 'keep'] as const
 /** `fill`: set only empty fields; `overwrite`: the file wins; `keep`: leave existing objects unchanged. */
-export type Taking = (typeof takings)[number]
+export type MergeMode = (typeof mergeModes)[number]
 
 export type PlanOptions = {
   /** The VRF for rows that do not name one. */
   readonly vrf: string
-  readonly existing: Taking
+  readonly existing: MergeMode
 }

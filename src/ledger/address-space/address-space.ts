@@ -8,7 +8,7 @@ import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { EndedClaim } from '../ports.js'
 import type { UndoList } from '../undo-list.js'
 import { releaseRest, takeRest } from './free-rest.js'
-import { standGateway, withdrawGateway } from './gateway.js'
+import { claimGateway, withdrawGateway } from './gateway.js'
 import { NetworkForest, type Position } from './network-forest.js'
 import {
   barredEdges,
@@ -21,7 +21,7 @@ import {
   withEdgesFree,
 } from './network-node.js'
 import { RegionTable } from './region-table.js'
-import { giveBack, keepBack } from './reservation-space.js'
+import { freeReservedRange, takeReservedRange } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
 import { type ClaimRange, inAddressOrder, isRun, SpaceFiller } from './space-filler.js'
 
@@ -164,7 +164,7 @@ export class AddressSpace {
       node.network = old
       this.regions.put(node)
     })
-    if (!sameGateway) standGateway(node, this.undo)
+    if (!sameGateway) claimGateway(node, this.undo)
   }
 
   /**
@@ -239,7 +239,7 @@ export class AddressSpace {
 
   /** Reserves an address or CIDR, which must contain no claim, network, gateway or other CIDR reservation. */
   reserve(node: NetworkNode, range: AddressRange): void {
-    keepBack(node, range, this.undo)
+    takeReservedRange(node, range, this.undo)
   }
 
   /**
@@ -247,7 +247,7 @@ export class AddressSpace {
    * @param within addresses in the CIDR that stay reserved, in order
    */
   endReservation(node: NetworkNode, range: AddressRange, within: readonly bigint[]): void {
-    giveBack(node, range, within, this.undo)
+    freeReservedRange(node, range, within, this.undo)
   }
 
   /** Adds a network during loading, in (VRF, family, first, prefix length) order. Run a `SpaceFiller` on it later. */
@@ -277,7 +277,7 @@ export class AddressSpace {
       takeRest(node, claim)
       forget?.()
     })
-    standGateway(node, this.undo)
+    claimGateway(node, this.undo)
   }
 
   private register(node: NetworkNode): void {

@@ -3,7 +3,7 @@ import type { UndoList } from '../undo-list.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
 
 /** Takes the address if it is free. If not, call this again when the claim on it ends. */
-export function standGateway(node: NetworkNode, undo: UndoList): void {
+export function claimGateway(node: NetworkNode, undo: UndoList): void {
   const gateway = gatewayOf(node.network)
   if (gateway === null || node.gatewayStands || !node.space.isFree(gateway, gateway)) return
   stand(node, gateway)

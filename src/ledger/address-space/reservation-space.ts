@@ -7,7 +7,7 @@ import type { NetworkNode } from './network-node.js'
 import { addReserved, dropReserved, isInReserved } from './reserved-ranges.js'
 
 /** Reserves an address (free or inside a reserved range), or takes whatever is still free in a CIDR. */
-export function keepBack(node: NetworkNode, range: AddressRange, undo: UndoList): void {
+export function takeReservedRange(node: NetworkNode, range: AddressRange, undo: UndoList): void {
   const { space } = node
   const taken = isAddress(range) ? takeAddress(node, range) : takeRest(node, range)
   if (!isAddress(range)) addReserved(node, range)
@@ -20,7 +20,7 @@ export function keepBack(node: NetworkNode, range: AddressRange, undo: UndoList)
 }
 
 /** @param within addresses in the range that stay reserved, in order */
-export function giveBack(
+export function freeReservedRange(
   node: NetworkNode,
   range: AddressRange,
   within: readonly bigint[],

@@ -1,6 +1,6 @@
 // Counts tag uses at startup. Claims are counted while other code loads them, so no row is read twice.
 import type { LedgerImage } from '../ports.js'
-import type { Bearer, TagUses } from './tag-uses.js'
+import type { TaggableKind, TagUses } from './tag-uses.js'
 
 const NO_TAGS: readonly string[] = []
 
@@ -26,7 +26,7 @@ export function countingTags(uses: TagUses, image: LedgerImage): LedgerImage {
 
 function* counted<Item>(
   uses: TagUses,
-  bearer: Bearer,
+  bearer: TaggableKind,
   items: Iterable<Item>,
   tagsOf: (item: Item) => readonly string[],
 ): Iterable<Item> {

@@ -4,12 +4,12 @@ import type { EntityKind } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'
 
 const bearers = ['network', 'allocation', 'vrf', 'number-pool', 'number', 'tag'] as const
-export type Bearer = (typeof bearers)[number]
+export type TaggableKind = (typeof bearers)[number]
 
 /** The read-only view. */
 export interface TagUsesView {
   /** Uses by one entity kind, or by all. Released claims do not count. */
-  count(tag: string, bearer?: Bearer): number
+  count(tag: string, bearer?: TaggableKind): number
   /** The distinct tags in use, unordered. There may be as many as there are entities. */
   names(): Iterable<string>
 }
@@ -24,7 +24,7 @@ export class TagUses implements TagUsesView {
     this.#undo = undo
   }
 
-  count(tag: string, bearer?: Bearer): number {
+  count(tag: string, bearer?: TaggableKind): number {
     if (bearer !== undefined) return this.#counts.get(bearer)?.get(tag) ?? 0
     return bearers.reduce((sum, one) => sum + this.count(tag, one), 0)
   }
@@ -47,7 +47,7 @@ export class TagUses implements TagUsesView {
   }
 
   /** Counts the tags of an entity loaded at startup. */
-  load(bearer: Bearer, tags: readonly string[]): void {
+  load(bearer: TaggableKind, tags: readonly string[]): void {
     const counts = this.#counts.get(bearer)
     if (counts !== undefined && tags.length > 0) replace(counts, NONE, tags)
   }

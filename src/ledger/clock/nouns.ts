@@ -5,7 +5,7 @@ export type ClusterTime = {
   readonly corrections: number
   /** Cluster time is an entry's timestamp plus this offset. */
   readonly addedMs: number
-  /** How long the whole cluster was down. Leases get this much extra time until `releaseMs`. */
+  /** How long the whole cluster was down. Leases get this much extra time until `graceEndMs`. */
   readonly waitingMs: number
   /** The part of `waitingMs` from the latest downtime. Expiry times set since may come from a wrong clock. */
   readonly standstillMs: number
@@ -20,11 +20,11 @@ export type ClusterTime = {
 }
 
 /** Minimum grace period for leases that ran out during downtime, as clocks may be wrong right after startup. */
-export const STANDSTILL_WAIT_MS = 3_600_000
+export const DOWNTIME_GRACE_MS = 3_600_000
 
 /** The cluster time at which the grace period after downtime ends; null if there is none. */
-export function releaseMs({ waitingMs, setMs, addedMs }: ClusterTime): number | null {
-  return waitingMs === 0 ? null : setMs + addedMs + STANDSTILL_WAIT_MS
+export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number | null {
+  return waitingMs === 0 ? null : setMs + addedMs + DOWNTIME_GRACE_MS
 }
 
 /** Identifies something with an expiry time. A claim may be live or on hold. */

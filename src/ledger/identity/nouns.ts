@@ -3,14 +3,14 @@
 import {
   count,
   flag,
+  historyAs,
   maybe,
+  notInHistory,
   oneOf,
   secret,
-  silent,
   text,
   texts,
   time,
-  toldAs,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { type permissions, roles, themes } from '../records/names.js'
@@ -37,14 +37,14 @@ export const User = record({
   theme: oneOf(themes),
   isActive: flag,
   /** PHC string of argon2id (RFC 9106); never shown. */
-  passwordHash: silent(text),
+  passwordHash: notInHistory(text),
   /** Raised by each change that ends all sessions (password, deactivation); access tokens carry it. */
-  epoch: silent(count),
-  lastLoginMs: toldAs('last_login', maybe(time)),
+  epoch: notInHistory(count),
+  lastLoginMs: historyAs('last_login', maybe(time)),
   /** Failed logins in a row. */
   failedLogins: count,
   /** Logins are refused until then; null if not locked. */
-  lockedUntilMs: toldAs('locked_until', maybe(time)),
+  lockedUntilMs: historyAs('locked_until', maybe(time)),
   createdMs: time,
   updatedMs: time,
   revision: count,
@@ -57,7 +57,7 @@ export const ApiToken = record({
   userId: count,
   description: maybe(text),
   /** SHA-256 of the text, base64url. */
-  hash: silent(text),
+  hash: notInHistory(text),
   /** The token's first characters, so people can recognize it. */
   hint: text,
   /** CIDRs that requests may come from; empty = from anywhere. */

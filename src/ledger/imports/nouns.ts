@@ -56,9 +56,9 @@ export const ImportPart = record({
   rows: text,
   /** JSON array of `ImportStep`; `[]` once all have run. */
   steps: text,
-  /** JSON array of `ImportDeed`, in execution order. */
+  /** JSON array of `RowUndoRecord`, in execution order. */
   done: text,
-  /** `ImportNews` as JSON. */
+  /** `ImportExceptions` as JSON. */
   news: text,
 })
 export type ImportPart = RecordOf<typeof ImportPart>

@@ -46,14 +46,14 @@ export type ImportStep = { readonly row: number; readonly command: ImportCommand
 
 export type MadeKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
 /** The undo record for one row. It applies only while the entity is still at `revision`. */
-export type Doing = { readonly revision: number } & (
+export type UndoRecord = { readonly revision: number } & (
   | { readonly made: MadeKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
   | { readonly back: Command<'subnet.update'> | UpdateAllocationCommand }
 )
-export type ImportDeed = { readonly row: number } & Doing
+export type RowUndoRecord = { readonly row: number } & UndoRecord
 /** Rows that did not go as planned. `type` is the step's type. */
-export type ImportNews = {
+export type ImportExceptions = {
   readonly refused: readonly (readonly [row: number, type: StepType, refusal: Refusal])[]
   /** Rows whose entity already existed when the step ran. */
   readonly same: readonly (readonly [row: number, type: StepType])[]
@@ -62,4 +62,4 @@ export type ImportNews = {
 }
 type StepType = ImportCommand['type']
 
-export const noNews: ImportNews = { refused: [], same: [], kept: [] }
+export const noExceptions: ImportExceptions = { refused: [], same: [], kept: [] }

@@ -2,15 +2,15 @@
 
 import {
   count,
+  historyAs,
+  historyFields,
   maybe,
+  notInHistory,
   oneOf,
-  silent,
   text,
   texts,
   textsOrNulls,
   time,
-  toldAs,
-  toldIn,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { commentedTypes, tagOperations } from '../records/names.js'
@@ -41,15 +41,15 @@ export const TagJob = record({
   id: count,
   userId: count,
   ...tagWork,
-  items: toldAs('total', listOf(TagItem), items => items.length),
+  items: historyAs('total', listOf(TagItem), items => items.length),
   /** One per item processed so far. */
-  outcomes: toldIn(textsOrNulls, {
+  outcomes: historyFields(textsOrNulls, {
     successful: outcomes => outcomes.filter(error => error === null).length,
     failed: outcomes => outcomes.filter(error => error !== null).length,
   }),
   createdMs: time,
   /** When its first batch was done; null = pending. */
-  startedMs: silent(maybe(time)),
+  startedMs: notInHistory(maybe(time)),
   completedMs: maybe(time),
   revision: count,
 })

@@ -4,17 +4,17 @@ import {
   always,
   count,
   flag,
+  historyAs,
   ids,
   inColumn,
   maybe,
+  notInHistory,
   number,
   oneOf,
   secret,
-  silent,
   someOf,
   text,
   time,
-  toldAs,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
@@ -32,8 +32,8 @@ export const Share = record({
   userId: count,
   /** The username at the time. */
   username: text,
-  viewCount: silent(count),
-  lastViewedMs: silent(maybe(time)),
+  viewCount: notInHistory(count),
+  lastViewedMs: notInHistory(maybe(time)),
   createdMs: time,
   expiresMs: time,
   revision: count,
@@ -45,8 +45,8 @@ export type ShownShare = ShownOf<typeof Share>
 export const Preferences = record({
   userId: count,
   /** A JSON object as text. History records only its size. */
-  document: toldAs('bytes', text, utf8Bytes),
-  updatedMs: silent(time),
+  document: historyAs('bytes', text, utf8Bytes),
+  updatedMs: notInHistory(time),
   revision: count,
 })
 export type Preferences = RecordOf<typeof Preferences>
@@ -56,7 +56,7 @@ export const SavedFilter = record({
   userId: count,
   name: text,
   /** A JSON object as text. History records only its size. */
-  criteria: toldAs('criteria_bytes', text, utf8Bytes),
+  criteria: historyAs('criteria_bytes', text, utf8Bytes),
   createdMs: time,
 })
 export type SavedFilter = RecordOf<typeof SavedFilter>

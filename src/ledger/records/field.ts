@@ -84,7 +84,7 @@ export const flag = field<boolean>('flag')
 export const texts = field<readonly string[]>('texts')
 export const numbers = field<readonly number[]>('numbers')
 export const textsOrNulls = field<readonly (string | null)[]>('texts-or-nulls')
-/** An address of either family. Wrap it in `toldAs` to format it for history. */
+/** An address of either family. Wrap it in `historyAs` to format it for history. */
 export const address = field<bigint>('address')
 
 export const customFields = field<CustomFields>('custom-fields')
@@ -138,12 +138,12 @@ export function optional<Value>(of: Field<Value>): OptionalField<Value> {
 }
 
 /** @param absent gives the value for records packed by an older release */
-export function later<Value>(of: Field<Value>, absent: (whole: never) => Value): Field<Value> {
+export function addedLater<Value>(of: Field<Value>, absent: (whole: never) => Value): Field<Value> {
   return { ...of, later: { absent } }
 }
 
 /** Leaves the field out of history. */
-export function silent<Value>(of: Field<Value>): Field<Value> {
+export function notInHistory<Value>(of: Field<Value>): Field<Value> {
   return { ...of, told: [] }
 }
 
@@ -159,7 +159,7 @@ export function inColumn<Value>(column: string, of: Field<Value>): Field<Value> 
 }
 
 /** Names the field in history. @param as converts the value for history */
-export function toldAs<Value>(
+export function historyAs<Value>(
   name: string,
   of: Field<Value>,
   as?: (value: Value, whole: never) => unknown,
@@ -169,7 +169,7 @@ export function toldAs<Value>(
 }
 
 /** Records the field in history as several named values. */
-export function toldIn<Value>(
+export function historyFields<Value>(
   of: Field<Value>,
   things: { readonly [name: string]: (value: Value) => unknown },
 ): Field<Value> {

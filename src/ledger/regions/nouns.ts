@@ -1,7 +1,7 @@
 // The entities of `/ipam`: countries (ranges of X in 10.X.Y.Z), regions (10.X.Y.0/24 networks with a facet) and
 // comments. A region's country is derived from X, never stored.
 
-import { count, maybe, number, oneOf, text, time, toldAs } from '../records/field.js'
+import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { commentedTypes, regionStatuses, type resourceTypes } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
@@ -30,14 +30,14 @@ export type RegionStatus = NameOf<typeof regionStatuses>
 /** Makes a 10.X.Y.0/24 network in the default VRF a region. It uses the network's tags and description. */
 export const RegionFacet = record({
   /** Unique in its country; case-sensitive. */
-  name: toldAs('region_name', text),
+  name: historyAs('region_name', text),
   /** Who is responsible for it, as given by the client. */
-  owner: toldAs('region_owner', maybe(text)),
-  status: toldAs('region_status', oneOf(regionStatuses)),
+  owner: historyAs('region_owner', maybe(text)),
+  status: historyAs('region_status', oneOf(regionStatuses)),
   /** The creator's id and name at the time; null if anonymous. */
-  createdBy: toldAs('region_created_by', maybe(number)),
-  createdByName: toldAs('region_created_by_name', maybe(text)),
-  createdMs: toldAs('region_created_at', time),
+  createdBy: historyAs('region_created_by', maybe(number)),
+  createdByName: historyAs('region_created_by_name', maybe(text)),
+  createdMs: historyAs('region_created_at', time),
 })
 export type RegionFacet = RecordOf<typeof RegionFacet>
 

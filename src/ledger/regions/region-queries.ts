@@ -6,7 +6,7 @@ import type { LedgerRows } from '../ports.js'
 import { DEFAULT_VRF_ID } from '../rules/cluster.js'
 import type { Country } from './nouns.js'
 import { REGION_PREFIX_LENGTH, rangeOfX } from './region-cidr.js'
-import { WaitingRanges } from './waiting-ranges.js'
+import { ReservationCursor } from './reservation-cursor.js'
 
 /** The country's lowest 10.X.Y.0/24 with no network, claim or reservation, or null. */
 export function nextRegion(
@@ -14,7 +14,7 @@ export function nextRegion(
   { xFirst, xLast }: Country,
 ): Cidr | null {
   const range = rangeOfX(xFirst, xLast)
-  const waiting = new WaitingRanges(rows, { vrfId: DEFAULT_VRF_ID, family: 4, ...range })
+  const waiting = new ReservationCursor(rows, { vrfId: DEFAULT_VRF_ID, family: 4, ...range })
   const roots = space.roots(DEFAULT_VRF_ID, 4)
   const first = lowestSite(roots, range, address => waiting.reaching(address))
   return first === null ? null : { family: 4, first, prefixLength: REGION_PREFIX_LENGTH }

@@ -5,17 +5,17 @@ import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { type Cidr, isSingleAddress } from '../address/range.js'
 import {
+  addedLater,
   address,
   count,
   flag,
-  later,
+  historyAs,
   maybe,
+  notInHistory,
   number,
   oneOf,
-  silent,
   text,
   time,
-  toldAs,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { families, reservationStatuses } from '../records/names.js'
@@ -33,9 +33,9 @@ export const Reservation = record({
   uid: text,
   /** null: no network contains it. */
   networkId: maybe(count),
-  vrfId: silent(count),
-  family: silent(oneOf(families)),
-  first: toldAs('ip', address, (first, { family }: Cidr) => formatAddress(family, first)),
+  vrfId: notInHistory(count),
+  family: notInHistory(oneOf(families)),
+  first: historyAs('ip', address, (first, { family }: Cidr) => formatAddress(family, first)),
   reason: maybe(text),
   /** The holder's username and id. */
   holder: text,
@@ -52,20 +52,20 @@ export const Reservation = record({
   cancelReason: maybe(text),
   revision: count,
   /** 32 or 128: one address. */
-  prefixLength: later(
-    toldAs('cidr', count, (_, cidr: Cidr) =>
+  prefixLength: addedLater(
+    historyAs('cidr', count, (_, cidr: Cidr) =>
       isSingleAddress(cidr) ? undefined : formatCidr(cidr),
     ),
     ({ family }: Cidr) => addressBits(family),
   ),
   /** What a CIDR was converted to. */
-  madeNetworkId: later(
-    toldAs('made_network_id', maybe(number), id => id ?? undefined),
+  madeNetworkId: addedLater(
+    historyAs('made_network_id', maybe(number), id => id ?? undefined),
     () => null,
   ),
   /** Dismissed from the holder's view. */
-  isHidden: later(
-    toldAs('hidden', flag, isHidden => isHidden || undefined),
+  isHidden: addedLater(
+    historyAs('hidden', flag, isHidden => isHidden || undefined),
     () => false,
   ),
 })

@@ -65,7 +65,7 @@ export function checkUncovered(context: CommandContext, one: Reservation): Decis
 }
 
 /** Signed-in users are compared by id, as names can be reused. */
-export function isHeldByAsker({ origin }: CommandContext, reservation: Reservation): boolean {
+export function isHeldByCaller({ origin }: CommandContext, reservation: Reservation): boolean {
   const { holder, holderId } = reservation
   if (holderId !== null) return holderId === origin.userId
   return origin.userId === undefined && holder === origin.actor

@@ -44,7 +44,7 @@ export function conditionsOfNetwork(
   const alert = open.find(({ kind }) => kind === 'utilization') ?? null
   const { version } = context
   if (node === null) return []
-  return conditionsOfUse(node.network, utilizationOf(node, version), { alert, version })
+  return utilizationConditions(node.network, utilizationOf(node, version), { alert, version })
 }
 
 /**
@@ -54,7 +54,7 @@ export function conditionsOfNetwork(
  * @param alert the open utilization alert, if any
  * @param version the rules version
  */
-export function conditionsOfUse(
+export function utilizationConditions(
   network: Network,
   figure: number,
   { alert: open, version }: { readonly alert: Alert | null; readonly version: number },
@@ -101,7 +101,7 @@ export function conditionsOfClaim(claim: Allocation, timeMs: number): AlertCondi
  * Whether the alert is up to date. Utilization is not compared, as it changes with every allocation: the alert keeps
  * the value at which it reached its severity.
  */
-export function shows(alert: Alert, condition: AlertCondition): boolean {
+export function isAlertCurrent(alert: Alert, condition: AlertCondition): boolean {
   return (
     alert.severity === condition.severity &&
     (alert.figure === condition.figure || condition.kind === 'utilization') &&

@@ -9,8 +9,8 @@ import {
   type AlertCondition,
   conditionsOfAllocation,
   conditionsOfNetwork,
+  isAlertCurrent,
   isWorse,
-  shows,
 } from './alert-conditions.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
@@ -61,7 +61,7 @@ function settle(
   for (const condition of conditions) {
     const alert = open.find(({ kind }) => kind === condition.kind)
     if (alert === undefined) raise(context, condition)
-    else if (!shows(alert, condition)) change(context, alert, condition)
+    else if (!isAlertCurrent(alert, condition)) change(context, alert, condition)
   }
   for (const alert of open) {
     if (conditions.some(({ kind }) => kind === alert.kind)) continue

@@ -3,12 +3,12 @@ import type { Command } from '../commands.js'
 import { rolePermissions } from '../identity/nouns.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
 import { type Import, type ImportPart, partId } from '../imports/nouns.js'
-import type { ImportDeed, ImportNews, ImportStep } from '../imports/steps.js'
+import type { ImportExceptions, ImportStep, RowUndoRecord } from '../imports/steps.js'
 import type { Refusal } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 import { takeStep } from './import-steps.js'
-import { takeBack } from './import-undo.js'
+import { undoImportStep } from './import-undo.js'
 
 /** A batch stops early after this many changes, since creating a network also moves its contents. */
 const BATCH_CHANGES = 500
@@ -63,8 +63,8 @@ function isStillPermitted({ identities }: CommandContext, { actorId }: Import): 
 
 function apply(context: CommandContext, found: Import, part: ImportPart): Import {
   const steps = JSON.parse(part.steps) as readonly ImportStep[]
-  const done = JSON.parse(part.done) as ImportDeed[]
-  const news = JSON.parse(part.news) as ImportNews
+  const done = JSON.parse(part.done) as RowUndoRecord[]
+  const news = JSON.parse(part.news) as ImportExceptions
   const [refused, same] = [[...news.refused], [...news.same]]
   const madeBefore = done.length
   let next = found.step
@@ -94,13 +94,13 @@ function apply(context: CommandContext, found: Import, part: ImportPart): Import
 }
 
 function undo(context: CommandContext, found: Import, part: ImportPart): Import {
-  const done = JSON.parse(part.done) as ImportDeed[]
-  const news = JSON.parse(part.news) as ImportNews
+  const done = JSON.parse(part.done) as RowUndoRecord[]
+  const news = JSON.parse(part.news) as ImportExceptions
   const kept = [...news.kept]
   const madeBefore = done.length
   while (done.length > 0 && context.changesMade < BATCH_CHANGES) {
-    const deed = done.pop() as ImportDeed
-    const refusal = takeBack(context, deed)
+    const deed = done.pop() as RowUndoRecord
+    const refusal = undoImportStep(context, deed)
     if (refusal !== null) kept.push([deed.row, refusal])
   }
   context.rows.imports.parts.save({

@@ -4,7 +4,7 @@ import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import type { Command, UpdateAllocationCommand } from '../commands.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
-import type { Doing, ImportCommand } from '../imports/steps.js'
+import type { ImportCommand, UndoRecord } from '../imports/steps.js'
 import type { Result } from '../outcomes.js'
 import { updateAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
@@ -22,7 +22,7 @@ type UndoCommand = Command<'subnet.update'> | UpdateAllocationCommand
 export function takeStep(
   context: CommandContext,
   command: ImportCommand,
-): { readonly decision: Decision; readonly deed: Doing | null } {
+): { readonly decision: Decision; readonly deed: UndoRecord | null } {
   const { revision } = context
   const back = undoCommandFor(context, command)
   const decision = decideImported(context, command)
@@ -72,7 +72,7 @@ function revisionOf(result: Result): number | null {
   return result.type === 'allocation' ? result.allocation.revision : null
 }
 
-function madeBy(result: Result, revision: number): Doing | null {
+function madeBy(result: Result, revision: number): UndoRecord | null {
   switch (result.type) {
     case 'vrf':
       return { revision, made: 'vrf', id: result.vrf.id }
@@ -149,5 +149,9 @@ function fieldsAsWas(
 ): { readonly customFields?: CustomFieldChanges } {
   if (set === undefined) return {}
   const names = Object.keys(set)
-  return { customFields: Object.fromEntries(names.map(name => [name, Object.hasOwn(before, name) ? (before[name] ?? null) : null])) }
+  return {
+    customFields: Object.fromEntries(
+      names.map(name => [name, Object.hasOwn(before, name) ? (before[name] ?? null) : null]),
+    ),
+  }
 }

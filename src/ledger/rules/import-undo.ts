@@ -1,5 +1,5 @@
 // Undoes one import step, unless the entity was modified since.
-import type { ImportDeed } from '../imports/steps.js'
+import type { RowUndoRecord } from '../imports/steps.js'
 import type { Refusal } from '../outcomes.js'
 import { releaseClaim, updateAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
@@ -21,14 +21,14 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
 ])
 
 /** @returns why the step cannot be undone, or null on success */
-export function takeBack(context: CommandContext, deed: ImportDeed): Refusal | null {
+export function undoImportStep(context: CommandContext, deed: RowUndoRecord): Refusal | null {
   const decision = decideUndo(context, deed)
   if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
   return decision.refusal
 }
 
 /** null if there is nothing left to undo. */
-function decideUndo(context: CommandContext, deed: ImportDeed): Decision | null {
+function decideUndo(context: CommandContext, deed: RowUndoRecord): Decision | null {
   const { rows, numbers } = context
   const { revision: ifRevision } = deed
   if ('back' in deed) {
@@ -72,7 +72,7 @@ function decideUndo(context: CommandContext, deed: ImportDeed): Decision | null 
 
 function releaseNumber(
   context: CommandContext,
-  { poolId, value, revision }: Extract<ImportDeed, { made: 'number' }>,
+  { poolId, value, revision }: Extract<RowUndoRecord, { made: 'number' }>,
 ): Decision | null {
   const claim = context.rows.numberClaim(poolId, value)
   const pool = context.numbers.pool(poolId)

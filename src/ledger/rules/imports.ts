@@ -3,7 +3,7 @@
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
 import { type Import, type ImportState, partId } from '../imports/nouns.js'
-import { noNews } from '../imports/steps.js'
+import { noExceptions } from '../imports/steps.js'
 import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done, invalid, refuse } from './decision.js'
@@ -115,5 +115,5 @@ function partOf(
   part: number,
   { rows, steps }: { readonly rows: string; readonly steps: string },
 ) {
-  return { id: partId(uid, part), rows, steps, done: '[]', news: JSON.stringify(noNews) }
+  return { id: partId(uid, part), rows, steps, done: '[]', news: JSON.stringify(noExceptions) }
 }

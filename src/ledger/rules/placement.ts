@@ -20,7 +20,7 @@ import {
   addressTaken,
   checkOwnAddress,
   checkUncovered,
-  isHeldByAsker,
+  isHeldByCaller,
   reservationAt,
 } from './address-holders.js'
 import { checkPrefixLength } from './checks.js'
@@ -101,7 +101,11 @@ function chooseNamed(context: CommandContext, node: NetworkNode, text: string): 
   const chosen = { first: value, last: value, kind: 'address', prefixLength: null } as const
   if (node.space.isFree(value, value)) return chosen
   const reservation = reservationAt(context, node, value)
-  if (reservation === null || !isSingleAddress(reservation) || !isHeldByAsker(context, reservation))
+  if (
+    reservation === null ||
+    !isSingleAddress(reservation) ||
+    !isHeldByCaller(context, reservation)
+  )
     return addressTaken(context, node, value)
   return checkUncovered(context, reservation) ?? { ...chosen, reservation }
 }

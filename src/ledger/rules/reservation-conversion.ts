@@ -10,7 +10,7 @@ import type { Allocation } from '../entities.js'
 import { isRegionCidr } from '../regions/region-cidr.js'
 import type { Reservation } from '../reservations/nouns.js'
 import { reservationText } from '../reservations/reservation-text.js'
-import { checkUncovered, isHeldByAsker } from './address-holders.js'
+import { checkUncovered, isHeldByCaller } from './address-holders.js'
 import { newDetails, readFacts } from './allocation-details.js'
 import { claimPlace } from './allocations.js'
 import { checkRevision } from './checks.js'
@@ -33,7 +33,7 @@ export function convertReservation(
   { id, ifRevision, to }: Command<'reservation.convert'>,
 ): Decision {
   const found = context.rows.reservation(id)
-  if (found === null || !isHeldByAsker(context, found)) {
+  if (found === null || !isHeldByCaller(context, found)) {
     return refuse({ code: 'reservation-not-found', id })
   }
   const { status } = found

@@ -15,7 +15,7 @@ import {
   checkOwnAddress,
   gatewayHolder,
   holderOf,
-  isHeldByAsker,
+  isHeldByCaller,
   reservationTaken,
   reserverOf,
 } from './address-holders.js'
@@ -75,7 +75,7 @@ function placeOfAddress(
   if (node?.space.isFree(value, value)) return { node }
   // At most two can match: an enclosing CIDR, then the address itself.
   const [around, other] = reservationsAt(context, { node, vrfId, cidr }, 2)
-  const isMine = around !== undefined && !isSingleAddress(around) && isHeldByAsker(context, around)
+  const isMine = around !== undefined && !isSingleAddress(around) && isHeldByCaller(context, around)
   if (isMine && other === undefined) return { node }
   if (node !== null) return addressTaken(context, node, value)
   const taker = other ?? around
@@ -107,7 +107,7 @@ function checkReservations(
 ): Decision | null {
   const { cidr } = place
   const reservations = reservationsAt(context, place, COMMAND_ROWS_MAX + 1)
-  const other = reservations.find(one => !isSingleAddress(one) || !isHeldByAsker(context, one))
+  const other = reservations.find(one => !isSingleAddress(one) || !isHeldByCaller(context, one))
   if (other !== undefined) return rangeTaken(cidr, reservationText(other), reserverOf(other))
   const rows = reservations.length
   if (rows <= COMMAND_ROWS_MAX) return null

@@ -8,7 +8,7 @@ import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { Reservation } from '../reservations/nouns.js'
-import { checkOwnAddress, isHeldByAsker, reservationAt } from './address-holders.js'
+import { checkOwnAddress, isHeldByCaller, reservationAt } from './address-holders.js'
 import { checkLine, checkRevision, checkText, checkTtl } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
@@ -180,7 +180,7 @@ export function expireReservation(context: CommandContext, reservation: Reservat
 
 /** Allowed for the holder and admins. */
 function checkMine(context: CommandContext, reservation: Reservation): Decision | null {
-  if (isHeldByAsker(context, reservation) || isAdmin(context)) return null
+  if (isHeldByCaller(context, reservation) || isAdmin(context)) return null
   const { id, holder } = reservation
   return refuse({ code: 'reservation-not-yours', id, holder })
 }

@@ -3,7 +3,7 @@ import type { Change, Image } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import type { WebhookEvent } from './nouns.js'
 
-export type ToldRegion = {
+export type RegionPayload = {
   readonly kind: 'region'
   /** Id of its network. */
   readonly id: number
@@ -13,7 +13,7 @@ export type ToldRegion = {
   readonly x: number
   readonly status: string
 }
-export type ToldHost = {
+export type HostPayload = {
   readonly kind: 'host'
   /** Id of the allocation. */
   readonly id: number
@@ -23,7 +23,7 @@ export type ToldHost = {
   /** For a run, its first address. */
   readonly ipAddress: string
 }
-export type ToldCapacity = {
+export type CapacityPayload = {
   readonly kind: 'capacity'
   /** Id of the region's network. */
   readonly regionId: number
@@ -35,19 +35,19 @@ export type ToldCapacity = {
   readonly message: string
 }
 
-export type ToldEvent =
+export type WebhookPayload =
   | {
       readonly event: 'region.created' | 'region.updated' | 'region.retired'
       /** The region after the change, or before it if retired. */
-      readonly data: ToldRegion
+      readonly data: RegionPayload
     }
   | {
       readonly event: 'host.allocated' | 'host.updated' | 'host.released'
-      readonly data: ToldHost
+      readonly data: HostPayload
     }
   | {
       readonly event: 'capacity.warning' | 'capacity.critical'
-      readonly data: ToldCapacity
+      readonly data: CapacityPayload
     }
 
 const regionActions: ReadonlySet<ChangeAction> = new Set<ChangeAction>([
@@ -70,8 +70,8 @@ const hostEvents: Partial<
 /** Least severe first. Alerts below medium produce no event. */
 const severities = ['medium', 'high', 'critical'] as const
 
-/** The events for a Change, if any, least severe first. Each webhook gets at most one (see `eventHeard`). */
-export function webhookEventsOf(change: Change): readonly ToldEvent[] {
+/** The events for a Change, if any, least severe first. Each webhook gets at most one (see `subscribedEvent`). */
+export function webhookEventsOf(change: Change): readonly WebhookPayload[] {
   switch (change.entity) {
     case 'network':
       return regionEventsOf(change)
@@ -85,14 +85,14 @@ export function webhookEventsOf(change: Change): readonly ToldEvent[] {
 }
 
 /** The most severe event that a webhook subscribed to `heard` should get, or null. */
-export function eventHeard(
-  events: readonly ToldEvent[],
+export function subscribedEvent(
+  events: readonly WebhookPayload[],
   heard: readonly WebhookEvent[],
-): ToldEvent | null {
+): WebhookPayload | null {
   return events.filter(({ event }) => heard.includes(event)).at(-1) ?? null
 }
 
-function regionEventsOf({ action, entityId, before, after }: Change): ToldEvent[] {
+function regionEventsOf({ action, entityId, before, after }: Change): WebhookPayload[] {
   if (!regionActions.has(action)) return []
   const [was, is] = [regionOf(entityId, before), regionOf(entityId, after)]
   if (is !== null) return [{ event: was === null ? 'region.created' : 'region.updated', data: is }]
@@ -100,7 +100,7 @@ function regionEventsOf({ action, entityId, before, after }: Change): ToldEvent[
 }
 
 /** null if the image is missing or is not a region. */
-function regionOf(id: number, image: Image | null): ToldRegion | null {
+function regionOf(id: number, image: Image | null): RegionPayload | null {
   if (image === null || image.region_name === undefined) return null
   const { region_name: name, cidr, region_status: status } = image
   return {
@@ -113,7 +113,7 @@ function regionOf(id: number, image: Image | null): ToldRegion | null {
   }
 }
 
-function hostEventsOf({ action, entityId, regionId, after }: Change): ToldEvent[] {
+function hostEventsOf({ action, entityId, regionId, after }: Change): WebhookPayload[] {
   const event = hostEvents[action]
   if (event === undefined || regionId === undefined || after === null) return []
   const hostname = typeof after.hostname === 'string' ? after.hostname : null
@@ -128,7 +128,7 @@ function hostEventsOf({ action, entityId, regionId, after }: Change): ToldEvent[
 }
 
 /** Jumping straight to critical crosses both thresholds, so webhooks subscribed only to warnings get one too. */
-function capacityEventsOf({ action, regionId, before, after }: Change): ToldEvent[] {
+function capacityEventsOf({ action, regionId, before, after }: Change): WebhookPayload[] {
   if (action !== 'alert.raised' && action !== 'alert.changed') return []
   if (regionId === undefined || after === null) return []
   const severity = severities.find(name => name === after.severity)
@@ -137,16 +137,16 @@ function capacityEventsOf({ action, regionId, before, after }: Change): ToldEven
   const utilization = Math.floor((Number(after.figure) + 5) / 10) / 10
   const message = `Region ${cidr} is at ${utilization}% capacity`
   const about = { regionId, cidr, x: xOf(cidr), utilization, severity, message }
-  const data: ToldCapacity = { kind: 'capacity', ...about }
-  const warned: ToldEvent = { event: 'capacity.warning', data }
+  const data: CapacityPayload = { kind: 'capacity', ...about }
+  const warned: WebhookPayload = { event: 'capacity.warning', data }
   if (severity !== 'critical') return [warned]
-  const critical: ToldEvent = { event: 'capacity.critical', data }
+  const critical: WebhookPayload = { event: 'capacity.critical', data }
   return levelOf(before) === -1 ? [warned, critical] : [critical]
 }
 
 /** -1 if there is no alert or it is below medium. */
 function levelOf(image: Image | null): number {
-  return severities.indexOf(image?.severity as ToldCapacity['severity'])
+  return severities.indexOf(image?.severity as CapacityPayload['severity'])
 }
 
 /** @param cidr 10.X.Y.0/24 */

@@ -8,10 +8,10 @@ import {
   flag,
   inColumn,
   maybe,
+  notInHistory,
   number,
   oneOf,
   secret,
-  silent,
   text,
   time,
 } from '../records/field.js'
@@ -33,11 +33,11 @@ export const Webhook = record({
   description: maybe(text),
   isActive: inColumn('active', flag),
   /** Consecutive events that failed all attempts. At FAILURES_MAX the webhook is disabled. */
-  failures: silent(count),
+  failures: notInHistory(count),
   /** When an attempt last succeeded. */
-  lastDeliveryMs: silent(maybe(number)),
+  lastDeliveryMs: notInHistory(maybe(number)),
   /** Every event up to and including this position has been attempted at least once. */
-  seen: silent(spread(HistoryPosition)),
+  seen: notInHistory(spread(HistoryPosition)),
   createdMs: time,
   updatedMs: time,
   revision: count,

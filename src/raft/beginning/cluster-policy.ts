@@ -3,7 +3,7 @@ import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import type { NodeIdentity } from '../ws-transport/identity.js'
 import { type PeerPolicy, type Refusal, refuse } from '../ws-transport/peer-policy.js'
-import type { ClusterBeginning } from './cluster-beginning.js'
+import type { ClusterBootstrap } from './cluster-bootstrap.js'
 import { otherDataReason } from './decide.js'
 import { sameMembers } from './same-members.js'
 
@@ -21,7 +21,7 @@ export type AddressBook = {
 
 export function createPeerPolicy(
   own: Pick<NodeIdentity, 'clusterId' | 'program' | 'commandVersion'>,
-  beginning: ClusterBeginning,
+  beginning: ClusterBootstrap,
   addressBook: AddressBook,
 ): PeerPolicy {
   return {

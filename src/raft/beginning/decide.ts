@@ -11,7 +11,7 @@ import type { Refusal } from '../ws-transport/peer-policy.js'
 import { differencesOf } from './differences.js'
 import { sameMembers } from './same-members.js'
 
-export type BeginningConfig = {
+export type BootstrapConfig = {
   /** `nodes` of the configuration, ascending by id; a single node lists itself. Empty with `join`. */
   readonly listed: readonly ListedNode[]
   /** The node was started with --join, to be added to an existing cluster. */
@@ -31,7 +31,7 @@ export type OwnData = {
 }
 
 /** A peer's latest identity. `refusal` is set if either side refused the other. */
-export type MetPeer = {
+export type KnownPeer = {
   readonly peer: NodeIdentity
   /** False after a link broke, in which case `peer` may be stale. */
   readonly present: boolean
@@ -43,7 +43,7 @@ export type MetPeer = {
  * `gathering`: an empty node of a new cluster, which must not vote yet.
  * `waiting`: an existing cluster must add this node, or its data is unusable.
  */
-export type BeginningState =
+export type BootstrapState =
   | { readonly type: 'member'; readonly members: readonly BootstrapMember[] }
   | {
       readonly type: 'gathering'
@@ -56,13 +56,13 @@ export type BeginningState =
 
 /** `record`: write the members to disk; then this node is a member. */
 export type Decision =
-  | BeginningState
+  | BootstrapState
   | { readonly type: 'record'; readonly members: readonly BootstrapMember[] }
 
 export function decide(
-  config: BeginningConfig,
+  config: BootstrapConfig,
   own: OwnData,
-  met: ReadonlyMap<NodeId, MetPeer>,
+  met: ReadonlyMap<NodeId, KnownPeer>,
 ): Decision {
   if (own.beginning !== null) return { type: 'member', members: own.beginning }
   if (!own.logEmpty)
@@ -77,7 +77,7 @@ const JOIN_REASON =
   'this node was started with --join and waits to be added: on a member, ipam cluster add ID ADDRESS'
 
 /** Decides based on peers that already belong to a cluster. Returns null if there are none. */
-function heedExistingCluster(own: OwnData, met: readonly MetPeer[]): Decision | null {
+function heedExistingCluster(own: OwnData, met: readonly KnownPeer[]): Decision | null {
   const final = finalRefusal(met)
   if (final !== null) return waiting(final.message)
   const begun = met.filter(({ peer }) => peer.beginning !== null)
@@ -106,7 +106,7 @@ function heedExistingCluster(own: OwnData, met: readonly MetPeer[]): Decision | 
 const FINAL: ReadonlySet<string> = new Set(['other-data', 'removed', 'program-too-old'])
 
 /** A member's refusal that will not change while this data directory and program stay the same. */
-export function finalRefusal(met: readonly MetPeer[]): Refusal | null {
+export function finalRefusal(met: readonly KnownPeer[]): Refusal | null {
   for (const { refusal } of met) {
     if (refusal?.by !== 'them') continue
     if (FINAL.has(refusal.code)) return { code: refusal.code, message: refusal.message }
@@ -122,7 +122,7 @@ export function otherDataReason(nodeId: NodeId): string {
 function gather(
   listed: readonly ListedNode[],
   own: OwnData,
-  met: ReadonlyMap<NodeId, MetPeer>,
+  met: ReadonlyMap<NodeId, KnownPeer>,
 ): Decision {
   if (!listed.some(node => node.nodeId === own.nodeId))
     return waiting(`node ${own.nodeId} is not on the nodes list; to be added, start it with --join`)
@@ -145,7 +145,7 @@ function gather(
 }
 
 /** One data directory under two ids: it was copied, and must not vote twice. */
-function copiesOf(own: OwnData, met: ReadonlyMap<NodeId, MetPeer>): string[] {
+function copiesOf(own: OwnData, met: ReadonlyMap<NodeId, KnownPeer>): string[] {
   const owners = new Map([[own.dataUuid, own.nodeId]])
   const problems: string[] = []
   for (const { peer } of met.values()) {
@@ -159,6 +159,6 @@ function copiesOf(own: OwnData, met: ReadonlyMap<NodeId, MetPeer>): string[] {
   return problems
 }
 
-function waiting(reason: string): BeginningState {
+function waiting(reason: string): BootstrapState {
   return { type: 'waiting', reason }
 }

@@ -18,7 +18,7 @@ export class DurableLogStore implements LogStore {
     this.#directory = directory
   }
 
-  /** Call after `checkMarks`. Brings the copy up to date with the log. */
+  /** Call after `verifyLogAtStartup`. Brings the copy up to date with the log. */
   static async open(
     log: LogStore,
     directory: DataDirectory,

@@ -4,7 +4,7 @@ import type { Index, SnapshotMark } from '../core/index.js'
 import type { SnapshotHeader, SnapshotSink, SnapshotSource, SnapshotStore } from '../ports.js'
 import type { DataDirectory } from './data-directory.js'
 
-/** Decorates a SnapshotStore. After a crash, the caller of checkMarks finishes the install. */
+/** Decorates a SnapshotStore. After a crash, the caller of verifyLogAtStartup finishes the install. */
 export class DurableSnapshotStore implements SnapshotStore {
   readonly #snapshots: SnapshotStore
   readonly #directory: DataDirectory

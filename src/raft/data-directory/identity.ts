@@ -23,7 +23,7 @@ export type Identity = {
   readonly vote: NodeId
   /** The cluster's initial members; null before bootstrap. */
   readonly bootstrap: readonly BootstrapMember[] | null
-  /** A snapshot that may have replaced the state but not yet the log (see checkMarks). */
+  /** A snapshot that may have replaced the state but not yet the log (see verifyLogAtStartup). */
   readonly installing: { readonly index: Index; readonly term: Term } | null
   /**
    * Blocks startup because the state differed from the majority's at this index. If `why` is set, the data is intact

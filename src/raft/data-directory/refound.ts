@@ -43,12 +43,12 @@ export function freshIdentity(
     dataUuid,
     clusterUuid,
     startCount: 0,
-    bootstrap: aloneWith(nodeId, dataUuid),
+    bootstrap: singleNodeBootstrap(nodeId, dataUuid),
     installing: null,
   }
 }
 
 /** The bootstrap record of a single-node cluster. Addresses are filled in once the node runs. */
-export function aloneWith(nodeId: number, dataUuid: string): Identity['bootstrap'] {
+export function singleNodeBootstrap(nodeId: number, dataUuid: string): Identity['bootstrap'] {
   return [{ nodeId, raftAddress: '', apiAddress: '', dataUuid }]
 }

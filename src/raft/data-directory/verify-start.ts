@@ -41,7 +41,7 @@ export type Marks = {
  * the caller clears the installing mark.
  * @throws RefusalToVote
  */
-export function checkMarks(marks: Marks): 'sound' | 'finish-install' {
+export function verifyLogAtStartup(marks: Marks): 'sound' | 'finish-install' {
   const { loaded, identity, applied, clusterUuid } = marks
   if (
     clusterUuid !== null &&

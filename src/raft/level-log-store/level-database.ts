@@ -35,7 +35,7 @@ export function groupFirstIndex(key: Uint8Array): Index | null {
  * Opens the database in `directory`, creating it if needed.
  *
  * LevelDB's recovery may drop bytes and report that only in its LOG file. A torn last write after a power failure is
- * harmless; any other loss is caught by `walkLog` or `checkMarks`.
+ * harmless; any other loss is caught by `walkLog` or `verifyLogAtStartup`.
  * @returns the database and the number of bytes dropped
  * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
  */

@@ -81,7 +81,7 @@ export class LevelLogStore implements LogStore {
   }
 
   /**
-   * Opens and verifies the whole log. A lost tail can only be detected from outside, by `checkMarks`.
+   * Opens and verifies the whole log. A lost tail can only be detected from outside, by `verifyLogAtStartup`.
    * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
    */
   static async open(directory: string, options: LevelLogStoreOptions): Promise<OpenedLog> {

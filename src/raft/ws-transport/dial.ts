@@ -3,7 +3,7 @@ import { WebSocket } from 'ws'
 import type { PeerAddress } from '../ports.js'
 import { type Channel, DialerHandshake, type HandshakeStep } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
-import { closeGently, type LinkContext, secureContextOf } from './link-context.js'
+import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
 
 export type DialTarget = PeerAddress & {
   readonly channel: Channel
@@ -84,7 +84,7 @@ function refused(
   step: HandshakeStep & { type: 'refused' },
 ): void {
   if (step.send !== null) socket.send(step.send)
-  closeGently(socket, context)
+  closeGracefully(socket, context)
   const { refusal, by, peer } = step
   context.counters.handshakesRefused += 1
   context.refusals.report({ refusal, by, direction: 'dialed', peer: `node ${target.nodeId}` })

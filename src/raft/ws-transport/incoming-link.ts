@@ -5,7 +5,7 @@ import type { TransportHandlers } from '../ports.js'
 import { decodeFrame, type FramePart } from './frame-codec.js'
 import { readAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
-import { closeGently, type LinkContext } from './link-context.js'
+import { closeGracefully, type LinkContext } from './link-context.js'
 import { MalformedFrame } from './message-codec.js'
 import { judgeCluster } from './peer-policy.js'
 import type { PeerTraffic } from './peer-traffic.js'
@@ -73,7 +73,7 @@ export class IncomingLink {
   /** Ignores what is still in the socket, and does not call `onBroken`. */
   async close(): Promise<void> {
     this.#closed = true
-    await closeGently(this.#socket, this.#context)
+    await closeGracefully(this.#socket, this.#context)
   }
 
   #receive(data: Buffer, isBinary: boolean): void {

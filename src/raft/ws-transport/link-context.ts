@@ -27,7 +27,7 @@ export function secureContextOf({ cert, key, ca }: PeerTls) {
 const GOING_AWAY = 1001
 
 /** Flushes queued data and sends a close frame. Destroys the socket if the other side takes too long. */
-export function closeGently(socket: WebSocket, { clock, limits }: LinkContext): Promise<void> {
+export function closeGracefully(socket: WebSocket, { clock, limits }: LinkContext): Promise<void> {
   return new Promise(resolve => {
     if (socket.readyState === socket.CLOSED) return resolve()
     const cancel = clock.after(limits.closeMs, () => socket.terminate())

@@ -6,7 +6,7 @@ import { Server as TlsServer } from 'node:tls'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { AcceptorHandshake, type Channel, type HandshakeStep } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
-import { closeGently, type LinkContext, secureContextOf } from './link-context.js'
+import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
 
 /** `port` 0 lets the system choose; `PeerListener.addresses` tells which. */
 export type ListenAddress = { readonly host: string; readonly port: number }
@@ -98,7 +98,9 @@ export class PeerListener {
       response.writeHead(426, { connection: 'close' }).end('This is a peer port of ipam.\n')
     })
     server.on('upgrade', (request, socket, head) => {
-      this.#upgrader.handleUpgrade(request, socket, head, ws => this.#handshake(ws, socket as Socket))
+      this.#upgrader.handleUpgrade(request, socket, head, ws =>
+        this.#handshake(ws, socket as Socket),
+      )
     })
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject)
@@ -179,7 +181,7 @@ export class PeerListener {
     const { counters, refusals, policy } = this.#context
     const { refusal, by, peer } = step
     ws.off('message', onMessage)
-    closeGently(ws, this.#context)
+    closeGracefully(ws, this.#context)
     counters.handshakesRefused += 1
     const name = peer === null ? (socket.remoteAddress ?? 'unknown') : `node ${peer.nodeId}`
     refusals.report({ refusal, by, direction: 'accepted', peer: name })

@@ -7,7 +7,7 @@ import { encodeFrame, type FrameItem } from './frame-codec.js'
 import { writeAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { FRAME_ITEMS_MAX } from './limits.js'
-import { closeGently, type LinkContext } from './link-context.js'
+import { closeGracefully, type LinkContext } from './link-context.js'
 import { encodeMessage } from './message-codec.js'
 import type { PeerTraffic } from './peer-traffic.js'
 
@@ -144,7 +144,7 @@ export class OutgoingLink {
     this.#cancelDial = null
     const socket = this.#socket
     this.#socket = null
-    if (socket !== null) await closeGently(socket, this.#context)
+    if (socket !== null) await closeGracefully(socket, this.#context)
   }
 
   #open(socket: WebSocket, peer: NodeIdentity): void {

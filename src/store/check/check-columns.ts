@@ -4,7 +4,7 @@ import type { Database } from '../open.js'
 import { type ColumnRule, notJson } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
 import type { Findings } from './findings.js'
-import { ipamColumns, ipamSense } from './ipam-columns.js'
+import { ipamColumns, ipamConsistencyRules } from './ipam-columns.js'
 
 const GATEWAY_BYTES = 16
 /** The `details` array holds every field except the MACs. Fields added in later versions may be missing. */
@@ -84,8 +84,8 @@ export function checkColumns(db: Database, findings: Findings): boolean {
 }
 
 /** Checks that values are consistent. Assumes that `checkColumns` passed. */
-export function checkSense(db: Database, findings: Findings): void {
-  addFaults(db, ipamSense, findings)
+export function checkConsistency(db: Database, findings: Findings): void {
+  addFaults(db, ipamConsistencyRules, findings)
 }
 
 function addFaults(db: Database, rules: readonly ColumnRule[], findings: Findings): void {

@@ -89,7 +89,7 @@ export const ipamColumns: readonly ColumnRule[] = [
 ]
 
 /** Wrong values in readable rows that history alone does not reveal. */
-export const ipamSense: readonly ColumnRule[] = [
+export const ipamConsistencyRules: readonly ColumnRule[] = [
   {
     ...{ table: 'countries', named: 'Country', fault: 'has no range of X of its own' },
     wrong: `x_first NOT BETWEEN 0 AND 255 OR x_last NOT BETWEEN x_first AND 255 OR EXISTS (

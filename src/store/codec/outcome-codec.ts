@@ -2,6 +2,7 @@
 
 import {
   answers,
+  type EntityResult,
   type Network,
   type NumberFigures,
   type NumberPool,
@@ -11,7 +12,6 @@ import {
   type Refusal,
   type Result,
   type TagOutcome,
-  type ThingResult,
 } from '../../ledger/index.js'
 import { unreachable } from '../../lib/index.js'
 import { packedOnly, stored } from '../records/stored.js'
@@ -143,7 +143,7 @@ function resultFields(result: Result): unknown[] {
   }
 }
 
-function isThing(result: Result): result is ThingResult {
+function isThing(result: Result): result is EntityResult {
   return Object.hasOwn(answers, result.type)
 }
 

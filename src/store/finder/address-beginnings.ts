@@ -26,7 +26,7 @@ const GROUP_MAX = 0xffff
 const ZEROS_MIN = 2
 
 /** @param word in lower case */
-export function addressBeginnings(word: string): Beginnings {
+export function partialAddressRanges(word: string): Beginnings {
   const cidr = word.includes('/') ? parseCidr(word) : null
   if (cidr !== null) {
     if ('reason' in cidr) return NOTHING

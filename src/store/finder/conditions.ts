@@ -1,7 +1,7 @@
 // Translates an occupant query to SQL: a per-row check and, where an index applies, a source of candidates.
 import { fold } from '../../lib/index.js'
 import type { AddressQuery, SearchField } from '../reads.js'
-import { type AddressSpan, addressBeginnings } from './address-beginnings.js'
+import { type AddressSpan, partialAddressRanges } from './address-beginnings.js'
 import { FACT_TAG, type FactCodes, factText } from './fact-codes.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'
 import { IPV6_IDS, ipv4Id, keyOf, lastIdOf } from './places.js'
@@ -148,7 +148,7 @@ function macCondition(word: string): Condition {
 }
 
 function addressConditions(word: string, covering: Covering): Condition[] {
-  const { spans, covered } = addressBeginnings(word)
+  const { spans, covered } = partialAddressRanges(word)
   const found = spans.map(spanCondition)
   const ids = covered === null ? [] : covering(covered)
   if (ids.length > 0) found.push(idCondition(ids))

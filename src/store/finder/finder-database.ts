@@ -88,7 +88,7 @@ CREATE TABLE gone (network_id INTEGER PRIMARY KEY) STRICT;
 -- Where a word's letters stand is looked up in the row: without positions the index is half as large, and twice as fast.
 CREATE VIRTUAL TABLE words USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
--- The same of occupants outside the default VRF, which have no other table (elsewhere.ts).
+-- The same of occupants outside the default VRF, which have no other table (other-vrf-index.ts).
 CREATE VIRTUAL TABLE elsewhere USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
 -- Which three letters there are in words.

@@ -4,16 +4,16 @@ import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import type { AddressQuery, ChangeQuery, ChangeRow, Found, HostQuery, Occupant } from '../reads.js'
 import { AddressSearch } from './address-search.js'
-import { BringUp } from './bring-up.js'
 import { Chain } from './chain.js'
 import { ChangeSearch } from './change-search.js'
 import { DaySearch } from './day-search.js'
-import { Elsewhere } from './elsewhere.js'
 import { openFinderDatabase, removeFinderFile } from './finder-database.js'
 import type { Tick } from './found-ids.js'
 import { HostSearch } from './host-search.js'
+import { IndexUpdater } from './index-updater.js'
 import type { Answers, FinderRequest, Question, Reply } from './messages.js'
 import { OccupantRows } from './occupant-rows.js'
+import { OtherVrfIndex } from './other-vrf-index.js'
 import { RegionDaySearch } from './region-day-search.js'
 
 /** Query timeout. */
@@ -22,11 +22,11 @@ const PAGE_MAX = 1000
 
 type Tables = {
   readonly db: Database
-  readonly bringUp: BringUp
+  readonly bringUp: IndexUpdater
   readonly addresses: AddressSearch
   readonly changes: ChangeSearch
   readonly days: DaySearch
-  readonly elsewhere: Elsewhere
+  readonly elsewhere: OtherVrfIndex
   readonly hosts: HostSearch
   readonly regionDays: RegionDaySearch
 }
@@ -94,11 +94,11 @@ export class FinderEngine {
 
   #open(): Tables {
     const db = openFinderDatabase(this.#path)
-    const elsewhere = new Elsewhere(db, this.#rows)
+    const elsewhere = new OtherVrfIndex(db, this.#rows)
     return {
       db,
       elsewhere,
-      bringUp: new BringUp(db, { state: this.#state, rows: this.#rows, elsewhere }),
+      bringUp: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
       addresses: new AddressSearch(db),
       changes: new ChangeSearch(db),
       days: new DaySearch(db),

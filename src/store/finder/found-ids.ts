@@ -27,9 +27,9 @@ export type Tick = () => void
 
 /** Each row's first column is the id if it matches, or else 0. */
 export type Stream = { readonly statement: Statement; readonly values: readonly unknown[] }
-/** Like `Stream`, but bare ids. `LOOK` forces a deadline check where many rows may have been skipped. */
+/** Like `Stream`, but bare ids. `CHECK_DEADLINE` forces a deadline check where many rows may have been skipped. */
 export type Ids = Iterable<number>
-export const LOOK = -1
+export const CHECK_DEADLINE = -1
 
 /** @returns null when `rowsMax` rows did not fill the page */
 export function findIds(
@@ -45,7 +45,7 @@ export function findIds(
       const isFull = ids.length === limit
       if (isFull && total !== null) return { ids, total, totalIsExact: true }
       if (isFull && hits > TOTAL_MAX) return cut(ids, skip, TOTAL_MAX)
-      if (++scanned % ROWS_PER_TICK !== 0 && id !== LOOK) continue
+      if (++scanned % ROWS_PER_TICK !== 0 && id !== CHECK_DEADLINE) continue
       tick()
       if (!isFull && rowsMax !== null && scanned > rowsMax) return null
       if (isFull && fullMs === 0) fullMs = performance.now()

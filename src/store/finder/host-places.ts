@@ -1,7 +1,7 @@
 // Translates a host query's regions, region order and address ranges to id ranges. Ids are in address order (see
 // places.ts).
 import type { HostQuery } from '../reads.js'
-import { type AddressSpan, addressBeginnings, type Beginnings } from './address-beginnings.js'
+import { type AddressSpan, type Beginnings, partialAddressRanges } from './address-beginnings.js'
 import type { Covering } from './conditions.js'
 import { ipv4Id, lastIdOf } from './places.js'
 import { hasBit, REGION_KEYS } from './region-bits.js'
@@ -133,15 +133,15 @@ export class HostPlaces {
 /** Text that starts with a dot can match at any dot: `.23.1` matches 10.5.23.1 and 10.5.23.10. */
 function beginningOf(text: string | null, wanted: Uint8Array): Beginnings | null {
   if (text === null) return null
-  if (!text.startsWith('.')) return addressBeginnings(text)
+  if (!text.startsWith('.')) return partialAddressRanges(text)
   const before = text.slice(0, text.lastIndexOf('.') + 1)
   const spans: AddressSpan[] = []
   for (let key = 0; key < REGION_KEYS; key++) {
     if (wanted[key] !== 1) continue
     const region = `10.${key >> 8}.${key & 255}.`
-    if (region.includes(text)) spans.push(...addressBeginnings(region).spans)
+    if (region.includes(text)) spans.push(...partialAddressRanges(region).spans)
     else if (region.endsWith(before))
-      spans.push(...addressBeginnings(region + text.slice(before.length)).spans)
+      spans.push(...partialAddressRanges(region + text.slice(before.length)).spans)
   }
   return { spans, covered: null }
 }
@@ -186,7 +186,7 @@ function ranksOf({ keys, ranks }: NonNullable<HostQuery['regions']>): Uint16Arra
 /** Intersects the query's ranges with the partial address and with 10.0.0.0/8. */
 function spansOf(
   { ranges }: HostQuery,
-  beginning: ReturnType<typeof addressBeginnings> | null,
+  beginning: ReturnType<typeof partialAddressRanges> | null,
 ): readonly Span[] | null {
   if (ranges.length === 0 && beginning === null) return null
   const [ten] = EVERYWHERE as [Span]

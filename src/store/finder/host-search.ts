@@ -14,7 +14,7 @@ import {
   type Vocabulary,
 } from './host-conditions.js'
 import { HostPlaces } from './host-places.js'
-import { type HostColumn, HostStreams, type Wanted } from './host-streams.js'
+import { type HostColumn, type HostCriteria, HostStreams } from './host-streams.js'
 import { RegionBits } from './region-bits.js'
 
 /** Thresholds for choosing between an ordered scan and collecting and sorting. */
@@ -36,7 +36,11 @@ const defaultLimits: HostLimits = {
 const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** One pass of a query. There is one per kind of name match, most relevant first. */
-type Search = { readonly wanted: Wanted; readonly streams: HostStreams; readonly pageEnd: number }
+type Search = {
+  readonly wanted: HostCriteria
+  readonly streams: HostStreams
+  readonly pageEnd: number
+}
 
 export class HostSearch {
   readonly #db: Database
@@ -125,7 +129,7 @@ export class HostSearch {
     }
   }
 
-  #all(streams: HostStreams, wanted: Wanted): number[] {
+  #all(streams: HostStreams, wanted: HostCriteria): number[] {
     const source = allInOrder(wanted)
     return source === null ? streams.gatheredIn(wanted.places.ranges) : streams.gathered(source)
   }
@@ -164,7 +168,7 @@ export class HostSearch {
 }
 
 /** Intersects all address-ordered sources, in the requested direction; null if there are none. */
-function allInOrder({ conditions, places, descending }: Wanted): Sql | null {
+function allInOrder({ conditions, places, descending }: HostCriteria): Sql | null {
   const sources = conditions.flatMap(({ source, isInOrder }) =>
     source !== null && isInOrder ? [source] : [],
   )

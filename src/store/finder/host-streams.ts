@@ -1,13 +1,13 @@
 // Streams the ids of matching hosts, in each supported order.
 import type { Database, Statement } from '../open.js'
 import { type Sql, sql } from './conditions.js'
-import { type Ids, LOOK, type Tick } from './found-ids.js'
+import { CHECK_DEADLINE, type Ids, type Tick } from './found-ids.js'
 import { allOf, type HostCondition } from './host-conditions.js'
 import type { HostPlaces, IdRange } from './host-places.js'
 
 export type HostColumn = 'ip_address' | 'hostname' | 'created_at'
 
-export type Wanted = {
+export type HostCriteria = {
   readonly order: HostColumn
   readonly descending: boolean
   readonly places: HostPlaces
@@ -29,12 +29,12 @@ const COLUMNS = {
 
 export class HostStreams {
   readonly #db: Database
-  readonly #wanted: Wanted
+  readonly #wanted: HostCriteria
   readonly #check: Sql
   readonly #tick: Tick
   #ofRange: Statement | null = null
 
-  constructor(db: Database, wanted: Wanted, tick: Tick) {
+  constructor(db: Database, wanted: HostCriteria, tick: Tick) {
     this.#db = db
     this.#wanted = wanted
     this.#check = allOf(wanted.conditions, wanted.gone)
@@ -52,7 +52,7 @@ export class HostStreams {
     for (const { first, last } of descending ? [...ranges].reverse() : ranges) {
       this.#tick()
       for (const row of this.#ofRange.iterate(first, last, ...values)) yield (row as [number])[0]
-      yield LOOK
+      yield CHECK_DEADLINE
     }
   }
 

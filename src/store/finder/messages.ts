@@ -5,10 +5,10 @@ import type {
   ChangeQuery,
   ChangeRow,
   DayCount,
-  ElsewhereQuery,
   Found,
   HostQuery,
   Occupant,
+  OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
 } from '../reads.js'
@@ -23,7 +23,7 @@ export type Question =
   | { readonly type: 'addresses'; readonly query: AddressQuery }
   | { readonly type: 'changes'; readonly query: ChangeQuery }
   | { readonly type: 'days'; readonly query: DayQuery }
-  | { readonly type: 'elsewhere'; readonly query: ElsewhereQuery }
+  | { readonly type: 'elsewhere'; readonly query: OtherVrfQuery }
   | { readonly type: 'hosts'; readonly query: HostQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
 

@@ -36,7 +36,7 @@ function indexedOf(occupant: Occupant): IndexedOccupant {
 
 export function hasWords(occupant: IndexedOccupant, words: readonly string[]): boolean {
   const { hostname, mac } = occupant
-  const haystack = saidOf(occupant)
+  const haystack = searchableText(occupant)
   return words.every(word => {
     if (hostname?.includes(word) || haystack.includes(word)) return true
     const digits = mac === null ? null : macDigits(word)
@@ -45,7 +45,7 @@ export function hasWords(occupant: IndexedOccupant, words: readonly string[]): b
 }
 
 /** All searchable text except the hostname and MAC. */
-export function saidOf({ family, first, description, tags }: IndexedOccupant): string {
+export function searchableText({ family, first, description, tags }: IndexedOccupant): string {
   return [formatAddress(family, first), description, ...tags.map(fold)].join('\n')
 }
 

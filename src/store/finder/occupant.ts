@@ -18,7 +18,7 @@ export const STATUS_RESERVED = 1
 
 /**
  * The VRF that the office surface uses. Only its occupants can be sorted and counted; other VRFs have text search only
- * (elsewhere.ts).
+ * (other-vrf-index.ts).
  */
 export const DEFAULT_VRF = 1
 
@@ -122,11 +122,11 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
 }
 
 /** The fields before the description in an occupant's text. Each has its own line, so lists can sort by it. */
-export const saidLines = ['assigned_to', 'device_type', 'location'] as const
-type TextFields = { readonly [Line in (typeof saidLines)[number]]?: string | null }
+export const sortableTextFields = ['assigned_to', 'device_type', 'location'] as const
+type TextFields = { readonly [Line in (typeof sortableTextFields)[number]]?: string | null }
 
 function wordsOf(fields: TextFields, ...texts: readonly (string | null)[]): string {
-  const lines = saidLines.map(line => fields[line] ?? '')
+  const lines = sortableTextFields.map(line => fields[line] ?? '')
   return fold([...lines, ...texts.filter(text => text !== null)].join('\n'))
 }
 

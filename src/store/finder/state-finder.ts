@@ -10,11 +10,11 @@ import type {
   ChangeQuery,
   ChangeRow,
   DayCount,
-  ElsewhereQuery,
   Finder,
   Found,
   HostQuery,
   Occupant,
+  OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
 } from '../reads.js'
@@ -63,7 +63,7 @@ export class StateFinder implements Finder {
     return this.#ask({ type: 'days', query }, signal)
   }
 
-  elsewhere(query: ElsewhereQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
+  elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     return this.#ask({ type: 'elsewhere', query }, signal)
   }
 

@@ -6,11 +6,11 @@ import type {
   ChangeQuery,
   ChangeRow,
   DayCount,
-  ElsewhereQuery,
   Finder,
   Found,
   HostQuery,
   Occupant,
+  OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
 } from '../reads.js'
@@ -40,7 +40,7 @@ export class StoreFinder implements Finder {
     return this.#ask(finder => finder.days(query, signal), signal)
   }
 
-  elsewhere(query: ElsewhereQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
+  elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     return this.#ask(finder => finder.elsewhere(query, signal), signal)
   }
 

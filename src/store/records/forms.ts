@@ -35,10 +35,10 @@ export type StoredForm = {
 }
 
 /** The identity function. Callers may compare against it to skip the call. */
-export const asItIs = (value: unknown) => value
-const plain = { toPacked: asItIs, toColumn: asItIs, ofColumn: asItIs }
+export const passThrough = (value: unknown) => value
+const plain = { toPacked: passThrough, toColumn: passThrough, ofColumn: passThrough }
 const list = {
-  toPacked: asItIs,
+  toPacked: passThrough,
   toColumn: (values: readonly unknown[]) => (values.length === 0 ? '[]' : JSON.stringify(values)),
   ofColumn: (text: string) => JSON.parse(text),
 }
@@ -54,7 +54,7 @@ const forms: Readonly<
   text: { ...plain, read: fields => fields.text(), isValue: value => typeof value === 'string' },
   flag: {
     read: fields => fields.boolean(),
-    toPacked: asItIs,
+    toPacked: passThrough,
     toColumn: (value: boolean) => (value ? 1 : 0),
     ofColumn: (column: number) => column === 1,
     isValue: value => typeof value === 'boolean',
@@ -72,7 +72,7 @@ const forms: Readonly<
   },
   address: {
     read: fields => fields.bigint(),
-    toPacked: asItIs,
+    toPacked: passThrough,
     toColumn: addressToBytes,
     ofColumn: bytesToAddress,
     isValue: value => typeof value === 'bigint',
@@ -140,7 +140,7 @@ function named(form: Form, names: NameCodes<string | number>): StoredForm {
 
 export function nullable({ read, toPacked, toColumn, ofColumn, isValue }: StoredForm): StoredForm {
   const orNull = (change: (value: never) => unknown) =>
-    change === asItIs ? change : (value: never) => (value === null ? null : change(value))
+    change === passThrough ? change : (value: never) => (value === null ? null : change(value))
   return {
     read: fields => (fields.skipNull() ? null : read(fields)),
     toPacked: orNull(toPacked),

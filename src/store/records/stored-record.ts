@@ -7,7 +7,7 @@ import {
 } from '../../ledger/index.js'
 import { Fields } from '../codec/fields.js'
 import { changesForm } from './changes-form.js'
-import { asItIs, nullable, type StoredForm, storedForm } from './forms.js'
+import { nullable, passThrough, type StoredForm, storedForm } from './forms.js'
 
 /** Encodes and decodes a value that is flattened into several fields. */
 export type Packer = {
@@ -136,7 +136,7 @@ function headOf(fields: readonly StoredField[]): Head {
   const forms = fields.map(({ form }, at) => [at, form] as const)
   return {
     valuesOf: new Function('value', `return [${values}]`) as Head['valuesOf'],
-    forms: forms.filter(([, { toPacked }]) => toPacked !== asItIs),
+    forms: forms.filter(([, { toPacked }]) => toPacked !== passThrough),
   }
 }
 

@@ -113,7 +113,7 @@ export async function adoptState(
   await pointAt(directory, path)
 }
 
-export type StandingState = {
+export type OfflineState = {
   readonly databasePath: string
   readonly applied: { readonly index: number; readonly term: number; readonly timeMs: number }
   readonly membership: Membership | null
@@ -123,7 +123,7 @@ export type StandingState = {
 }
 
 /** Reads a stopped node's state without changing it; null if there is none. @throws a readable error */
-export function standingState(directory: string): StandingState | null {
+export function readOfflineState(directory: string): OfflineState | null {
   const databasePath = existsSync(directory) ? currentState(directory) : null
   if (databasePath === null) return null
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })

@@ -3,18 +3,18 @@ import { type FileHandle, open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotSink } from '../../raft/index.js'
-import { assertRoom, namedNoRoom, type Room } from './no-room-error.js'
+import { asNoRoomError, assertRoom, type DiskSpace } from './no-room-error.js'
 import { makeFolder, receivingFolder } from './snapshot-files.js'
 import { runSnapshotJob } from './snapshot-job.js'
 
 const FILE = 'state.db'
 
-export type FileSinkDependencies = { readonly signal: AbortSignal; readonly room: Room }
+export type FileSinkDependencies = { readonly signal: AbortSignal; readonly room: DiskSpace }
 
 export class FileSink implements SnapshotSink {
   readonly #file: FileHandle
   readonly #signal: AbortSignal
-  readonly #room: Room
+  readonly #room: DiskSpace
   #received = 0
   #state: 'receiving' | 'verified' | 'gone' = 'receiving'
 
@@ -83,7 +83,7 @@ export class FileSink implements SnapshotSink {
       }
     } catch (error) {
       await this.discard()
-      throw namedNoRoom(error, 'the snapshot')
+      throw asNoRoomError(error, 'the snapshot')
     }
     this.#received = offset + bytes.length
   }

@@ -12,7 +12,7 @@ import type {
 } from '../../raft/index.js'
 import { type PointStep, pointAt, statePath } from '../layout.js'
 import { FileSink } from './file-sink.js'
-import { assertRoomForCopy, namedNoRoom, type Room } from './no-room-error.js'
+import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'
 import { makeFolder, nameOf, takenFolder } from './snapshot-files.js'
 import { runSnapshotJob } from './snapshot-job.js'
@@ -30,7 +30,7 @@ export type FileSnapshotsDependencies = {
   ) => Promise<T>
   /** Called before each disk operation of an install, so tests can simulate a crash there. */
   readonly onStep: (step: InstallStep) => void
-  readonly room: Room
+  readonly room: DiskSpace
 }
 
 export type InstallStep = 'make-folder' | 'move-file' | 'open' | PointStep | 'change-over'
@@ -141,7 +141,7 @@ export class FileSnapshots {
     } catch (error) {
       // The disk is probably full, so free the partial copy's space.
       await rm(making, { force: true })
-      throw namedNoRoom(error)
+      throw asNoRoomError(error)
     }
   }
 

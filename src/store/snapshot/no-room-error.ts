@@ -11,14 +11,14 @@ export class NoRoomError extends Error {
 }
 
 /** Free space on the data directory's disk. */
-export type Room = {
+export type DiskSpace = {
   /** Bytes available to non-root users on the path's file system. */
   readonly freeBytes: (path: string) => Promise<number>
   /** Headroom reserved for the Raft log. */
   readonly spareBytes: number
 }
 
-export const roomOnDisk: Room = {
+export const roomOnDisk: DiskSpace = {
   async freeBytes(path) {
     const { bavail, bsize } = await statfs(path)
     return bavail * bsize
@@ -35,7 +35,7 @@ export async function assertRoomForCopy(databasePath: string, room = roomOnDisk)
 
 /** @param bytes how much remains to be written under the path @throws NoRoomError */
 export async function assertRoom(
-  { freeBytes, spareBytes }: Room,
+  { freeBytes, spareBytes }: DiskSpace,
   { what, path, bytes }: { readonly what: string; readonly path: string; readonly bytes: number },
 ): Promise<void> {
   const wanted = bytes + spareBytes
@@ -47,7 +47,7 @@ export async function assertRoom(
 }
 
 /** Converts an out-of-space error to a NoRoomError. Other errors are returned unchanged. */
-export function namedNoRoom(error: unknown, what = 'the copy of the state'): unknown {
+export function asNoRoomError(error: unknown, what = 'the copy of the state'): unknown {
   if (!(error instanceof Error) || !NO_ROOM.test(error.message)) return error
   const message = `The disk was full before ${what} was complete (${error.message}).`
   return new NoRoomError(message, { cause: error })

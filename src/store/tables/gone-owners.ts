@@ -5,7 +5,7 @@ import type { Database } from '../open.js'
  * Yields the positive values of `column` that are not ids in `owners`, ascending, at one index seek per distinct value.
  * It is safe to delete their rows while iterating.
  */
-export function goneOwners(
+export function deletedOwners(
   db: Database,
   names: { readonly table: string; readonly column: string; readonly owners: string },
 ): () => Generator<number> {

@@ -3,7 +3,7 @@ import type { JobRows, TagJob } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'
 import { stored } from '../records/stored.js'
-import { goneOwners } from './gone-owners.js'
+import { deletedOwners } from './gone-owners.js'
 
 export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
   readonly openCount: (userId: number) => number
@@ -29,7 +29,7 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
         'SELECT min(completed_ms) FROM jobs INDEXED BY jobs_by_end WHERE completed_ms IS NOT NULL',
       )
       .pluck() as Statement<[], number | null>
-    this.#goneUsers = goneOwners(db, { table: 'jobs', column: 'user_id', owners: 'users' })
+    this.#goneUsers = deletedOwners(db, { table: 'jobs', column: 'user_id', owners: 'users' })
   }
 
   /**

@@ -2,7 +2,7 @@
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { storedLinks } from '../records/stored.js'
-import { goneOwners } from './gone-owners.js'
+import { deletedOwners } from './gone-owners.js'
 import type { SqliteJobRows } from './job-rows.js'
 import type { SqliteWebhookRows } from './webhook-rows.js'
 
@@ -97,7 +97,7 @@ function oldRows(db: Database, table: string, column: string): Old {
 
 function ownedRows(db: Database, { table, key, column, owners }: (typeof owned)[number]): Owned {
   return {
-    gone: goneOwners(db, { table, column, owners }),
+    gone: deletedOwners(db, { table, column, owners }),
     delete: db.prepare(
       `DELETE FROM ${table} WHERE (${key}) IN
          (SELECT ${key} FROM ${table} WHERE ${column} = ? ORDER BY ${key} LIMIT ?)`,

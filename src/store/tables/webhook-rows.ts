@@ -11,7 +11,7 @@ import type { Database, Statement } from '../open.js'
 import { RecordReader, RecordTable, type Selection } from '../records/record-table.js'
 import { stored, storedLinks } from '../records/stored.js'
 import { positionOf } from './change-line.js'
-import { goneOwners } from './gone-owners.js'
+import { deletedOwners } from './gone-owners.js'
 
 export class SqliteWebhookRows implements WebhookRows {
   readonly #webhooks: RecordTable<Webhook>
@@ -68,8 +68,8 @@ export class SqliteWebhookRows implements WebhookRows {
     this.#oldestAttemptMs = db
       .prepare<[], number | null>('SELECT min(attempted_ms) FROM delivery_attempts')
       .pluck() as Statement<[], number | null>
-    this.#goneUsers = goneOwners(db, { table: 'webhooks', column: 'user_id', owners: 'users' })
-    this.#goneWebhooks = goneOwners(db, {
+    this.#goneUsers = deletedOwners(db, { table: 'webhooks', column: 'user_id', owners: 'users' })
+    this.#goneWebhooks = deletedOwners(db, {
       table: 'delivery_attempts',
       column: 'webhook_id',
       owners: 'webhooks',

@@ -14,7 +14,7 @@ import type { Network } from '../networks/tree'
 import { GapLine, PageLine } from './GridLines'
 import { GridRow, type Range } from './GridRow'
 import { isPaged, type Line, linesOf, lineWith, pageOf } from './lines'
-import type { Known } from './queries'
+import type { LoadedAddresses } from './queries'
 import type { Holder } from './taken'
 import { useGridKeys } from './useGridKeys'
 import { useGridPointer } from './useGridPointer'
@@ -27,19 +27,23 @@ export type GridHandle = {
   readonly show: (address: bigint) => void
 }
 /** Start addresses of the first, middle and last visible lines. */
-export type Seen = { readonly first: bigint; readonly middle: bigint; readonly last: bigint }
-export type Pick = (range: Range | undefined, isDone: boolean) => void
+export type VisibleRange = {
+  readonly first: bigint
+  readonly middle: bigint
+  readonly last: bigint
+}
+export type SelectHandler = (range: Range | undefined, isDone: boolean) => void
 
 type Props = {
   readonly network: Network
-  readonly known: Known
+  readonly known: LoadedAddresses
   /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
   readonly onOpen: (page: bigint) => void
-  readonly onSeen: (seen: Seen) => void
+  readonly onSeen: (seen: VisibleRange) => void
   readonly shown: ((holder: Holder | undefined) => boolean) | undefined
   readonly picked: Range | undefined
-  readonly onPick: Pick
+  readonly onPick: SelectHandler
   readonly columns: number
   readonly rowHeight: number
   readonly handle: Ref<GridHandle>

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
 import { useMay } from '../api/session'
 import type { Change, CustomValues, Image } from '../api/types'
-import { complain } from '../look/Notice'
+import { showError } from '../look/Notice'
 import { exactly, type TextKey, t, when } from '../look/words'
 import type { Network } from '../networks/tree'
 import { PREFIX } from '../parts/customValues'
@@ -80,7 +80,7 @@ function UndoButton({ change }: { readonly change: Change }): ReactNode {
     <button
       type="button"
       className="undo"
-      onClick={() => void undo.run().catch(error => complain((error as Error).message))}
+      onClick={() => void undo.run().catch(error => showError((error as Error).message))}
     >
       {t('undo')}
     </button>

@@ -7,7 +7,7 @@ import { useMay } from '../api/session'
 import type { Allocation, TakenAddress } from '../api/types'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
-import { complain, tell } from '../look/Notice'
+import { showError, showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
@@ -47,7 +47,7 @@ export function AddressPanel(props: Props): ReactNode {
   const state = holder?.state ?? 'free'
   const name = holder?.said?.hostname ?? holder?.said?.description
   const copyIt = async (): Promise<void> => {
-    if (await copy(ip)) tell(t('isCopied', { ip }))
+    if (await copy(ip)) showNotice(t('isCopied', { ip }))
   }
   return (
     <aside ref={box} className="panel" aria-label={ip} tabIndex={-1}>
@@ -142,7 +142,7 @@ function ReleaseButton({ onRelease }: { readonly onRelease: () => Promise<void> 
   const runRelease = async (): Promise<void> => {
     setBusy(true)
     await onRelease()
-      .catch(error => complain((error as Error).message))
+      .catch(error => showError((error as Error).message))
       .finally(() => setBusy(false))
   }
   return (

@@ -10,7 +10,7 @@ import { useScreen, useWindowHeight } from '../look/screen'
 import { t } from '../look/words'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import type { Branch } from '../networks/tree'
-import { AddressGrid, type GridHandle, type Seen } from './AddressGrid'
+import { AddressGrid, type GridHandle, type VisibleRange } from './AddressGrid'
 import { AddressList } from './AddressList'
 import { AddressPanel } from './AddressPanel'
 import { GiveOut } from './GiveOut'
@@ -23,9 +23,9 @@ import { PageMap } from './PageMap'
 import { STRETCH, stretchOf, useTaken } from './queries'
 import { SeveralBar } from './SeveralBar'
 import { exportOf, shownBy } from './shown'
-import { useShown, withShown } from './useShown'
 import { useFound } from './useFound'
 import { usePages } from './usePages'
+import { useShown, withShown } from './useShown'
 import { ViewSwitch } from './ViewSwitch'
 
 const ROWS = 16
@@ -47,7 +47,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
       : undefined
   }, [place, version, start, end])
 
-  const [seen, setSeen] = useState<Seen>({ first: start, middle: start, last: start })
+  const [seen, setSeen] = useState<VisibleRange>({ first: start, middle: start, last: start })
   const { pages, open, free } = usePages(branch)
   const firstWithFree = start + PAGE * BigInt(Math.max(0, free?.findIndex(count => count > 0) ?? 0))
   const stretches = useMemo(() => {

@@ -3,11 +3,11 @@ import { count, t } from '../look/words'
 import { formatAddress, widthOf } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { type Line, PAGE } from './lines'
-import type { Known } from './queries'
+import type { LoadedAddresses } from './queries'
 
 type PageProps = {
   readonly network: Network
-  readonly known: Known
+  readonly known: LoadedAddresses
   readonly at: bigint
   readonly style: CSSProperties
 }
@@ -35,7 +35,7 @@ function overlap(first: bigint, last: bigint, from: bigint, to: bigint): bigint 
 
 type GapProps = {
   readonly network: Network
-  readonly known: Known
+  readonly known: LoadedAddresses
   readonly line: Line & { kind: 'gap' }
   readonly style: CSSProperties
   readonly onOpen: (page: bigint) => void

@@ -6,8 +6,8 @@ import { Link } from '../look/Link'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { EditNetwork } from '../networks/EditNetwork'
-import { useOwnValues } from '../networks/ownValues'
-import { type Branch, wayTo } from '../networks/tree'
+import { useCustomValues } from '../networks/ownValues'
+import { ancestorsOf, type Branch } from '../networks/tree'
 import { Neighbours } from './Neighbours'
 
 /** Navigates to the parent network, or to the network tree if there is none. */
@@ -26,12 +26,12 @@ type Props = {
 export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
   const { cidr, name, vrf, vlan, gateway, place, tags } = branch.network
   const maySeeHistory = useMay('update')
-  const own = useOwnValues(branch.network.id) ?? {}
+  const own = useCustomValues(branch.network.id) ?? {}
   return (
     <header className="network-head">
       <nav aria-label={t('way')}>
         <Link to="">{vrf}</Link>
-        {wayTo(branch).map(({ network }) => (
+        {ancestorsOf(branch).map(({ network }) => (
           <Link key={network.id} to={`networks/${network.id}`} className="cut">
             <span className="mono">{network.cidr}</span> {network.name}
           </Link>

@@ -1,6 +1,6 @@
 import { Button, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { complain } from '../look/Notice'
+import { showError } from '../look/Notice'
 import { t } from '../look/words'
 import { durations } from './durations'
 
@@ -15,7 +15,7 @@ type Props = {
 /** A menu to choose a new lifetime, counted from now. */
 export function RenewMenu({ name, isMain, onChoose }: Props): ReactNode {
   const choose = (hours: number | null): void => {
-    onChoose(hours).catch(error => complain((error as Error).message))
+    onChoose(hours).catch(error => showError((error as Error).message))
   }
   return (
     <Menu position="bottom-start" shadow="var(--shade)" transitionProps={{ duration: 0 }}>

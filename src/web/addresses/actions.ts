@@ -3,14 +3,14 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t, when } from '../look/words'
 import { type CustomChanges, formerValues } from '../parts/customValues'
 import { hoursUntil } from './durations'
 
 type Place = { readonly network_id: string; readonly ip: string }
 /** Optional fields of a new allocation. */
-export type Said = {
+export type AllocationFields = {
   readonly hostname?: string
   readonly mac_address?: string
   readonly assigned_to?: string
@@ -26,17 +26,17 @@ export async function refresh(networkId: string): Promise<void> {
 }
 
 /** @throws Refusal if, for example, someone else took the address first */
-export async function allocate(place: Place, fields: Said): Promise<void> {
+export async function allocate(place: Place, fields: AllocationFields): Promise<void> {
   const made = await call<Allocation>('POST', 'api/v1/allocations', { ...place, ...fields })
   const isCopied = await copy(made.ip)
   const name = made.hostname ?? ''
   const words = t(name ? 'belongsTo' : 'isYours', { ip: made.ip, name })
-  tell(isCopied ? `${words} ${t('copied')}` : words, () => takeBack(made))
+  showNotice(isCopied ? `${words} ${t('copied')}` : words, () => undoAllocation(made))
   await refresh(made.network_id)
 }
 
 /** Undoes an allocation by releasing it with no hold period. */
-export async function takeBack({
+export async function undoAllocation({
   id,
   network_id,
 }: Pick<Allocation, 'id' | 'network_id'>): Promise<void> {
@@ -48,7 +48,7 @@ export async function takeBack({
 export async function release(allocation: Allocation): Promise<void> {
   const { id, revision, network_id } = allocation
   await call('POST', `api/v1/allocations/${id}/release`, { revision })
-  tell(t('isReleased', { ip: rangeOf(allocation) }), () => restore(allocation))
+  showNotice(t('isReleased', { ip: rangeOf(allocation) }), () => restore(allocation))
   await refresh(network_id)
 }
 
@@ -68,7 +68,7 @@ export type Reservation = {
   readonly until: string | null
 }
 export type Step =
-  | { readonly allocate: Place & Said }
+  | { readonly allocate: Place & AllocationFields }
   | { readonly release: { readonly id: string; readonly hold?: false } }
   | { readonly restore: { readonly id: string } }
   | { readonly renew: { readonly id: string; readonly ttl_hours: number | null } }
@@ -76,7 +76,7 @@ export type Step =
   | { readonly unreserve: Place }
 
 /** Applies the steps atomically. */
-export async function inOneStep(
+export async function applyBulk(
   networkId: string,
   steps: readonly Step[],
 ): Promise<readonly Allocation[]> {
@@ -98,18 +98,18 @@ export async function allocateSeveral(
     const hostname = numbered(name, index)
     return { allocate: { network_id: networkId, ip, ...(hostname && { hostname }) } }
   })
-  const made = await inOneStep(networkId, steps)
-  tell(t('severalAllocated', { n: made.length }), async () => {
+  const made = await applyBulk(networkId, steps)
+  showNotice(t('severalAllocated', { n: made.length }), async () => {
     const back = made.map(({ id }) => ({ release: { id, hold: false } as const }))
-    await inOneStep(networkId, back)
+    await applyBulk(networkId, back)
   })
 }
 
 export async function releaseSeveral(networkId: string, ids: readonly string[]): Promise<void> {
   const steps = ids.map(id => ({ release: { id } }))
-  const released = await inOneStep(networkId, steps)
-  tell(t('severalReleased', { n: released.length }), async () => {
-    await inOneStep(
+  const released = await applyBulk(networkId, steps)
+  showNotice(t('severalReleased', { n: released.length }), async () => {
+    await applyBulk(
       networkId,
       ids.map(id => ({ restore: { id } })),
     )
@@ -126,17 +126,17 @@ export async function renewSeveral(
   hours: number | null,
 ): Promise<void> {
   const steps = leases.map(({ id }) => ({ renew: { id, ttl_hours: hours } }))
-  const renewed = await inOneStep(networkId, steps)
+  const renewed = await applyBulk(networkId, steps)
   const ends = renewed[0]?.expires_at
   const n = renewed.length
-  tell(
+  showNotice(
     ends ? t('severalKept', { n, when: when(ends) }) : t('severalKeptForGood', { n }),
     async () => {
       const before = leases.map(({ id, ends: end }) => {
         const ttl_hours = end === null ? null : Math.max(1, hoursUntil(end))
         return { renew: { id, ttl_hours } }
       })
-      await inOneStep(networkId, before)
+      await applyBulk(networkId, before)
     },
   )
 }
@@ -152,11 +152,9 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
   const { expires_at: ends } = await set(hours)
   const ip = rangeOf(allocation)
   const canUndo = before === null || hoursUntil(before) > 0
-  tell(
+  showNotice(
     ends ? t('keptUntil', { ip, when: when(ends) }) : t('keptForGood', { ip }),
-    canUndo
-      ? async () => void (await set(before === null ? null : hoursUntil(before)))
-      : undefined,
+    canUndo ? async () => void (await set(before === null ? null : hoursUntil(before))) : undefined,
   )
 }
 
@@ -174,7 +172,7 @@ export async function change(allocation: Allocation, changed: Changes): Promise<
     }),
   }
   await call('PATCH', path, changed)
-  tell(t('isChanged', { ip: rangeOf(allocation) }), async () => {
+  showNotice(t('isChanged', { ip: rangeOf(allocation) }), async () => {
     await call('PATCH', path, before)
     await refresh(network_id)
   })

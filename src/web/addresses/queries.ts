@@ -10,7 +10,7 @@ import { type Holder, readHolder, Taken } from './taken'
 /** Addresses per request: 16 pages. */
 export const STRETCH = 4096n
 
-export type Known = {
+export type LoadedAddresses = {
   readonly taken: Taken
   /** Whether this address's chunk has been loaded. */
   readonly knows: (address: bigint) => boolean
@@ -20,7 +20,7 @@ export const stretchOf = (network: Network, address: bigint): bigint =>
   address - ((address - network.start) % STRETCH)
 
 /** @param stretches start addresses of the chunks to load */
-export function useTaken(branch: Branch, stretches: readonly bigint[]): Known {
+export function useTaken(branch: Branch, stretches: readonly bigint[]): LoadedAddresses {
   const { network } = branch
   const found = useQueries({
     queries: stretches.map(first => ({

@@ -1,17 +1,17 @@
 // Actions on reservations, which keep addresses from being allocated to others. Each shows a notice with undo.
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t, when } from '../look/words'
-import { inOneStep, type Reservation, type Step } from './actions'
+import { applyBulk, type Reservation, type Step } from './actions'
 
 export async function reserve(networkId: string, reserved: readonly Reservation[]): Promise<void> {
-  await inOneStep(
+  await applyBulk(
     networkId,
     reserved.map(one => ({ reserve: { network_id: networkId, ...one } })),
   )
   const [first] = reserved
   const message = reserved.length === 1 && first ? t('isReserved', { ip: first.ip }) : ''
-  tell(message || t('severalReserved', { n: reserved.length }), async () => {
-    await inOneStep(networkId, reserved.map(unreserving(networkId)))
+  showNotice(message || t('severalReserved', { n: reserved.length }), async () => {
+    await applyBulk(networkId, reserved.map(unreserving(networkId)))
   })
 }
 
@@ -19,12 +19,12 @@ export async function unreserve(
   networkId: string,
   reserved: readonly Reservation[],
 ): Promise<void> {
-  await inOneStep(networkId, reserved.map(unreserving(networkId)))
+  await applyBulk(networkId, reserved.map(unreserving(networkId)))
   const [first] = reserved
   const message = reserved.length === 1 && first ? t('isReleased', { ip: first.ip }) : ''
-  tell(message || t('severalReleased', { n: reserved.length }), async () => {
+  showNotice(message || t('severalReleased', { n: reserved.length }), async () => {
     const again = reserved.map(one => ({ reserve: { network_id: networkId, ...one } }))
-    await inOneStep(networkId, again)
+    await applyBulk(networkId, again)
   })
 }
 
@@ -35,11 +35,11 @@ export async function extend(
 ): Promise<void> {
   const set = async (changed: readonly Reservation[]): Promise<void> => {
     const again = changed.map(one => ({ reserve: { network_id: networkId, ...one } }))
-    await inOneStep(networkId, [...reserved.map(unreserving(networkId)), ...again])
+    await applyBulk(networkId, [...reserved.map(unreserving(networkId)), ...again])
   }
   await set(reserved.map(one => ({ ...one, until })))
   const ip = reserved.map(one => one.ip).join(', ')
-  tell(until ? t('keptUntil', { ip, when: when(until) }) : t('keptForGood', { ip }), () =>
+  showNotice(until ? t('keptUntil', { ip, when: when(until) }) : t('keptForGood', { ip }), () =>
     set(reserved),
   )
 }

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import type { Change, CustomValues, Image, Permission } from '../api/types'
 import { type CustomChanges, formerValues } from '../parts/customValues'
-import { refresh, restore, takeBack } from './actions'
+import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
 
 type Undo = { readonly needs: Permission; readonly run: () => Promise<void> }
@@ -27,7 +27,7 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
     case 'ip_released':
       return { needs: 'allocate', run: () => restore({ id, network_id }) }
     case 'ip_allocated':
-      return { needs: 'release', run: () => takeBack({ id, network_id }) }
+      return { needs: 'release', run: () => undoAllocation({ id, network_id }) }
     case 'ip_updated': {
       const changed = Object.keys(after ?? {}).filter(
         name =>

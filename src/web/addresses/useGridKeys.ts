@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { Network } from '../networks/tree'
-import type { Pick } from './AddressGrid'
+import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
 import { setHot } from './hot'
 import { PAGE } from './lines'
@@ -11,7 +11,7 @@ type Grid = {
   readonly taken: Taken
   readonly columns: number
   readonly picked: Range | undefined
-  readonly onPick: Pick
+  readonly onPick: SelectHandler
   readonly goTo: (address: bigint) => void
 }
 

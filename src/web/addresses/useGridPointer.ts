@@ -1,11 +1,11 @@
 import { type MouseEvent, type PointerEvent, useEffect, useRef } from 'react'
-import type { Pick } from './AddressGrid'
+import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
 import { setHot } from './hot'
 
 type Grid = {
   readonly picked: Range | undefined
-  readonly onPick: Pick
+  readonly onPick: SelectHandler
   readonly onFocus: (address: bigint) => void
 }
 type Drag = { readonly from: bigint; readonly to: bigint }

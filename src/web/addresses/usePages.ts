@@ -58,7 +58,8 @@ async function findPages(network: Network, signal: AbortSignal): Promise<Found> 
     const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
     if (chunk.pages) return { filled: filledOf(network, chunk.pages), free: chunk.pages }
     for (const { ip } of chunk.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
-    const next: bigint | undefined = chunk.next === null ? undefined : parseAddress(chunk.next)?.value
+    const next: bigint | undefined =
+      chunk.next === null ? undefined : parseAddress(chunk.next)?.value
     from = next === undefined ? undefined : pageOf(network, next)
   }
   return { filled: [...filled], free: null }

@@ -12,7 +12,7 @@ export function learnRevision(revision: string | null): void {
 }
 
 /** The revision to start the feed at; undefined if the first response is missing or too old. */
-export function firstUntold(): number | undefined {
+export function feedStartRevision(): number | undefined {
   const isFresh = first !== null && performance.now() - first.atMs < FRESH_MS
   return isFresh ? (first?.revision ?? 0) + 1 : undefined
 }

@@ -154,7 +154,12 @@ async function read<T>(response: Response): Promise<T> {
   const inner = typeof error === 'object' ? error : {}
   const words = message ?? inner.message ?? (error as string | undefined)
   const about = field ?? inner.details?.field ?? Object.keys(details)[0]
-  throw new Refusal(response.status, words ?? `${response.status} ${response.statusText}`, about, outcome)
+  throw new Refusal(
+    response.status,
+    words ?? `${response.status} ${response.statusText}`,
+    about,
+    outcome,
+  )
 }
 
 function parse(text: string): unknown {

@@ -1,8 +1,8 @@
 // Subscribes to the change feed and refetches the affected queries.
-import { firstUntold } from './beginning'
+import { feedStartRevision } from './beginning'
 import { apiUrl } from './call'
 import { client } from './client'
-import { Later } from './later'
+import { CoalescedTask } from './coalesced-task'
 import type { Change } from './types'
 
 const GATHER_MS = 300
@@ -18,11 +18,11 @@ export function listen(): () => void {
   const networks = new Set<string>()
   const addresses = new Set<string>()
   let socket: WebSocket | undefined
-  const from = firstUntold()
+  const from = feedStartRevision()
   if (from !== undefined) url.searchParams.set('from', String(from))
   let [timer, wait, isAgain] = [0, RECONNECT_MS.first, from === undefined]
 
-  const refresh = new Later(async () => {
+  const refresh = new CoalescedTask(async () => {
     const [stale, changed] = [[...networks], [...addresses]]
     networks.clear()
     addresses.clear()
@@ -32,7 +32,7 @@ export function listen(): () => void {
     ])
     changed.slice(0, MARKED_MAX).forEach(mark)
   })
-  const refreshTree = new Later(() => client.invalidateQueries({ queryKey: ['networks'] }))
+  const refreshTree = new CoalescedTask(() => client.invalidateQueries({ queryKey: ['networks'] }))
 
   const take = ({ action, before, after }: Change): void => {
     for (const image of [before, after]) {

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { t } from '../look/words'
 import { add, type NewNode, replace } from './change'
-import { bears, type Member, type Status, votersOf } from './status'
+import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = {
   readonly status: Status
@@ -44,10 +44,13 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
       <p className="quiet">
         {replaces
           ? t('placeTaken', { node: replaces.node_id })
-          : t(bears(voters + 1) > bears(voters) ? 'bearsMore' : 'bearsSame', {
-              voters: voters + 1,
-              n: bears(voters + 1),
-            })}
+          : t(
+              toleratedFailures(voters + 1) > toleratedFailures(voters) ? 'bearsMore' : 'bearsSame',
+              {
+                voters: voters + 1,
+                n: toleratedFailures(voters + 1),
+              },
+            )}
       </p>
       <Form
         send={send}

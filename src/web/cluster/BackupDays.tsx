@@ -1,9 +1,9 @@
-import { numberOrText } from '../look/Form'
 import { type ReactNode, useState } from 'react'
 import { useMay, useSession } from '../api/session'
+import { numberOrText } from '../look/Form'
+import { t } from '../look/words'
 import { Field, Form } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
-import { t } from '../look/words'
 
 /** How long nightly backups are kept. The backup program reads this setting from the cluster. */
 export function BackupDays(): ReactNode {

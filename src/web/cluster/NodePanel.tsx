@@ -3,15 +3,15 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
 import { useMay, useSession } from '../api/session'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Final } from '../parts/Final'
 import { Panel } from '../parts/Page'
-import { t } from '../look/words'
 import { AddNode } from './AddNode'
 import { handOver, remove } from './change'
-import { bears, type Member, type Status, votersOf } from './status'
+import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
 
@@ -25,7 +25,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
   const lead = async (to: number): Promise<void> => {
     const before = status.leader_id
     await handOver(to)
-    tell(
+    showNotice(
       t('leadsNow', { node: to }),
       before === null
         ? undefined
@@ -71,7 +71,7 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
   const send = async (isForced: boolean): Promise<void> => {
     try {
       const outcome = await remove(id, isForced)
-      if (outcome === 'done') tell(t('isRemoved', { node: id }))
+      if (outcome === 'done') showNotice(t('isRemoved', { node: id }))
       go('cluster')
     } catch (error) {
       if (!(error instanceof Refusal) || error.status !== 409 || isForced) throw error
@@ -82,8 +82,8 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
     <section className="removal">
       <h3>{t('removeNode', { node: id })}</h3>
       <p className="quiet">
-        {bears(rest) > 0
-          ? t('restBears', { voters: rest, n: bears(rest) })
+        {toleratedFailures(rest) > 0
+          ? t('restBears', { voters: rest, n: toleratedFailures(rest) })
           : t('restBearsNone', { n: rest })}
       </p>
       {risk ? (

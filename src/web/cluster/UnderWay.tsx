@@ -1,10 +1,10 @@
 // Shows the progress of a membership change step by step, and the resulting fault tolerance.
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
-import { Act } from '../parts/Act'
 import { t } from '../look/words'
+import { Act } from '../parts/Act'
 import { keep, remove } from './change'
-import { bears, isMoving, type Member, type Status, votersOf } from './status'
+import { isMoving, type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status }
 
@@ -43,7 +43,7 @@ function Joining({ member, status }: Props): ReactNode {
         <Step state="later" name={t('itVotes')}>
           {replaces !== null
             ? t('thenGoes', { node: replaces })
-            : t('votersBear', { voters, n: bears(voters) })}
+            : t('votersBear', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
       {held && isHeard && <p className="soon-word">{t('isHeld', { why: held })}</p>}

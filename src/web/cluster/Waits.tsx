@@ -3,10 +3,10 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
+import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { useData } from '../parts/useData'
-import { t } from '../look/words'
 
 const EFFECTS = 'api/v1/effects'
 const CLOCK = 'api/v1/cluster/clock'
@@ -23,12 +23,12 @@ export function Waits(): ReactNode {
   }
   const start = async (): Promise<void> => {
     await switchEffects(true)
-    tell(t('leasesEndAgain'), () => switchEffects(false))
+    showNotice(t('leasesEndAgain'), () => switchEffects(false))
   }
   const decide = async (standstill: 'count' | 'keep'): Promise<void> => {
     await call('POST', CLOCK, { standstill })
     await client.invalidateQueries({ queryKey: clockKey })
-    tell(t(standstill === 'keep' ? 'timeGivenBack' : 'endedNow'))
+    showNotice(t(standstill === 'keep' ? 'timeGivenBack' : 'endedNow'))
   }
   return (
     <>

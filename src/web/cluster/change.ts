@@ -16,7 +16,8 @@ async function ask(
     await call(method, path, body, { isOnce: true })
     return 'done'
   } catch (error) {
-    if (error instanceof Refusal && error.status === UNDER_WAY && error.outcome !== 'known') return 'under way'
+    if (error instanceof Refusal && error.status === UNDER_WAY && error.outcome !== 'known')
+      return 'under way'
     throw error
   } finally {
     await client.invalidateQueries({ queryKey: statusKey })

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
-import type { Column } from '../parts/List'
 import { count, t, tenths } from '../look/words'
+import type { Column } from '../parts/List'
 import { isClockOff, isDiskFull, isOld, type Member, type Status } from './status'
 
 /** Only the cell with the problem, and its suggested fix, is highlighted in amber. */

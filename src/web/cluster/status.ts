@@ -55,7 +55,7 @@ export const isMoving = ({ role, leaving }: Member): boolean => role === 'learne
 const isChanging = (status: Status | undefined): boolean => status?.members.some(isMoving) === true
 
 /** How many voters can fail without losing quorum. */
-export const bears = (voters: number): number => Math.floor((voters - 1) / 2)
+export const toleratedFailures = (voters: number): number => Math.floor((voters - 1) / 2)
 
 export const votersOf = ({ members }: Status): readonly Member[] =>
   members.filter(({ role }) => role !== 'learner')
@@ -64,7 +64,7 @@ export const votersOf = ({ members }: Status): readonly Member[] =>
 export function sentenceOf(status: Status): string {
   const voters = votersOf(status)
   const silent = voters.filter(({ active }) => active === false)
-  const left = bears(voters.length) - silent.length
+  const left = toleratedFailures(voters.length) - silent.length
   if (status.removed) return t('isNoMember', { node: status.node_id })
   if (status.leader_id === null) return t('noLeader')
   if (voters.length === 1) return t('aloneNode')
@@ -98,8 +98,7 @@ export function worstOf(status: Status): string | undefined {
   const conflict = members.find(({ history_conflict }) => history_conflict !== null)
   if (conflict) return t('nodeConflict', { node: conflict.node_id })
   if (clock && clock.standstill_seconds > 0) return t('clockWaits', { n: clock.waiting })
-  if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS)
-    return t('clocksOff')
+  if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS) return t('clocksOff')
   const full = members.find(isDiskFull)
   if (full) return t('diskFull', { node: full.node_id })
   const off = members.find(isClockOff)

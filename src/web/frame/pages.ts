@@ -71,7 +71,9 @@ const others: readonly Place[] = [
 ]
 
 /** One network, at networks/{id}. */
-export const NetworkPage = lazyPage(async () => (await import('../addresses/NetworkPage')).NetworkPage)
+export const NetworkPage = lazyPage(
+  async () => (await import('../addresses/NetworkPage')).NetworkPage,
+)
 
 /** The page for a URL path. Unknown paths fall back to the networks page. */
 export function placeOf(path: string): Place {

@@ -3,16 +3,24 @@ import { type ReactNode, useState } from 'react'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
-import { tell } from '../look/Notice'
-import { Panel } from '../parts/Page'
+import { showNotice } from '../look/Notice'
 import { exactly, t } from '../look/words'
+import { Panel } from '../parts/Page'
 import { Differences } from './Differences'
-import { type Deed, deedOf, type Entry, kindOf, looksOf, nameOf, placeOf } from './entry'
+import {
+  actionLabelOf,
+  type Entry,
+  type EntryGroup,
+  fontClassOf,
+  kindOf,
+  nameOf,
+  placeOf,
+} from './entry'
 import { canTakeBack, takeBack } from './takeBack'
 
 const SHOWN_MAX = 50
 
-type Props = { readonly deed: Deed; readonly onClose: () => void }
+type Props = { readonly deed: EntryGroup; readonly onClose: () => void }
 
 /** Shows everything that one request changed, field by field. */
 export function DeedPanel({ deed, onClose }: Props): ReactNode {
@@ -25,7 +33,7 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
     setRefusal('')
     try {
       await takeBack(deed)
-      tell(t('isTakenBack', { name: nameOf(first) }))
+      showNotice(t('isTakenBack', { name: nameOf(first) }))
     } catch (error) {
       setRefusal((error as Error).message)
     } finally {
@@ -36,11 +44,11 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
   return (
     <Panel
       title={nameOf(first) || kindOf(first)}
-      isMono={looksOf(nameOf(first)) !== ''}
+      isMono={fontClassOf(nameOf(first)) !== ''}
       onClose={onClose}
     >
       <p className="panel-name">
-        {first.user_name} {deedOf(first)}
+        {first.user_name} {actionLabelOf(first)}
       </p>
       <dl>
         <dt>{t('whenHead')}</dt>
@@ -84,7 +92,7 @@ function Title({ entry }: { readonly entry: Entry }): ReactNode {
   return (
     <p>
       <span className="quiet">{kindOf(entry)}</span>{' '}
-      <span className={looksOf(nameOf(entry))}>
+      <span className={fontClassOf(nameOf(entry))}>
         {place ? <Link to={place}>{nameOf(entry)}</Link> : nameOf(entry)}
       </span>
     </p>

@@ -6,9 +6,9 @@ import { call } from '../api/call'
 import { useMay } from '../api/session'
 import { fold } from '../look/fold'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import { Choice } from '../parts/Form'
-import { t } from '../look/words'
 import { type Entry, kinds } from './entry'
 
 /** Maps the page's URL parameters to API parameters. */
@@ -22,7 +22,7 @@ const apiParams = {
 } as const
 
 /** @returns the query string for the audit log API */
-export function questionOf(query: URLSearchParams): string {
+export function auditQueryOf(query: URLSearchParams): string {
   const params = new URLSearchParams()
   for (const [name, field] of Object.entries(apiParams)) {
     const value = query.get(name)

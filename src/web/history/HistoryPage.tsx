@@ -5,15 +5,23 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go, usePlace } from '../look/route'
+import { exactly, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
 import { useIsSeen } from '../parts/useIsSeen'
-import { exactly, t, when } from '../look/words'
 import { DeedPanel } from './DeedPanel'
 import { Differences } from './Differences'
-import { aliasOf, type Deed, deedOf, isOwnSignIn, kindOf, looksOf, nameOf } from './entry'
-import { Filters, questionOf } from './Filters'
+import {
+  actionLabelOf,
+  aliasOf,
+  type EntryGroup,
+  fontClassOf,
+  isOwnSignIn,
+  kindOf,
+  nameOf,
+} from './entry'
+import { auditQueryOf, Filters } from './Filters'
 import { useChanges } from './useChanges'
 
 export function HistoryPage(): ReactNode {
@@ -31,7 +39,7 @@ function Log(): ReactNode {
   const isAtTop = useIsSeen(top)
   const isAtEnd = useIsSeen(end)
   const [isOver, setOver] = useState(false)
-  const { deeds, waiting, showWaiting, more } = useChanges(questionOf(query), isOver || !isAtTop)
+  const { deeds, waiting, showWaiting, more } = useChanges(auditQueryOf(query), isOver || !isAtTop)
   useEffect(() => {
     if (isAtEnd) more?.()
   }, [isAtEnd, more])
@@ -86,7 +94,7 @@ function Log(): ReactNode {
   )
 }
 
-function columnsFor(addressOf: (revision: number) => string): Column<Deed>[] {
+function columnsFor(addressOf: (revision: number) => string): Column<EntryGroup>[] {
   return [
     {
       title: t('whenHead'),
@@ -107,11 +115,11 @@ function columnsFor(addressOf: (revision: number) => string): Column<Deed>[] {
       looks: 'what',
       cell: ({ revision, first, entries }) => (
         <Link to={addressOf(revision)} className="row-link">
-          {deedOf(first)}{' '}
+          {actionLabelOf(first)}{' '}
           {!isOwnSignIn(first) && (
             <>
               <span className="quiet">{kindOf(first)}</span>{' '}
-              <span className={looksOf(nameOf(first))}>{nameOf(first)}</span>{' '}
+              <span className={fontClassOf(nameOf(first))}>{nameOf(first)}</span>{' '}
               <span className="quiet">{aliasOf(first)}</span>
             </>
           )}

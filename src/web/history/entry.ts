@@ -1,5 +1,5 @@
 // An audit log entry and how to describe it.
-import { t, type TextKey } from '../look/words'
+import { type TextKey, t } from '../look/words'
 
 export type Values = Readonly<Record<string, unknown>>
 export type Entry = {
@@ -20,7 +20,7 @@ export type Entry = {
 }
 
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
-export type Deed = {
+export type EntryGroup = {
   readonly revision: number
   readonly first: Entry
   readonly entries: readonly Entry[]
@@ -30,8 +30,8 @@ export type Deed = {
 const PAUSE_MS = 2_000
 
 /** @param entries newest first */
-export function deedsOf(entries: readonly Entry[]): Deed[] {
-  const deeds: Deed[] = []
+export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
+  const deeds: EntryGroup[] = []
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let touched = new Set<string>()
   for (const entry of entries) {
@@ -116,7 +116,7 @@ const deeds: { readonly [action: string]: TextKey } = {
   RESOLVE: 'didResolve',
   PRUNE: 'didPrune',
 }
-export const deedOf = ({ action }: Entry): string => t(deeds[action] ?? 'didChange')
+export const actionLabelOf = ({ action }: Entry): string => t(deeds[action] ?? 'didChange')
 export const kindOf = ({ entity_type: type }: Entry): string =>
   type in kinds ? t(kinds[type as keyof typeof kinds]) : type
 
@@ -159,7 +159,7 @@ export function aliasOf(entry: Entry): string {
 }
 
 /** The CSS class for a name: monospace for addresses and numbers. */
-export const looksOf = (name: string): string =>
+export const fontClassOf = (name: string): string =>
   /^[\da-f.:/–-]*\d[\da-f.:/–-]*$/i.test(name) ? 'mono' : ''
 
 /** Sign-in entries have no subject other than the user. */

@@ -1,7 +1,7 @@
 // Undoes a change: the node reverts the whole request if it can, and otherwise the console sends the inverse request.
 // Either way, this works only if the entity has not changed since.
 import { call } from '../api/call'
-import type { Deed, Entry, Values } from './entry'
+import type { Entry, EntryGroup, Values } from './entry'
 
 type Request = {
   readonly method: 'POST' | 'PUT' | 'DELETE'
@@ -53,11 +53,11 @@ function oppositeOf(entry: Entry): Request | null {
   return opposites[`${type} ${action}`]?.(entry, before ?? {}, after ?? {}) ?? null
 }
 
-export const canTakeBack = ({ entries }: Deed): boolean =>
+export const canTakeBack = ({ entries }: EntryGroup): boolean =>
   entries.every(entry => entry.can_undo || oppositeOf(entry) !== null)
 
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
-export async function takeBack({ entries }: Deed): Promise<void> {
+export async function takeBack({ entries }: EntryGroup): Promise<void> {
   const undone = new Set<number>()
   for (const entry of [...entries].reverse()) {
     const { revision, can_undo: canUndo } = entry

@@ -2,7 +2,7 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { call } from '../api/call'
-import { type Deed, deedsOf, type Entry } from './entry'
+import { type Entry, type EntryGroup, groupEntries } from './entry'
 
 type Page = { readonly data: Entry[]; readonly pagination: { readonly pages: number } }
 
@@ -11,7 +11,7 @@ const NEWEST_SIZE = 50
 
 export type Changes = {
   /** undefined while loading. */
-  readonly deeds: readonly Deed[] | undefined
+  readonly deeds: readonly EntryGroup[] | undefined
   /** Number of new entries withheld from `deeds` while the user is reading. */
   readonly waiting: number
   readonly showWaiting: () => void
@@ -57,7 +57,7 @@ export function useChanges(filter: string, isRead: boolean): Changes {
   }, [isGap, refetch])
   const shown = fresh.filter(({ id }) => id <= seen)
   return {
-    deeds: known && deedsOf([...shown, ...known]),
+    deeds: known && groupEntries([...shown, ...known]),
     waiting: fresh.length - shown.length,
     showWaiting: () => setSeen(latest),
     more:

@@ -1,7 +1,7 @@
 // Questions that a file leaves open. Each answer recomputes the import plan.
 import type { ReactNode } from 'react'
-import { Choice } from '../parts/Form'
 import { t } from '../look/words'
+import { Choice } from '../parts/Form'
 import { type Choices, choose, type Import, useWanted } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']

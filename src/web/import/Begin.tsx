@@ -2,10 +2,10 @@ import { Button } from '@mantine/core'
 import { type DragEvent, type ReactNode, useRef, useState } from 'react'
 import { exportUrl, Refusal } from '../api/call'
 import { Link } from '../look/Link'
+import { exactly, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { exactly, t, when } from '../look/words'
 import { type Import, isUnderWay, send } from './imports'
 
 /** Formats that need no further choice, by the name of what reads them. */

@@ -5,16 +5,16 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go } from '../look/route'
+import { count, t } from '../look/words'
 import { Act } from '../parts/Act'
 import { SentencePage } from '../parts/Page'
-import { count, t } from '../look/words'
 import { Answers } from './Answers'
 import {
-  follow,
   type Import,
   isUnderWay,
   type Result,
   results,
+  runImportAction,
   saveRefused,
   sent,
   useIsPlanning,
@@ -113,12 +113,12 @@ function Actions({ one }: { readonly one: Import }): ReactNode {
   return (
     <>
       {state === 'planned' && steps > 0 && (
-        <Act variant="filled" isWaiting={isPlanning} work={() => follow(id, 'apply')}>
+        <Act variant="filled" isWaiting={isPlanning} work={() => runImportAction(id, 'apply')}>
           {t('importN', { n: steps })} <Icon name="to" />
         </Act>
       )}
       {(state === 'applied' || state === 'stopped') && made > 0 && (
-        <Act work={() => follow(id, 'undo')}>{t('takeBack')}</Act>
+        <Act work={() => runImportAction(id, 'undo')}>{t('takeBack')}</Act>
       )}
       {summary.refused > 0 && !isUnderWay(one) && (
         <Act work={() => saveRefused(one)}>{t('saveRefused', { n: summary.refused })}</Act>

@@ -2,8 +2,8 @@
 // be corrected in place.
 import { type ReactNode, useRef } from 'react'
 import { useScreen } from '../look/screen'
-import { useLongList } from '../parts/useLongList'
 import { t } from '../look/words'
+import { useLongList } from '../parts/useLongList'
 import {
   type Column,
   choose,

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { makeStore } from '../api/store'
-import { complain } from '../look/Notice'
+import { showError } from '../look/Notice'
 import { go } from '../look/route'
 
 export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
@@ -93,7 +93,7 @@ export function choose(change: Partial<Choices>): void {
   wanted.set(all)
   last = last
     .then(() => sendAgain(change))
-    .catch(error => complain((error as Error).message))
+    .catch(error => showError((error as Error).message))
     .finally(() => wanted.get() === all && wanted.set(nothing))
 }
 
@@ -110,7 +110,7 @@ const join = (choices: Choices, change: Partial<Choices>): Choices => ({
   cells: [...choices.cells, ...(change.cells ?? [])],
 })
 
-export async function follow(id: string, what: 'apply' | 'undo'): Promise<void> {
+export async function runImportAction(id: string, what: 'apply' | 'undo'): Promise<void> {
   const now = await call<Import>('POST', `api/v1/imports/${id}/${what}`)
   client.setQueryData(['import', id], now)
   void client.invalidateQueries({ queryKey: ['imports'] })

@@ -11,8 +11,9 @@ type Message = {
   readonly undo?: (() => Promise<void>) | undefined
 }
 const current = makeStore<Message | null>(null)
-export const tell = (text: string, undo?: () => Promise<void>): void => current.set({ text, undo })
-export const complain = (text: string): void => current.set({ text, isWrong: true })
+export const showNotice = (text: string, undo?: () => Promise<void>): void =>
+  current.set({ text, undo })
+export const showError = (text: string): void => current.set({ text, isWrong: true })
 
 /** Errors stay longer, to give time to read them. */
 const SHOWN_MS = { done: 8_000, wrong: 20_000 }
@@ -20,7 +21,7 @@ const SHOWN_MS = { done: 8_000, wrong: 20_000 }
 function undo(): void {
   const work = current.get()?.undo
   current.set(null)
-  work?.().catch(error => complain((error as Error).message))
+  work?.().catch(error => showError((error as Error).message))
 }
 
 /** Stays open while hovered or focused. */

@@ -29,7 +29,7 @@ const shown = makeStore<Language>('en')
 export const useLanguage = shown.use
 let texts: Texts = en
 
-export async function speak(language: Language): Promise<void> {
+export async function loadLanguage(language: Language): Promise<void> {
   texts = (await translations[language]()).default
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : language
   shown.set(language)
@@ -39,7 +39,7 @@ const STORAGE_KEY = 'ipam.language'
 
 export function choose(language: Language): void {
   localStorage.setItem(STORAGE_KEY, language)
-  void speak(language)
+  void loadLanguage(language)
 }
 
 /** The saved choice, or else the browser's first supported language. */

@@ -2,8 +2,8 @@
 import { Checkbox } from '@mantine/core'
 import { type ReactNode, useId, useState } from 'react'
 import { numberOrText, wordsIn } from '../look/Form'
+import { type TextKey, t } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
-import { t, type TextKey } from '../look/words'
 import { changeMany, type Wanted } from './change'
 import type { Kind } from './selection'
 

@@ -1,7 +1,7 @@
 // Applies the same change to many networks or addresses, atomically for up to STEPS_MAX rows.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { clearSelection, type Kind } from './selection'
 
@@ -43,7 +43,7 @@ export async function changeMany(
   })
   const steps = wanted.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
   await run(steps, changed =>
-    tell(t('nChanged', { n: changed.length }), async () => {
+    showNotice(t('nChanged', { n: changed.length }), async () => {
       const former = wanted.slice(0, changed.length).map(({ row, set: values }, index) => ({
         id: row.id,
         revision: changed[index]?.revision ?? 0,
@@ -66,7 +66,9 @@ function changesOf(row: Row, { set, addTags, removeTags }: Wanted): Values {
 export async function releaseMany(ids: readonly string[]): Promise<void> {
   const steps = ids.map(id => ({ release: { id } }))
   await run(steps, ({ length: n }) =>
-    tell(t('severalReleased', { n }), () => run(ids.slice(0, n).map(id => ({ restore: { id } })))),
+    showNotice(t('severalReleased', { n }), () =>
+      run(ids.slice(0, n).map(id => ({ restore: { id } }))),
+    ),
   )
   clearSelection()
 }

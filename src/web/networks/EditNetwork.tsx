@@ -10,7 +10,7 @@ import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { changeNetwork, deleteNetwork } from './actions'
 import { changedFacts, isPlaced, NetworkFields } from './NetworkFields'
-import { useOwnValues } from './ownValues'
+import { useCustomValues } from './ownValues'
 import type { Network } from './tree'
 
 const Refit = lazy(async () => ({ default: (await import('./Refit')).Refit }))
@@ -52,7 +52,7 @@ function Form({ network, onClose }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
-  const custom = useOwnValues(id)
+  const custom = useCustomValues(id)
   const [isDeleting, setDeleting] = useState(false)
   const [typed, setTyped] = useState('')
   const { refusal, isBusy, submit } = useSending(async data => {

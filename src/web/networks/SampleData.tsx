@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
-import { complain } from '../look/Notice'
+import { showError } from '../look/Notice'
 import { t } from '../look/words'
 import type { Forest } from './tree'
 
@@ -22,7 +22,7 @@ export function SampleData({ forest }: { readonly forest: Forest }): ReactNode {
     setBusy(true)
     const { makeSample, removeSample } = await import('./sample')
     await (isOffer ? makeSample() : removeSample(forest))
-      .catch(error => complain((error as Error).message))
+      .catch(error => showError((error as Error).message))
       .finally(() => setBusy(false))
   }
   const isOffer = isEmpty || (isBusy && !hasSample(forest))

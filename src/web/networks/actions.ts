@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
 import type { CustomValues, NetworkInTree } from '../api/types'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { type CustomChanges, formerValues } from '../parts/customValues'
 import { forestKey } from './forest'
@@ -31,7 +31,7 @@ export async function createNetwork({ cidr, vrf, ...fields }: NewNetwork): Promi
       throw error
     })
   const name = description ?? ''
-  tell(t(name === '' ? 'networkMade' : 'networkNamed', { cidr: made.cidr, name }), takeBack)
+  showNotice(t(name === '' ? 'networkMade' : 'networkNamed', { cidr: made.cidr, name }), takeBack)
   await refresh()
   return made.id
 }
@@ -57,7 +57,7 @@ export async function changeNetwork(
     ...(custom_fields && { custom_fields: formerValues(custom_fields, own) }),
   }
   await send(network, changed, former)
-  tell(t('isChanged', { ip: network.cidr }), async () => {
+  showNotice(t('isChanged', { ip: network.cidr }), async () => {
     await send(network, former, changed)
     await refresh()
   })
@@ -80,7 +80,7 @@ async function send({ id }: Network, changed: Changes, former: Changes): Promise
 /** Cannot be undone, because the network's details are deleted with it. */
 export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
   await call('DELETE', `api/v1/networks/${id}`)
-  tell(t('isDeleted', { cidr }))
+  showNotice(t('isDeleted', { cidr }))
   await refresh()
 }
 
@@ -105,7 +105,7 @@ export async function refit(network: Network, how: Refitting, into: string): Pro
     merge: undefined,
     move: () => ask('move', { vrf }),
   }[how]
-  tell(
+  showNotice(
     t('isChanged', { ip: cidr }),
     back &&
       (async () => {

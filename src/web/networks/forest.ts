@@ -22,4 +22,5 @@ const query = {
 export const useForest = (): Forest | undefined => useQuery({ ...query, queryFn: ask(false) }).data
 
 /** Prefetches while the session is still loading. If sign-in is required, the tree is fetched again afterwards. */
-export const askEarly = (): Promise<void> => client.prefetchQuery({ ...query, queryFn: ask(true) })
+export const prefetchForest = (): Promise<void> =>
+  client.prefetchQuery({ ...query, queryFn: ask(true) })

@@ -6,7 +6,7 @@ import { forestKey } from './forest'
 const nothing: CustomValues = {}
 
 /** Fetches a network's custom field values, which the tree response omits; undefined while loading. */
-export function useOwnValues(id: string): CustomValues | undefined {
+export function useCustomValues(id: string): CustomValues | undefined {
   const { data } = useQuery({
     queryKey: [...forestKey, id],
     queryFn: ({ signal }) =>

@@ -239,7 +239,7 @@ export function foldable(roots: Roots, depth: number): Set<string> {
 }
 
 /** The branch's ancestors, from the root to its parent. */
-export function wayTo(branch: Branch): Branch[] {
+export function ancestorsOf(branch: Branch): Branch[] {
   const way: Branch[] = []
   for (let at = branch.parent; at; at = at.parent) way.unshift(at)
   return way

@@ -6,7 +6,7 @@ import type { Allocation } from '../api/types'
 import { Loading } from '../look/Loading'
 import { t } from '../look/words'
 import { useForest } from '../networks/forest'
-import { useTold } from '../places/notices'
+import { useUnreadNotifications } from '../places/notices'
 import { Conflicts } from './Conflicts'
 import { LeasesEnding, ReservationsEnding, type Reserved } from './EndingNext'
 import { countOf, useConflicts, useEnding, useFilling } from './figures'
@@ -59,7 +59,7 @@ const ForYou = lazy(async () => ({ default: (await import('../places/ForYou')).F
 /** The user's notifications. Loaded lazily, because most users have none. */
 function Notifications(): ReactNode {
   const isSignedIn = useSession()?.user != null
-  if (useTold(isSignedIn).length === 0) return null
+  if (useUnreadNotifications(isSignedIn).length === 0) return null
   return (
     <Suspense>
       <ForYou />

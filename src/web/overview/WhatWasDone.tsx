@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { AuditEntry } from '../api/types'
 import { Link } from '../look/Link'
-import { t, type TextKey } from '../look/words'
+import { type TextKey, t } from '../look/words'
 
 const verbs: { readonly [deed: string]: TextKey } = {
   allocated: 'didGive',

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { complain } from '../look/Notice'
+import { showError } from '../look/Notice'
 
 type Props = {
   readonly work: () => Promise<unknown>
@@ -16,7 +16,7 @@ export function Act({ work, variant = 'default', isWaiting = false, children }: 
   const act = (): void => {
     setBusy(true)
     work()
-      .catch(error => complain((error as Error).message))
+      .catch(error => showError((error as Error).message))
       .finally(() => setBusy(false))
   }
   return (

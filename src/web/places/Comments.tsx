@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
+import { exactly, t, when } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { live, useData } from '../parts/useData'
-import { exactly, t, when } from '../look/words'
 
 type Comment = {
   readonly comment_id: string

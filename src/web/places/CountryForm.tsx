@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { t } from '../look/words'
 import { type CountryFacts, changeCountry, deleteCountry, makeCountry } from './countries'
 import type { Country } from './regions'
 

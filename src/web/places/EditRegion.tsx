@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Final } from '../parts/Final'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { t } from '../look/words'
 import { changeRegion, type Region, retireRegion } from './regions'
 
 const fields = [

@@ -1,12 +1,12 @@
 import './for-you.css'
 import type { ReactNode } from 'react'
-import { Act } from '../parts/Act'
 import { exactly, t, when } from '../look/words'
-import { markSeen, useTold } from './notices'
+import { Act } from '../parts/Act'
+import { markSeen, useUnreadNotifications } from './notices'
 
 /** The user's unread notifications. */
 export function ForYou(): ReactNode {
-  const unread = useTold()
+  const unread = useUnreadNotifications()
   if (unread.length === 0) return null
   return (
     <section className="for-you" aria-label={t('told')}>

@@ -1,11 +1,11 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
+import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { t } from '../look/words'
-import { type Country, countriesKey, giveUp, makeReserved, type Reserved } from './regions'
+import { type Country, convertReservation, countriesKey, giveUp, type Reserved } from './regions'
 
 /** The user's own reservations; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
@@ -41,7 +41,7 @@ function One({ reserved }: { readonly reserved: Reserved }): ReactNode {
         <Form
           button={t('makeRegion')}
           onCancel={() => setMaking(false)}
-          send={typed => makeReserved(reserved, typed('region_name'))}
+          send={typed => convertReservation(reserved, typed('region_name'))}
         >
           <Field
             name="region_name"

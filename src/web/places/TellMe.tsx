@@ -1,10 +1,17 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { t } from '../look/words'
-import { RULES, type Rule, rulesKey, stopTelling, tellAt, type Watched } from './notices'
+import {
+  createNotificationRule,
+  RULES,
+  type Rule,
+  rulesKey,
+  stopTelling,
+  type Watched,
+} from './notices'
 
 type Props = { readonly type: Watched; readonly id: string; readonly name: string }
 
@@ -37,7 +44,7 @@ export function TellMe(props: Props): ReactNode {
       button={t('tellMe')}
       onCancel={() => setAsking(false)}
       send={async typed => {
-        await tellAt(props, Number(typed('utilization_threshold')))
+        await createNotificationRule(props, Number(typed('utilization_threshold')))
         setAsking(false)
       }}
     >

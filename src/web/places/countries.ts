@@ -1,7 +1,7 @@
 // Creates, edits and deletes countries, each of which owns a part of 10.0.0.0/8.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { type Country, countriesKey } from './regions'
 
@@ -20,7 +20,7 @@ const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> =>
 /** @throws Refusal */
 export async function makeCountry(facts: CountryFacts): Promise<void> {
   const { country_code: code, country: name } = await call<Country>('POST', PATH, facts)
-  tell(
+  showNotice(
     t('isMade', { name }),
     withRefresh(() => call('DELETE', `${PATH}/${code}`)),
   )
@@ -32,7 +32,7 @@ export async function changeCountry(before: CountryFacts, facts: CountryFacts): 
   const { country_code: code, ...after } = facts
   const { country_code: _, ...former } = before
   await call('PATCH', `${PATH}/${code}`, after)
-  tell(
+  showNotice(
     t('isSaved', { name: facts.country }),
     withRefresh(() => call('PATCH', `${PATH}/${code}`, former)),
   )
@@ -42,7 +42,7 @@ export async function changeCountry(before: CountryFacts, facts: CountryFacts): 
 /** Its regions are kept, and belong to it again if it is recreated. */
 export async function deleteCountry(facts: CountryFacts): Promise<void> {
   await call('DELETE', `${PATH}/${facts.country_code}`)
-  tell(
+  showNotice(
     t('isGone', { name: facts.country }),
     withRefresh(() => call('POST', PATH, facts)),
   )

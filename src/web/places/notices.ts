@@ -12,7 +12,7 @@ export type Rule = {
     readonly resource_ids?: readonly (string | null)[]
   }
 }
-export type Told = {
+export type UserNotification = {
   readonly notification_id: string
   readonly message: string
   readonly created_at: string
@@ -25,7 +25,10 @@ const refreshRules = (): Promise<void> => client.invalidateQueries({ queryKey: r
 type Wish = { readonly type: Watched; readonly id: string; readonly name: string }
 
 /** @throws Refusal */
-export async function tellAt({ type, id, name }: Wish, percent: number): Promise<void> {
+export async function createNotificationRule(
+  { type, id, name }: Wish,
+  percent: number,
+): Promise<void> {
   const conditions = { utilization_threshold: percent, resource_type: type, resource_ids: [id] }
   await call('POST', RULES, { rule_name: name, conditions })
   await refreshRules()
@@ -41,18 +44,20 @@ const toldKey = ['told']
 const ASK_EVERY_MS = 15_000
 
 /** Unread notifications, newest first. */
-export function useTold(isWanted = true): readonly Told[] {
+export function useUnreadNotifications(isWanted = true): readonly UserNotification[] {
   const { data } = useQuery({
     queryKey: toldKey,
     queryFn: ({ signal }) =>
-      call<{ recent: Told[] }>('GET', 'ipam/notifications/unread', undefined, { signal }),
+      call<{ recent: UserNotification[] }>('GET', 'ipam/notifications/unread', undefined, {
+        signal,
+      }),
     refetchInterval: ASK_EVERY_MS,
     enabled: isWanted,
   })
   return data?.recent ?? []
 }
 
-export async function markSeen({ notification_id: id }: Told): Promise<void> {
+export async function markSeen({ notification_id: id }: UserNotification): Promise<void> {
   await call('PATCH', `ipam/notifications/${id}`, { is_read: true })
   await client.invalidateQueries({ queryKey: toldKey })
 }

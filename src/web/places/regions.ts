@@ -1,7 +1,7 @@
 // Country and region types, and the API calls that create, reserve and release regions.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { live } from '../parts/useData'
 
@@ -50,7 +50,7 @@ export async function makeRegion(country: string, name: string): Promise<void> {
 }
 
 async function tellMade(id: string, cidr: string, name: string): Promise<void> {
-  tell(t('networkNamed', { cidr, name }), async () => {
+  showNotice(t('networkNamed', { cidr, name }), async () => {
     await call('DELETE', `ipam/regions/${id}?${new URLSearchParams({ reason: t('undo') })}`)
     await refresh()
   })
@@ -71,7 +71,7 @@ export async function changeRegion(region: Region, changed: Partial<RegionFacts>
   const path = `ipam/regions/${region.region_id}`
   const names = Object.keys(changed) as (keyof RegionFacts)[]
   await call('PATCH', path, changed)
-  tell(t('isChanged', { ip: region.cidr }), async () => {
+  showNotice(t('isChanged', { ip: region.cidr }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(name => [name, region[name]])))
     await refresh()
   })
@@ -82,7 +82,7 @@ export async function changeRegion(region: Region, changed: Partial<RegionFacts>
 export async function retireRegion({ region_id: id, cidr }: Region, reason: string): Promise<void> {
   const query = new URLSearchParams({ cascade: 'true', reason })
   await call('DELETE', `ipam/regions/${id}?${query}`)
-  tell(t('isDeleted', { cidr }))
+  showNotice(t('isDeleted', { cidr }))
   await refresh()
 }
 
@@ -92,7 +92,7 @@ const RESERVATIONS = 'ipam/reservations'
 export async function reserveRegion({ x_octet, y_octet }: Next, reason: string): Promise<void> {
   const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null }
   const made = await call<Reserved>('POST', RESERVATIONS, body)
-  tell(t('isReserved', { ip: made.reserved_address }), async () => {
+  showNotice(t('isReserved', { ip: made.reserved_address }), async () => {
     await call('DELETE', `${RESERVATIONS}/${made.reservation_id}`)
     await refresh()
   })
@@ -100,7 +100,7 @@ export async function reserveRegion({ x_octet, y_octet }: Next, reason: string):
 }
 
 /** @throws Refusal */
-export async function makeReserved(
+export async function convertReservation(
   { reservation_id: id, reserved_address: cidr }: Reserved,
   name: string,
 ): Promise<void> {
@@ -112,7 +112,7 @@ export async function makeReserved(
 export async function giveUp(reserved: Reserved): Promise<void> {
   const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
   await call('DELETE', `${RESERVATIONS}/${id}`)
-  tell(t('isReleased', { ip: cidr }), () =>
+  showNotice(t('isReleased', { ip: cidr }), () =>
     reserveRegion({ cidr, x_octet, y_octet: Number(cidr.split('.')[2]) }, reason ?? ''),
   )
   await refresh()

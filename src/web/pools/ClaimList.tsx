@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
+import { exactly, t, when } from '../look/words'
 import { Act } from '../parts/Act'
 import { type Column, List } from '../parts/List'
-import { exactly, t, when } from '../look/words'
 import { type PoolRef, release } from './pools'
 import { isFree, type Row, type Stretch } from './stretches'
 

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Final } from '../parts/Final'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { t } from '../look/words'
 import {
   changePool,
   deletePool,

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { t } from '../look/words'
 import { kindNames, makePool, type NumberKind, strategiesFor } from './pools'
 
 /** Default ranges: the widest for each kind, except route targets and distinguishers, where nobody needs them all. */

@@ -5,10 +5,10 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
+import { t } from '../look/words'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
-import { t } from '../look/words'
 import { ClaimList } from './ClaimList'
 import { EditPool } from './EditPool'
 import {
@@ -107,13 +107,17 @@ function Facts({ pool, onEdit }: FactsProps): ReactNode {
         </button>
       )}
       <a
-          href={exportUrl({ format: 'xlsx', entries: 'kind' in pool ? 'number' : 'block', pool: pool.name })}
-          aria-label={t('download')}
-          title={t('download')}
-          download
-        >
-          <Icon name="download" />
-        </a>
+        href={exportUrl({
+          format: 'xlsx',
+          entries: 'kind' in pool ? 'number' : 'block',
+          pool: pool.name,
+        })}
+        aria-label={t('download')}
+        title={t('download')}
+        download
+      >
+        <Icon name="download" />
+      </a>
     </p>
   )
 }

@@ -1,8 +1,8 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
+import { t } from '../look/words'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { t } from '../look/words'
 import { type IpPool, type NumberPool, poolsKey, take } from './pools'
 
 type Props = {
@@ -26,7 +26,10 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
   const lengths = 'cidr' in pool ? lengthsIn(pool.cidr) : []
   const [chosen, setChosen] = useState<string>()
   const usual = 'cidr' in pool ? USUAL_LENGTHS[pool.pool_type] : []
-  const length = chosen ?? last?.split('/')[1] ?? String(usual.find(each => lengths.includes(each)) ?? lengths.at(-1))
+  const length =
+    chosen ??
+    last?.split('/')[1] ??
+    String(usual.find(each => lengths.includes(each)) ?? lengths.at(-1))
   const block = useData<{ cidr: string | null }>(
     [...poolsKey, 'next', name, length],
     `api/v1/ip-pools/${encodeURIComponent(name)}/next?prefix_length=${length}`,

@@ -3,9 +3,9 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
-import { tell } from '../look/Notice'
-import { live } from '../parts/useData'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
+import { live } from '../parts/useData'
 
 export type IpPool = {
   readonly name: string
@@ -87,7 +87,7 @@ export async function take({ family, name }: PoolRef, body: Wanted): Promise<voi
   const value = made.value ?? made.allocated_cidr ?? ''
   const isCopied = await copy(value)
   const message = to ? t('belongsTo', { ip: value, name: to }) : t('isYours', { ip: value })
-  tell(isCopied ? `${message} ${t('copied')}` : message, async () => {
+  showNotice(isCopied ? `${message} ${t('copied')}` : message, async () => {
     await giveBack(family, name, value)
     await refresh()
   })
@@ -108,7 +108,7 @@ export async function release(
 ): Promise<void> {
   const block = family === 'ip' ? await allocationOf(value) : undefined
   await giveBack(family, name, value)
-  tell(t('isReleased', { ip: value }), async () => {
+  showNotice(t('isReleased', { ip: value }), async () => {
     if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
     else {
       const body = { value, name: called, allocated_to, description }
@@ -121,7 +121,10 @@ export async function release(
 
 /** Finds the block's allocation record, which is needed to undo its release. */
 async function allocationOf(cidr: string): Promise<Allocation | undefined> {
-  const found = await call<Allocation[]>('GET', `api/v1/allocations?vrf=default&ip=${cidr.split('/')[0]}`)
+  const found = await call<Allocation[]>(
+    'GET',
+    `api/v1/allocations?vrf=default&ip=${cidr.split('/')[0]}`,
+  )
   return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
 }
 
@@ -135,7 +138,7 @@ export async function changePool(
   const path = urlOf(family, name)
   const names = Object.keys(changed) as (keyof PoolFacts)[]
   await call('PATCH', path, changed)
-  tell(t('isSaved', { name }), async () => {
+  showNotice(t('isSaved', { name }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(field => [field, before[field]])))
     await refresh()
   })
@@ -146,7 +149,7 @@ type NewPool = { readonly name: string; readonly [field: string]: unknown }
 
 export async function makePool(family: 'ip' | 'number', body: NewPool): Promise<void> {
   await call('POST', `api/v1/${family}-pools`, body)
-  tell(t('isMade', { name: body.name }), async () => {
+  showNotice(t('isMade', { name: body.name }), async () => {
     await call('DELETE', urlOf(family, body.name))
     await refresh()
   })
@@ -156,6 +159,6 @@ export async function makePool(family: 'ip' | 'number', body: NewPool): Promise<
 /** Releases all the pool's allocations and cannot be undone. */
 export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
   await call('DELETE', urlOf(family, name))
-  tell(t('isGone', { name }))
+  showNotice(t('isGone', { name }))
   await refresh()
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { Tick } from '../parts/Form'
 import { t } from '../look/words'
+import { Tick } from '../parts/Form'
 import { events } from './hooks'
 
 export function EventTicks({ chosen }: { readonly chosen: readonly string[] }): ReactNode {

@@ -1,10 +1,10 @@
 // Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
-import { complain, tell } from '../look/Notice'
+import { showError, showNotice } from '../look/Notice'
+import { type TextKey, t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Field, Form, type Typed } from '../parts/Form'
 import { SentencePage } from '../parts/Page'
-import { t, type TextKey } from '../look/words'
 import type { SectionProps } from './SettingsPage'
 import { changeSettings, type SystemSettings, sendTestMail, useSystemSettings } from './system'
 
@@ -30,8 +30,8 @@ export function Mail({ sections }: SectionProps): ReactNode {
   }
   const test = async (): Promise<void> => {
     const error = await sendTestMail()
-    if (error) complain(error)
-    else tell(t('mailSent', { to: to ?? '' }))
+    if (error) showError(error)
+    else showNotice(t('mailSent', { to: to ?? '' }))
   }
   return (
     <SentencePage

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
-import { Field } from '../parts/Form'
 import { t } from '../look/words'
+import { Field } from '../parts/Form'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'

@@ -5,13 +5,13 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { go } from '../look/route'
+import { exactly, t, when } from '../look/words'
 import { Final } from '../parts/Final'
 import { type Column, List } from '../parts/List'
 import { Panel, SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { exactly, t, when } from '../look/words'
 import { NewToken } from './NewToken'
 import type { SectionProps } from './SettingsPage'
 
@@ -96,7 +96,7 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
   const name = description || hint
   const revoke = async (): Promise<void> => {
     await call('DELETE', `${PATH}/${encodeURIComponent(id)}`)
-    tell(t('tokenRevoked', { name }))
+    showNotice(t('tokenRevoked', { name }))
     await client.invalidateQueries({ queryKey: tokensKey })
     onClose()
   }

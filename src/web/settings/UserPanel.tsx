@@ -1,12 +1,12 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
+import { t } from '../look/words'
 import { Act } from '../parts/Act'
 import { Final } from '../parts/Final'
 import { Choice, Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { t } from '../look/words'
 import {
   changeUser,
   deleteUser,

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { useMay } from '../api/session'
-import { complain, tell } from '../look/Notice'
+import { showError, showNotice } from '../look/Notice'
 import { go } from '../look/route'
+import { exactly, t, when } from '../look/words'
 import { Act } from '../parts/Act'
 import { Final } from '../parts/Final'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { exactly, t, when } from '../look/words'
 import { EventTicks } from './EventTicks'
 import { changeWebhook, type Delivery, deleteWebhook, type Webhook, webhooksKey } from './hooks'
 
@@ -24,9 +24,11 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
   }
   const test = async (): Promise<void> => {
     const tested = await call<Tested>('POST', `ipam/webhooks/${id}/test`)
-    if (tested.error_message) complain(tested.error_message)
+    if (tested.error_message) showError(tested.error_message)
     else
-      tell(t('testArrived', { status: tested.status_code ?? 0, n: tested.response_time_ms ?? 0 }))
+      showNotice(
+        t('testArrived', { status: tested.status_code ?? 0, n: tested.response_time_ms ?? 0 }),
+      )
   }
   return (
     <Panel title={url} isMono onClose={onClose}>

@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { call, Refusal } from '../api/call'
 import { client } from '../api/client'
 import { signIn } from '../api/session'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
+import { t } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { SentencePage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { t } from '../look/words'
 import { type Role, roleMeanings } from './people'
 import type { SectionProps } from './SettingsPage'
 
@@ -23,7 +23,7 @@ export function You({ sections }: SectionProps): ReactNode {
   const save = async (typed: Typed): Promise<void> => {
     if (!me) return
     await setEmail(typed('email'))
-    tell(t('isSaved', { name: me.username }), () => setEmail(me.email))
+    showNotice(t('isSaved', { name: me.username }), () => setEmail(me.email))
   }
   const change = async (_trimmed: Typed, form: HTMLFormElement): Promise<void> => {
     // Spaces around a password belong to it.
@@ -37,14 +37,12 @@ export function You({ sections }: SectionProps): ReactNode {
     form.reset()
     // Changing the password ends all the user's sessions, including this one.
     if (me) await signIn(me.username, next)
-    tell(t('passwordChanged'))
+    showNotice(t('passwordChanged'))
   }
   return (
     <SentencePage
       title={t('you')}
-      sentence={
-        me ? t('youAre', { name: me.username, may: t(roleMeanings[me.role]) }) : t('you')
-      }
+      sentence={me ? t('youAre', { name: me.username, may: t(roleMeanings[me.role]) }) : t('you')}
     >
       {sections}
       {me && (

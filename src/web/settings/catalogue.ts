@@ -1,7 +1,7 @@
 // Shared create, update and delete actions, each with undo, for tags, custom fields and VRFs.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 
 type Body = Readonly<Record<string, unknown>>
@@ -60,7 +60,7 @@ export class Catalogue<Row extends { readonly id: number | string }> {
 
   async #tell(text: string, undo: () => Promise<unknown>): Promise<void> {
     const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: this.key })
-    tell(text, async () => {
+    showNotice(text, async () => {
       await undo()
       await refresh()
     })

@@ -1,6 +1,6 @@
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 
 export type Webhook = {
@@ -37,7 +37,7 @@ export async function changeWebhook(hook: Webhook, changes: Partial<Webhook>): P
   const path = `ipam/webhooks/${hook.webhook_id}`
   await call('PATCH', path, changes)
   const names = Object.keys(changes) as (keyof Webhook)[]
-  tell(t('isSaved', { name: hook.webhook_url }), async () => {
+  showNotice(t('isSaved', { name: hook.webhook_url }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(name => [name, hook[name]])))
     await refreshWebhooks()
   })
@@ -46,6 +46,6 @@ export async function changeWebhook(hook: Webhook, changes: Partial<Webhook>): P
 
 export async function deleteWebhook({ webhook_id: id, webhook_url: name }: Webhook): Promise<void> {
   await call('DELETE', `ipam/webhooks/${id}`)
-  tell(t('isGone', { name }))
+  showNotice(t('isGone', { name }))
   await refreshWebhooks()
 }

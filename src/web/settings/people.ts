@@ -1,7 +1,7 @@
 // User management actions. They show a one-line notice, with an undo button where possible.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 
 export type Role = 'admin' | 'manager' | 'user'
@@ -42,13 +42,13 @@ export async function changeUser(user: User, changes: Changes): Promise<void> {
     await call('PUT', path, before)
     await refresh()
   }
-  tell(t('userChanged', { name: user.username }), changes.password ? undefined : undo)
+  showNotice(t('userChanged', { name: user.username }), changes.password ? undefined : undo)
   await refresh()
 }
 
 export async function deleteUser({ id, username }: User): Promise<void> {
   await call('DELETE', `api/users/${id}`)
-  tell(t('userDeleted', { name: username }))
+  showNotice(t('userDeleted', { name: username }))
   await refresh()
 }
 

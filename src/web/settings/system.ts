@@ -1,9 +1,9 @@
 // Cluster-wide settings.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
-import { useData } from '../parts/useData'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
+import { useData } from '../parts/useData'
 
 type Texts = 'smtp_host' | 'smtp_user' | 'smtp_password' | 'smtp_from' | 'alert_email'
 export type SystemSettings = Readonly<Record<Texts, string | null>> & {
@@ -31,7 +31,7 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
   await put(changed)
   const undo = () => put(Object.fromEntries(names.map(name => [name, before[name]])))
   // A password change cannot be undone, because the API never returns the old one.
-  tell(t('settingsSaved'), 'smtp_password' in changed ? undefined : undo)
+  showNotice(t('settingsSaved'), 'smtp_password' in changed ? undefined : undo)
 }
 
 /** @returns the error message, or null if the mail was sent */

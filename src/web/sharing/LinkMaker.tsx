@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
+import { t, when } from '../look/words'
 import { Act } from '../parts/Act'
 import { Snippet } from '../parts/Snippet'
-import { t, when } from '../look/words'
 import { makeLink, type PublicLink, pageOf, type Shared } from './links'
 
 type Props = { readonly type: Shared; readonly id: string; readonly name: string }

@@ -1,7 +1,7 @@
 // Public links give temporary read access to a country or region without sign-in.
 import { call } from '../api/call'
 import { client } from '../api/client'
-import { tell } from '../look/Notice'
+import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 
 export type Shared = 'country' | 'region' | 'host'
@@ -36,6 +36,6 @@ export async function makeLink(type: Shared, id: string, name: string): Promise<
 
 export async function revokeLink({ share_id: id, description }: PublicLink): Promise<void> {
   await call('DELETE', `${PATH}/${id}`)
-  tell(t('isGone', { name: description ?? t('link') }))
+  showNotice(t('isGone', { name: description ?? t('link') }))
   await refresh()
 }

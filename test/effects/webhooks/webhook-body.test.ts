@@ -2,7 +2,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import t from 'tap'
 import { bodyOf, headersOf } from '../../../src/effects/webhooks/webhook-body.js'
-import type { Change, ToldEvent } from '../../../src/ledger/index.js'
+import type { Change, WebhookPayload } from '../../../src/ledger/index.js'
 import { deliveryUuid, uuidIn } from '../../../src/lib/index.js'
 
 const idSpace = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'
@@ -12,7 +12,7 @@ const change: Change = {
   origin: { actor: 'alice', userId: 123, clientAddress: null, userAgent: null },
   ...{ action: 'network.created', entity: 'network', entityId: 9, before: null, after: {} },
 }
-const region: ToldEvent = {
+const region: WebhookPayload = {
   event: 'region.created',
   data: {
     ...{ kind: 'region', id: 9, name: 'Produktion Nürnberg', cidr: '10.5.23.0/24' },
@@ -46,13 +46,13 @@ t.test('a region is told of as the document shows it', async t => {
 
 t.test('what the cluster did by itself is of nobody, and an X may be of no country', async t => {
   const { userId: _, ...origin } = change.origin
-  const nowhere = { ...region, data: { ...region.data, x: 250 } } as ToldEvent
+  const nowhere = { ...region, data: { ...region.data, x: 250 } } as WebhookPayload
   const body = JSON.parse(bodyOf({ ...change, origin }, nowhere, context).toString())
   t.match(body, { user_id: 'system', data: { country_code: null } })
 })
 
 t.test('a host has a name, an address and its region', async t => {
-  const told: ToldEvent = {
+  const told: WebhookPayload = {
     event: 'host.released',
     data: { kind: 'host', id: 4, regionId: 9, hostname: 'web-1', ipAddress: '10.5.23.7' },
   }
@@ -65,7 +65,7 @@ t.test('a host has a name, an address and its region', async t => {
 })
 
 t.test('a region that fills up says so in words', async t => {
-  const told: ToldEvent = {
+  const told: WebhookPayload = {
     event: 'capacity.warning',
     data: {
       ...{ kind: 'capacity', regionId: 9, cidr: '10.5.23.0/24', x: 5 },

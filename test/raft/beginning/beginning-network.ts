@@ -1,5 +1,5 @@
 // Nodes that begin a cluster without sockets: handshakes run step by step, disks are records that can be wiped.
-import { ClusterBeginning } from '../../../src/raft/beginning/cluster-beginning.js'
+import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { createPeerPolicy } from '../../../src/raft/beginning/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
@@ -21,7 +21,7 @@ export class BeginningNode {
   /** How often the disk was replaced; part of its data UUID. */
   disk = 0
   recorded: readonly BootstrapMember[] | null = null
-  beginning!: ClusterBeginning
+  beginning!: ClusterBootstrap
   policy!: PeerPolicy
   /** Finishes the write under way. */
   finishRecord: (() => void) | null = null
@@ -56,7 +56,7 @@ export class BeginningNode {
         }
       })
     const config = { listed, join: this.#listed.length === 0 }
-    this.beginning = new ClusterBeginning(config, own, { record, log: LOG })
+    this.beginning = new ClusterBootstrap(config, own, { record, log: LOG })
     this.policy = createPeerPolicy(
       { clusterId: 100, program: '1.0.0', commandVersion: 2 },
       this.beginning,

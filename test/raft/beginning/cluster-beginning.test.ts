@@ -1,7 +1,7 @@
 // Nodes on their way to a cluster: handshakes, restarts, wiped disks, in order and in any order.
 import fc from 'fast-check'
 import t from 'tap'
-import { ClusterBeginning } from '../../../src/raft/beginning/cluster-beginning.js'
+import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { announce, BeginningNode, dial, settle } from './beginning-network.js'
 import { begunPeer, dataOf, emptyPeer, listOf, membersOf } from './beginning-support.js'
 
@@ -92,7 +92,7 @@ t.test('a node that comes back with a new disk is refused and never a member', a
 })
 
 t.test('a joiner keeps how its cluster began once a member has accepted it', async t => {
-  const beginning = new ClusterBeginning({ listed: [], join: true }, ownOf(4), {
+  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownOf(4), {
     record: async () => {},
     log: LOG,
   })
@@ -105,7 +105,7 @@ t.test('a joiner keeps how its cluster began once a member has accepted it', asy
 })
 
 t.test('whoever found a joiner becomes one of its peers', async t => {
-  const beginning = new ClusterBeginning({ listed: [], join: true }, ownOf(4), {
+  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownOf(4), {
     record: () => new Promise(() => {}),
     log: LOG,
   })
@@ -121,7 +121,7 @@ t.test('once begun, a node’s own word about its address is younger than the re
   const recorded = [one, { ...two, raftAddress: '' }] as never
   const own = { ...ownOf(1), logEmpty: false, beginning: recorded }
   const config = { listed: listOf(1), join: false }
-  const beginning = new ClusterBeginning(config, own, { record: async () => {}, log: LOG })
+  const beginning = new ClusterBootstrap(config, own, { record: async () => {}, log: LOG })
   beginning.start()
   t.same(beginning.peers(), [], 'a node that was standalone has no address on record')
   beginning.onPeer(begunPeer(2, { listed: [], raftAddress: 'node2:6000' }))
@@ -136,7 +136,7 @@ t.test('once begun, a node’s own word about its address is younger than the re
 })
 
 t.test('who answers where another was expected stays whom we know', async t => {
-  const beginning = new ClusterBeginning({ listed: [], join: true }, ownOf(4), {
+  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownOf(4), {
     record: async () => {},
     log: LOG,
   })
@@ -154,7 +154,7 @@ t.test('who answers where another was expected stays whom we know', async t => {
 t.test('a stale word of a begun peer does not make it empty again', async t => {
   const disk = { ...ownOf(1), dataUuid: 'new-disk' }
   const config = { listed: listOf(1, 2, 3), join: false }
-  const beginning = new ClusterBeginning(config, disk, { record: async () => {}, log: LOG })
+  const beginning = new ClusterBootstrap(config, disk, { record: async () => {}, log: LOG })
   beginning.start()
   beginning.onPeer(begunPeer(2))
   beginning.onPeer(emptyPeer(3))
@@ -167,7 +167,7 @@ t.test('a stale word of a begun peer does not make it empty again', async t => {
 t.test('a record that fails is the end of it', async t => {
   const config = { listed: listOf(1), join: false }
   const record = () => Promise.reject(new Error('the disk is full'))
-  const beginning = new ClusterBeginning(config, ownOf(1), { record, log: LOG })
+  const beginning = new ClusterBootstrap(config, ownOf(1), { record, log: LOG })
   beginning.start()
   await t.rejects(beginning.begun, new Error('the disk is full'))
   t.not(beginning.state().type, 'member')

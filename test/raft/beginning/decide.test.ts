@@ -1,10 +1,10 @@
 // The whole table of how a cluster may begin, and when it must not.
 import t from 'tap'
 import {
-  type BeginningConfig,
+  type BootstrapConfig,
   type Decision,
   decide,
-  type MetPeer,
+  type KnownPeer,
   type OwnData,
 } from '../../../src/raft/beginning/decide.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
@@ -17,23 +17,23 @@ type Check = (decision: Decision, message: string) => void
 type Row = {
   readonly title: string
   readonly nodeId?: NodeId
-  readonly config?: Partial<BeginningConfig>
+  readonly config?: Partial<BootstrapConfig>
   readonly own?: Partial<OwnData>
-  readonly met?: readonly MetPeer[]
+  readonly met?: readonly KnownPeer[]
   readonly type: Decision['type']
   /** Further checks on the decision. */
   readonly check?: Check
 }
 
-function accepted(peer: NodeIdentity): MetPeer {
+function accepted(peer: NodeIdentity): KnownPeer {
   return { peer, present: true, refusal: null }
 }
 
-function lost(peer: NodeIdentity): MetPeer {
+function lost(peer: NodeIdentity): KnownPeer {
   return { peer, present: false, refusal: null }
 }
 
-function refused(peer: NodeIdentity, by: 'us' | 'them', code: RefusalCode): MetPeer {
+function refused(peer: NodeIdentity, by: 'us' | 'them', code: RefusalCode): KnownPeer {
   return { peer, present: true, refusal: { code, message: `told so: ${code}`, by } }
 }
 

@@ -1,6 +1,6 @@
 // Whole beginnings over real sockets: three transports, their policies, and data that survives or does not.
 import t, { type Test } from 'tap'
-import { ClusterBeginning } from '../../../src/raft/beginning/cluster-beginning.js'
+import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { type AddressBook, createPeerPolicy } from '../../../src/raft/beginning/cluster-policy.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
 import { systemClock } from '../../../src/raft/system-clock.js'
@@ -17,7 +17,7 @@ import {
 
 type Disk = { dataUuid: string; recorded: readonly BootstrapMember[] | null }
 type Running = {
-  readonly beginning: ClusterBeginning
+  readonly beginning: ClusterBootstrap
   readonly transport: WsTransport
   readonly lines: LogLine[]
 }
@@ -34,7 +34,7 @@ async function start(
   const record = async (members: readonly BootstrapMember[]) => {
     disk.recorded = members
   }
-  const beginning = new ClusterBeginning({ listed, join: listed.length === 0 }, own, {
+  const beginning = new ClusterBootstrap({ listed, join: listed.length === 0 }, own, {
     record,
     log,
   })

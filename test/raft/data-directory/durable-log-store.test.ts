@@ -5,7 +5,7 @@ import t, { type Test } from 'tap'
 import type { HardState } from '../../../src/raft/core/index.js'
 import { DataDirectory, readIdentity } from '../../../src/raft/data-directory/data-directory.js'
 import { DurableLogStore } from '../../../src/raft/data-directory/durable-log-store.js'
-import { checkMarks } from '../../../src/raft/data-directory/verify-start.js'
+import { verifyLogAtStartup } from '../../../src/raft/data-directory/verify-start.js'
 import { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import type { LogStore } from '../../../src/raft/ports.js'
 import { testLogStore } from '../../support/log-store-suite.js'
@@ -22,7 +22,7 @@ async function start(path: string) {
   }
   try {
     const { identity } = directory
-    checkMarks({ loaded, identity, applied: { index: 0, term: 0 }, clusterUuid: null })
+    verifyLogAtStartup({ loaded, identity, applied: { index: 0, term: 0 }, clusterUuid: null })
     const log = await DurableLogStore.open(store, directory, loaded.hardState)
     return { directory, log, loaded, close }
   } catch (error) {

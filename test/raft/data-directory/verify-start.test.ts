@@ -3,11 +3,11 @@ import t from 'tap'
 import type { Entry } from '../../../src/raft/core/index.js'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
 import {
-  checkMarks,
   loadedAbove,
   type Marks,
   type RefusalCode,
   RefusalToVote,
+  verifyLogAtStartup,
 } from '../../../src/raft/data-directory/verify-start.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
 
@@ -50,7 +50,10 @@ function withVote(term: number, vote: number): LoadedLog {
 
 t.test('a fresh node may vote', async t => {
   const applied = { index: 0, term: 0 }
-  t.equal(checkMarks({ loaded: EMPTY, identity: FRESH, applied, clusterUuid: null }), 'sound')
+  t.equal(
+    verifyLogAtStartup({ loaded: EMPTY, identity: FRESH, applied, clusterUuid: null }),
+    'sound',
+  )
 })
 
 t.test('a log that holds all it promised may vote', async t => {
@@ -75,7 +78,7 @@ t.test('a log that holds all it promised may vote', async t => {
       },
     ],
   ]
-  for (const [what, change] of cases) t.equal(checkMarks(marks(change)), 'sound', what)
+  for (const [what, change] of cases) t.equal(verifyLogAtStartup(marks(change)), 'sound', what)
 })
 
 t.test('a log that has forgotten something must not vote, and says what to do', async t => {
@@ -107,7 +110,7 @@ t.test('a log that has forgotten something must not vote, and says what to do', 
   for (const [what, code, change] of cases) {
     let error: unknown = null
     try {
-      checkMarks(marks(change))
+      verifyLogAtStartup(marks(change))
     } catch (thrown) {
       error = thrown
     }
@@ -125,13 +128,13 @@ t.test('a snapshot whose install broke off before the log followed is finished',
   ]
   for (const [what, applied] of cases) {
     const change = { identity: { ...KNOWN, installing: applied }, applied }
-    t.equal(checkMarks(marks(change)), 'finish-install', what)
+    t.equal(verifyLogAtStartup(marks(change)), 'finish-install', what)
     const above = loadedAbove(LOG, { ...applied, timeMs: 77 })
     t.same(above.compacted, { ...applied, timeMs: 77 }, what)
     t.same(above.entries, [], what)
   }
   const identity = { ...KNOWN, installing: { index: 12, term: 2 } }
-  t.equal(checkMarks(marks({ identity })), 'sound', 'a log that agrees')
+  t.equal(verifyLogAtStartup(marks({ identity })), 'sound', 'a log that agrees')
   const mark = { index: 12, term: 2, timeMs: 12 }
   const expected = { ...LOG, compacted: mark, entries: LOG.entries.slice(2) }
   t.same(loadedAbove(LOG, mark), expected, 'keeps what is above')

@@ -3,7 +3,7 @@ import { mkdir, open, readFile, rm, truncate, writeFile } from 'node:fs/promises
 import { Level } from 'level'
 import t, { type Test } from 'tap'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
-import { checkMarks, RefusalToVote } from '../../../src/raft/data-directory/verify-start.js'
+import { RefusalToVote, verifyLogAtStartup } from '../../../src/raft/data-directory/verify-start.js'
 import { LogDamagedError } from '../../../src/raft/level-log-store/errors.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
 import { seededRandom } from '../../support/seeded-random.js'
@@ -75,7 +75,7 @@ async function start(directory: string, identity: Identity, applied: number): Pr
   const { store, loaded } = await openLog(directory)
   await store.close()
   const mark = { index: applied, term: applied === 0 ? 0 : TERM }
-  checkMarks({ loaded, identity, applied: mark, clusterUuid: null })
+  verifyLogAtStartup({ loaded, identity, applied: mark, clusterUuid: null })
   return loaded
 }
 

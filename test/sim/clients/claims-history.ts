@@ -1,7 +1,7 @@
 // What the clients of the first network were told, and what was read of it, as a history for the checks of test/history.
 import type { Allocation, Outcome } from '../../../src/ledger/index.js'
 import { formatAddress } from '../../../src/ledger/index.js'
-import type { Claim, MemberChange } from '../../gateway/clients.js'
+import type { Claim, ClientRequest } from '../../gateway/clients.js'
 import { checkLinearizable } from '../../history/linearizable.js'
 import type { Operation } from '../../history/operation.js'
 import { checkRevisions } from '../../history/revisions.js'
@@ -17,19 +17,19 @@ export class ClaimsHistory {
   readonly #nowMs: () => number
   readonly #operations: Operation[] = []
   /** Until the client comes back with its key, if it has one. */
-  readonly #unknown = new Map<MemberChange, Operation>()
-  readonly #begun = new Map<MemberChange, number>()
+  readonly #unknown = new Map<ClientRequest, Operation>()
+  readonly #begun = new Map<ClientRequest, number>()
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs
   }
 
-  readonly begins = (wish: MemberChange): void => {
+  readonly begins = (wish: ClientRequest): void => {
     this.#begun.set(wish, this.#nowMs())
   }
 
   /** @param outcome null: it is not known */
-  readonly ended = (wish: MemberChange, claim: Claim, outcome: Outcome | null): void => {
+  readonly ended = (wish: ClientRequest, claim: Claim, outcome: Outcome | null): void => {
     const { allocation } = claim
     const asked =
       wish === claim.release

@@ -9,7 +9,7 @@ export type ErrandDependencies = {
   readonly pick: () => GatewayNode | undefined
 }
 
-export type MemberChange = {
+export type ClientRequest = {
   readonly command: Command
   /** Absent: somebody who has not signed in. */
   readonly asker?: Asker
@@ -31,7 +31,7 @@ export class Errand {
 
   /** @param key null: it is not safe to ask again after an attempt that may have happened */
   constructor(
-    readonly wish: MemberChange,
+    readonly wish: ClientRequest,
     readonly key: string | null,
     dependencies: ErrandDependencies,
   ) {

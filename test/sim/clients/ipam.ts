@@ -3,7 +3,7 @@
 import { type Command, isSingleAddress, type Network } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
 import { drawAsker, holderOf } from './askers.js'
-import type { MemberChange } from './errand.js'
+import type { ClientRequest } from './errand.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
 
 /** The first is around the network of the roamers; none is around that of the others. */
@@ -21,7 +21,7 @@ export class Ipam {
   }
 
   /** @param key names what is made. @returns null when there is nothing of the kind */
-  draw(key: string): MemberChange | null {
+  draw(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < 0.2) return this.#convert(key)
     const command = this.#command(dice, key)
@@ -41,7 +41,7 @@ export class Ipam {
   }
 
   /** By whoever holds it, or by another. */
-  #convert(key: string): MemberChange | null {
+  #convert(key: string): ClientRequest | null {
     const { random, pick } = this.#world
     const reservation = pick(activeReservations(this.#world))
     if (reservation === undefined) return null

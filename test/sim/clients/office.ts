@@ -12,7 +12,7 @@ import {
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
 import type { World } from '../world/world.js'
 import { drawAsker, holderOf } from './askers.js'
-import type { MemberChange } from './errand.js'
+import type { ClientRequest } from './errand.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
 
 const RESERVED_MS_MAX = 3_000
@@ -26,7 +26,7 @@ export class Office {
   }
 
   /** @param key names what is made. @returns null when there is nothing of the kind */
-  draw(key: string): MemberChange | null {
+  draw(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < 0.13) return this.#reservationsEnd(key)
     const command = this.#command(dice, key)
@@ -52,7 +52,7 @@ export class Office {
   }
 
   /** Converted or cancelled, by whoever holds it or by another. */
-  #reservationsEnd(hostname: string): MemberChange | null {
+  #reservationsEnd(hostname: string): ClientRequest | null {
     const { random, pick } = this.#world
     const reservation = pick(activeReservations(this.#world))
     if (reservation === undefined) return null

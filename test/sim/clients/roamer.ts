@@ -13,7 +13,7 @@ import {
 } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
 import { drawAsker } from './askers.js'
-import { Errand, type MemberChange } from './errand.js'
+import { type ClientRequest, Errand } from './errand.js'
 import { Ipam } from './ipam.js'
 import { Office } from './office.js'
 
@@ -79,7 +79,7 @@ export class Roamer {
     if (wish !== null) this.#go(wish, random() < KEYLESS_RATE ? null : key)
   }
 
-  #go(wish: MemberChange, key: string | null): void {
+  #go(wish: ClientRequest, key: string | null): void {
     const { random, pickAsked } = this.#world
     this.#errand = new Errand(wish, key, { random, pick: pickAsked })
   }
@@ -107,13 +107,13 @@ export class Roamer {
     this.#go(wish, key)
   }
 
-  #drawAny(key: string): MemberChange | null {
+  #drawAny(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < OFFICE_RATE) return this.#office.draw(key)
     return dice < OFFICE_RATE + IPAM_RATE ? this.#ipam.draw(key) : this.#drawByAnyone(key)
   }
 
-  #drawByAnyone(key: string): MemberChange | null {
+  #drawByAnyone(key: string): ClientRequest | null {
     const command = this.#draw(key)
     return command === null ? null : { command, asker: drawAsker(this.#world, command) }
   }

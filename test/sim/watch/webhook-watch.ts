@@ -4,17 +4,17 @@ import {
   ATTEMPTS_MAX,
   type DeliveryAttempt,
   endOfEntry,
-  eventHeard,
   type HistoryPosition,
-  type ToldEvent,
+  subscribedEvent,
   type Webhook,
   type WebhookEvent,
+  type WebhookPayload,
   webhookEventsOf,
 } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import { check } from '../../raft/core/invariants.js'
 
-type Happened = HistoryPosition & { readonly events: readonly ToldEvent[] }
+type Happened = HistoryPosition & { readonly events: readonly WebhookPayload[] }
 /** One of them, as one webhook is to hear of it. */
 type Told = HistoryPosition & { readonly event: WebhookEvent }
 
@@ -99,7 +99,7 @@ export class WebhookWatch {
   /** Nobody changes a webhook in these worlds: its revision is that of its making. */
   #eventsOf({ events, revision }: Webhook): readonly Told[] {
     return this.#events.flatMap(happened => {
-      const event = eventHeard(happened.events, events)?.event
+      const event = subscribedEvent(happened.events, events)?.event
       return event === undefined || happened.revision <= revision ? [] : [{ ...happened, event }]
     })
   }

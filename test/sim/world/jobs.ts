@@ -1,5 +1,5 @@
 // What a node does by itself, as the daemon has it: the leader's jobs, the care for the members, the word of removal.
-import { LeaderJobs, MemberJob, type MetNode } from '../../../src/effects/index.js'
+import { type ConnectedNode, LeaderJobs, MemberJob } from '../../../src/effects/index.js'
 import { startOfficeJobs } from './office-jobs.js'
 import type { SimulatedNode } from './sim-node.js'
 import { startWebhookJob } from './webhook-job.js'
@@ -68,7 +68,7 @@ export function raftAddress(nodeId: number): string {
   return `node-${nodeId}:7000`
 }
 
-function metAs({ nodeId, alive }: SimulatedNode): readonly MetNode[] {
+function metAs({ nodeId, alive }: SimulatedNode): readonly ConnectedNode[] {
   const addresses = { raftAddress: raftAddress(nodeId), apiAddress: `node-${nodeId}:8000` }
   return alive ? [{ nodeId, dataUuid: `data-${nodeId}`, ...addresses, named: true }] : []
 }

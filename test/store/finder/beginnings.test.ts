@@ -1,7 +1,7 @@
 // The beginnings of addresses, as people type them.
 import t from 'tap'
 import { formatAddress } from '../../../src/ledger/index.js'
-import { addressBeginnings } from '../../../src/store/finder/address-beginnings.js'
+import { partialAddressRanges } from '../../../src/store/finder/address-beginnings.js'
 import { indexedText, macQuery, wordQuery } from '../../../src/store/finder/words.js'
 
 const rows: readonly (readonly [word: string, ...spans: readonly string[]])[] = [
@@ -36,7 +36,7 @@ const rows: readonly (readonly [word: string, ...spans: readonly string[]])[] = 
 
 t.test('a beginning stands for the addresses whose text begins with it', async t => {
   for (const [word, ...wanted] of rows) {
-    const spans = addressBeginnings(word).spans.map(({ family, first, last }) =>
+    const spans = partialAddressRanges(word).spans.map(({ family, first, last }) =>
       [first, last].map(value => formatAddress(family, value)).join('-'),
     )
     t.strictSame(spans.slice(0, wanted.length), wanted, word)
@@ -47,9 +47,9 @@ t.test('a beginning stands for the addresses whose text begins with it', async t
 t.test(
   'behind :: the rest may stand at any place, and whole addresses cover themselves',
   async t => {
-    const { spans, covered } = addressBeginnings('fd00::1')
+    const { spans, covered } = partialAddressRanges('fd00::1')
     const has = (text: string) => {
-      const whole = addressBeginnings(text).covered
+      const whole = partialAddressRanges(text).covered
       return spans.some(
         ({ first, last }) => whole !== null && whole.first >= first && whole.last <= last,
       )
@@ -58,7 +58,7 @@ t.test(
       t.ok(has(text), text)
     for (const text of ['fd00::2', 'fd00:1::1', 'fd01::1']) t.notOk(has(text), text)
     t.ok(covered !== null && covered.first === covered.last)
-    t.equal(addressBeginnings('10.1').covered, null)
+    t.equal(partialAddressRanges('10.1').covered, null)
   },
 )
 

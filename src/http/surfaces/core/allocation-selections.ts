@@ -1,7 +1,7 @@
 // Allocation lists across all networks: leases by expiry time, and addresses with a MAC conflict.
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { answerEnding, type EndingQuery } from '../../lists/ending-lists.js'
+import { answerByExpiry, type EndingQuery } from '../../lists/ending-lists.js'
 import { answerPage } from '../../lists/lists.js'
 import type { Answer } from '../../route.js'
 import { Allocation } from './views.js'
@@ -16,13 +16,13 @@ type Query = EndingQuery & {
 }
 
 /** @throws ApiError 400 for parameters that cannot be combined */
-export function selected(call: Call, query: Query): Answer {
+export function listExpiringOrConflicting(call: Call, query: Query): Answer {
   const by = query.conflict === true ? 'conflict' : 'sort'
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
     if (query[field] !== undefined) throw invalid(field, query[field], `it does not go with ${by}`)
   const { reads } = call.app.store
   if (query.conflict !== true)
-    return answerEnding(
+    return answerByExpiry(
       call,
       query,
       (untilMs, after, limit) => reads.endingPage(untilMs, after, limit),

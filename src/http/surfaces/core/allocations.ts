@@ -18,7 +18,7 @@ import {
   restoreCommand,
   updateCommand,
 } from './allocation-command.js'
-import { selected } from './allocation-selections.js'
+import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
 import { allocationsAt } from './lookups.js'
 import { notModified } from './networks.js'
@@ -185,7 +185,7 @@ const listAllocations = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
-      return selected(call, query)
+      return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
     if (query.ip !== undefined) {
       if (query.all === true) throw invalid('all', 'true', 'it does not go with ip')

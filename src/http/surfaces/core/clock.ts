@@ -2,7 +2,7 @@
 // full outage. Also available on a standalone node.
 import { Type } from '@sinclair/typebox'
 import type { LeaderView } from '../../../gateway/index.js'
-import { NO_TIME, releaseMs } from '../../../ledger/index.js'
+import { graceEndMs, NO_TIME } from '../../../ledger/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
@@ -49,7 +49,7 @@ export const Clock = view<App, LeaderView | null>('Clock', {
     }),
     app => {
       const isOff = app.store.reads.cluster()?.effects === 'off'
-      return isOff ? null : timestampOrNull(releaseMs(timeOf(app)))
+      return isOff ? null : timestampOrNull(graceEndMs(timeOf(app)))
     },
   ],
   ends_moving: [
@@ -105,11 +105,11 @@ const settle = defineRoute({
 })
 
 async function clockAnswer(call: Call) {
-  return { status: 200, body: Clock.text(call.app, await soonLeaderView(call)) }
+  return { status: 200, body: Clock.text(call.app, await tryLeaderView(call)) }
 }
 
 /** @returns null if there is no leader or it does not respond in time */
-export async function soonLeaderView(call: Call): Promise<LeaderView | null> {
+export async function tryLeaderView(call: Call): Promise<LeaderView | null> {
   const { gateway, raft } = call.app
   if (raft.status().leaderId === 0) return null
   try {

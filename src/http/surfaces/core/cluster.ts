@@ -6,7 +6,7 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import type { RaftStatusView } from '../../ports.js'
 import { defineRoute, type Route } from '../../route.js'
-import { Clock, soonLeaderView } from './clock.js'
+import { Clock, tryLeaderView } from './clock.js'
 import { machinesOf } from './machines.js'
 import { MemberChange, memberChange } from './member-change.js'
 import { type Cluster, memberIds, memberSchema, membersOf } from './member-view.js'
@@ -104,7 +104,7 @@ const status = defineRoute({
     const { app } = call
     const raft = app.raft.status()
     const [leader, machines] = await Promise.all([
-      soonLeaderView(call),
+      tryLeaderView(call),
       machinesOf(call, memberIds(app, raft)),
     ])
     const change = await memberChange(call, leader)

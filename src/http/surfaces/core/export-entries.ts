@@ -23,7 +23,7 @@ import {
   vrfEntry,
 } from './export-shapes.js'
 
-export type Asked = {
+export type ExportSelection = {
   readonly kinds: ReadonlySet<EntryKind>
   /** null exports all VRFs, plus entries that belong to no VRF. */
   readonly vrf: Vrf | null
@@ -40,7 +40,7 @@ const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 /** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
 export async function* entriesOf(
   reads: Reads,
-  asked: Asked,
+  asked: ExportSelection,
   turns: Turns,
 ): AsyncGenerator<readonly Entry[], void, void> {
   let entries: Entry[] = []
@@ -56,7 +56,7 @@ export async function* entriesOf(
   yield entries
 }
 
-function* all(reads: Reads, asked: Asked): Generator<Entry | null, void, void> {
+function* all(reads: Reads, asked: ExportSelection): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = asked
   const vrfs = asked.vrf === null ? reads.vrfs() : [asked.vrf]
   const isPartial = cidr !== null || pool !== null
@@ -70,7 +70,11 @@ function* all(reads: Reads, asked: Asked): Generator<Entry | null, void, void> {
 const claimed: readonly EntryKind[] = ['address', 'range', 'block']
 const inNetworks: readonly EntryKind[] = ['network', 'region', 'pool', ...claimed]
 
-function* networks(reads: Reads, vrf: Vrf, asked: Asked): Generator<Entry | null, void, void> {
+function* networks(
+  reads: Reads,
+  vrf: Vrf,
+  asked: ExportSelection,
+): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = asked
   const hasClaims = claimed.some(kind => kinds.has(kind))
   for (const network of reads.networksInTreeOrder(vrf.id)) {
@@ -89,7 +93,7 @@ function* claims(
   reads: Reads,
   vrf: Vrf,
   network: Network,
-  { kinds, cidr, filter }: Asked,
+  { kinds, cidr, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   const figures = reads.figures(network.id)
   if (figures === null || figures.allocated === 0n) return
@@ -114,7 +118,7 @@ function* claims(
 function* reservations(
   reads: Reads,
   vrfs: readonly Vrf[],
-  { cidr, filter }: Asked,
+  { cidr, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   const names = new Map(vrfs.map(({ id, name }) => [id, name]))
   for (const reservation of paged(page => reads.activeReservations(page))) {
@@ -125,7 +129,7 @@ function* reservations(
   }
 }
 
-function* numbers(reads: Reads, asked: Asked): Generator<Entry | null, void, void> {
+function* numbers(reads: Reads, asked: ExportSelection): Generator<Entry | null, void, void> {
   const { kinds, filter } = asked
   if (!kinds.has('pool') && !kinds.has('number')) return
   for (const pool of paged(page => reads.numberPoolPage(numberKinds, page))) {

@@ -1,9 +1,9 @@
 // GET /api/v1/export: exports the data in the format of the target program.
 import { Type } from '@sinclair/typebox'
 import {
-  type About,
   type Entry,
   type EntryKind,
+  type ExportContext,
   entryKinds,
   type FormatName,
   formats,
@@ -22,7 +22,7 @@ import { stream } from '../../lists/lists.js'
 import { Turns } from '../../lists/turns.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
-import { type Asked, entriesOf } from './export-entries.js'
+import { type ExportSelection, entriesOf } from './export-entries.js'
 import { exportConditions, exportFilter } from './export-filter.js'
 import { vrfName } from './schemas.js'
 
@@ -101,7 +101,7 @@ const exportState = defineRoute({
       throw invalid('network', '', 'a reverse zone is that of a network; name its CIDR')
     if (name === 'zone' && domain === null)
       throw invalid('domain', '', 'a zone file is that of a domain; name it')
-    const about: About = { kinds, domain, revision: call.revision, reverseZone }
+    const about: ExportContext = { kinds, domain, revision: call.revision, reverseZone }
     await stream(
       call,
       signal => pieces(call, asked, format.open(about), signal),
@@ -114,7 +114,7 @@ const exportState = defineRoute({
 
 async function* pieces(
   call: Call,
-  asked: Asked,
+  asked: ExportSelection,
   writer: ReturnType<(typeof formats)['csv']['open']>,
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
@@ -156,7 +156,12 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, void> 
 type FormatSupport = { readonly kinds: readonly EntryKind[]; readonly isOfOneVrf?: true }
 
 /** @throws ApiError 400, 404 */
-function selectionOf(call: Call, query: Query, cidr: Cidr | null, format: FormatSupport): Asked {
+function selectionOf(
+  call: Call,
+  query: Query,
+  cidr: Cidr | null,
+  format: FormatSupport,
+): ExportSelection {
   const { reads } = call.app.store
   const name = query.vrf ?? (format.isOfOneVrf ? DEFAULT_VRF_NAME : undefined)
   const vrf = name === undefined ? null : (reads.vrfNamed(name) ?? notFound('VRF', name))

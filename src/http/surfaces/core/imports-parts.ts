@@ -15,14 +15,21 @@ const PAUSE_MS = 500
 type PlanHeader = { readonly uid: string; readonly name: string | null; readonly about: string }
 
 /** @throws GatewayError, Refused */
-export async function keepPlan(
+export async function storePlan(
   call: Call,
   { uid, name, about }: PlanHeader,
   parts: PlanParts,
 ): Promise<void> {
   const partCount = parts.count
   const counts = { partCount, stepCount: parts.stepCount }
-  await submitWithRetry(call, { type: 'import.create', uid, name, about, ...counts, ...parts.part(0) })
+  await submitWithRetry(call, {
+    type: 'import.create',
+    uid,
+    name,
+    about,
+    ...counts,
+    ...parts.part(0),
+  })
   let next = 1
   const fill = async () => {
     while (next < partCount) {

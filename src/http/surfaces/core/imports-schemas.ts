@@ -1,6 +1,6 @@
 // Request and response schemas for imports.
 import { Type } from '@sinclair/typebox'
-import { dayOrders, encodings, meaningNames, results, takings } from '../../../import/index.js'
+import { dayOrders, encodings, meaningNames, mergeModes, results } from '../../../import/index.js'
 import { importStates } from '../../../ledger/index.js'
 import { line, strict } from '../../answer/schema-parts.js'
 import { FILTERS } from '../../request/validation.js'
@@ -26,7 +26,7 @@ const choices = {
   ),
   existing: Type.Optional(
     Type.String({
-      enum: [...takings],
+      enum: [...mergeModes],
       description:
         'What is there already and differs. fill (default): only what is empty is taken from the file; overwrite: the file is right; keep: nothing is changed.',
     }),

@@ -8,14 +8,14 @@ import {
   type ShownRow,
   unpackRows,
 } from '../../../import/index.js'
-import type { Import, ImportNews, Refusal } from '../../../ledger/index.js'
+import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { messageOf } from '../../refusals/refusals.js'
 import { spell } from '../../request/ids.js'
 
 /** File metadata stored with an import. */
-export type About = {
+export type ImportMetadata = {
   readonly kind: string
   readonly encoding: string | null
   readonly notes: readonly string[]
@@ -32,18 +32,19 @@ type RowOutcome = {
 }
 
 export class ImportView {
-  readonly about: About
+  readonly about: ImportMetadata
   readonly #news = new Map<number, RowOutcome>()
 
   constructor(
     readonly reads: Reads,
     readonly kept: Import,
   ) {
-    this.about = JSON.parse(kept.about) as About
+    this.about = JSON.parse(kept.about) as ImportMetadata
     // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
     const isUnderWay = kept.state === 'applying' || kept.state === 'undoing'
     if (isUnderWay || (kept.taken === kept.made && kept.refused + kept.kept === 0)) return
-    for (const text of reads.imports.news(kept.uid)) this.#learn(JSON.parse(text) as ImportNews)
+    for (const text of reads.imports.news(kept.uid))
+      this.#learn(JSON.parse(text) as ImportExceptions)
   }
 
   present() {
@@ -88,7 +89,7 @@ export class ImportView {
     return false
   }
 
-  #learn({ refused, same, kept }: ImportNews): void {
+  #learn({ refused, same, kept }: ImportExceptions): void {
     const plannedAs = (type: string) => (type.endsWith('.update') ? 'change' : 'add')
     for (const [row, type, refusal] of refused)
       this.#news.set(row, { result: 'refused', reason: why(refusal), planned: plannedAs(type) })

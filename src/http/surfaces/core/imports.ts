@@ -24,11 +24,11 @@ import { answerList, pageParameters } from '../../lists/lists.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { keepPlan } from './imports-parts.js'
+import { storePlan } from './imports-parts.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
 import { ImportState } from './imports-state.js'
 import { readUpload } from './imports-upload.js'
-import { type About, ImportView, type NumberedRow } from './imports-view.js'
+import { type ImportMetadata, ImportView, type NumberedRow } from './imports-view.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
@@ -200,8 +200,8 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   const plan = makePlan(rows, new ImportState(call.app.store), options)
   await visitInSlices(call, parts.fill(plan), () => {})
   const uid = randomBytes(6).toString('hex')
-  const about: About = { ...reading, counts: parts.counts }
-  await keepPlan(call, { uid, name, about: JSON.stringify(about) }, parts)
+  const about: ImportMetadata = { ...reading, counts: parts.counts }
+  await storePlan(call, { uid, name, about: JSON.stringify(about) }, parts)
   return uid
 }
 

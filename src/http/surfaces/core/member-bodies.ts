@@ -24,7 +24,7 @@ export const Replacement = Type.Object(
   { title: 'Replacement', ...strict },
 )
 
-export const Kept = Type.Object(
+export const KeepRequest = Type.Object(
   { node_id: Type.Integer({ ...nodeId, description: 'The member that stays.' }) },
   { title: 'Kept', ...strict },
 )

@@ -9,7 +9,7 @@ import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireCluster } from './cluster.js'
-import { Kept, NewMember, Replacement, Transfer } from './member-bodies.js'
+import { KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Cluster'
@@ -116,7 +116,7 @@ const keepNode = defineRoute({
     'Possible until the node is gone. In a replacement, the old node stays and the new one is removed.',
   permission: 'admin',
   guarded: true,
-  body: Kept,
+  body: KeepRequest,
   example: { node_id: 1 },
   answers: { 204: { description: 'It stays.' }, 404: notFound, 409: conflict },
   handle: async (call, { body }) => {

@@ -12,7 +12,7 @@ import {
 } from '../../../ledger/index.js'
 import { description, idText, nameIn, strict, stringOrNull } from '../../answer/schema-parts.js'
 import { time, timeOrNull, view } from '../../answer/view.js'
-import { endText, timeToCome } from '../../request/dates.js'
+import { endText, parseFutureTime } from '../../request/dates.js'
 import { idOrStep, requireId, spell } from '../../request/ids.js'
 
 const REASON_CHARACTERS_MAX = 1000
@@ -82,7 +82,7 @@ export function reserveCommand<Ref extends StepReference>(
     uid: randomUUID(),
     ip,
     reason: reason || null,
-    expiresMs: until ? timeToCome(`${prefix}until`, until, nowMs) : null,
+    expiresMs: until ? parseFutureTime(`${prefix}until`, until, nowMs) : null,
   }
 }
 

@@ -5,7 +5,7 @@ import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import { description, listOf, strict, ttlHours } from '../../answer/schema-parts.js'
 import { ttlMs } from '../../answer/timestamps.js'
 import { resultOf, submit } from '../../commands/submit.js'
-import { answerEnding, endingParameters } from '../../lists/ending-lists.js'
+import { answerByExpiry, endingParameters } from '../../lists/ending-lists.js'
 import { answerPage, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
@@ -28,7 +28,7 @@ const listReservations = defineRoute({
     await call.awaitRead()
     const { reads } = call.app.store
     if (query.sort !== undefined || query.expires_before !== undefined)
-      return answerEnding(
+      return answerByExpiry(
         call,
         query,
         (untilMs, after, limit) => reads.endingReservations(untilMs, after, limit),

@@ -15,8 +15,8 @@ import {
   tags,
   ttlHours,
 } from '../../answer/schema-parts.js'
-import { factsTaken, location, vlanId } from '../../commands/address-facts.js'
-import { SAYS } from '../../request/validation.js'
+import { factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Reservation, ReserveStep, UnreserveStep } from './reservation-view.js'
 import { Allocation } from './views.js'
 
@@ -29,7 +29,7 @@ const holdHours = Type.Integer({
 const name = Type.String({
   ...line(1, NAME_CHARS_MAX),
   pattern: '^[A-Za-z0-9](?:[A-Za-z0-9 ._:/-]*[A-Za-z0-9])?$',
-  [SAYS]:
+  [ERROR_CLAUSE]:
     'it must be letters, digits, spaces and . _ : / - and begin and end with a letter or digit',
 })
 export const ErrorBody = Type.Object(
@@ -102,7 +102,7 @@ export const NewAllocation = Type.Object(
     description: Type.Optional(description),
     tags: Type.Optional(tags),
     ttl_hours: Type.Optional(ttlHours),
-    ...factsTaken,
+    ...factInputSchemas,
   },
   { title: 'NewAllocation', ...strict },
 )
@@ -112,7 +112,7 @@ export const AllocationPatch = Type.Object(
     hostname: Type.Optional(hostname),
     description: Type.Optional(description),
     tags: Type.Optional(tags),
-    ...factsTaken,
+    ...factInputSchemas,
   },
   { title: 'AllocationPatch', minProperties: 1, ...strict },
 )

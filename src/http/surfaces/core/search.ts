@@ -8,7 +8,7 @@ import {
   type Network,
   type Vrf,
 } from '../../../ledger/index.js'
-import { type ElsewhereQuery, type Occupant, rangeOfOccupant } from '../../../store/index.js'
+import { type Occupant, type OtherVrfQuery, rangeOfOccupant } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf, strict, stringOrNull } from '../../answer/schema-parts.js'
 import type { App } from '../../app.js'
@@ -107,7 +107,7 @@ async function exactMatches(call: Call, address: Address): Promise<string[]> {
 /** @param known an address already in the results; occupants that cover it are skipped */
 async function addressesWith(
   call: Call,
-  query: ElsewhereQuery,
+  query: OtherVrfQuery,
   known: Address | null = null,
 ): Promise<string[]> {
   const { reads } = call.app.store
@@ -126,7 +126,7 @@ async function addressesWith(
 /** Default VRF first. Skips gateways: they match on their network's text, and the network is already a result. */
 async function occupantsWith(
   { finder, reads }: App['store'],
-  query: ElsewhereQuery,
+  query: OtherVrfQuery,
   signal: AbortSignal,
 ): Promise<readonly Occupant[]> {
   const { networkId, limit, text } = query

@@ -2,7 +2,7 @@
 import { type Static, type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
 import { idText, numberText, poolName, revision, strict } from '../../answer/schema-parts.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../pools/ip-schemas.js'
 import { NewNumber, NewNumberPool, NumberClaim, NumberPool } from './number-schemas.js'
 import { Reservation, ReserveStep, UnreserveStep } from './reservation-view.js'
@@ -29,7 +29,7 @@ const StepReference = Type.Object(
 /** @param says describes the value in error messages, including the article, e.g. "a network's id" */
 const orStep = <Value extends TSchema>(value: Value, says: string) =>
   Type.Union([value, StepReference], {
-    [SAYS]: `it must be ${says}, or {"step": n} for what an earlier step made`,
+    [ERROR_CLAUSE]: `it must be ${says}, or {"step": n} for what an earlier step made`,
   })
 
 const networkId = orStep(idText('net-123'), "a network's id")

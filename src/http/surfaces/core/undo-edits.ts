@@ -6,7 +6,7 @@ import type {
   TransactionStep,
 } from '../../../ledger/index.js'
 import { factNames } from '../../commands/address-facts.js'
-import type { Deed } from './undo-steps.js'
+import type { NetChange } from './undo-steps.js'
 
 type EditOf<Type extends TransactionStep['type']> = Extract<TransactionStep, { type: Type }>
 type Names = { readonly [field: string]: string }
@@ -32,7 +32,7 @@ const subnetFields: Names = { gateway: 'gateway', vlan_id: 'vlanId', location: '
 const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
 
 export function allocationEdits(
-  { id, revision, before, after }: Deed,
+  { id, revision, before, after }: NetChange,
   nowMs: number,
 ): readonly TransactionStep[] {
   const host = oldValues(before, after, hostFields)
@@ -56,7 +56,7 @@ export function allocationEdits(
 }
 
 /** @returns the undo steps, or a clause explaining why the edit cannot be undone */
-export function networkEdits(deed: Deed): readonly TransactionStep[] | string {
+export function networkEdits(deed: NetChange): readonly TransactionStep[] | string {
   const { id, revision, before, after } = deed
   const known = { ...networkFields, ...subnetFields, custom_fields: 'customFields' }
   const other = differing(before, after).find(field => !(field in known) && !DERIVED.has(field))

@@ -1,10 +1,16 @@
 // Builds the steps that undo a change. Most are conditional on its revision, so later changes are not overwritten.
 import { randomUUID } from 'node:crypto'
-import type { Change, DetailChanges, Image, Permission, TransactionStep } from '../../../ledger/index.js'
+import type {
+  Change,
+  DetailChanges,
+  Image,
+  Permission,
+  TransactionStep,
+} from '../../../ledger/index.js'
 import { allocationEdits, networkEdits } from './undo-edits.js'
 
 /** The net effect of one log entry on one entity. */
-export type Deed = {
+export type NetChange = {
   readonly entity: Change['entity']
   readonly id: number
   readonly revision: number
@@ -21,7 +27,7 @@ export type UndoStep = {
 }
 
 /** `userId` is null for an anonymous caller. */
-export type Asker = {
+export type UndoContext = {
   readonly userId: number | null
   readonly nowMs: number
   /** Whether the same caller made the change within the last few minutes. */
@@ -29,7 +35,7 @@ export type Asker = {
 }
 
 /** @returns the undo steps, or a clause explaining why the change cannot be undone */
-export function undoStepsOf(deed: Deed, asker: Asker): readonly UndoStep[] | string {
+export function undoStepsOf(deed: NetChange, asker: UndoContext): readonly UndoStep[] | string {
   switch (deed.entity) {
     case 'allocation':
       return undoAllocation(deed, asker)
@@ -54,7 +60,10 @@ export function mayBeUndone({ entity, before, after }: Change): boolean {
   return entity === 'number'
 }
 
-function undoAllocation(deed: Deed, { nowMs, isFresh }: Asker): readonly UndoStep[] | string {
+function undoAllocation(
+  deed: NetChange,
+  { nowMs, isFresh }: UndoContext,
+): readonly UndoStep[] | string {
   const { id, revision, before, after } = deed
   if (isLive(before) && isLive(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
@@ -71,7 +80,10 @@ function undoAllocation(deed: Deed, { nowMs, isFresh }: Asker): readonly UndoSte
   return [{ permission: 'allocate', command, frees: false }]
 }
 
-function undoReservation({ before, after }: Deed, asker: Asker): readonly UndoStep[] | string {
+function undoReservation(
+  { before, after }: NetChange,
+  asker: UndoContext,
+): readonly UndoStep[] | string {
   const image = after ?? before
   const { network_id: networkId, ip, cidr, holder, holder_id: holderId, reason } = image ?? {}
   if (typeof networkId !== 'number' || cidr !== undefined)
@@ -86,12 +98,16 @@ function undoReservation({ before, after }: Deed, asker: Asker): readonly UndoSt
   if (!isOwn) return `only ${holder} can reserve it again`
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
   if (expiresMs !== null && expiresMs <= asker.nowMs) return 'its time is over'
-  const fields = { uid: randomUUID(), reason: typeof reason === 'string' ? reason : null, expiresMs }
+  const fields = {
+    uid: randomUUID(),
+    reason: typeof reason === 'string' ? reason : null,
+    expiresMs,
+  }
   const command = { type: 'reservation.add', ...place, ...fields } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
 
-function undoNumber({ revision, after }: Deed): readonly UndoStep[] {
+function undoNumber({ revision, after }: NetChange): readonly UndoStep[] {
   const [pool, value] = [String(after?.pool_name), String(after?.value)]
   if (after?.status === 'allocated') {
     const command = { type: 'number.release', pool, value, ifRevision: revision } as const

@@ -11,7 +11,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
 import { TransactionResult } from './transaction-schemas.js'
 import { presentResult } from './transactions.js'
-import { type Deed, type UndoStep, undoStepsOf } from './undo-steps.js'
+import { type NetChange, type UndoStep, undoStepsOf } from './undo-steps.js'
 
 /** The ledger lets a release skip the hold for ten minutes; this leaves a margin for the request itself. */
 const FRESH_MS = 9 * 60_000
@@ -81,15 +81,15 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
-function isReservedAnew({ app }: Call, { entity, id, after }: Deed): boolean {
+function isReservedAnew({ app }: Call, { entity, id, after }: NetChange): boolean {
   if (entity !== 'reservation' || after?.status !== 'active') return false
   const now = app.store.reads.reservation(id)
   return now === null || (now.status !== 'active' && app.store.reads.isReserved(now.vrfId, now))
 }
 
 /** Collapses the changes to one per entity, latest first. */
-function deedsOf(changes: readonly Change[]): Deed[] {
-  const deeds = new Map<string, Deed>()
+function deedsOf(changes: readonly Change[]): NetChange[] {
+  const deeds = new Map<string, NetChange>()
   for (const { entity, entityId: id, revision, before, after } of changes) {
     const key = `${entity} ${id}`
     const first = deeds.get(key)

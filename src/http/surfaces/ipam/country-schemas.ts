@@ -4,14 +4,14 @@ import type { Country as CountryRow, RegionTotals } from '../../../ledger/index.
 import { percentTenths } from '../../answer/percent.js'
 import { line, strict } from '../../answer/schema-parts.js'
 import { type ViewFields, view } from '../../answer/view.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 import { countryName, octet } from './parts.js'
 
 const REGIONS_OF_X = 256
 
 const code = Type.String({
   pattern: '^[A-Za-z]{2}$',
-  [SAYS]: 'it must be the two letters of ISO 3166-1 alpha-2',
+  [ERROR_CLAUSE]: 'it must be the two letters of ISO 3166-1 alpha-2',
   description: 'ISO 3166-1 alpha-2.',
   examples: ['US'],
 })

@@ -14,7 +14,7 @@ const hostTexts = {
 type HostText = keyof typeof hostTexts
 const hostTextNames = Object.keys(hostTexts) as readonly HostText[]
 
-export type HostSaid = { readonly [Name in HostText]?: string | null } & {
+export type HostInput = { readonly [Name in HostText]?: string | null } & {
   readonly device_type?: string | null
   readonly owner?: string | null
   readonly description?: string | null
@@ -22,7 +22,7 @@ export type HostSaid = { readonly [Name in HostText]?: string | null } & {
 }
 
 /** Includes only the fields present in the body. An empty string clears a field. */
-export function hostFacts(body: HostSaid): AllocationFacts {
+export function hostFacts(body: HostInput): AllocationFacts {
   const { device_type, owner } = body
   const present = hostTextNames.filter(name => body[name] !== undefined)
   const host = Object.fromEntries(present.map(name => [hostTexts[name], body[name] || null]))
@@ -33,7 +33,7 @@ export function hostFacts(body: HostSaid): AllocationFacts {
   }
 }
 
-export function newHost(body: HostSaid) {
+export function newHost(body: HostInput) {
   return {
     description: body.description || null,
     tags: tagListOf(body.tags ?? {}),

@@ -1,7 +1,7 @@
 // Request and response schemas for hosts.
 import { Type } from '@sinclair/typebox'
 import { line, strict } from '../../answer/schema-parts.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 import { pageOf } from './answers.js'
 import { hostSchema, hostStatuses } from './host-view.js'
 import { pageQuery } from './pages.js'
@@ -62,11 +62,11 @@ function inAnyCase(word: string): string {
 }
 
 /** A host's writable fields other than its name. */
-export const hostSaid = {
+export const hostInputFields = {
   device_type: Type.Optional(
     Type.String({
       pattern: `^(?:${deviceTypes.map(inAnyCase).join('|')})?$`,
-      [SAYS]: `it must be one of ${deviceTypes.join(', ')}`,
+      [ERROR_CLAUSE]: `it must be one of ${deviceTypes.join(', ')}`,
       nullable: true,
       description: 'VM, Container, Physical, Network, Storage or Other, whatever the case.',
       examples: ['VM'],
@@ -82,7 +82,7 @@ export const hostSaid = {
   tags: Type.Optional(tagMap),
 }
 
-export const NewHost = Type.Object({ region_id: id, hostname, ...hostSaid }, strict)
+export const NewHost = Type.Object({ region_id: id, hostname, ...hostInputFields }, strict)
 
 export const NewHosts = Type.Object(
   {
@@ -93,7 +93,7 @@ export const NewHosts = Type.Object(
       description: 'The hosts are called prefix-001, prefix-002 …',
       examples: ['web'],
     }),
-    ...hostSaid,
+    ...hostInputFields,
   },
   strict,
 )
@@ -108,7 +108,7 @@ export const HostChange = Type.Object(
     status: Type.Optional(
       Type.String({ enum: hostStatuses, description: '`Released` releases it.' }),
     ),
-    ...hostSaid,
+    ...hostInputFields,
   },
   { minProperties: 1, ...strict },
 )
@@ -122,7 +122,7 @@ export const Lookup = Type.Object(
   },
   strict,
 )
-export const Looked = Type.Object(
+export const LookupResult = Type.Object(
   {
     results: Type.Array(hostSchema),
     not_found: Type.Array(Type.String(), { description: 'As they were asked for.' }),

@@ -33,7 +33,7 @@ export const HOSTS_TAG = 'Hosts'
 const tag = HOSTS_TAG
 
 const writePage = jsonWriter(schemas.HostPage)
-const writeLooked = jsonWriter(schemas.Looked)
+const writeLooked = jsonWriter(schemas.LookupResult)
 const writeNext = jsonWriter(schemas.NextHost)
 
 const anything: Omit<HostQuery, 'skip' | 'limit'> = {
@@ -180,7 +180,10 @@ const lookup = defineRoute({
   body: schemas.Lookup,
   example: { ip_addresses: ['10.5.23.1', '10.5.23.2'] },
   answers: {
-    200: { description: 'Those that exist, in the order of the request.', schema: schemas.Looked },
+    200: {
+      description: 'Those that exist, in the order of the request.',
+      schema: schemas.LookupResult,
+    },
   },
   handle: async (call, { body }) => {
     const { host_ids: ids, ip_addresses: ips } = body

@@ -16,11 +16,11 @@ import { ifMatchRevision } from '../../request/request-headers.js'
 import { isSame } from '../../request/sent-back.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { changed } from './answers.js'
-import { type HostSaid, hostFacts, newHost } from './host-facts.js'
+import { type HostInput, hostFacts, newHost } from './host-facts.js'
 import * as schemas from './host-schemas.js'
 import { hostSchema, hostText, presentHost } from './host-view.js'
 import { HOSTS_TAG, hostReadRoutes } from './hosts-read.js'
-import { everHost, notFound, requireId } from './lookup.js'
+import { findHostInAnyStatus, notFound, requireId } from './lookup.js'
 import { at, IPAM_PATH } from './paths.js'
 import { tagListOf } from './tag-map.js'
 import { idOf, uuidOf } from './uuids.js'
@@ -87,7 +87,7 @@ function blamePrefix(error: unknown): never {
 
 function submitHosts(
   call: Call,
-  body: HostSaid & { readonly region_id: string },
+  body: HostInput & { readonly region_id: string },
   hostnames: readonly string[],
 ): Promise<Decided> {
   const regionId = requireId(call, 'region', body.region_id)
@@ -121,7 +121,7 @@ const updateHost = defineRoute({
   },
 })
 
-type HostChange = HostSaid & { readonly hostname?: string; readonly status?: string }
+type HostChange = HostInput & { readonly hostname?: string; readonly status?: string }
 
 /** @throws ApiError 400, 404 */
 async function isRelease(call: Call, { status, ...others }: HostChange): Promise<boolean> {
@@ -131,11 +131,11 @@ async function isRelease(call: Call, { status, ...others }: HostChange): Promise
   if (Object.keys(others).length === 0) return true
   // A client may send the host back as it read it, with this one field changed.
   await call.awaitNewest()
-  const shown = presentHost(call, everHost(call, call.param('id')))
+  const shown = presentHost(call, findHostInAnyStatus(call, call.param('id')))
   if (
     isSame(
       others,
-      Object.fromEntries(Object.keys(others).map(name => [name, shown[name as keyof HostSaid]])),
+      Object.fromEntries(Object.keys(others).map(name => [name, shown[name as keyof HostInput]])),
     )
   )
     return true
@@ -182,7 +182,7 @@ type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 async function release(call: Call, options: ReleaseOptions, body: object): Promise<Decided> {
   const text = call.param('id')
   await call.awaitNewest()
-  const { id } = everHost(call, text)
+  const { id } = findHostInAnyStatus(call, text)
   return submitOrMissing(
     submit(call, { type: 'allocation.release', id, ...options }, body),
     notFound('host', text),
@@ -204,7 +204,7 @@ const releaseHosts = defineRoute({
     refuseRepeated(call, texts)
     await call.awaitNewest()
     const steps = texts.map(text => {
-      const { id } = everHost(call, text)
+      const { id } = findHostInAnyStatus(call, text)
       return { type: 'allocation.release', id, ifRevision: null, reason } as const
     })
     const missing = (step: number) => notFound('host', texts[step] ?? '')

@@ -46,13 +46,13 @@ export function findRegion(call: Call, text: string): Region {
 
 /** Finds an active address or range allocation in a region. Call `awaitRead` first. @throws ApiError 404 */
 export function findHost(call: Call, text: string): Allocation {
-  const allocation = everHost(call, text)
+  const allocation = findHostInAnyStatus(call, text)
   if (allocation.status !== 'allocated') throw notFound('host', text)
   return allocation
 }
 
 /** Also finds released hosts, as the request may be a retry with an Idempotency-Key. @throws ApiError 404 */
-export function everHost(call: Call, text: string): Allocation {
+export function findHostInAnyStatus(call: Call, text: string): Allocation {
   const allocation = call.app.store.reads.allocation(requireId(call, 'host', text))
   if (allocation === null || regionOf(call, allocation) === null) throw notFound('host', text)
   return allocation

@@ -5,7 +5,7 @@ import type { Call } from '../../call.js'
 import { idOf, type UuidKind } from './uuids.js'
 
 /** Headers for responses that must not be cached. */
-export const unstored = ['Cache-Control', 'no-store']
+export const noStoreHeaders = ['Cache-Control', 'no-store']
 
 /** Only for authenticated routes, which always have a caller. */
 export function callerIdOf({ caller }: Call): number {

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import type { Window } from '../../../store/index.js'
 import { strict } from '../../answer/schema-parts.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const PAGE_SIZE_DEFAULT = 50
 const PAGE_SIZE_MAX = 100
@@ -15,7 +15,7 @@ export const pageQuery = {
     Type.Integer({
       minimum: 1,
       maximum: PAGE_SIZE_MAX,
-      [SAYS]: `it must be between 1 and ${PAGE_SIZE_MAX}`,
+      [ERROR_CLAUSE]: `it must be between 1 and ${PAGE_SIZE_MAX}`,
       description: `Rows of a page; default ${PAGE_SIZE_DEFAULT}.`,
     }),
   ),

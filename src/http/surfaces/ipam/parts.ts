@@ -1,7 +1,7 @@
 // Schema fragments shared by the country, region, host and reservation routes.
 import { Type } from '@sinclair/typebox'
 import { line } from '../../answer/schema-parts.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const REASON_CHARS_MAX = 500
 const COMMENT_CHARS_MAX = 2000
@@ -12,7 +12,7 @@ export const BULK_MAX = 100
 export const between = (minimum: number, maximum: number) => ({
   minimum,
   maximum,
-  [SAYS]: `it must be between ${minimum} and ${maximum}`,
+  [ERROR_CLAUSE]: `it must be between ${minimum} and ${maximum}`,
 })
 
 /** One octet of 10.X.Y.Z. */
@@ -38,7 +38,7 @@ const text = (minLength: number, maxLength: number, nullable: boolean) =>
     minLength,
     maxLength,
     pattern: '^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\n\\r])*$',
-    [SAYS]: 'it must be text without control characters',
+    [ERROR_CLAUSE]: 'it must be text without control characters',
     nullable,
   })
 
@@ -48,7 +48,7 @@ export const commentText = text(1, COMMENT_CHARS_MAX, false)
 export const nameLine = (maxLength: number) => ({
   ...line(1, maxLength),
   pattern: '^(?=\\s*\\S)[^\\p{Cc}\\p{Cs}]*$',
-  [SAYS]: 'it must be text without control characters, and not blank',
+  [ERROR_CLAUSE]: 'it must be text without control characters, and not blank',
 })
 
 export const reason = Type.String(nameLine(REASON_CHARS_MAX))

@@ -5,7 +5,7 @@ import { invalid } from '../../answer/api-error.js'
 import { strict, timestamp as time } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { resultOf, submit } from '../../commands/submit.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 import { defineRoute, type Route } from '../../route.js'
 import { SavedFilter } from './filters.js'
 import { callerIdOf, isTooDeep } from './ownership.js'
@@ -55,7 +55,7 @@ const PreferencesChange = Type.Object(
       // An unchanged value is stripped before validation, so anything left here is a change and is rejected.
       Type.Unsafe<never>({
         not: {},
-        [SAYS]: `they are made and deleted at ${paths[0]}/filters`,
+        [ERROR_CLAUSE]: `they are made and deleted at ${paths[0]}/filters`,
         description: `Must stay the same: filters are changed at ${paths[0]}/filters.`,
       }),
     ),

@@ -46,7 +46,7 @@ const common = {
 }
 
 /** A region's writable fields; also used when converting a reservation. */
-export const regionSaid = { region_name: regionName, ...common }
+export const regionInputFields = { region_name: regionName, ...common }
 
 export const NewRegion = Type.Object(
   {
@@ -55,7 +55,7 @@ export const NewRegion = Type.Object(
     cidr: Type.Optional(Type.String({ maxLength: 50, examples: ['10.5.23.0/24'] })),
     x_octet: Type.Optional(octet),
     y_octet: Type.Optional(octet),
-    ...regionSaid,
+    ...regionInputFields,
   },
   strict,
 )

@@ -122,14 +122,14 @@ function canonical(text: string): string {
   return formatCidr(cidr)
 }
 
-export type RegionSaid = {
+export type RegionInput = {
   readonly region_name: string
   readonly description?: string | null
   readonly owner?: string | null
   readonly tags?: TagMap
 }
 
-export function factsOf(body: RegionSaid): RegionFacts {
+export function factsOf(body: RegionInput): RegionFacts {
   return {
     name: body.region_name,
     owner: body.owner || null,

@@ -4,7 +4,7 @@ import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import type { ResultOf } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
-import { type HostSaid, newHost } from './host-facts.js'
+import { type HostInput, newHost } from './host-facts.js'
 import { presentHost } from './host-view.js'
 import { isRegion } from './lookup.js'
 import { missing } from './missing.js'
@@ -13,7 +13,7 @@ import { presentRegion } from './region-view.js'
 import { factsOf } from './regions.js'
 import { isRegionSized } from './reservations-found.js'
 
-type ConversionBody = HostSaid & { readonly region_name?: string; readonly hostname?: string }
+type ConversionBody = HostInput & { readonly region_name?: string; readonly hostname?: string }
 
 /** Fields that regions and hosts share. */
 const sharedFields = ['description', 'owner', 'tags']

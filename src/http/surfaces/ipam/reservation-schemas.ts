@@ -5,11 +5,11 @@ import { strict, stringOrNull } from '../../answer/schema-parts.js'
 import { time, timeOrNull, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { pageOf } from './answers.js'
-import { hostname, hostSaid } from './host-schemas.js'
+import { hostInputFields, hostname } from './host-schemas.js'
 import { hostSchema } from './host-view.js'
 import { pageQuery } from './pages.js'
 import { between, id, lineOrNone, octet, reasonOrNone, regionName } from './parts.js'
-import { regionSaid } from './region-schemas.js'
+import { regionInputFields } from './region-schemas.js'
 import { octetsOf, regionSchema } from './region-view.js'
 import { isRegionSized } from './reservations-found.js'
 import { userIdText, uuidOf } from './uuids.js'
@@ -86,8 +86,8 @@ export const NewReservation = Type.Object(
 /** Which fields are allowed depends on the reservation. */
 export const Conversion = Type.Object(
   {
-    ...regionSaid,
-    ...hostSaid,
+    ...regionInputFields,
+    ...hostInputFields,
     region_name: Type.Optional(regionName),
     hostname: Type.Optional(hostname),
     owner: lineOrNone(100),

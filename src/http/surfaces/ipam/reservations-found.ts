@@ -15,13 +15,13 @@ const TEN_SHIFT = 24n
  * @throws ApiError 404
  */
 export function findReservation(call: Call, uid: string): Reservation {
-  const reservation = everReservation(call, uid)
+  const reservation = findReservationInAnyStatus(call, uid)
   if (reservation.isHidden || reservation.status === 'cancelled') throw notFound('reservation', uid)
   return reservation
 }
 
 /** Also finds cancelled and hidden reservations. @throws ApiError 404 */
-export function everReservation(call: Call, uid: string): Reservation {
+export function findReservationInAnyStatus(call: Call, uid: string): Reservation {
   const reservation = call.app.store.reads.regions.reservationByUid(uid.toLowerCase())
   if (reservation === null || !isRegionOrHost(reservation)) throw notFound('reservation', uid)
   const { id, role } = callerOf(call)

@@ -14,7 +14,7 @@ import { paginationOf, windowOf } from './pages.js'
 import { at, IPAM_PATH } from './paths.js'
 import { checkRegionAround, convertedAnswer, targetOf } from './reservation-conversion.js'
 import * as schemas from './reservation-schemas.js'
-import { callerOf, everReservation, findReservation } from './reservations-found.js'
+import { callerOf, findReservation, findReservationInAnyStatus } from './reservations-found.js'
 
 const tag = 'Reservations'
 const one = at('/reservations/:id')
@@ -141,7 +141,7 @@ const convertReservation = defineRoute({
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
     await call.awaitNewest()
-    const found = everReservation(call, call.param('id'))
+    const found = findReservationInAnyStatus(call, call.param('id'))
     const to: Command<'reservation.convert'>['to'] = targetOf(found, body)
     if ('host' in to) checkRegionAround(call, found)
     const command = { type: 'reservation.convert', id: found.id, ifRevision, to } as const
@@ -166,7 +166,7 @@ const deleteReservation = defineRoute({
     await call.awaitNewest()
     // With an Idempotency-Key this may be a retry, so submit it even if the reservation is already cancelled.
     const retried = call.header('idempotency-key') !== undefined
-    const find = retried ? everReservation : findReservation
+    const find = retried ? findReservationInAnyStatus : findReservation
     const { id, status } = find(call, call.param('id'))
     const command =
       status === 'active' || status === 'cancelled'

@@ -9,7 +9,7 @@ import {
 import { nameIn, strict, timestamp } from '../../answer/schema-parts.js'
 import { time, timeOrNull, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 import { resourceId, resourceName } from './named-resources.js'
 import { severity } from './notifications.js'
 import { between, nameLine } from './parts.js'
@@ -27,7 +27,7 @@ const watched = nameIn(watchedTypes)
 const watchedOrNull = Type.Unsafe<NotificationRule['resourceType']>(
   Type.String({
     pattern: '^(?:country|region)$',
-    [SAYS]: 'it must be country or region',
+    [ERROR_CLAUSE]: 'it must be country or region',
     nullable: true,
     description: 'country or region; null or left out: of both kinds.',
   }),

@@ -46,14 +46,14 @@ const WITHIN = 0.8
 const AROUND = 0.7
 
 /** Scores how well the text matches. @param word a lowercase substring of the text */
-export function fit(text: string, word: string): number {
+export function matchScore(text: string, word: string): number {
   const letters = fold(text)
   if (letters === word) return EQUAL
   return letters.startsWith(word) ? BEGINS : WITHIN
 }
 
 export function regionRelevance(name: string, query: SearchQuery): number {
-  if (query.regionName !== null) return fit(name, query.regionName)
+  if (query.regionName !== null) return matchScore(name, query.regionName)
   if (query.address === null) return EQUAL
   if (query.address.startsWith('.')) return AROUND
   return isFullAddress(query.address) ? WITHIN : BEGINS
@@ -68,8 +68,9 @@ export function hostRelevance(
   }: { hostname: string | null; regionName: string; address: string },
   query: SearchQuery,
 ): number {
-  if (query.hostname !== null) return fit(hostname ?? '', query.hostname)
-  if (query.regionName !== null) return Math.round(fit(regionName, query.regionName) * 90) / 100
+  if (query.hostname !== null) return matchScore(hostname ?? '', query.hostname)
+  if (query.regionName !== null)
+    return Math.round(matchScore(regionName, query.regionName) * 90) / 100
   if (query.address === null || query.address === address) return EQUAL
   return address.startsWith(query.address) ? BEGINS : WITHIN
 }

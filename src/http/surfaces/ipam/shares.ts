@@ -9,7 +9,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, ownOrAll } from './admin-lists.js'
 import { ErrorBody } from './envelope.js'
 import { requireResourceId } from './named-resources.js'
-import { notFound, requireOwnId, unstored } from './ownership.js'
+import { noStoreHeaders, notFound, requireOwnId } from './ownership.js'
 import { at } from './paths.js'
 import * as schemas from './share-schemas.js'
 import { shareViewsOf } from './share-views.js'
@@ -54,7 +54,7 @@ const createShare = defineRoute({
     const share = call.app.store.reads.personal.share(id)
     if (share === null) throw notFound('Share', uuidOf(call, 'share', id))
     const text = schemas.MadeShare.text(share, call)
-    return { status: 201, body: text, headers: [...headers, ...unstored] }
+    return { status: 201, body: text, headers: [...headers, ...noStoreHeaders] }
   },
 })
 
@@ -76,7 +76,7 @@ const listShares = defineRoute({
       shares: things.map(share => schemas.Share.show(share, call)),
       ...page,
     })
-    return { status: 200, body, headers: unstored }
+    return { status: 200, body, headers: noStoreHeaders }
   },
 })
 
@@ -101,10 +101,10 @@ const openShare = defineRoute({
     const share = findShared(call, call.param('share'))
     const data = share === null ? null : presentShared(call, share)
     if (share === null || data === null)
-      throw new ApiError(404, 'share-not-found', 'Share not found or expired.', {}, unstored)
+      throw new ApiError(404, 'share-not-found', 'Share not found or expired.', {}, noStoreHeaders)
     // HEAD requests do not count as views.
     if (call.request.method !== 'HEAD') await countView(call.app, share.id)
-    return { status: 200, body: schemas.SharedResource.text(share, data), headers: unstored }
+    return { status: 200, body: schemas.SharedResource.text(share, data), headers: noStoreHeaders }
   },
 })
 

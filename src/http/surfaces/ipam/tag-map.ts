@@ -1,6 +1,6 @@
 // The ipam surface represents tags as a key-value map. The ledger stores them as `key` or `key=value`.
 import { Type } from '@sinclair/typebox'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const TAGS_MAX = 50
 
@@ -14,11 +14,11 @@ export const tagMap = Type.Unsafe<TagMap>(
       maxProperties: TAGS_MAX,
       propertyNames: {
         pattern: '^[A-Za-z0-9_-]{1,100}$',
-        [SAYS]: "a tag's key must be 1 to 100 letters, digits, - and _",
+        [ERROR_CLAUSE]: "a tag's key must be 1 to 100 letters, digits, - and _",
       },
       additionalProperties: Type.String({
         pattern: '^[\\p{L}\\p{N}_\\-. ]{0,500}$',
-        [SAYS]: "a tag's value must be at most 500 letters, digits, spaces and . - _",
+        [ERROR_CLAUSE]: "a tag's value must be at most 500 letters, digits, spaces and . - _",
       }),
       description: 'Key and value; an empty value is a tag that is its key alone.',
       examples: [{ environment: 'production', department: 'engineering' }],

@@ -9,7 +9,7 @@ import { withSignal } from '../../call-signal.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, ownOrAll } from './admin-lists.js'
-import { requireOwn, requireOwnId, unstored } from './ownership.js'
+import { noStoreHeaders, requireOwn, requireOwnId } from './ownership.js'
 import { type PageAsked, pageQuery, paginationOf, windowOf } from './pages.js'
 import { at } from './paths.js'
 import * as schemas from './webhook-schemas.js'
@@ -51,7 +51,7 @@ const createWebhook = defineRoute({
     )
     const { webhook } = resultOf(result, 'webhook')
     const shown = { ...schemas.Webhook.show(webhook, call), secret_key: secretOf(call, webhook.id) }
-    return { status: 201, body: JSON.stringify(shown), headers: [...headers, ...unstored] }
+    return { status: 201, body: JSON.stringify(shown), headers: [...headers, ...noStoreHeaders] }
   },
 })
 

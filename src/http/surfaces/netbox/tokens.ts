@@ -6,7 +6,7 @@ import { type ApiToken, formatCidr, type User } from '../../../ledger/index.js'
 import { signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { resultOf, submitOwn } from '../../commands/submit.js'
+import { resultOf, submitInternal } from '../../commands/submit.js'
 import type { Route } from '../../route.js'
 import { type Body, forEachBody, readBody, readSent } from './bodies.js'
 import { cidrOf, singleAddressOf } from './cidr-fields.js'
@@ -73,7 +73,7 @@ const provision: Route = {
     const { text, hash, hint } = makeApiToken(call.app.identity.random)
     const about = typeof description === 'string' && description !== '' ? description : null
     const what = { userId: user.id, description: about, hash, hint, addresses: [], ttlMs: null }
-    const decided = await submitOwn(
+    const decided = await submitInternal(
       call,
       { type: 'api-token.create', ...what, ...limits },
       user.username,

@@ -2,7 +2,7 @@
 import { type Address, DEFAULT_VRF_ID, type Network } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { spelled } from './address-text.js'
+import { canonicalAddress } from './address-text.js'
 
 /** Call `awaitRead` first. @throws ApiError 404 */
 export function findSubnet(call: Call, id: number): Network {
@@ -29,7 +29,7 @@ export function subnetAt(call: Call, address: Address): Network {
 }
 
 export function inNoSubnet(address: Address): ApiError {
-  const message = `Address ${spelled(address)} lies in no subnet.`
+  const message = `Address ${canonicalAddress(address)} lies in no subnet.`
   return new ApiError(404, 'address-in-no-network', message)
 }
 

@@ -29,9 +29,9 @@ export function addressOf(call: Call): Address {
 /** The address in canonical form, or null if none is given. @throws ApiError 422 */
 export function canonicalOrNull(field: string, text: string | null | undefined): string | null {
   if (text === undefined || text === null || text === '') return null
-  return spelled(readAddress(field, text))
+  return canonicalAddress(readAddress(field, text))
 }
 
-export function spelled({ family, value }: Address): string {
+export function canonicalAddress({ family, value }: Address): string {
   return formatAddress(family, value)
 }

@@ -10,7 +10,7 @@ import { isNotModified } from '../../request/request-headers.js'
 import type { Answer } from '../../route.js'
 
 /** Responses that contain a token must not be cached (RFC 6749, 5.1). */
-export const unstored = ['Cache-Control', 'no-store']
+export const noStoreHeaders = ['Cache-Control', 'no-store']
 
 export function messageAnswer(call: Call, wording: Wording, headers: readonly string[]): Answer {
   return { status: 200, body: JSON.stringify({ message: wording[call.language] }), headers }

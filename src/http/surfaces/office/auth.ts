@@ -4,7 +4,7 @@ import { issueToken, signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerNow, callerOf, messageAnswer, unstored } from './answers.js'
+import { callerNow, callerOf, messageAnswer, noStoreHeaders } from './answers.js'
 import { AccessToken, Credentials, ErrorBody, Message, SignedIn } from './schemas.js'
 
 export const AUTH_TAG = 'Sign-in'
@@ -25,7 +25,7 @@ const login = defineRoute({
   answers: { 200: { description: 'A token for an hour.', schema: SignedIn.schema }, 429: tooMany },
   handle: async (call, { body }) => {
     const { user, token } = await signIn(call, body)
-    return { status: 200, body: SignedIn.text(token, user), headers: unstored }
+    return { status: 200, body: SignedIn.text(token, user), headers: noStoreHeaders }
   },
 })
 
@@ -69,7 +69,7 @@ const refresh = defineRoute({
     requireAccessToken(callerOf(call).principal.kind)
     await call.awaitNewest()
     const token = await issueToken(call, callerNow(call))
-    return { status: 200, body: AccessToken.text(token), headers: unstored }
+    return { status: 200, body: AccessToken.text(token), headers: noStoreHeaders }
   },
 })
 

@@ -17,7 +17,7 @@ import {
   timestamp,
 } from '../../answer/schema-parts.js'
 import { view, time as viewTime } from '../../answer/view.js'
-import { SAYS } from '../../request/validation.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const HOST_CHARS_MAX = 253
 const EMAIL_CHARS_MAX = 254
@@ -33,7 +33,7 @@ const time = Type.String(timestamp)
 const tagName = Type.String({ ...line(1, NAME_CHARS_MAX), examples: ['production'] })
 const color = Type.String({
   pattern: '^#[0-9A-Fa-f]{6}$',
-  [SAYS]: 'it must be a colour like #ff0000',
+  [ERROR_CLAUSE]: 'it must be a colour like #ff0000',
   nullable: true,
   examples: ['#ff0000'],
 })

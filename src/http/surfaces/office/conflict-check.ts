@@ -7,7 +7,7 @@ import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { defineRoute, type Route } from '../../route.js'
 import { statusOf } from './address-presenter.js'
-import { ADDRESS_CHARS_MAX, readAddress, spelled } from './address-text.js'
+import { ADDRESS_CHARS_MAX, canonicalAddress, readAddress } from './address-text.js'
 import { IPS_PATH, IPS_TAG } from './ips.js'
 
 const ADDRESSES_MAX = 1000
@@ -88,7 +88,7 @@ const nobody = {
 function check({ app }: Call, address: Address) {
   const { reads } = app.store
   const { value } = address
-  const ip_address = spelled(address)
+  const ip_address = canonicalAddress(address)
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
   if (subnet === null)
     return { ip_address, status: 'outside', subnet_id: null, network: null, ...nobody }

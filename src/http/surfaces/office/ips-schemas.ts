@@ -11,7 +11,7 @@ import {
   timestamp,
   timestampOrNull,
 } from '../../answer/schema-parts.js'
-import { factsTaken, shownCustomFields, shownLines } from '../../commands/address-facts.js'
+import { factInputSchemas, shownCustomFields, shownLines } from '../../commands/address-facts.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
 import { endText } from '../../request/dates.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
@@ -137,7 +137,7 @@ export const NewIp = Type.Object(
     hostname: Type.Optional(hostname),
     description: Type.Optional(description),
     tags: Type.Optional(tags),
-    ...factsTaken,
+    ...factInputSchemas,
   },
   { title: 'NewIpAddress', ...strict },
 )

@@ -18,7 +18,7 @@ import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
 import { type Decided, expectAllocation, resultOf, submit } from '../../commands/submit.js'
-import { timeToCome } from '../../request/dates.js'
+import { parseFutureTime } from '../../request/dates.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import {
@@ -28,7 +28,7 @@ import {
   presentUnreserved,
 } from './address-presenter.js'
 import { inNoSubnet, subnetToChange } from './address-subnets.js'
-import { addressOf, canonicalOrNull, spelled } from './address-text.js'
+import { addressOf, canonicalAddress, canonicalOrNull } from './address-text.js'
 import { changedAnswer } from './answers.js'
 import { IPS_PATH, oneIp, IPS_TAG as tag } from './ips.js'
 import * as schemas from './ips-schemas.js'
@@ -83,7 +83,7 @@ const reserveIp = defineRoute({
   example: { reason: 'Printer' },
   answers: { 200: { description: 'The address as it is now.', ...changed } },
   handle: async (call, { body }) => {
-    const ip = spelled(addressOf(call))
+    const ip = canonicalAddress(addressOf(call))
     const { reserved_until: until } = body
     if (ifMatchRevision(call) !== null)
       throw new ApiError(
@@ -97,7 +97,7 @@ const reserveIp = defineRoute({
       vrf: DEFAULT_VRF_NAME,
       ip,
       reason: body.reason || null,
-      expiresMs: until ? timeToCome('reserved_until', until, call.app.nowMs()) : null,
+      expiresMs: until ? parseFutureTime('reserved_until', until, call.app.nowMs()) : null,
     } as const
     const decided = await submit(call, command, body)
     const { reservation } = resultOf(decided.result, 'reservation')
@@ -219,7 +219,12 @@ function notAllocated(address: Address): ApiError {
 }
 
 function refused(address: Address, reason: string, why: string, fields = {}): ApiError {
-  return new ApiError(422, reason, `Address ${spelled(address)} is not released: ${why}.`, fields)
+  return new ApiError(
+    422,
+    reason,
+    `Address ${canonicalAddress(address)} is not released: ${why}.`,
+    fields,
+  )
 }
 
 function localize({ language }: Call, en: string, zh: string): string {

@@ -12,7 +12,7 @@ import { listed, tagsAsked } from '../../lists/tag-filter.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { presentFree, presentTaken, revisionOf } from './address-presenter.js'
 import { findSubnet, subnetAt } from './address-subnets.js'
-import { addressOf, spelled } from './address-text.js'
+import { addressOf, canonicalAddress } from './address-text.js'
 import { readAnswer } from './answers.js'
 import { HistoryEntry } from './ips-history.js'
 import { type AskedAddresses, findAddresses } from './ips-list.js'
@@ -153,7 +153,7 @@ const readIp = defineRoute({
       throw new ApiError(
         404,
         'ip-not-usable',
-        `Address ${spelled(address)} cannot be used in subnet ${subnet.id}.`,
+        `Address ${canonicalAddress(address)} cannot be used in subnet ${subnet.id}.`,
       )
     return { status: 200, body: JSON.stringify(presentFree(subnet, address.value)) }
   },

@@ -7,9 +7,9 @@ import { demand } from '../../access/authorize.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
-import { timeToCome } from '../../request/dates.js'
+import { parseFutureTime } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerOf, findUser, messageAnswer, unstored } from './answers.js'
+import { callerOf, findUser, messageAnswer, noStoreHeaders } from './answers.js'
 import { requireAccessToken } from './auth.js'
 import {
   MadePermanentToken,
@@ -59,7 +59,7 @@ const createToken = defineRoute({
     const { token } = resultOf(result, 'api-token')
     const id = tokenId(token.id)
     if (token.hash !== hash) throw shownBefore(id)
-    headers.push('Location', `${PATH}/${id}`, ...unstored)
+    headers.push('Location', `${PATH}/${id}`, ...noStoreHeaders)
     return { status: 201, body: MadePermanentToken.text(token, text), headers }
   },
 })
@@ -134,7 +134,7 @@ function requireCidr(text: string): string {
 function endOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
   if (text === undefined || text === null) return { ttlMs: null }
   const nowMs = app.nowMs()
-  const expiresMs = timeToCome('expires_at', text, nowMs)
+  const expiresMs = parseFutureTime('expires_at', text, nowMs)
   const ttlMs = Math.ceil(expiresMs - nowMs)
   const version = app.store.reads.cluster()?.commandVersion ?? 1
   return version < EXACT_END_VERSION ? { ttlMs } : { ttlMs, expiresMs }

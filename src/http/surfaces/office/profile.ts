@@ -6,7 +6,7 @@ import { invalidSecret } from '../../answer/api-error.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerNow, callerOf, changedUserAnswer, readAnswer, unstored } from './answers.js'
+import { callerNow, callerOf, changedUserAnswer, noStoreHeaders, readAnswer } from './answers.js'
 import { AUTH_TAG as tag, tooMany } from './auth.js'
 import { AccessToken, PasswordChange, PasswordChanged, Profile, ProfileChange } from './schemas.js'
 
@@ -65,7 +65,7 @@ const changePassword = defineRoute({
   handle: async (call, { body }) => {
     await call.awaitNewest()
     const user = callerNow(call)
-    requireFitting('new_password', body.new_password, user.username)
+    requireValidPassword('new_password', body.new_password, user.username)
     const attempt = { username: user.username, user, password: body.old_password }
     if (!(await checkPassword(call, attempt))) throw invalidSecret('old_password', 'it is wrong')
     const passwordHash = await call.app.identity.hasher.hash(body.new_password)
@@ -77,12 +77,16 @@ const changePassword = defineRoute({
       callerOf(call).principal.kind === 'access' ? await issueToken(call, changed) : null
     const wording = { en: 'The password was changed.', zh: '密码修改成功' }
     const shown = { message: wording[call.language], ...(token && AccessToken.show(token)) }
-    return { status: 200, body: JSON.stringify(shown), headers: [...headers, ...unstored] }
+    return { status: 200, body: JSON.stringify(shown), headers: [...headers, ...noStoreHeaders] }
   },
 })
 
 /** Checks a new password against the password policy. @throws ApiError 422 */
-export function requireFitting(field: string, password: string, username: User['username']): void {
+export function requireValidPassword(
+  field: string,
+  password: string,
+  username: User['username'],
+): void {
   const reason = explainPassword(password, username)
   if (reason !== null) throw invalidSecret(field, passwordSentences[reason])
 }

@@ -41,13 +41,13 @@ const types: { readonly [F in Format]: string } = {
 }
 
 /** If `saved` is true, the report is sent as an attachment. */
-export type Sending = { readonly format: Format; readonly saved: boolean }
+export type ReportOutput = { readonly format: Format; readonly saved: boolean }
 type Pieces = AsyncIterable<string | Uint8Array>
 
 export function sendUtilization(
   call: Call,
   asked: UtilizationAsked,
-  sending: Sending,
+  sending: ReportOutput,
 ): Promise<null> {
   return sendReport(call, 'utilization', sending, async function* (signal) {
     const turns = new Turns(call.app.clock, signal)
@@ -77,7 +77,11 @@ async function utilizationPages(call: Call, report: Utilization) {
 }
 
 /** @throws ApiError 404 */
-export function sendInventory(call: Call, asked: InventoryAsked, sending: Sending): Promise<null> {
+export function sendInventory(
+  call: Call,
+  asked: InventoryAsked,
+  sending: ReportOutput,
+): Promise<null> {
   // Throw for an unknown subnet before the response starts.
   subnetsOf(call, asked.subnetId)
   return sendReport(call, 'inventory', sending, signal => {
@@ -131,7 +135,7 @@ function pagesOf(call: Call, { subnetId }: { subnetId: number | null }, cutAt: n
 async function sendReport(
   call: Call,
   name: string,
-  { format, saved }: Sending,
+  { format, saved }: ReportOutput,
   pieces: (signal: AbortSignal) => Pieces,
 ): Promise<null> {
   const day = timestamp(call.app.nowMs()).slice(0, 'YYYY-MM-DD'.length)

@@ -16,7 +16,7 @@ import type { InventoryRow } from './reports-inventory.js'
 import { type DetailRow, rateOf, trendsOf, type Utilization } from './reports-utilization.js'
 import { grouped, type Words } from './reports-words.js'
 
-export type Pages = {
+export type DocumentContext = {
   readonly words: Words
   readonly madeMs: number
   /** null: all subnets. */
@@ -27,7 +27,10 @@ export type Pages = {
 
 type Frame = Pick<ReportDocument, 'lines' | 'emptyText' | 'notes' | 'lostText' | 'madeMs'>
 
-function frameOf({ words, madeMs, subnet, cutAt }: Pages, more: readonly string[]): Frame {
+function frameOf(
+  { words, madeMs, subnet, cutAt }: DocumentContext,
+  more: readonly string[],
+): Frame {
   const about = subnet === null ? words.allSubnets : words.subnet(subnet)
   return {
     lines: [words.madeAt(timestamp(madeMs)), about, ...more],
@@ -38,7 +41,7 @@ function frameOf({ words, madeMs, subnet, cutAt }: Pages, more: readonly string[
   }
 }
 
-export function utilizationDocument(report: Utilization, pages: Pages): ReportDocument {
+export function utilizationDocument(report: Utilization, pages: DocumentContext): ReportDocument {
   const { words } = pages
   const { fromDay, toDay } = report.asked.period
   const { sums } = report
@@ -111,7 +114,7 @@ export type InventoryCounts = { allocated: number; reserved: number; conflict: n
 export function inventoryDocument(
   counts: InventoryCounts,
   fullest: Fullest,
-  pages: Pages & { readonly status: string | null },
+  pages: DocumentContext & { readonly status: string | null },
 ): ReportDocument {
   const { words, status } = pages
   const { allocated, reserved, conflict } = counts

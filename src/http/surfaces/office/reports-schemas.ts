@@ -160,7 +160,7 @@ export const inventoryFilters = {
   status: Type.Optional(status),
 }
 
-export const ExportOrder = Type.Object(
+export const ReportExportRequest = Type.Object(
   {
     report_type: Type.Unsafe<'utilization' | 'inventory'>(
       Type.String({ enum: ['utilization', 'inventory'] }),

@@ -77,7 +77,7 @@ const exportReport = defineRoute({
   summary: 'A report as a file to be saved',
   permission: 'update',
   limit: 'export',
-  body: schemas.ExportOrder,
+  body: schemas.ReportExportRequest,
   example: { report_type: 'utilization', format: 'csv' },
   answers: {
     200: {
@@ -101,7 +101,7 @@ const exportReport = defineRoute({
   },
 })
 
-type Filters = NonNullable<Static<typeof schemas.ExportOrder>['filters']>
+type Filters = NonNullable<Static<typeof schemas.ReportExportRequest>['filters']>
 
 /** Rejects filters that this report does not support, rather than silently ignoring them. @throws ApiError 400 */
 function refuseOthers(filters: Filters, known: { readonly [name: string]: unknown }): void {

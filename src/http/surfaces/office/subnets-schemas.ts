@@ -128,7 +128,7 @@ export const Listed = Type.Object({
   ),
 })
 
-export const MemberChange = Type.Object(
+export const SubnetToValidate = Type.Object(
   { network: Type.String({ maxLength: TEXT_CHARS_MAX, examples: ['192.168.1.0/24'] }) },
   { title: 'SubnetWish', ...strict },
 )
@@ -155,5 +155,5 @@ export const Verdict = Type.Object(
   { title: 'SubnetVerdict', ...strict },
 )
 
-export type SaidOfSubnet = Omit<Static<typeof SubnetChange>, 'network'>
+export type SubnetInput = Omit<Static<typeof SubnetChange>, 'network'>
 export type ListedQuery = Static<typeof Listed>

@@ -17,7 +17,7 @@ export const validateSubnet = defineRoute({
   description: 'Creates nothing. Subnets may be inside one another.',
   permission: 'read',
   reads: true,
-  body: schemas.MemberChange,
+  body: schemas.SubnetToValidate,
   example: { network: '192.168.2.0/24' },
   answers: { 200: { description: 'The result.', schema: schemas.Verdict } },
   handle: async (call, { body }) => {

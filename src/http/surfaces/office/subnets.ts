@@ -139,7 +139,7 @@ function requireSameCidr(network: Network, text: string): void {
     throw invalid('network', text, "a subnet's range is fixed: delete it and make another one")
 }
 
-function setOf(body: schemas.SaidOfSubnet): Command<'subnet.update'>['set'] {
+function setOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {
   const { gateway, description, vlan_id, location, tags, custom_fields } = body
   return {
     ...(gateway === undefined ? {} : { gateway: canonicalOrNull('gateway', gateway) }),

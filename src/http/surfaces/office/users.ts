@@ -16,7 +16,7 @@ import {
   readAnswer,
   userIdOf,
 } from './answers.js'
-import { requireFitting } from './profile.js'
+import { requireValidPassword } from './profile.js'
 import * as schemas from './schemas.js'
 
 const tag = 'Users'
@@ -62,7 +62,7 @@ const createUser = defineRoute({
   answers: { 201: { description: 'The user.', schema: schemas.User.schema } },
   handle: async (call, { body }) => {
     const { username, email, password, role = 'user', theme = 'light' } = body
-    requireFitting('password', password, username)
+    requireValidPassword('password', password, username)
     const passwordHash = await call.app.identity.hasher.hash(password)
     const who = { username, email, passwordHash }
     const decided = await submit(call, { type: 'user.create', ...who, role, theme }, body)
@@ -197,7 +197,7 @@ async function change(call: Call, { id, set }: UserChange, body: unknown) {
 
 async function hashFor(call: Call, id: number, password: string): Promise<string> {
   await call.awaitNewest()
-  requireFitting('password', password, findUser(call, id).username)
+  requireValidPassword('password', password, findUser(call, id).username)
   return call.app.identity.hasher.hash(password)
 }
 

@@ -15,7 +15,7 @@ type WaitBounds = { readonly first: number; readonly max: number }
 
 const noWait: Wait = { waits: 0, untilMs: Number.NEGATIVE_INFINITY }
 
-export class MailPatience {
+export class MailBackoff {
   readonly #random: () => number
   #server = noWait
   #refusedInARow = 0

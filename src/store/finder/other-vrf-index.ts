@@ -1,11 +1,11 @@
 // Text search for occupants outside the default VRF. They have only a word index, so each candidate is read from the
 // state and checked.
 import type { Database, Statement } from '../open.js'
-import type { ElsewhereQuery } from '../reads.js'
+import type { OtherVrfQuery } from '../reads.js'
 import type { Tick } from './found-ids.js'
 import type { IndexedOccupant } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
-import { hasWords, macDigits, saidOf, wordsIn } from './occupant-words.js'
+import { hasWords, macDigits, searchableText, wordsIn } from './occupant-words.js'
 import { indexedText, macQuery, wordQuery } from './words.js'
 
 const KINDS = 4
@@ -18,7 +18,7 @@ const DIGIT_BITS = 11
 
 export type Reference = { readonly kind: number; readonly ref: number }
 
-export class Elsewhere {
+export class OtherVrfIndex {
   readonly #db: Database
   readonly #rows: OccupantRows
   readonly #insert: Statement<[number, string]>
@@ -44,7 +44,7 @@ export class Elsewhere {
   }
 
   /** Results are sorted by address. */
-  find({ text, networkId, limit }: ElsewhereQuery, tick: Tick): readonly Reference[] {
+  find({ text, networkId, limit }: OtherVrfQuery, tick: Tick): readonly Reference[] {
     const words = wordsIn(text)
     const queries = words.map(queryOf).filter(query => query !== null)
     if (networkId !== null) queries.push(`"${markOf(networkId)}"`)
@@ -74,7 +74,7 @@ const idOf = ({ kind, ref }: Reference): number => ref * KINDS + kind
 
 function textOf(occupant: IndexedOccupant): string {
   const { networkId, hostname, mac } = occupant
-  return `${markOf(networkId)}\n${indexedText(hostname, saidOf(occupant), mac)}`
+  return `${markOf(networkId)}\n${indexedText(hostname, searchableText(occupant), mac)}`
 }
 
 function markOf(networkId: number): string {

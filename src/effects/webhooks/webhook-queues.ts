@@ -7,7 +7,7 @@ import {
   type Webhook,
   webhookEventsOf,
 } from '../../ledger/index.js'
-import { WebhookLine } from './webhook-line.js'
+import { WebhookQueue } from './webhook-queue.js'
 
 /** The state queries that deliveries need. */
 export type WebhookLineReads = {
@@ -23,10 +23,10 @@ export type WebhookLineReads = {
 /** Changes read between pauses, about 1 to 2 ms of work. */
 const PAGE_ROWS = 100
 
-export class WebhookLines {
+export class WebhookQueues {
   readonly #reads: () => WebhookLineReads
   readonly #nowMs: () => number
-  readonly #lines = new Map<number, WebhookLine>()
+  readonly #lines = new Map<number, WebhookQueue>()
   #turn = 0
   /** Id of the webhook whose turn it is. */
   #nextId = 0
@@ -38,7 +38,7 @@ export class WebhookLines {
   }
 
   /** This term's webhooks in round-robin order, starting after the one that was first last time. */
-  inTurn(term: number): readonly WebhookLine[] {
+  inTurn(term: number): readonly WebhookQueue[] {
     const lines = this.of(term)
     const at = lines.findIndex(({ id }) => id >= this.#nextId)
     const turned = at < 0 ? lines : [...lines.slice(at), ...lines.slice(0, at)]
@@ -46,11 +46,11 @@ export class WebhookLines {
     return turned
   }
 
-  of(term: number): readonly WebhookLine[] {
+  of(term: number): readonly WebhookQueue[] {
     return [...this.#lines.values()].filter(line => line.term === term)
   }
 
-  line(id: number): WebhookLine | null {
+  line(id: number): WebhookQueue | null {
     return this.#lines.get(id) ?? null
   }
 
@@ -64,7 +64,7 @@ export class WebhookLines {
     for (const id of this.#lines.keys()) if (!ids.has(id)) this.drop(id)
   }
 
-  #syncOne(webhook: Webhook, term: number): WebhookLine {
+  #syncOne(webhook: Webhook, term: number): WebhookQueue {
     const { webhooks } = this.#reads()
     const nowMs = this.#nowMs()
     const line = this.#lines.get(webhook.id)
@@ -76,9 +76,9 @@ export class WebhookLines {
     return line
   }
 
-  #add(webhook: Webhook, term: number): WebhookLine {
+  #add(webhook: Webhook, term: number): WebhookQueue {
     const pending = this.#reads().webhooks.pendingDeliveries(webhook.id)
-    const line = new WebhookLine(webhook, pending, this.#nowMs())
+    const line = new WebhookQueue(webhook, pending, this.#nowMs())
     line.term = term
     this.#lines.set(webhook.id, line)
     // Keep the map sorted by id, which is the round-robin order.
@@ -140,8 +140,8 @@ export class WebhookLines {
 }
 
 /** @returns the queues that could not accept all the changes */
-function feed(lines: readonly WebhookLine[], changes: readonly Change[]): Set<WebhookLine> {
-  const stopped = new Set<WebhookLine>()
+function feed(lines: readonly WebhookQueue[], changes: readonly Change[]): Set<WebhookQueue> {
+  const stopped = new Set<WebhookQueue>()
   for (const change of changes) {
     const events = webhookEventsOf(change)
     const position = { revision: change.revision, n: change.n }
@@ -151,6 +151,6 @@ function feed(lines: readonly WebhookLine[], changes: readonly Change[]): Set<We
   return stopped
 }
 
-function byTurnAndPlace(one: WebhookLine, other: WebhookLine): number {
+function byTurnAndPlace(one: WebhookQueue, other: WebhookQueue): number {
   return one.readInTurn - other.readInTurn || comparePositions(one.readTo, other.readTo)
 }

@@ -1,7 +1,7 @@
 // A concurrency limiter. Jobs are rejected if its short queue is full or they wait too long.
 import { assert, type Deferred, deferred } from '../lib/index.js'
 
-export type LimitedWorkOptions = {
+export type ConcurrencyLimiterOptions = {
   readonly runningMax: number
   readonly waitingMax: number
   /** Maximum time in the queue. Running jobs are never interrupted. */
@@ -29,15 +29,15 @@ export class TooBusyError extends Error {
 
 type Waiter = { readonly turn: Deferred<void>; readonly cancelDeadline: () => void }
 
-export class LimitedWork {
-  readonly #options: LimitedWorkOptions
+export class ConcurrencyLimiter {
+  readonly #options: ConcurrencyLimiterOptions
   readonly #timer: Timer
   /** At most `runningMax`. The queue is empty whenever it is lower. */
   #running = 0
   /** In arrival order. */
   readonly #waiting = new Set<Waiter>()
 
-  constructor(options: LimitedWorkOptions, dependencies: { readonly timer: Timer }) {
+  constructor(options: ConcurrencyLimiterOptions, dependencies: { readonly timer: Timer }) {
     assert(options.runningMax >= 1, 'at least one job may run at a time')
     this.#options = options
     this.#timer = dependencies.timer

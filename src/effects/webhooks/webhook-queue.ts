@@ -3,12 +3,12 @@
 import {
   comparePositions,
   endOfEntry,
-  eventHeard,
   type HistoryPosition,
   PENDING_MAX,
   type PendingDelivery,
-  type ToldEvent,
+  subscribedEvent,
   type Webhook,
+  type WebhookPayload,
 } from '../../ledger/index.js'
 
 /** `attempt` counts from 1. First attempts run one at a time, in history order. */
@@ -24,7 +24,7 @@ export type LineTimes = {
 /** Maximum event positions to read ahead. Reading resumes when the queue is half empty. */
 const QUEUE_MAX = 200
 
-export class WebhookLine {
+export class WebhookQueue {
   readonly id: number
   /** The term in which the webhook was loaded from the state. */
   term = 0
@@ -133,13 +133,13 @@ export class WebhookLine {
    * Queues the next change if the webhook subscribes to one of its `events`.
    * @returns false if the change cannot be accepted yet
    */
-  look(position: HistoryPosition, events: readonly ToldEvent[]): boolean {
+  look(position: HistoryPosition, events: readonly WebhookPayload[]): boolean {
     if (comparePositions(position, this.#readTo) <= 0) return true
     if (this.#skipsTo !== null && position.revision > this.#skipsTo) {
       this.#readTo = later(this.#readTo, endOfEntry(this.#skipsTo))
       return false
     }
-    if (this.#skipsTo === null && eventHeard(events, this.#webhook.events) !== null) {
+    if (this.#skipsTo === null && subscribedEvent(events, this.#webhook.events) !== null) {
       if (this.#known.length === QUEUE_MAX) return false
       this.#known.push(position)
     }

@@ -20,7 +20,7 @@ export type TrialsDependencies = {
   readonly uuid: () => string
 }
 
-export type TriedWebhook = {
+export type WebhookTestResult = {
   /** null if there was no response. */
   readonly statusCode: number | null
   readonly responseMs: number | null
@@ -32,7 +32,7 @@ const SECRET_LOST = 'its secret was sealed with another cluster secret: make the
 const NO_ROUTE = 'smtp_host and alert_email are not set'
 const PASSWORD_LOST = 'smtp_password was sealed with another cluster secret: set it again'
 
-export class Trials {
+export class TestDeliveries {
   readonly #dependencies: TrialsDependencies
 
   constructor(dependencies: TrialsDependencies) {
@@ -46,7 +46,7 @@ export class Trials {
   async webhook(
     { url, secret: sealed }: Pick<Webhook, 'url' | 'secret'>,
     signal: AbortSignal,
-  ): Promise<TriedWebhook> {
+  ): Promise<WebhookTestResult> {
     const { openSecret, openTransport, timeMs, monotonicMs, uuid } = this.#dependencies
     const secret = openSecret(sealed)
     if (secret === null) return { statusCode: null, responseMs: null, error: SECRET_LOST }

@@ -1,5 +1,5 @@
 /** Coalesces many requests for a task into one run. A request made during a run schedules another. */
-export class Later {
+export class CoalescedTask {
   readonly #work: () => Promise<void>
   #timer = 0
   #due = Number.POSITIVE_INFINITY

@@ -1,11 +1,11 @@
 // Queues requests for the next window if it has room for them.
 import type { HttpClock } from '../ports.js'
-import type { Standing, Windows } from './windows.js'
+import type { LimitStatus, Windows } from './windows.js'
 
 /** Timers may fire up to this much before the window ends. */
 const TIMER_SLACK_MS = 2
 
-type Line = { readonly opensMs: number; readonly waiting: ((turn: Promise<Standing>) => void)[] }
+type Line = { readonly opensMs: number; readonly waiting: ((turn: Promise<LimitStatus>) => void)[] }
 
 /** Caps the number of queued requests across all rules. */
 export class WaitingRoom {
@@ -26,7 +26,7 @@ export class WaitingRoom {
   }
 }
 
-export class Lines {
+export class LimitQueues {
   /** One queue per key that has waiting requests. */
   readonly #lines = new Map<string, Line>()
 
@@ -37,7 +37,7 @@ export class Lines {
   ) {}
 
   /** @returns allowed, immediately or after queueing; refused if the wait would exceed `patienceMs` */
-  async take(key: string, patienceMs: number): Promise<Standing> {
+  async take(key: string, patienceMs: number): Promise<LimitStatus> {
     const line = this.#lines.get(key)
     if (line !== undefined) return this.#join(line, patienceMs)
     const standing = await this.windows.take(key)
@@ -47,7 +47,11 @@ export class Lines {
     return this.#begin(key, standing, patienceMs)
   }
 
-  #begin(key: string, standing: Standing, patienceMs: number): Standing | Promise<Standing> {
+  #begin(
+    key: string,
+    standing: LimitStatus,
+    patienceMs: number,
+  ): LimitStatus | Promise<LimitStatus> {
     if (standing.resetMs > patienceMs || this.room.isFull) return standing
     const line = { opensMs: this.clock.monotonicMs() + standing.resetMs, waiting: [] }
     this.#lines.set(key, line)
@@ -55,7 +59,7 @@ export class Lines {
     return this.#join(line, patienceMs)
   }
 
-  #join(line: Line, patienceMs: number): Standing | Promise<Standing> {
+  #join(line: Line, patienceMs: number): LimitStatus | Promise<LimitStatus> {
     const { points } = this.windows.allowance
     const resetMs = Math.max(line.opensMs - this.clock.monotonicMs(), 0)
     if (line.waiting.length >= points || this.room.isFull || resetMs > patienceMs)

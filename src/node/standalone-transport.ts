@@ -1,7 +1,7 @@
 // A no-op transport for a standalone node, which has no peers to send to.
 import type { Transport, TransportHandlers } from '../raft/index.js'
 
-export class LonelyTransport implements Transport {
+export class StandaloneTransport implements Transport {
   handlers: TransportHandlers = {
     onMessages: () => {},
     onApplication: () => {},

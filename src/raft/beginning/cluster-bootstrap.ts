@@ -6,11 +6,11 @@ import type { Log, PeerAddress } from '../ports.js'
 import type { NodeIdentity } from '../ws-transport/identity.js'
 import type { Refusal } from '../ws-transport/peer-policy.js'
 import {
-  type BeginningConfig,
-  type BeginningState,
+  type BootstrapConfig,
+  type BootstrapState,
   decide,
   finalRefusal,
-  type MetPeer,
+  type KnownPeer,
   type OwnData,
 } from './decide.js'
 
@@ -23,19 +23,19 @@ export type ClusterBeginningDependencies = {
 /** Maximum peers tracked, far above any real cluster size. */
 const PEERS_MET_MAX = 1_000
 
-export class ClusterBeginning {
-  readonly #config: BeginningConfig
+export class ClusterBootstrap {
+  readonly #config: BootstrapConfig
   readonly #dependencies: ClusterBeginningDependencies
-  readonly #met = new Map<NodeId, MetPeer>()
+  readonly #met = new Map<NodeId, KnownPeer>()
   readonly #listeners = new Set<() => void>()
   readonly #begun: Deferred<readonly BootstrapMember[]> = deferred()
   #own: OwnData
-  #state: BeginningState
+  #state: BootstrapState
   /** The members being persisted. Already advertised, so that peers no longer treat this node as empty. */
   #recording: readonly BootstrapMember[] | null = null
   #lastSummary = ''
 
-  constructor(config: BeginningConfig, own: OwnData, dependencies: ClusterBeginningDependencies) {
+  constructor(config: BootstrapConfig, own: OwnData, dependencies: ClusterBeginningDependencies) {
     this.#config = config
     this.#own = own
     this.#dependencies = dependencies
@@ -52,7 +52,7 @@ export class ClusterBeginning {
     return this.#begun.promise
   }
 
-  state(): BeginningState {
+  state(): BootstrapState {
     return this.#state
   }
 
@@ -123,7 +123,7 @@ export class ClusterBeginning {
     return () => this.#listeners.delete(listener)
   }
 
-  #meet(met: MetPeer): void {
+  #meet(met: KnownPeer): void {
     if (this.#met.size >= PEERS_MET_MAX && !this.#met.has(met.peer.nodeId)) return
     const before = this.#met.get(met.peer.nodeId)?.peer
     // A peer's two connections may deliver updates out of order. One that would undo its bootstrap is stale.
@@ -162,7 +162,7 @@ export class ClusterBeginning {
     this.#evaluate()
   }
 
-  #reportState(state: BeginningState): void {
+  #reportState(state: BootstrapState): void {
     const { log } = this.#dependencies
     switch (state.type) {
       case 'member':

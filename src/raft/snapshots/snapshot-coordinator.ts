@@ -39,7 +39,7 @@ export type SnapshotDutiesDependencies = SnapshotPorts & {
   readonly onOffered: (message: SnapshotMessage) => void
 }
 
-export class SnapshotDuties {
+export class SnapshotCoordinator {
   readonly #options: SnapshotDutiesOptions
   readonly #dependencies: SnapshotDutiesDependencies
   readonly #traffic: SnapshotTraffic

@@ -1,12 +1,12 @@
 import t from 'tap'
-import { LimitedWork } from '../../src/auth/limited-work.js'
+import { ConcurrencyLimiter } from '../../src/auth/concurrency-limiter.js'
 import { type Deferred, deferred } from '../../src/lib/index.js'
 import { SimClock, settle } from '../support/sim-clock.js'
 
-function arrange(options: Partial<ConstructorParameters<typeof LimitedWork>[0]> = {}) {
+function arrange(options: Partial<ConstructorParameters<typeof ConcurrencyLimiter>[0]> = {}) {
   const clock = new SimClock()
   const limits = { runningMax: 1, waitingMax: 2, waitMs: 100, ...options }
-  const work = new LimitedWork(limits, { timer: clock.node() })
+  const work = new ConcurrencyLimiter(limits, { timer: clock.node() })
   const begun: string[] = []
   const jobs = new Map<string, Deferred<string>>()
   const run = (name: string) =>
@@ -102,7 +102,7 @@ t.test('a deadline that was met is taken back, and a job that has begun has none
       return () => set.delete(deadline)
     },
   }
-  const work = new LimitedWork({ runningMax: 1, waitingMax: 1, waitMs: 100 }, { timer })
+  const work = new ConcurrencyLimiter({ runningMax: 1, waitingMax: 1, waitMs: 100 }, { timer })
   const job = deferred<void>()
   const runs = [work.run(() => job.promise), work.run(() => job.promise)]
   t.equal(set.size, 1)

@@ -7,7 +7,7 @@ const PAGE_ROWS_MAX = 256
 
 type Site = { readonly vrfId: number; readonly family: Family } & AddressRange
 
-export class WaitingRanges {
+export class ReservationCursor {
   private page: readonly AddressRange[] = []
   private at = 0
   /** How many ranges were returned from this page. */

@@ -6,7 +6,6 @@ import { changeOf } from '../tables/change-line.js'
 import { AddressTable } from './address-table.js'
 import { Chain, type ChainEnds } from './chain.js'
 import { ChangeTable } from './change-table.js'
-import type { Elsewhere } from './elsewhere.js'
 import { OCCUPANT_INDEXES } from './finder-database.js'
 import {
   DEFAULT_VRF,
@@ -16,6 +15,7 @@ import {
   KIND_RESERVATION,
 } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
+import type { OtherVrfIndex } from './other-vrf-index.js'
 import { PHASES, type Phase, type Progress, ProgressRow } from './progress.js'
 import { RegionBits, regionKeyOf } from './region-bits.js'
 
@@ -39,25 +39,25 @@ const SHARES: Readonly<Record<Phase, number>> = {
 
 export type Standing = { readonly isCurrent: boolean; readonly percent: number }
 
-export type BringUpSources = {
+export type IndexUpdaterSources = {
   readonly state: Database
   readonly rows: OccupantRows
-  readonly elsewhere: Elsewhere
+  readonly elsewhere: OtherVrfIndex
 }
 
-export class BringUp {
+export class IndexUpdater {
   readonly #db: Database
   readonly #rows: OccupantRows
   readonly #chain: Chain
   readonly #addresses: AddressTable
   readonly #changes: ChangeTable
-  readonly #elsewhere: Elsewhere
+  readonly #elsewhere: OtherVrfIndex
   readonly #regions: RegionBits
   readonly #row: ProgressRow
   readonly #gone: { readonly add: (id: number) => void; readonly list: () => readonly number[] }
   #progress: Progress | null
 
-  constructor(db: Database, { state, rows, elsewhere }: BringUpSources) {
+  constructor(db: Database, { state, rows, elsewhere }: IndexUpdaterSources) {
     this.#db = db
     this.#rows = rows
     this.#chain = new Chain(state)
