@@ -7,6 +7,7 @@ import { signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { resultOf, submitInternal } from '../../commands/submit.js'
+import { tokenExpiry } from '../../commands/token-expiry.js'
 import type { Route } from '../../route.js'
 import { type Body, forEachBody, readBody, readSent } from './bodies.js'
 import { cidrOf, singleAddressOf } from './cidr-fields.js'
@@ -21,9 +22,6 @@ const NOUN = 'Token'
 const unstored = ['Cache-Control', 'no-store']
 const shown = Type.Object({}, { title: 'Token', additionalProperties: true })
 const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
-
-/** Members before this command version count the end from the log entry's time. */
-const EXACT_END_VERSION = 7
 
 const limitFields = {
   expires: endField,
@@ -41,10 +39,7 @@ function limitsOf(body: Body, context: Context) {
     throw new WrongFields({
       write_enabled: ['A token may do what its user may; ask as a user who only reads.'],
     })
-  if (expiresMs === null) return { addresses, ttlMs: null }
-  const ttlMs = Math.ceil(expiresMs - context.call.app.nowMs())
-  const isExact = (context.reads.cluster()?.commandVersion ?? 1) >= EXACT_END_VERSION
-  return { addresses, ttlMs, ...(isExact ? { expiresMs } : {}) }
+  return { addresses, ...tokenExpiry(context.call.app, expiresMs) }
 }
 
 const provision: Route = {

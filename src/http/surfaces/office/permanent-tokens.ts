@@ -1,4 +1,5 @@
 // /api/auth/permanent-tokens: API tokens. Each is shown once, can be limited to client addresses, and can be revoked.
+
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
 import { makeApiToken, permits } from '../../../auth/index.js'
@@ -7,6 +8,7 @@ import { demand } from '../../access/authorize.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
+import { tokenExpiry } from '../../commands/token-expiry.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerOf, findUser, messageAnswer, noStoreHeaders } from './answers.js'
@@ -22,8 +24,6 @@ import {
 } from './schemas.js'
 
 const tag = 'Permanent tokens'
-/** The first command version that supports an absolute expiry time. */
-const EXACT_END_VERSION = 7
 const PATH = '/api/auth/permanent-tokens'
 
 const createToken = defineRoute({
@@ -130,14 +130,10 @@ function requireCidr(text: string): string {
   throw invalid('ip_restrictions', text, 'it must be an address or a CIDR')
 }
 
-/** Older nodes support only a TTL, counted from the log entry's time. @throws ApiError 422 */
+/** @throws ApiError 422 */
 function endOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
   if (text === undefined || text === null) return { ttlMs: null }
-  const nowMs = app.nowMs()
-  const expiresMs = parseFutureTime('expires_at', text, nowMs)
-  const ttlMs = Math.ceil(expiresMs - nowMs)
-  const version = app.store.reads.cluster()?.commandVersion ?? 1
-  return version < EXACT_END_VERSION ? { ttlMs } : { ttlMs, expiresMs }
+  return tokenExpiry(app, parseFutureTime('expires_at', text, app.nowMs()))
 }
 
 /** The error for a retried request: only the first response contained the token. */
