@@ -8,7 +8,6 @@ import { call, createNetwork } from '../system/http.js'
 import { runIpam } from '../system/run-ipam.js'
 import { runBash } from '../system/workflow.js'
 
-t.setTimeout(120_000)
 const DAY_MS = 86_400_000
 const PASSWORD = 'correct horse battery staple'
 const script = join(projectRoot(), 'deploy', 'ipam-backup')

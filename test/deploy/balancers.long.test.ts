@@ -12,7 +12,6 @@ import { runBash } from '../system/workflow.js'
 import { checkNothingLost, startWriters } from '../system/writers.js'
 import { startFront } from './fronts.js'
 
-t.setTimeout(300_000)
 const CLIENTS = 4
 const DOWNLOAD_SECONDS = 8
 

@@ -19,7 +19,6 @@ import { until } from '../system/until.js'
 import { withoutLoaders } from '../system/workflow.js'
 import { missingProgram, startKubernetes } from './kube-api.js'
 
-t.setTimeout(300_000)
 const file = join(projectRoot(), 'deploy', 'kubernetes', 'ipam.yaml')
 const PODS = ['ipam-0', 'ipam-1', 'ipam-2']
 

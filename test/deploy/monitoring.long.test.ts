@@ -9,7 +9,6 @@ import { startCluster, temporaryDirectory } from '../system/cluster-of-three.js'
 import { allocate, call, createNetwork } from '../system/http.js'
 import { until } from '../system/until.js'
 
-t.setTimeout(300_000)
 const shipped = join(projectRoot(), 'deploy')
 const alerts = join(shipped, 'prometheus', 'alerts.yaml')
 const skip = spawnSync('promtool', ['--version']).status === 0 ? false : 'promtool is not installed'

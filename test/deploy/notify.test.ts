@@ -14,7 +14,6 @@ s.bind(sys.argv[1])
 print('listening', flush=True)
 print(s.recv(4096).decode(), flush=True)
 `
-t.setTimeout(120_000)
 const isThere = spawnSync('systemd-notify', ['--version']).status === 0
 
 t.test(

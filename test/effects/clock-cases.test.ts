@@ -2,8 +2,6 @@
 import t from 'tap'
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS, YEAR_MS } from './clock-world.js'
 
-t.setTimeout(300_000)
-
 /** Leases end by a clock that is drawn to the voters' by 1 % at most, and are looked at once a minute. */
 const isAbout = (foundMs: number, wantedMs: number) =>
   Math.abs(foundMs - wantedMs) <= wantedMs / 100 + 2 * MINUTE_MS

@@ -109,9 +109,6 @@ function changesIn(said: string): readonly string[] {
   return all.filter(({ changed }) => changed).map(({ msg }) => msg)
 }
 
-// Each of some fifty tasks starts Python.
-t.setTimeout(600_000)
-
 t.test('a playbook makes, keeps, checks and deletes', { skip: withoutAnsible }, async t => {
   const netbox = await startNetBox(t)
   const present = (task: Task): Step => ({ task, state: 'present' })

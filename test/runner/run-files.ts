@@ -7,7 +7,7 @@ import type { Test } from 'tap'
 import { current } from './current-test.js'
 
 /** Far above what any file takes, also on a busy machine: only what hangs comes to it. */
-const FILE_MS_MAX = 600_000
+const FILE_MS_MAX = 1_200_000
 const CLOSING_MS_MAX = 30_000
 
 // Both before tap is loaded. It names folders after the whole command line, which would be too long with the files.

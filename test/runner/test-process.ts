@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 
 const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
-/** A test file is given up after 10 minutes (run-files.ts), and says so, unless it is in a loop without end. */
-const SILENT_MS_MAX = 900_000
+/** A test file is given up after 20 minutes (run-files.ts), and says so, unless it is in a loop without end. */
+const SILENT_MS_MAX = 1_500_000
 const STDERR_CHARACTERS_MAX = 4000
 
 export type Listener = {

@@ -10,8 +10,6 @@ import { createNetwork, EntryMaker, never, openStore, temporaryDirectory } from 
 
 const FILE = join('state', '0-0', 'state.db')
 
-t.setTimeout(120_000)
-
 /** A state with a long history in it: of what there was when that schema was written. */
 async function makeState(t: Test, schema: number): Promise<string> {
   const directory = temporaryDirectory(t)

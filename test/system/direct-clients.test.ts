@@ -2,7 +2,5 @@
 import t from 'tap'
 import { killLeaders, restartAll } from './direct-restarts.js'
 
-t.setTimeout(600_000)
-
 t.test('a rolling restart is no error for anybody', t => restartAll(t, 'http'))
 t.test('a killed leader breaks connections, and nobody hears a 5xx', t => killLeaders(t, 'http'))

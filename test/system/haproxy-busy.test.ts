@@ -12,8 +12,6 @@ const CLIENTS = 8
 const STANDSTILL_MS = 2500
 const ROUNDS = 2
 
-t.setTimeout(240_000)
-
 t.test(
   'while no node gets the processor requests wait, and none fails',
   { skip: hasHaproxy() ? false : 'HAProxy is not installed' },

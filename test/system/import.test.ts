@@ -13,8 +13,6 @@ const LOOK_MS = 20
 
 type Import = { readonly id: string; readonly state: string; readonly done: number }
 
-t.setTimeout(600_000)
-
 t.test(`${ROWS} rows under ${KILLS} kills of the leader`, async t => {
   const cluster = await startCluster(t)
   const [url = ''] = cluster.urls

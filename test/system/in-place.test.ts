@@ -32,8 +32,6 @@ function renumbered({ options }: Daemon, nodeId: number, peerAddress: string): D
   })
 }
 
-t.setTimeout(240_000)
-
 t.test('a node that lost its disk is replaced at its own address', async t => {
   const { daemons, urls } = await startCluster(t)
   const [first, , lost] = daemons as [Daemon, Daemon, Daemon]

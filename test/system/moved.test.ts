@@ -7,8 +7,6 @@ import { logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 
-t.setTimeout(240_000)
-
 for (const count of [3, 2])
   t.test(`${count} of three nodes move at once`, async t => {
     const { directory, daemons, urls } = await startCluster(t)

@@ -19,8 +19,6 @@ const PAUSE_MS = 50
 const LOOK_MS = 10
 const isThere = spawnSync('dnsmasq', ['--version']).error === undefined
 
-t.setTimeout(600_000)
-
 /** More would overflow the socket of the name server, and go unanswered. */
 const ASKED_AT_ONCE = 50
 

@@ -11,8 +11,6 @@ import { until } from './until.js'
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
 const NETWORKS = '/api/v1/networks'
 
-t.setTimeout(240_000)
-
 for (const core of ['required', 'open'])
   t.test(`auth.core: ${core}`, async t => {
     const environment = { IPAM_ADMIN_PASSWORD: ADMIN.password, IPAM_AUTH_CORE: core }

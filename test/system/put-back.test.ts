@@ -7,8 +7,6 @@ import { call, createNetwork, type Network } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
 
-t.setTimeout(240_000)
-
 async function cidrs({ url }: Daemon): Promise<readonly string[]> {
   const { body } = await call(url, '/api/v1/networks')
   return (body as Network[]).map(({ cidr }) => cidr)

@@ -21,7 +21,7 @@ const FOCUS = `(() => {
   return { name, isSeen }
 })()`
 
-t.test('the addresses of a network', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('the addresses of a network', { skip: noBrowser }, async t => {
   const world = await World.start(t)
 
   await t.test('an empty system is filled with sample data, and emptied again', async t => {

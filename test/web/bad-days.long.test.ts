@@ -7,7 +7,7 @@ import { noBrowser, PASSWORD, World } from './world.js'
 
 const DAY_MS = 86_400_000
 
-t.test('one node and its people', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('one node and its people', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const { url } = world.daemon
   const { id } = await world.post('api/v1/networks', { cidr: '10.89.0.0/24', description: 'Web' })
@@ -103,7 +103,7 @@ const noBalancer = !hasHaproxy() && 'no HAProxy is installed (Debian: apt instal
 
 t.test(
   'behind a balancer the page goes on when the leader dies in the middle of a form',
-  { skip: noBrowser || noBalancer, timeout: 280_000 },
+  { skip: noBrowser || noBalancer },
   async t => {
     const directory = temporaryDirectory(t)
     const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }

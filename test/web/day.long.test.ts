@@ -10,7 +10,7 @@ import { noBrowser, PASSWORD, World } from './world.js'
 
 const run = promisify(execFile)
 
-t.test("a day's work before three nodes", { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
   const directory = temporaryDirectory(t)
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
   const daemons = await makeCluster({ directory, nodes: 3, environment })

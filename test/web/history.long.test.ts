@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap'
 import { noBrowser, World } from './world.js'
 
-t.test('history and pools in the web console', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('history and pools in the web console', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   const network = await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })

@@ -10,7 +10,7 @@ const plan = [
   '10.91.0.9;neu;;',
 ].join('\n')
 
-t.test('a file is imported in the web console', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('a file is imported in the web console', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const { id } = await world.post('api/v1/networks', { cidr: '10.91.0.0/24', description: 'Lab' })
   await world.post('api/v1/allocations', { network_id: id, ip: '10.91.0.9', hostname: 'alt' })

@@ -5,7 +5,7 @@ import { makeCluster } from '../support/processes.js'
 import { endWithTest, newcomer, temporaryDirectory } from '../system/cluster-of-three.js'
 import { noBrowser, PASSWORD, World } from './world.js'
 
-t.test('members of a cluster', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('members of a cluster', { skip: noBrowser }, async t => {
   const directory = temporaryDirectory(t)
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
   const daemons = await makeCluster({ directory, nodes: 3, environment })

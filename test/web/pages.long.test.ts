@@ -29,7 +29,7 @@ async function go(page: Page, path: string): Promise<void> {
   await page.locator('.loading').waitFor({ state: 'detached' })
 }
 
-t.test('all pages beside the networks', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('all pages beside the networks', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const pool = { name: 'vlan-lab', kind: 'vlan', range_start: 100, range_end: 200 }
   await world.post('api/v1/number-pools', pool)

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { noBrowser, World } from './world.js'
 
-t.test('a network becomes another', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('a network becomes another', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const { id } = await world.post('api/v1/networks', { cidr: '10.92.0.0/24', description: 'Lab' })
   await world.post('api/v1/allocations', { network_id: id, ip: '10.92.0.200', hostname: 'web' })

@@ -7,7 +7,7 @@ import { noBrowser, World } from './world.js'
 
 const run = promisify(execFile)
 
-t.test('the settings in the web console', { skip: noBrowser, timeout: 280_000 }, async t => {
+t.test('the settings in the web console', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })

@@ -251,7 +251,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'see-an-event-before-its-attempt-has-ended',
     foundAt: 12,
-    module: 'src/effects/webhooks/webhook-line',
+    module: 'src/effects/webhooks/webhook-queue',
     edits: [
       {
         find: 'this.#known.length === 0 && this.#first === null',
