@@ -175,6 +175,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         random: systemRandom,
       },
     })
+    // `fetch` does not trust a test's certificate, so such a test brings its own client.
+    if (options.tls) return this
     const document = await fetch(`${this.url}/openapi.json`)
     this.documented = Documented.by(await document.text())
     return this
