@@ -56,9 +56,9 @@ raft:
   election: 400ms
   # Writes that wait for a majority; beyond it new ones get 503.
   uncommitted_bytes_max: 64MiB
-  # The log is cut when it has this many entries more than needed.
+  # The log is cut when it has this many entries more than needed, or 32 MiB.
   compact_entries: 50000
-  # Entries kept for slow followers.
+  # Entries kept for slow followers; beyond 32 MiB, a third of the log.
   tail_entries: 10000
   # How large the log, which is in memory, may grow while a follower receives a snapshot.
   log_bytes_max: 256MiB

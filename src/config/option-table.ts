@@ -173,14 +173,14 @@ export const optionTable = [
     type: 'integer',
     default: 50_000,
     min: 100,
-    help: 'The log is cut when it has this many entries more than needed',
+    help: 'The log is cut when it has this many entries more than needed, or 32 MiB',
   },
   {
     key: 'raft.tail_entries',
     type: 'integer',
     default: 10_000,
     min: 0,
-    help: 'Entries kept for slow followers',
+    help: 'Entries kept for slow followers; beyond 32 MiB, a third of the log',
   },
   {
     key: 'raft.log_bytes_max',

@@ -50,7 +50,7 @@ const VERDICT = 12
 type Round = {
   readonly index: number
   readonly asked: readonly number[]
-  readonly voters: number
+  readonly voters: readonly number[]
   /** Node id → `schema:hash`, or null if the node could not provide one. */
   readonly answers: Map<number, string | null>
   readonly end: () => void
@@ -107,7 +107,7 @@ export class StateComparison {
     const { answerMs, everyMs } = this.#options
     // Lost requests and responses are not retried; the next round covers them.
     const end = clock.after(Math.min(answerMs, everyMs), () => this.#judge())
-    this.#round = { index, asked, voters: voters.length, answers: new Map(), end }
+    this.#round = { index, asked, voters, answers: new Map(), end }
     const frame = packr.pack([ASK, index, null])
     for (const nodeId of asked)
       if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, frame)
@@ -187,8 +187,11 @@ export class StateComparison {
 }
 
 /** Nodes whose state differs from that of a majority of the voters with the same schema. */
-function divergedFrom(groups: ReadonlyMap<string, readonly number[]>, voters: number): number[] {
-  const majority = [...groups].find(([, group]) => group.length > voters / 2)
+function divergedFrom(groups: ReadonlyMap<string, readonly number[]>, voters: readonly number[]): number[] {
+  // A learner does not count: it may have copied its state from the very node that is wrong.
+  const majority = [...groups].find(
+    ([, group]) => group.filter(nodeId => voters.includes(nodeId)).length > voters.length / 2,
+  )
   if (majority === undefined) return []
   const [right] = majority
   const others = [...groups].filter(

@@ -62,7 +62,7 @@ function freeId(membership: Membership, removed: readonly number[]): number {
 export function describeConflict(conflict: HistoryConflict, replace: string): string {
   if (conflict.type === 'another-history') {
     const { applied, leaderId } = conflict
-    return `this node has committed entries (up to ${applied}) that the leader, node ${leaderId}, has not: the cluster was begun from older disks. Keep this directory. If the cluster is right, replace this node: ${replace}. If this node is right, stop all others and make it the cluster: ipam cluster recover`
+    return `this node has committed entries (up to ${applied}) that the leader, node ${leaderId}, lacks: the cluster was started from older disks. Keep this directory. If the cluster is right, replace this node: ${replace}. If this node is right, stop all others and make it the cluster: ipam cluster recover`
   }
   return `this node ${describeForgotten(conflict)}: its disk was put back to an older copy, or lost writes. Replace it: ${replace}`
 }

@@ -24,11 +24,17 @@ const HEAVY_BYTES = 32 << 20
 
 /** Returns the index to compact up to, or null if it is not worthwhile yet. */
 export function compactionCut(facts: CompactionFacts, options: CompactionOptions): Index | null {
-  const { firstIndex, applied, durable, held, bytes } = facts
-  const entriesMax = bytes > HEAVY_BYTES ? Math.ceil((applied - firstIndex + 1) / 3) : Infinity
-  const cut =
-    Math.min(applied, durable, held ?? applied) - Math.min(options.tailEntries, entriesMax)
-  return cut - firstIndex + 1 >= Math.max(1, Math.min(options.compactEntries, entriesMax))
-    ? cut
-    : null
+  const { firstIndex, applied, durable, held } = facts
+  const cut = Math.min(applied, durable, held ?? applied) - fewerIfHeavy(options.tailEntries, facts)
+  const worthwhile = Math.max(1, fewerIfHeavy(options.compactEntries, facts))
+  return cut - firstIndex + 1 >= worthwhile ? cut : null
+}
+
+/** Limits a configured number of entries to a third of a heavy log. */
+export function fewerIfHeavy(
+  entries: number,
+  { firstIndex, applied, bytes }: Pick<CompactionFacts, 'firstIndex' | 'applied' | 'bytes'>,
+): number {
+  if (bytes <= HEAVY_BYTES) return entries
+  return Math.min(entries, Math.ceil((applied - firstIndex + 1) / 3))
 }

@@ -122,7 +122,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     )
     const [address] = (await this.server.listen()) as [AddressInfo]
     this.port = address.port
-    this.url = `http://127.0.0.1:${address.port}`
+    this.url = `${options.tls ? 'https' : 'http'}://127.0.0.1:${address.port}`
     return this
   }
 
@@ -176,7 +176,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
       },
     })
     // `fetch` does not trust a test's certificate, so such a test brings its own client.
-    if (options.tls) return this
+    if (this.url.startsWith('https:')) return this
     const document = await fetch(`${this.url}/openapi.json`)
     this.documented = Documented.by(await document.text())
     return this

@@ -95,3 +95,11 @@ t.test('undoing an old reservation leaves a newer one of the same address', asyn
   await reserve()
   t.match(await undo(h, revision), { status: 409, text: /changed-since/ })
 })
+
+t.test('undoing a new name does not release the VLAN', async t => {
+  const h = await begun(t)
+  const { id } = (await h.call('POST', '/api/ipam/vlans/', { vid: 10, name: 'cameras' })).json
+  t.equal((await h.call('PATCH', `/api/ipam/vlans/${id}/`, { name: 'doors' })).status, 200)
+  t.match(await undo(h, await last(h)), { status: 409, json: { reason: 'not-undoable' } })
+  t.match((await h.call('GET', `/api/ipam/vlans/${id}/`)).json, { vid: 10, name: 'doors' })
+})

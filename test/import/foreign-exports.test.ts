@@ -51,9 +51,9 @@ const cases: readonly Case[] = [
     ],
     rows: [
       { kind: 'vlan', value: '30', name: 'web', description: 'For the web', owner: 'Shop' },
-      { kind: 'vlan', value: '31', name: 'db' },
+      { kind: 'vlan', value: '31', name: 'db', pool: 'Campus' },
     ],
-    notes: /left out: Site, Group, Prefixes/,
+    notes: /left out: Site, Prefixes/,
   },
   {
     name: 'NetBox: VRFs',

@@ -35,7 +35,7 @@ t.test('disks restored from different moments never serve different data', async
 
   newest.start()
   const reason =
-    /has committed entries \(up to \d+\) that the leader, node [12], has not.*ipam cluster replace 3 4 ADDRESS.*ipam cluster recover/
+    /has committed entries \(up to \d+\) that the leader, node [12], lacks.*ipam cluster replace 3 4 ADDRESS.*ipam cluster recover/
   await until('the newest node is not ready, and says why', async () => {
     const { status, body } = await call(newest.url, '/readyz')
     return status === 503 && reason.test(String(body))
@@ -45,9 +45,7 @@ t.test('disks restored from different moments never serve different data', async
     body: { reason: 'diverged' },
   })
   await until('the leader names it', () =>
-    /node 3 has committed entries up to \d+ that this cluster has not/.test(
-      logOf(one) + logOf(two),
-    ),
+    /node 3 has committed entries up to \d+ that this cluster lacks/.test(logOf(one) + logOf(two)),
   )
   t.match(await runIpam('cluster', 'status', '--server', one.url), {
     code: 0,

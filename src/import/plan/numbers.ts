@@ -70,8 +70,11 @@ export class NumberPlan {
     if (pool !== undefined || this.#pools.has(name)) return [row]
     if (usualPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
       return [plannedRow(wanted, refused(`no pool has the number ${value}`))]
-    const made = this.pool({ ...usualPool, name })
-    const before = { ...wanted, item: { ...usualPool, name }, notes: [], cells: null }
+    // The ledger keeps VLAN ids unique per domain, so a group needs its own.
+    const isGroup = isPerPool && name !== usualPool.name
+    const newPool = { ...usualPool, name, administrator: isGroup ? name : null }
+    const made = this.pool(newPool)
+    const before = { ...wanted, item: newPool, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
     return [plannedRow(before, { ...made, reason }), row]
   }
@@ -79,8 +82,10 @@ export class NumberPlan {
   #poolOf({ kind, pool: name, value }: NumberItem, number: number): Numbers | undefined {
     const pools = this.#state.numbers(kind)
     if (name) return pools.find(({ pool }) => pool === name)
-    return pools.find(
+    const fitting = pools.filter(
       one => one.first <= number && number <= one.last && one.text(number) === value,
     )
+    const usualName = usualPools[kind]?.name
+    return fitting.find(one => one.pool === usualName && one.has(number)) ?? fitting[0]
   }
 }

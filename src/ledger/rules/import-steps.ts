@@ -25,6 +25,10 @@ export function takeStep(
 ): { readonly decision: Decision; readonly deed: UndoRecord | null } {
   const { revision } = context
   const back = undoCommandFor(context, command)
+  if (back !== null && command.type === 'subnet.create' && command.pool !== undefined) {
+    const why = `was created after the preview, and did not get the pool ${command.pool.name}`
+    return { decision: invalid('cidr', command.cidr, why), deed: null }
+  }
   const decision = decideImported(context, command)
   if (!decision.ok) return { decision, deed: null }
   if (back !== null) {

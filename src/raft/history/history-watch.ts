@@ -194,7 +194,7 @@ export class HistoryWatch {
     if (core.leadsMajority)
       log.error(
         fields,
-        `node ${from} has committed entries up to ${index} that this cluster has not: acknowledged changes may be missing here. Look at node ${from} before it is deleted`,
+        `node ${from} has committed entries up to ${index} that this cluster lacks: acknowledged changes may be missing here. Look at node ${from} before it is deleted`,
       )
     else if (leaderId === 0 && peer.isStranger)
       log.warn(

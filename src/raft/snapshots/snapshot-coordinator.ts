@@ -1,5 +1,7 @@
 // The core loop's interface to snapshots: sends those the core asks for, installs incoming ones, and reports how much
 // of the log followers still need.
+
+import { fewerIfHeavy } from '../compaction.js'
 import type {
   Index,
   Message,
@@ -97,8 +99,10 @@ export class SnapshotCoordinator {
    */
   held(): Index | null {
     const { core } = this.#dependencies
-    const { applied, progress } = core.status()
-    let held = this.#catchingUp.least(progress, applied - this.#options.tailEntries)
+    const { firstIndex, applied, progress } = core.status()
+    const log = { firstIndex, applied, bytes: core.logBytes }
+    const tailStart = applied - fewerIfHeavy(this.#options.tailEntries, log)
+    let held = this.#catchingUp.least(progress, tailStart)
     for (const { index } of this.#traffic.held()) held = Math.min(held ?? index, index)
     if (held === null || core.logBytes <= this.#options.logBytesMax) return held
     this.#traffic.stopAll('the log has grown too large to wait for it')

@@ -31,7 +31,8 @@ export function encodeRequest(request: Request): Uint8Array {
   const { principal } = request
   if (principal !== null) fields.push(principalFields(principal))
   readRequest(fields)
-  return packAs(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields)
+  // Copied out of Node's buffer pool: the log keeps a request for long, and would keep its whole slab with it.
+  return new Uint8Array(packAs(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields))
 }
 
 /** Requests decoded before they were appended to the log, keyed by buffer identity. */

@@ -14,6 +14,8 @@ import { defineRoute, type Route } from '../../route.js'
 import { Reservation } from './reservation-view.js'
 import { vrfName } from './schemas.js'
 
+const REASON_CHARACTERS_MAX = 500
+
 const listReservations = defineRoute({
   method: 'GET',
   paths: ['/api/v1/reservations'],
@@ -54,7 +56,7 @@ const createReservation = defineRoute({
     {
       cidr: Type.String({ minLength: 1, maxLength: 64, description: 'Or a single address.' }),
       vrf: Type.Optional(vrfName),
-      reason: Type.Optional(description),
+      reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
       ttl_hours: Type.Optional(ttlHours),
     },
     { title: 'ReservationRequest', ...strict },

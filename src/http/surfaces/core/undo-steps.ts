@@ -56,8 +56,13 @@ export function undoStepsOf(deed: NetChange, asker: UndoContext): readonly UndoS
 export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation') return isLive(before) || isLive(after)
-  if (entity === 'reservation') return after?.status === 'active' || after?.status === 'cancelled'
-  return entity === 'number'
+  if (entity === 'number') return isLive(before) !== isLive(after)
+  if (entity !== 'reservation' || !isAddressInNetwork(after)) return false
+  return after?.status === 'active' || after?.status === 'cancelled'
+}
+
+function isAddressInNetwork(reservation: Image | null): boolean {
+  return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
 }
 
 function undoAllocation(
@@ -85,10 +90,10 @@ function undoReservation(
   asker: UndoContext,
 ): readonly UndoStep[] | string {
   const image = after ?? before
-  const { network_id: networkId, ip, cidr, holder, holder_id: holderId, reason } = image ?? {}
-  if (typeof networkId !== 'number' || cidr !== undefined)
-    return 'a reservation of a whole range is made and cancelled by itself'
-  const place = { networkId, ip: String(ip) }
+  const { network_id: networkId, ip, holder, holder_id: holderId, reason } = image ?? {}
+  if (!isAddressInNetwork(image))
+    return 'it reserves a range, or lies in no network: use /api/v1/reservations'
+  const place = { networkId: Number(networkId), ip: String(ip) }
   if (after?.status === 'active') {
     if (before !== null) return 'it only moved'
     const command = { type: 'reservation.drop', ...place } as const
@@ -107,7 +112,8 @@ function undoReservation(
   return [{ permission: 'allocate', command, frees: false }]
 }
 
-function undoNumber({ revision, after }: NetChange): readonly UndoStep[] {
+function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[] | string {
+  if (isLive(before) === isLive(after)) return 'the number was neither allocated nor released'
   const [pool, value] = [String(after?.pool_name), String(after?.value)]
   if (after?.status === 'allocated') {
     const command = { type: 'number.release', pool, value, ifRevision: revision } as const
