@@ -1,5 +1,5 @@
-// Addresses for lists. All of them, or all in some VRFs, are counted in memory and continued where the client's last page
-// ended; by what is said of them they are found in the search index; otherwise rows are looked at along the networks.
+// Pages of addresses. Lists of whole VRFs or prefixes are counted from memory, text and tag filters use the search
+// index, and anything else scans the networks.
 import type { Allocation, Cidr, Network } from '../../../ledger/index.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { searchAddresses } from './address-search.js'
@@ -18,13 +18,13 @@ export async function candidates(
   filters: ListQuery['filters'],
 ): Promise<Iterable<Allocation | null>> {
   const vrfIds = vrfsAsked(context, filters)
-  const places = placesAsked(filters)
+  const places = requestedCidrs(filters)
   const found = places === null ? await searchAddresses(context, filters, vrfIds) : null
   return found ?? claimsIn(context, vrfIds, places)
 }
 
-/** @returns null: anywhere @throws WrongValue */
-function placesAsked(filters: ListQuery['filters']): readonly Cidr[] | null {
+/** The CIDRs that the filters restrict the list to, or null if there are none. @throws WrongValue */
+function requestedCidrs(filters: ListQuery['filters']): readonly Cidr[] | null {
   const addresses = filters.get('address')?.map(singleAddressOf)
   return addresses ?? filters.get('parent')?.map(cidrOf) ?? null
 }
@@ -40,7 +40,7 @@ export function* inIdOrder(from: number, { reads }: Context): Generator<Allocati
   }
 }
 
-/** @returns null where rows have to be looked at */
+/** Fast path that takes the total from per-network counters. @returns null if the filters need a scan */
 export async function pageOfAll(
   filters: ListQuery['filters'],
   window: Window,
@@ -52,15 +52,15 @@ export async function pageOfAll(
   const { call, reads } = context
   const vrfIds = vrfsAsked(context, filters)
   const [place = null] = parents
-  let [total, hasPart] = [0, false]
+  let [total, hasPartialNetwork] = [0, false]
   await visitInSlices(call, networksIn(context, vrfIds, place), network => {
     if (network === null) return
     const count = reads.claimCount(network.id, 'address')
     total += count
-    // Only some of its addresses may lie in the place.
-    if (count > 0 && place !== null && !isWithin(network, place)) hasPart = true
+    // The network is larger than the requested CIDR, so its count may be too high.
+    if (count > 0 && place !== null && !isWithin(network, place)) hasPartialNetwork = true
   })
-  if (hasPart) return null
+  if (hasPartialNetwork) return null
   const items: Allocation[] = []
   if (window.skip >= total) return { items, total }
   const after = window.after === null ? null : parsePlace(String(window.after[0]))
@@ -71,7 +71,7 @@ export async function pageOfAll(
   return { items, total }
 }
 
-/** With null for each VRF, so that many empty ones hold nobody up. */
+/** Yields null for each VRF, so the caller can pause even when many are empty. */
 function* networksIn(
   { reads }: Context,
   vrfIds: readonly number[],

@@ -1,4 +1,4 @@
-// Finds addresses by what is said of them, through the node's search index: others need not be looked at.
+// Finds addresses by hostname, description or tag in the search index, to avoid a full scan.
 
 import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import type { Occupant, SearchField } from '../../../store/index.js'
@@ -10,61 +10,61 @@ import type { ListQuery } from './query.js'
 
 type Filters = ListQuery['filters']
 
-/** More are not gathered one question after the other. */
+/** With more matches than this, the caller falls back to a scan. */
 const FOUND_MAX = 20_000
 const PAGE = 1000
 /** Shorter words are in no index outside the default VRF. */
 const WORD_CHARACTERS_MIN = 3
 
 const endings = ['', '__ie', '__ic', '__isw', '__iew']
-/** Parameters whose text is in a field, and that field. */
+/** Maps query parameters to the indexed field they search. */
 const textParameters: readonly (readonly [parameter: string, field: SearchField])[] = [
   ...endings.map(ending => [`dns_name${ending}`, 'hostname'] as const),
   ...endings.map(ending => [`description${ending}`, 'description'] as const),
 ]
 
-/** Nothing has it. */
+/** A placeholder tag that matches nothing. */
 const NO_TAG = '='
 
-type Wanted = {
+type IndexQuery = {
   readonly text: string | null
   readonly fields: readonly SearchField[]
-  /** Any of them. */
+  /** An address needs only one of these. */
   readonly tags: readonly string[]
 }
 
 /**
- * All addresses that may fit, and some that do not.
- * @returns null where the index is of no help: no filter is known to it, or too many would fit
+ * Returns a superset of the matches, so the caller must still filter.
+ * @returns null if no filter is indexed or there are too many matches
  */
 export async function searchAddresses(
   context: Context,
   filters: Filters,
   vrfIds: readonly number[],
 ): Promise<readonly Allocation[] | null> {
-  const wanted = await wantedOf(filters, context)
+  const wanted = await indexQueryOf(filters, context)
   if (wanted === null) return null
   const found: Occupant[] = []
   if (vrfIds.includes(DEFAULT_VRF_ID)) {
-    const near = await inDefaultVrf(context, wanted)
-    if (near === null) return null
-    found.push(...near)
+    const defaultVrfHits = await inDefaultVrf(context, wanted)
+    if (defaultVrfHits === null) return null
+    found.push(...defaultVrfHits)
   }
-  if (vrfIds.some(id => id !== DEFAULT_VRF_ID && context.reads.networkPage(id, ONE)[0])) {
-    const far = await elsewhere(context, wanted)
-    if (far === null) return null
-    found.push(...far)
+  if (vrfIds.some(id => id !== DEFAULT_VRF_ID && context.reads.networkPage(id, FIRST_ROW)[0])) {
+    const otherVrfHits = await inOtherVrfs(context, wanted)
+    if (otherVrfHits === null) return null
+    found.push(...otherVrfHits)
   }
   return found.flatMap(one =>
     one.kind === 'allocation' && one.allocation.kind === 'address' ? [one.allocation] : [],
   )
 }
 
-const ONE = { afterId: 0, limit: 1 }
+const FIRST_ROW = { afterId: 0, limit: 1 }
 
 async function inDefaultVrf(
   { call }: Context,
-  wanted: Wanted,
+  wanted: IndexQuery,
 ): Promise<readonly Occupant[] | null> {
   const { finder } = call.app.store
   const found: Occupant[] = []
@@ -82,9 +82,9 @@ async function inDefaultVrf(
   }
 }
 
-async function elsewhere(
+async function inOtherVrfs(
   { call }: Context,
-  { text, tags }: Wanted,
+  { text, tags }: IndexQuery,
 ): Promise<readonly Occupant[] | null> {
   const { finder } = call.app.store
   if (tags.length > 1) return null
@@ -95,22 +95,22 @@ async function elsewhere(
   return found.length < FOUND_MAX ? found : null
 }
 
-/** @returns null: nothing that the index knows */
-async function wantedOf(filters: Filters, context: Context): Promise<Wanted | null> {
+/** @returns null if no filter can use the index */
+async function indexQueryOf(filters: Filters, context: Context): Promise<IndexQuery | null> {
   const tags = await tagsOf(filters, context)
   for (const [parameter, field] of textParameters) {
     const [text, ...others] = filters.get(parameter) ?? []
-    // Of several texts, one is to fit: the index would want all.
+    // Repeated values mean OR, but the index can only AND them.
     if (text === undefined || text === 'null' || others.length > 0) continue
     return { text, fields: [field], tags }
   }
   return tags.length === 0 ? null : { text: null, fields: [], tags }
 }
 
-/** Of the first filter that goes by a tag. */
+/** The tags to search for, taken from the first filter that is stored as a tag. */
 async function tagsOf(filters: Filters, context: Context): Promise<readonly string[]> {
   const { tag, tenant, role, status } = Object.fromEntries(filters)
-  // All of several tags are to be there: one of them finds enough.
+  // Repeated `tag` filters must all match, so searching for the first is enough.
   if (tag !== undefined && !tag.includes('null')) return tagsBySlug(null, tag.slice(0, 1), context)
   if (tenant !== undefined && !tenant.includes('null')) return tagsBySlug('tenant', tenant, context)
   for (const [key, values = []] of Object.entries({ 'ip-role': role, status }))

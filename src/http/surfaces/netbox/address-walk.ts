@@ -1,4 +1,4 @@
-// Finds the addresses that a list may contain: by id, by address, or along the networks in address order.
+// Walks the networks to list their allocations in address order.
 
 import {
   type AddressRange,
@@ -16,26 +16,29 @@ import type { Context } from './context.js'
 const PAGE = 200
 
 type Kind = 'address' | 'run'
-/** In a VRF, behind this address. */
+/** A cursor: the list resumes after this address. */
 export type Place = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
-/** By VRF, then address, with null where others may have a turn. @param places null: anywhere */
+/**
+ * Yields allocations by VRF, then address. A null lets the caller pause for other work.
+ * @param places CIDRs to search, or null for all
+ */
 export function* claimsIn(
   { reads }: Context,
   vrfIds: readonly number[],
   places: readonly Cidr[] | null,
   kind: Kind = 'address',
 ): Generator<Allocation | null> {
-  const apart = outermost(places ?? [])
+  const disjoint = outermost(places ?? [])
   for (const vrfId of vrfIds) {
-    if (places === null) yield* alongNetworks(reads, reads.networksInTreeOrder(vrfId), { kind })
+    if (places === null) yield* walkNetworks(reads, reads.networksInTreeOrder(vrfId), { kind })
     else
-      for (const place of apart)
-        yield* alongNetworks(reads, networksAround(reads, vrfId, place), { kind, place })
+      for (const place of disjoint)
+        yield* walkNetworks(reads, networksAround(reads, vrfId, place), { kind, place })
   }
 }
 
-/** In address order, without those that lie in another. */
+/** Sorts the CIDRs and drops those nested in another. */
 function outermost(places: readonly Cidr[]): readonly Cidr[] {
   const kept: Cidr[] = []
   for (const place of inTreeOrder(places)) {
@@ -45,60 +48,64 @@ function outermost(places: readonly Cidr[]): readonly Cidr[] {
   return kept
 }
 
-type Way = {
+type WalkStart = {
   readonly after: Place | null
   readonly skip: number
-  /** Whole networks lie in it; null: anywhere. */
+  /** Only networks that overlap this CIDR; null for all. */
   readonly place: Cidr | null
 }
 
-/** All of the VRFs, but for those up to `after`, or for the first `skip`: null stands for what was passed over. */
+/** Yields the addresses after the cursor. The first `skip` are dropped; nulls let the caller pause meanwhile. */
 export function* addressesFrom(
   reads: Reads,
   vrfIds: readonly number[],
-  { after, skip, place }: Way,
+  { after, skip, place }: WalkStart,
 ): Generator<Allocation | null> {
   const left = { skip }
   for (const vrfId of vrfIds) {
     if (after !== null && vrfId < after.vrfId) continue
     const behind = vrfId === after?.vrfId ? after : undefined
     const networks = networksOf(reads, vrfId, place)
-    for (const allocation of alongNetworks(reads, networks, { kind: 'address', left, behind })) {
+    for (const allocation of walkNetworks(reads, networks, { kind: 'address', left, behind })) {
       yield left.skip === 0 ? allocation : null
       if (allocation !== null) left.skip = Math.max(0, left.skip - 1)
     }
   }
 }
 
-type Part = {
+type WalkOptions = {
   readonly kind: Kind
   /** Only addresses in it. */
   readonly place?: Cidr
-  /** Only those behind it. */
+  /** Only addresses after this cursor. */
   readonly behind?: Place | undefined
-  /** How many the caller will leave out: whole networks are passed over if they can be. */
+  /** The remaining offset, shared with the caller so that whole networks can be skipped unread. */
   readonly left?: { skip: number }
 }
 
-/** A network on the way, and the next of its own addresses. */
-type Open = { readonly network: Network; readonly rows: Iterator<Allocation>; next: Allocation }
+/** A partly read network and its next allocation. */
+type NetworkCursor = {
+  readonly network: Network
+  readonly rows: Iterator<Allocation>
+  next: Allocation
+}
 
-/** A network comes before those inside it: its own addresses wait for their turn. */
-function* alongNetworks(
+/** Merges the networks' allocations into address order, since a parent's addresses lie between its children. */
+function* walkNetworks(
   reads: Reads,
   networks: Iterable<Network>,
-  { kind, place, behind, left }: Part,
+  { kind, place, behind, left }: WalkOptions,
 ): Generator<Allocation | null> {
-  let open: Open[] = []
-  // Empty VRFs and networks take time too.
+  let open: NetworkCursor[] = []
+  // Let the caller pause even if the VRF or network is empty.
   yield null
   for (const network of networks) {
     yield null
     open = yield* upTo(open, network)
     const count = reads.claimCount(network.id, kind)
     if (count === 0 || isBefore(network, behind)) continue
-    const isWhole = left !== undefined && count <= left.skip && behind === undefined
-    if (isWhole && open.length === 0 && reads.nesting(network.id)?.below === 0) {
+    const canSkipAll = left !== undefined && count <= left.skip && behind === undefined
+    if (canSkipAll && open.length === 0 && reads.nesting(network.id)?.below === 0) {
       left.skip -= count
       continue
     }
@@ -125,14 +132,14 @@ function rangeIn(
   return isCut ? { ...range, first: behind.first + 1n } : range
 }
 
-/** Gives the addresses in front of a network; null: all that are left. @returns what is still open */
-function* upTo(open: Open[], end: Network | null): Generator<Allocation, Open[]> {
+/** Yields the pending addresses before `end`, or all if it is null. @returns the unfinished cursors */
+function* upTo(open: NetworkCursor[], end: Network | null): Generator<Allocation, NetworkCursor[]> {
   for (;;) {
-    let lowest: Open | null = null
+    let lowest: NetworkCursor | null = null
     for (const one of open) if (lowest === null || one.next.first < lowest.next.first) lowest = one
     if (lowest === null) return []
-    const isBehind = end?.family === lowest.network.family && lowest.next.first >= end.first
-    if (isBehind) return open
+    const reachedEnd = end?.family === lowest.network.family && lowest.next.first >= end.first
+    if (reachedEnd) return open
     yield lowest.next
     const following = lowest.rows.next()
     if (following.done) open.splice(open.indexOf(lowest), 1)
@@ -161,7 +168,7 @@ export function networksOf(reads: Reads, vrfId: number, place: Cidr | null): Ite
   return place === null ? reads.networksInTreeOrder(vrfId) : networksAround(reads, vrfId, place)
 }
 
-/** Those that may have addresses of the place, in tree order. */
+/** The networks that can hold addresses in the CIDR, in tree order. */
 function* networksAround(reads: Reads, vrfId: number, place: Cidr): Generator<Network> {
   const { exact, containing, inside } = reads.surroundings(vrfId, place, Number.POSITIVE_INFINITY)
   const around = exact ?? containing.at(-1)
@@ -169,7 +176,7 @@ function* networksAround(reads: Reads, vrfId: number, place: Cidr): Generator<Ne
   for (const network of inside) yield* networksAround(reads, vrfId, network)
 }
 
-/** Of two networks, one of which contains the other. */
+/** One of the two must contain the other. */
 function smaller(network: Cidr, place: Cidr): Cidr {
   return network.prefixLength > place.prefixLength ? network : place
 }

@@ -1,5 +1,5 @@
-// /api/ipam/aggregates/: networks of the default VRF with an RIR. Each is a prefix too; one that was a prefix before stays when the
-// aggregate goes.
+// /api/ipam/aggregates/: networks in the default VRF that have an RIR. Each is also a prefix, and a prefix that existed
+// first survives when its aggregate is deleted.
 import {
   type Cidr,
   type Command,
@@ -28,10 +28,10 @@ const fields = {
   tenant: link('tenant'),
   date_added: dayField,
 }
-type Said = SaidOf<typeof fields>
+type Input = SaidOf<typeof fields>
 
 /** Custom field of networks that were made as aggregates. */
-const madeHere = { made_as: 'aggregate' }
+const aggregateMarker = { made_as: 'aggregate' }
 
 export const aggregateKind = defineKind({
   path: 'ipam/aggregates',
@@ -66,29 +66,29 @@ export const aggregateKind = defineKind({
     tenant: shownLink('tenant', network.tags, context),
     date_added: network.subnet?.customFields.date_added ?? null,
   }),
-  create: (said, context) => {
-    const prefix = said.prefix as Cidr
+  create: (input, context) => {
+    const prefix = input.prefix as Cidr
     const cidr = formatCidr(prefix)
     const { exact } = context.reads.surroundings(DEFAULT_VRF_ID, prefix, 0)
     if (exact !== null && isAggregate(exact))
       throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })
-    if (exact !== null) return changes(exact, said)
-    const customFields = { ...newCustomFields(customFieldsIn(said)), ...madeHere }
-    const what = { vrf: 'default', cidr, description: said.description || null }
+    if (exact !== null) return changes(exact, input)
+    const customFields = { ...newCustomFields(customFieldsIn(input)), ...aggregateMarker }
+    const what = { vrf: 'default', cidr, description: input.description || null }
     const subnet = { gateway: null, vlanId: null, location: null, customFields }
-    return { type: 'subnet.create', ...what, tags: tagsIn(said) ?? [], subnet }
+    return { type: 'subnet.create', ...what, tags: tagsIn(input) ?? [], subnet }
   },
-  update: (network, said) => {
-    const { prefix } = said
+  update: (network, input) => {
+    const { prefix } = input
     if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
       throw new WrongFields({ prefix: ['It stays; delete this aggregate and create another.'] })
-    return [changes(network, said)]
+    return [changes(network, input)]
   },
   remove: (id, ifRevision, context) => {
     const network = withId(id, context)
     if (network === null) throw notFound(NOUN)
-    const isMadeHere = network.subnet?.customFields.made_as === madeHere.made_as
-    if (isMadeHere && context.reads.figures(id)?.allocated === 0n)
+    const wasCreatedAsAggregate = network.subnet?.customFields.made_as === aggregateMarker.made_as
+    if (wasCreatedAsAggregate && context.reads.figures(id)?.allocated === 0n)
       return { type: 'network.delete', id, ifRevision }
     const tags = tagsAfter(network.tags, {}, { rir: null }) ?? []
     return { type: 'network.update', id, ifRevision, set: { tags } }
@@ -105,9 +105,9 @@ function isAggregate({ vrfId, tags }: Network): boolean {
   return vrfId === DEFAULT_VRF_ID && tagValue(tags, 'rir') !== null
 }
 
-function changes({ id, revision: ifRevision, tags: old }: Network, said: Said): Command {
-  const { description } = said
-  const [tags, customFields] = [tagsIn(said, old), customFieldsIn(said)]
+function changes({ id, revision: ifRevision, tags: old }: Network, input: Input): Command {
+  const { description } = input
+  const [tags, customFields] = [tagsIn(input, old), customFieldsIn(input)]
   const set = {
     ...(description === undefined ? {} : { description: description || null }),
     ...(tags === undefined ? {} : { tags }),
@@ -116,11 +116,11 @@ function changes({ id, revision: ifRevision, tags: old }: Network, said: Said): 
   return { type: 'subnet.update', id, ifRevision, set }
 }
 
-function tagsIn(said: Said, old: readonly string[] = []) {
-  return tagsAfter(old, said, { rir: said.rir })
+function tagsIn(input: Input, old: readonly string[] = []) {
+  return tagsAfter(old, input, { rir: input.rir })
 }
 
-function customFieldsIn({ custom_fields: others, comments, date_added }: Said) {
+function customFieldsIn({ custom_fields: others, comments, date_added }: Input) {
   return keptFields(others, { comments, date_added })
 }
 

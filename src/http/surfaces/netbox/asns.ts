@@ -1,4 +1,4 @@
-// /api/ipam/asns/, /api/ipam/asn-ranges/ and /api/ipam/route-targets/: numbers that are the same for everybody.
+// /api/ipam/asns/, /api/ipam/asn-ranges/ and /api/ipam/route-targets/: globally unique numbers.
 import { Type } from '@sinclair/typebox'
 import { formatNumber, type NumberPool, parseAddress, parseNumber } from '../../../ledger/index.js'
 import type { Route } from '../../route.js'
@@ -25,7 +25,7 @@ const SHORT_MAX = 65_535
 const TARGETS = 'ipam/route-targets'
 const TARGET_CHARACTERS_MAX = 21
 
-/** Larger than what `wholeNumber` takes by itself. */
+/** AS numbers exceed the default maximum of `wholeNumber`. */
 const asn = (isRequired: boolean) => wholeNumber({ minimum: 1, maximum: ASN_MAX }, isRequired)
 
 export const asnKind = numberObjects({
@@ -127,7 +127,7 @@ export const routeTargetKind = numberObjects({
       : { name: ['It stays what it is; delete this one and create another.'] },
 })
 
-/** Route targets of a VRF: kept by their names, with blanks between them. */
+/** A VRF's route targets, stored as space-separated names. */
 export const targetList: Field<string | null> = {
   shown: Type.Array(Type.Object({}, { additionalProperties: true })),
   taken: Type.Array(Type.Unsafe<object>({ description: 'An id, or an object with a name.' })),
@@ -170,7 +170,7 @@ function targetText({ pool, claim }: Numbered): string {
   return formatNumber(pool, claim.value)
 }
 
-/** A pool that somebody made for such numbers, or the one for all others. */
+/** Picks a user-created pool that covers the number, or else the hidden fallback pool. */
 function poolWith(
   unseen: Extract<PoolChoice, { readonly unseen: unknown }>['unseen'],
   number: number,

@@ -1,4 +1,4 @@
-// What is free in a group of VLANs or a range of AS numbers, and the lowest of it for whoever asks.
+// Lists the free numbers in a VLAN group or ASN range, and allocates the lowest.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NumberPool } from '../../../ledger/index.js'
 import type { Route } from '../../route.js'
@@ -17,7 +17,7 @@ type Available = {
   readonly name: string
   readonly pools: AnyKind
   readonly numbers: AnyKind
-  /** The field that the pool decides. */
+  /** The field that holds the allocated number, which the client cannot set. */
   readonly field: string
   readonly shown: (number: number, pool: NumberPool, context: Context) => object
   readonly schema: TSchema
@@ -77,9 +77,9 @@ function routesOf(available: Available): readonly Route[] {
       handle: (call, { query, body: sent }) => {
         const poolId = pathId(pools, call)
         const writing = { kind: numbers, call, query, body: sent, id: null }
-        return createAs(writing, fields, (said, context) => {
+        return createAs(writing, fields, (input, context) => {
           const pool = required(pools, poolId, context) as unknown as NumberPool
-          return newNumber(said as SaidOfNumber, pool.name, null)
+          return newNumber(input as SaidOfNumber, pool.name, null)
         })
       },
     },

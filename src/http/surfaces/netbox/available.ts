@@ -1,4 +1,4 @@
-// What is free in a prefix, and how to get it without a race: the ledger chooses, so no two requests get the same.
+// Lists and allocates free addresses and blocks in a prefix. The ledger picks them, so requests cannot race.
 import { Type } from '@sinclair/typebox'
 import {
   type AddressRange,
@@ -31,7 +31,7 @@ const RANGES_MAX = 1000
 
 const lengthField = { minimum: 0, maximum: PREFIX_LENGTH_MAX }
 
-/** The prefix gives address and VRF. */
+/** The address and VRF come from the prefix, not from the body. */
 const { address: _address, vrf: _vrf, ...addressRest } = addressFields
 const ipFields = { ...addressRest, ...commonFields, prefix_length: wholeNumber(lengthField) }
 const { prefix: _prefix, vrf: _prefixVrf, ...prefixRest } = prefixFields
@@ -41,19 +41,19 @@ const blockFields = {
   prefix_length: wholeNumber(lengthField, true),
 }
 
-/** Fields that name other objects. Without them a request costs one round of the cluster, as any allocation does. */
+/** Fields that must be checked against the latest state. Requests without them skip that read. */
 const ipLookUps = ['tenant', 'tags', 'nat_inside', 'prefix_length']
 
 const createAddresses: Handle = (call, { query, body }) => {
   const networkId = pathId(prefixKind, call)
   const writing = { kind: addressKind, call, query, body: body ?? {}, id: null }
-  const commandOf = (said: Body, context: Context) => {
-    const { prefix_length: length = null } = said as { readonly prefix_length?: number | null }
+  const commandOf = (input: Body, context: Context) => {
+    const { prefix_length: length = null } = input as { readonly prefix_length?: number | null }
     const own = context.reads.network(networkId)?.prefixLength ?? 0
     if (length !== null && length < own)
       throw new WrongFields({ prefix_length: [`The prefix has /${own}; it cannot be shorter.`] })
     const mask = length === own ? null : length
-    return newAddress(said, { networkId, place: { count: 1 }, mask }, context)
+    return newAddress(input, { networkId, place: { count: 1 }, mask }, context)
   }
   return createAs(writing, ipFields, commandOf, ipLookUps)
 }
@@ -61,9 +61,9 @@ const createAddresses: Handle = (call, { query, body }) => {
 const createPrefixes: Handle = (call, { query, body }) => {
   const parentId = pathId(prefixKind, call)
   const writing = { kind: prefixKind, call, query, body, id: null }
-  return createAs(writing, blockFields, (said, context) => {
-    const { prefix_length: prefixLength } = said as { readonly prefix_length: number }
-    return newNetwork(said, { parentId, prefixLength }, context)
+  return createAs(writing, blockFields, (input, context) => {
+    const { prefix_length: prefixLength } = input as { readonly prefix_length: number }
+    return newNetwork(input, { parentId, prefixLength }, context)
   })
 }
 
@@ -87,7 +87,7 @@ function listPrefixes(reads: Reads, network: Network, limit: number) {
   return free.slice(0, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
 }
 
-/** First and last address, which no host may have, are free for a network inside. */
+/** Includes the network's first and last address: hosts cannot use them, but a child network can. */
 function freeRanges(reads: Reads, network: Network): readonly AddressRange[] {
   const { id, vrfId, family, first } = network
   const ranges = [...reads.freeRanges(id, first, RANGES_MAX)]

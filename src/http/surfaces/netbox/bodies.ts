@@ -1,4 +1,4 @@
-// What bodies say: one object or a list of them, field by field.
+// Parses and validates request bodies, which hold one object or a list.
 import { isDeepStrictEqual } from 'node:util'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -24,7 +24,7 @@ function isObject(value: unknown): value is Body {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Of an item in a list of changes. @throws WrongFields */
+/** The id of an item in a bulk update or delete. @throws WrongFields */
 export function idOf({ id }: Body): number {
   if (typeof id === 'number' && Number.isSafeInteger(id)) return id
   throw new WrongFields({ id: ['This field is required.'] })
@@ -35,7 +35,7 @@ export function idOf({ id }: Body): number {
  * @param isNew required fields must be there @throws WrongFields
  */
 export function readBody(body: Body, table: FieldTable, context: Context, isNew: boolean): Body {
-  const said: { [field: string]: unknown } = {}
+  const input: { [field: string]: unknown } = {}
   const errors: { [field: string]: readonly string[] } = {}
   for (const [name, field] of Object.entries(table)) {
     const value = body[name]
@@ -43,7 +43,7 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
       if (isNew && field.isRequired) errors[name] = ['This field is required.']
     } else if (field.taken !== null) {
       try {
-        said[name] = field.read(value, context)
+        input[name] = field.read(value, context)
       } catch (error) {
         if (!(error instanceof WrongValue)) throw error
         errors[name] = [error.message]
@@ -51,15 +51,15 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
     }
   }
   if (Object.keys(errors).length > 0) throw new WrongFields(errors)
-  return said
+  return input
 }
 
-/** Null empties a text, a number or a link. Of a flag, a list or custom fields it says nothing. */
+/** Null clears a string, number or link. It is ignored for booleans, lists and `custom_fields`. */
 function takesNull({ taken }: Field): boolean {
   return !['boolean', 'array', 'object'].includes(taken?.type)
 }
 
-/** Looks at all of them before it says what is wrong. @throws ApiError 400 */
+/** Maps every body before throwing, so the client gets all errors at once. @throws ApiError 400 */
 export function forEachBody<Made>(
   { bodies, isList }: Sent,
   make: (body: Body) => Made,
@@ -80,8 +80,8 @@ export function forEachBody<Made>(
 }
 
 /**
- * What a body says that is not shown already. The rest is neither checked nor written: other
- * surfaces store values that this one would refuse, respell or not show in full.
+ * Drops the fields that the client sent back unchanged. Other APIs can store values that this one would reject,
+ * normalize or truncate.
  */
 export function withoutShown(body: Body, shown: Body): Body {
   const changes = differences(body, shown)
@@ -97,11 +97,11 @@ function differences(body: Body, shown: Body): Body {
 }
 
 /** @returns a check for each body of one list, which throws WrongFields for a repeated value */
-export function repeatCheck(fields: readonly string[] = []): (said: Body) => void {
+export function repeatCheck(fields: readonly string[] = []): (input: Body) => void {
   const seen = new Set<string>()
-  return said => {
-    for (const field of fields.filter(name => said[name])) {
-      const key = `${field}=${said[field]}`
+  return input => {
+    for (const field of fields.filter(name => input[name])) {
+      const key = `${field}=${input[field]}`
       if (seen.has(key)) throw new WrongFields({ [field]: ['An earlier item has the same.'] })
       seen.add(key)
     }

@@ -24,14 +24,14 @@ export type CatalogueKind = {
   readonly path: string
   readonly noun: string
   readonly nouns: string
-  /** Beside name and slug. */
+  /** In addition to name and slug. */
   readonly fields: FieldTable
   readonly kept: Kept
   readonly filters?: FilterTable<Entry>
   readonly show?: (entry: Entry, context: Context) => { readonly [field: string]: unknown }
 }
 
-type Said = { readonly [field: string]: unknown } & {
+type Input = { readonly [field: string]: unknown } & {
   readonly name?: string
   readonly slug?: string
   readonly description?: string
@@ -46,8 +46,8 @@ type Said = { readonly [field: string]: unknown } & {
 const slug: Field<string> = {
   ...text(NAME_CHARACTERS_MAX),
   read: (value, context) => {
-    const said = text(NAME_CHARACTERS_MAX).read(value, context)
-    if (said === '' || isSlug(said) || said === slugOf(said)) return said
+    const input = text(NAME_CHARACTERS_MAX).read(value, context)
+    if (input === '' || isSlug(input) || input === slugOf(input)) return input
     throw new WrongValue('Enter a valid “slug”: letters, digits, - and _.')
   },
 }
@@ -55,17 +55,17 @@ const slug: Field<string> = {
 export function catalogueKind(kind: CatalogueKind): AnyKind {
   const { key, path, noun, nouns, kept } = kind
   const prefix = key === null ? '' : `${key}=`
-  const tagOf = ({ name = '', slug: said = '' }: Said) => `${prefix}${said || slugOf(name)}`
-  const detailsOf = (entry: Entry | null, said: Said): DetailChanges => ({
-    ...(said.name === undefined ? {} : { title: said.name }),
-    ...changedDetails(entry?.details ?? null, said, kept),
+  const tagOf = ({ name = '', slug: input = '' }: Input) => `${prefix}${input || slugOf(name)}`
+  const detailsOf = (entry: Entry | null, input: Input): DetailChanges => ({
+    ...(input.name === undefined ? {} : { title: input.name }),
+    ...changedDetails(entry?.details ?? null, input, kept),
   })
-  const made = ({ name, description = '', color = null, ...said }: Said): Command => ({
+  const made = ({ name, description = '', color = null, ...input }: Input): Command => ({
     type: 'tag.create',
-    name: tagOf({ name: name ?? '', ...said }),
+    name: tagOf({ name: name ?? '', ...input }),
     color,
     description: description || null,
-    details: detailsOf(null, { name: name ?? '', ...said }),
+    details: detailsOf(null, { name: name ?? '', ...input }),
   })
   return defineKind<Entry, FieldTable>({
     path,
@@ -93,19 +93,19 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       const { name, slug, details } = entry
       return { name, slug, ...keptValues(details, kept), ...kind.show?.(entry, context) }
     },
-    create: said => made(said as Said),
-    update: (entry, said) => {
-      const { name = entry.name, slug = entry.slug, description, color } = said as Said
-      // Nobody has entered it, and things bear it: it keeps its tag.
+    create: input => made(input as Input),
+    update: (entry, input) => {
+      const { name = entry.name, slug = entry.slug, description, color } = input as Input
+      // The tag is in use but not in the catalogue yet, so create its entry under the same name.
       if (entry.revision === 0) {
         if (slug !== entry.slug) throw new WrongFields({ slug: ['It is in use, so it stays.'] })
-        return [{ ...made({ ...(said as Said), name }), name: entry.tag } as Command]
+        return [{ ...made({ ...(input as Input), name }), name: entry.tag } as Command]
       }
       const set = {
         ...(slug === entry.slug || slug === '' ? {} : { name: `${prefix}${slug}` }),
         ...(description === undefined ? {} : { description: description || null }),
         ...(color === undefined ? {} : { color }),
-        ...detailsOf(entry, said as Said),
+        ...detailsOf(entry, input as Input),
       }
       if (Object.keys(set).length === 0) return []
       return [{ type: 'tag.update', id: entry.id, ifRevision: entry.revision, set }]
@@ -120,7 +120,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
   })
 }
 
-/** How many of one kind of thing bear it. */
+/** Counts the objects that have the entry's tag, optionally of one type only. */
 export function usesOf(
   { tag }: Entry,
   { reads }: Context,

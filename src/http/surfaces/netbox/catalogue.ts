@@ -19,7 +19,7 @@ import { link, shownLink, USUAL_COLOR } from './links.js'
 import { objectRoutes } from './object-routes.js'
 
 const LINE_CHARACTERS_MAX = 200
-const USUAL_WEIGHT = 1000
+const DEFAULT_WEIGHT = 1000
 
 const counted = derived(Type.Integer())
 const nothing = derived(Type.Null())
@@ -28,14 +28,14 @@ const nothing = derived(Type.Null())
 const color: Field<string | null> = {
   ...text(7),
   read: (value, context) => {
-    const said = text(7).read(value, context).toLowerCase().replace('#', '')
-    if (said === '') return null
-    if (/^[0-9a-f]{6}$/.test(said)) return `#${said}`
+    const input = text(7).read(value, context).toLowerCase().replace('#', '')
+    if (input === '') return null
+    if (/^[0-9a-f]{6}$/.test(input)) return `#${input}`
     throw new WrongValue('Enter a valid hexadecimal RGB color code.')
   },
 }
 
-/** Degrees. */
+/** A latitude or longitude. */
 function degrees(most: number): Field<number | null> {
   const read = (value: unknown) => {
     if (value === null || value === '') return null
@@ -58,7 +58,7 @@ export const tagKind = catalogueKind({
     object_types: derived(Type.Array(Type.String())),
     tagged_items: counted,
   },
-  kept: { weight: USUAL_WEIGHT },
+  kept: { weight: DEFAULT_WEIGHT },
   filters: { color: byText(entry => (entry.color ?? USUAL_COLOR).slice(1)) },
   show: (entry, context) => ({
     color: (entry.color ?? USUAL_COLOR).slice(1),
@@ -129,7 +129,7 @@ export const roleKind = catalogueKind({
   noun: 'Role',
   nouns: 'Roles',
   fields: { weight: wholeNumber({}), prefix_count: counted, vlan_count: counted },
-  kept: { weight: USUAL_WEIGHT },
+  kept: { weight: DEFAULT_WEIGHT },
   show: (entry, context) => ({
     prefix_count: usesOf(entry, context, 'network'),
     vlan_count: usesOf(entry, context, 'number'),

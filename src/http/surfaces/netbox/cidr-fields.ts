@@ -30,7 +30,7 @@ export const cidrField: Field<Cidr> = {
   },
 }
 
-/** Without a mask it has that of a single address. */
+/** The mask defaults to /32 or /128. */
 export const interfaceField: Field<Interface> = {
   shown: Type.String(),
   taken: Type.String({ examples: ['10.20.0.7/24'] }),
@@ -68,7 +68,7 @@ export function interfaceOf(given: string): Interface {
   return { ...address, prefixLength }
 }
 
-/** As a network of its own, whatever its mask. @throws WrongValue */
+/** Parses an address as a /32 or /128, ignoring its mask. @throws WrongValue */
 export function singleAddressOf(text: string): Cidr {
   const { family, value } = interfaceOf(text)
   return { family, first: value, prefixLength: addressBits(family) }
@@ -96,13 +96,13 @@ export function parsePlace(text: string): Pick<Network, 'vrfId' | 'family' | 'fi
   return { vrfId: Number(vrfId), family: Number(family) as Family, first: BigInt(`0x${address}`) }
 }
 
-/** Each once, by address, the larger network first. */
+/** Removes duplicates and sorts by address, larger networks first. */
 export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
   const byPlace = new Map(cidrs.map(cidr => [placeOf(0, cidr), cidr]))
   return [...byPlace.keys()].sort().map(place => byPlace.get(place) as Cidr)
 }
 
-/** However it is spelled. As in NetBox, what has host bits or is no network finds nothing. */
+/** Compares parsed CIDRs, so notation does not matter. As in NetBox, invalid input or set host bits match nothing. */
 export const prefixFilter: Filter<Network> = byOwnTest(
   wanted => {
     const cidr = parseCidr(wanted)
@@ -110,6 +110,6 @@ export const prefixFilter: Filter<Network> = byOwnTest(
     if ('reason' in cidr || address?.value !== cidr.first) return () => false
     return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
   },
-  // Whatever VRF it is in.
+  // The sort key ignores the VRF.
   network => placeOf(0, network),
 )

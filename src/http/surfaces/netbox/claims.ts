@@ -1,5 +1,5 @@
-// What addresses and ranges have in common: both are allocations, whose mask belongs to the value. One that differs from
-// the network's is kept, or clients would see a change on every run.
+// Code shared by addresses and ranges, which are both allocations. A mask that differs from the network's is stored, or
+// clients would see a change on every run.
 
 import {
   type Allocation,
@@ -23,57 +23,58 @@ import { keptFields } from './facts.js'
 import type { Common } from './object-kind.js'
 import { endField } from './times.js'
 
-/** Of a host without a prefix around it: what one usually has. */
-const USUAL_LENGTH = { 4: 24, 6: 64 } as const
+/** The prefix length to suggest when no prefix contains an address. */
+const SUGGESTED_LENGTH = { 4: 24, 6: 64 } as const
 
 const SECOND_MS = 1000
 
 export type Place = Pick<CreateAllocationCommand, 'networkId' | 'place'> & {
-  /** null: the network's. */
+  /** null means the network's mask. */
   readonly mask: number | null
 }
 
-type Said = {
+type Input = {
   readonly custom_fields?: CustomFieldChanges | undefined
   readonly description?: string | undefined
   readonly dns_name?: string | undefined
 }
-/** Fields that are kept as custom ones; undefined: nothing is said. */
+/** NetBox fields stored as custom fields; undefined if the request omits one. */
 type Kept = { readonly [name: string]: CustomFields[string] | null | undefined }
 
 export function newClaim(
-  given: Said,
+  given: Input,
   { mask, ...place }: Place,
   tags: readonly string[] | undefined,
   kept: Kept,
   context: Context,
 ): Command {
-  const { said, ttlMs = null } = leaseIn(given, context)
-  const { customFields, ...lines } = factsOf(said, { ...kept, mask_length: mask })
-  const facts = { ...lines, customFields: newCustomFields(customFields) }
-  const isSaid = Object.keys(facts.customFields).length > 0 || Object.values(lines).some(Boolean)
+  const { said: input, ttlMs = null } = leaseIn(given, context)
+  const { customFields, ...textFields } = factsOf(input, { ...kept, mask_length: mask })
+  const facts = { ...textFields, customFields: newCustomFields(customFields) }
+  const hasInput =
+    Object.keys(facts.customFields).length > 0 || Object.values(textFields).some(Boolean)
   return {
     type: 'allocation.create',
     ...place,
-    hostname: said.dns_name || null,
-    description: said.description || null,
+    hostname: input.dns_name || null,
+    description: input.description || null,
     tags: tags ?? [],
     ttlMs,
-    ...(isSaid ? { facts } : {}),
+    ...(hasInput ? { facts } : {}),
   }
 }
 
 export function changedClaim(
   { id, revision: ifRevision }: Allocation,
-  given: Said,
+  given: Input,
   tags: readonly string[] | undefined,
   kept: Kept,
   context: Context,
 ): readonly Command[] {
-  const { said, ttlMs } = leaseIn(given, context)
-  const { dns_name: name, description } = said
+  const { said: input, ttlMs } = leaseIn(given, context)
+  const { dns_name: name, description } = input
   const set: UpdateAllocationCommand['set'] = {
-    ...factsOf(said, kept),
+    ...factsOf(input, kept),
     ...(name === undefined ? {} : { hostname: name || null }),
     ...(description === undefined ? {} : { description: description || null }),
     ...(tags === undefined ? {} : { tags }),
@@ -84,24 +85,24 @@ export function changedClaim(
   return [update, { type: 'allocation.renew', id, ifRevision: null, ttlMs }]
 }
 
-/** Takes the end of a lease out of the custom fields. `ttlMs` null: it has none. @throws WrongFields */
-function leaseIn(given: Said, context: Context): { said: Said; ttlMs?: number | null } {
+/** Turns the `expires` custom field into a TTL; null means no expiry. @throws WrongFields */
+function leaseIn(given: Input, context: Context): { said: Input; ttlMs?: number | null } {
   const expires = given.custom_fields?.expires
   if (expires === undefined || isExpiresDefined(context)) return { said: given }
-  const said = { ...given, custom_fields: { ...given.custom_fields, expires: null } }
+  const input = { ...given, custom_fields: { ...given.custom_fields, expires: null } }
   try {
     const endMs = endField.read(expires, context)
-    if (endMs === null) return { said, ttlMs: null }
-    // The ledger counts from the leader's time: the middle of the second leaves room both ways.
+    if (endMs === null) return { said: input, ttlMs: null }
+    // The TTL starts at the leader's time, not ours. Aiming for mid-second tolerates a small difference either way.
     const middleMs = endMs - (endMs % SECOND_MS) + SECOND_MS / 2
-    return { said, ttlMs: Math.max(1, Math.round(middleMs - context.call.app.nowMs())) }
+    return { said: input, ttlMs: Math.max(1, Math.round(middleMs - context.call.app.nowMs())) }
   } catch (error) {
     if (!(error instanceof WrongValue)) throw error
     throw new WrongFields({ custom_fields: [`expires: ${error.message}`] })
   }
 }
 
-/** Whoever defines a field of that name means a note, which must release no address. */
+/** A user-defined `expires` field is plain data and must not make the address expire. */
 function isExpiresDefined({ reads }: Context): boolean {
   return reads
     .catalogue()
@@ -110,13 +111,17 @@ function isExpiresDefined({ reads }: Context): boolean {
 }
 
 /** MAC address, owner, device type and location are custom fields to these clients. */
-function factsOf({ custom_fields: given = {} }: Said, kept: Kept): AllocationFacts {
+function factsOf({ custom_fields: given = {} }: Input, kept: Kept): AllocationFacts {
   const { mac, owner, device_type: deviceType, location, ...others } = given
-  const lines = Object.entries({ mac, owner, deviceType, location }).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, value === null || value === '' ? null : String(value)]],
+  const textFields = Object.entries({ mac, owner, deviceType, location }).flatMap(
+    ([name, value]) =>
+      value === undefined ? [] : [[name, value === null || value === '' ? null : String(value)]],
   )
   const customFields = keptFields(Object.keys(others).length > 0 ? others : undefined, kept)
-  return { ...Object.fromEntries(lines), ...(customFields === undefined ? {} : { customFields }) }
+  return {
+    ...Object.fromEntries(textFields),
+    ...(customFields === undefined ? {} : { customFields }),
+  }
 }
 
 export function commonOf(allocation: Allocation, display: string, context: Context): Common {
@@ -124,12 +129,12 @@ export function commonOf(allocation: Allocation, display: string, context: Conte
   const { mac = null, deviceType = null, location = null, customFields } = details ?? {}
   const lease =
     expiresMs === null || isExpiresDefined(context) ? {} : { expires: timestamp(expiresMs) }
-  const lines = { mac, owner, device_type: deviceType, location }
+  const textFields = { mac, owner, device_type: deviceType, location }
   return {
     display,
     description,
     tags,
-    customFields: { ...newCustomFields(lines), ...customFields, ...lease },
+    customFields: { ...newCustomFields(textFields), ...customFields, ...lease },
     createdMs: allocatedMs,
     updatedMs: () => context.reads.revisionTimeMs(revision) ?? allocatedMs,
   }
@@ -156,13 +161,13 @@ export function networkOf(
   const network = reads.networkAt(vrfId, address)
   if (network !== null) return network
   const ip = formatAddress(address.family, address.value)
-  const around = formatCidr(cidrOf(`${ip}/${USUAL_LENGTH[address.family]}`))
+  const around = formatCidr(cidrOf(`${ip}/${SUGGESTED_LENGTH[address.family]}`))
   throw new WrongFields({
     [field]: [`No prefix contains ${ip}. Create one first, such as ${around}.`],
   })
 }
 
-/** null: the network's. */
+/** Returns null if the mask equals the network's and need not be stored. */
 export function maskToKeep(length: number, network: Network | null): number | null {
   return length === network?.prefixLength ? null : length
 }

@@ -89,7 +89,7 @@ export function showWhole(kind: AnyKind, item: Stored, context: Context): Shown 
 }
 export type Shown = { readonly [field: string]: unknown }
 
-/** Every field that is defined, null where it is empty, and what else the object has. */
+/** The object's custom fields, plus null for each defined field that it lacks. */
 function shownCustomFields(
   values: CustomFields,
   entity: FieldEntity | undefined,
@@ -106,7 +106,7 @@ function shownCustomFields(
   return Object.fromEntries(Object.entries(all).filter(([name]) => !hidden.has(name)))
 }
 
-/** Of this kind, its own included; `cf_NAME` besides. */
+/** The common filters plus the kind's own. `filterNamed` handles `cf_NAME`. */
 export function filtersOf(kind: AnyKind): FilterTable<Stored> {
   const { common } = kind
   return {

@@ -1,4 +1,4 @@
-// What reading and showing objects goes by: the state, and the address under which this client reaches us.
+// Per-request context: the state to read, and the base URL for links.
 import type { Reads } from '../../../store/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'
 import type { Call } from '../../call.js'
@@ -14,7 +14,7 @@ export function contextOf(call: Call): Context {
   return { call, reads: call.app.store.reads, api: `${publicUrlOf(call)}/api` }
 }
 
-/** Clients request it as it is. @param path as `ipam/vrfs` */
+/** An object's URL, absolute because clients follow it unchanged. @param path such as `ipam/vrfs` */
 export function urlOf({ api }: Context, path: string, id: number): string {
   return `${api}/${path}/${id}/`
 }

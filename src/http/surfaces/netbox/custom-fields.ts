@@ -1,5 +1,5 @@
-// /api/extras/custom-fields/: one definition for several kinds of object. The ledger has one for addresses and one for networks; those
-// of one name are shown as one.
+// /api/extras/custom-fields/. The ledger defines fields separately for addresses and networks, while NetBox shares
+// them, so definitions with the same name are shown as one.
 import { Type } from '@sinclair/typebox'
 import type { Command, CustomField, FieldEntity, FieldType, Result } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
@@ -13,9 +13,9 @@ import { objectRoutes } from './object-routes.js'
 
 const NOUN = 'Custom field'
 const NAME_CHARACTERS_MAX = 50
-const USUAL_WEIGHT = 100
+const DEFAULT_WEIGHT = 100
 
-/** What clients call kinds of objects that have custom fields with a type here. */
+/** The NetBox object types that support custom field definitions here. */
 const entities: { readonly [type: string]: FieldEntity } = {
   'ipam.ipaddress': 'ip',
   'ipam.prefix': 'subnet',
@@ -34,8 +34,8 @@ const types = {
 } as const
 type TypeName = keyof typeof types
 
-/** Those of one name: the newest gives the id. */
-type Joined = {
+/** Definitions that share a name, identified by the newest one. */
+type MergedField = {
   readonly id: number
   readonly revision: number
   readonly newest: CustomField
@@ -48,12 +48,12 @@ const objectTypes = listOfTexts(given => {
 })
 
 const kept = {
-  ...{ group_name: '', weight: USUAL_WEIGHT, default: null },
+  ...{ group_name: '', weight: DEFAULT_WEIGHT, default: null },
 }
 
 const fields = {
   object_types: objectTypes,
-  /** As clients of NetBox before 4.0 name them. */
+  /** The name of `object_types` before NetBox 4.0. */
   content_types: objectTypes,
   type: choice(Object.keys(types) as TypeName[]),
   data_type: derived(Type.String()),
@@ -63,11 +63,11 @@ const fields = {
   required: flag(),
   weight: wholeNumber({}),
   default: derived(Type.Null()),
-  /** Of a select. */
+  /** The options of a select field. */
   choices: listOfTexts(given => given),
   choice_set: derived(Type.Null()),
 }
-type Said = SaidOf<typeof fields>
+type Input = SaidOf<typeof fields>
 
 export const customFieldKind = defineKind({
   path: 'extras/custom-fields',
@@ -76,12 +76,14 @@ export const customFieldKind = defineKind({
   fields,
   brief: ['name'],
   filters: {
-    name: byText(({ newest }: Joined) => newest.fieldName),
-    type: byText(({ newest }: Joined) => nameOfType(newest.fieldType)),
+    name: byText(({ newest }: MergedField) => newest.fieldName),
+    type: byText(({ newest }: MergedField) => nameOfType(newest.fieldType)),
   },
   find: (id, context) => {
     const newest = context.reads.catalogue().customField(id)
-    return newest === null || namesakes(newest, context).at(-1)?.id !== id ? null : joined(newest)
+    return newest === null || namesakes(newest, context).at(-1)?.id !== id
+      ? null
+      : mergedField(newest)
   },
   sortedBy: ({ newest }) => newest.fieldName,
   all: context => {
@@ -89,7 +91,7 @@ export const customFieldKind = defineKind({
       .catalogue()
       .customFields()
       .filter(field => namesakes(field, context).at(-1)?.id === field.id)
-    return newest.map(joined)
+    return newest.map(mergedField)
   },
   common: ({ newest }) => {
     const { description, ...customFields } = ownDetails(newest.details, kept).customFields
@@ -119,18 +121,18 @@ export const customFieldKind = defineKind({
       choice_set: null,
     }
   },
-  create: said => newField(said, entitiesIn(said)[0] ?? 'ip'),
-  createRest: ({ newest }, said) =>
-    entitiesIn(said)
+  create: input => newField(input, entitiesIn(input)[0] ?? 'ip'),
+  createRest: ({ newest }, input) =>
+    entitiesIn(input)
       .filter(entity => entity !== newest.entityType)
-      .map(entity => newField(said, entity)),
-  update: ({ newest }, said, context) => {
+      .map(entity => newField(input, entity)),
+  update: ({ newest }, input, context) => {
     const own = namesakes(newest, context)
-    const wanted = said.object_types ?? said.content_types
-    const isOther = wanted !== undefined && wanted.length !== own.length
-    if (isOther || wanted?.some(type => !own.some(one => typeOf[one.entityType] === type)))
+    const wanted = input.object_types ?? input.content_types
+    const countDiffers = wanted !== undefined && wanted.length !== own.length
+    if (countDiffers || wanted?.some(type => !own.some(one => typeOf[one.entityType] === type)))
       throw new WrongFields({ object_types: ['They stay; delete this field and create another.'] })
-    const { name, type, required, choices } = said
+    const { name, type, required, choices } = input
     const set = {
       ...(name === undefined ? {} : { fieldName: name }),
       ...(type == null ? {} : { fieldType: types[type][0] }),
@@ -141,7 +143,7 @@ export const customFieldKind = defineKind({
       type: 'custom-field.update',
       id,
       ifRevision: revision,
-      set: { ...set, ...detailsIn(said, details) },
+      set: { ...set, ...detailsIn(input, details) },
     }))
   },
   remove: (id, ifRevision, context) => {
@@ -158,16 +160,16 @@ export const customFieldKind = defineKind({
         }
       })
   },
-  made: (result: Result) => joined(resultOf(result, 'custom-field').field),
+  made: (result: Result) => mergedField(resultOf(result, 'custom-field').field),
   refused: ({ code }) =>
     code === 'custom-field-exists' ? { name: [`${NOUN} with this name already exists.`] } : null,
 })
 
-function joined(newest: CustomField): Joined {
+function mergedField(newest: CustomField): MergedField {
   return { id: newest.id, revision: newest.revision, newest }
 }
 
-/** Itself included; in id order. */
+/** All definitions with this name, in id order. */
 function namesakes({ fieldName }: CustomField, { reads }: Context): readonly CustomField[] {
   return reads
     .catalogue()
@@ -175,14 +177,14 @@ function namesakes({ fieldName }: CustomField, { reads }: Context): readonly Cus
     .filter(field => field.fieldName === fieldName)
 }
 
-/** Without any word about it, it is for both. */
-function entitiesIn({ object_types, content_types }: Said): readonly FieldEntity[] {
+/** Defaults to both addresses and prefixes. */
+function entitiesIn({ object_types, content_types }: Input): readonly FieldEntity[] {
   const given = object_types ?? content_types ?? Object.keys(entities)
   return given.flatMap(type => entities[type] ?? [])
 }
 
-function newField(said: Said, entityType: FieldEntity): Command {
-  const { name = '', type, required = false, choices } = said
+function newField(input: Input, entityType: FieldEntity): Command {
+  const { name = '', type, required = false, choices } = input
   const fieldType = types[type ?? 'text'][0]
   return {
     type: 'custom-field.create',
@@ -191,13 +193,13 @@ function newField(said: Said, entityType: FieldEntity): Command {
     fieldType,
     isRequired: required,
     fieldOptions: fieldType === 'select' ? (choices ?? []) : null,
-    details: detailsIn(said, null),
+    details: detailsIn(input, null),
   }
 }
 
-function detailsIn(said: Said, old: CustomField['details']) {
-  const { label, description } = said
-  const changes = changedDetails(old, said, kept)
+function detailsIn(input: Input, old: CustomField['details']) {
+  const { label, description } = input
+  const changes = changedDetails(old, input, kept)
   const about = description === undefined ? {} : { description: description || null }
   const customFields = { ...changes.customFields, ...about }
   return { ...changes, customFields, ...(label === undefined ? {} : { title: label || null }) }

@@ -1,13 +1,13 @@
-// Fields of NetBox's own that the ledger keeps in the details of VRFs, VLANs, tenants and others: tags, custom fields and values.
+// Stores NetBox's built-in fields as tags and custom fields in the details of VRFs, VLANs, tenants and the like.
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
 import { keptFields, tagsAfter } from './facts.js'
 
 type Value = CustomFields[string] | null
 
-/** Fields that are kept as they are, and what they are when nobody says anything. */
+/** The NetBox fields stored as custom fields, with their defaults. */
 export type Kept = { readonly [field: string]: Value }
 
-type Said = {
+type Input = {
   readonly tags?: readonly string[] | undefined
   readonly custom_fields?: DetailChanges['customFields'] | undefined
   readonly comments?: string | undefined
@@ -18,16 +18,16 @@ type Said = {
   readonly rir?: string | null | undefined
 }
 
-/** What a body says of it, as the ledger takes it. */
-export function changedDetails(old: Details | null, said: Said, kept: Kept = {}): DetailChanges {
-  const { custom_fields: others, comments, role, rir } = said
-  const given = new Map<string, unknown>(Object.entries(said))
+/** Converts request fields to the ledger's detail changes. */
+export function changedDetails(old: Details | null, input: Input, kept: Kept = {}): DetailChanges {
+  const { custom_fields: others, comments, role, rir } = input
+  const given = new Map<string, unknown>(Object.entries(input))
   const values = Object.entries(kept).flatMap(([field, usual]) => {
     const value = given.get(field)
     return value === undefined ? [] : [[field, value === usual ? null : value]]
   })
   const customFields = keptFields(others, { comments, ...Object.fromEntries(values) })
-  const tags = tagsAfter(old?.tags ?? [], said, { role, rir })
+  const tags = tagsAfter(old?.tags ?? [], input, { role, rir })
   return {
     ...(tags === undefined ? {} : { tags }),
     ...(customFields === undefined ? {} : { customFields }),
@@ -35,13 +35,13 @@ export function changedDetails(old: Details | null, said: Said, kept: Kept = {})
 }
 
 export function keptValues(details: Details | null, kept: Kept): Kept {
-  const said = details?.customFields ?? {}
+  const stored = details?.customFields ?? {}
   return Object.fromEntries(
-    Object.entries(kept).map(([field, usual]) => [field, said[field] ?? usual]),
+    Object.entries(kept).map(([field, usual]) => [field, stored[field] ?? usual]),
   )
 }
 
-/** Tags and custom fields as all objects show them. */
+/** The tags and custom fields, without the custom fields that back NetBox's built-in ones. */
 export function ownDetails(details: Details | null, kept: Kept = {}) {
   const others = Object.entries(details?.customFields ?? {}).filter(
     ([field]) => !Object.hasOwn(kept, field),

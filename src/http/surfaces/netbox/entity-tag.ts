@@ -1,10 +1,10 @@
-// The ETag of an object. It shows names and counts of others, which change without its revision.
+// ETags include a hash of the body, because related names and counts can change without a new revision.
 import { createHash } from 'node:crypto'
 
-/** Gives at most the 15 digits that If-Match reads. */
+/** Six bytes fit in the 15 decimal digits that the If-Match parser accepts. */
 const HASH_BYTES = 6
 
-/** Without quotes. If-Match goes by the revision alone. @param body of the answer */
+/** Returns the ETag without quotes. If-Match compares only its revision. @param body the response body */
 export function entityTag(revision: number, body: string): string {
   return `${revision}-${createHash('sha256').update(body).digest().readUIntBE(0, HASH_BYTES)}`
 }

@@ -1,11 +1,11 @@
-// Entries of the catalogue as NetBox's clients see them: tenants, sites, roles, RIRs and tags, each with an id, a name and a
-// slug. What bears a tag that nobody has entered has such an object all the same; its id follows from the tag.
+// Presents catalogue entries as NetBox tenants, sites, roles, RIRs and tags. A tag that is in use but not in the
+// catalogue gets an implicit entry, whose id is a hash of the tag.
 
 import { type Details, TAGS_MAX, type Tag } from '../../../ledger/index.js'
 import { fold } from '../../../lib/index.js'
 import type { Context } from './context.js'
 
-/** Key of the tag → where the objects are that it names. */
+/** Maps a tag key to the API path of the objects it refers to. */
 export const linkPaths = {
   tenant: 'tenancy/tenants',
   site: 'dcim/sites',
@@ -22,9 +22,9 @@ export type EntryKey = LinkKey | null
 
 export type Entry = {
   readonly id: number
-  /** 0: nobody has entered it. */
+  /** 0 for an implicit entry. */
   readonly revision: number
-  /** As things bear it: `tenant=acme`. */
+  /** The tag as stored on objects, such as `tenant=acme`. */
   readonly tag: string
   readonly name: string
   readonly slug: string
@@ -36,12 +36,12 @@ export type Entry = {
   readonly updatedMs: number
 }
 
-/** Ids of the catalogue count from 1 and never come so far. */
-const UNENTERED = 2 ** 30
+/** Implicit ids start here, far above any catalogue id. */
+const IMPLICIT_ID_BASE = 2 ** 30
 /** As many as the catalogue may have. */
-const UNENTERED_MAX = TAGS_MAX
+const IMPLICIT_ENTRIES_MAX = TAGS_MAX
 
-/** @returns undefined: it is shown as another field */
+/** @returns null for a plain tag, or undefined for one that backs a field such as `status` */
 export function entryKeyOf(tag: string): EntryKey | undefined {
   const at = tag.indexOf('=')
   if (at < 0) return null
@@ -57,15 +57,15 @@ export function entryOf(tag: Tag): Entry {
   return { ...namesOf(tag.name, title), id, revision, description, color, details, ...times }
 }
 
-/** Of a tag that something bears. */
+/** The tag's catalogue entry, or else an implicit one. */
 export function entryNamed(tag: string, { reads }: Context): Entry {
   const entered = reads.catalogue().tagNamed(tag)
-  return entered === null ? unentered(tag) : entryOf(entered)
+  return entered === null ? implicitEntry(tag) : entryOf(entered)
 }
 
 export function entryWithId(id: number, key: EntryKey, context: Context): Entry | null {
-  if (id >= UNENTERED) {
-    for (const entry of unenteredOf(key, context)) if (entry.id === id) return entry
+  if (id >= IMPLICIT_ID_BASE) {
+    for (const entry of implicitEntries(key, context)) if (entry.id === id) return entry
     return null
   }
   const tag = context.reads.catalogue().tag(id)
@@ -73,8 +73,8 @@ export function entryWithId(id: number, key: EntryKey, context: Context): Entry 
 }
 
 /**
- * Of those that nobody has entered, not without end: every thing may bear a tag of its own.
- * @param names of such ones that are given in any case
+ * Lists entries, capping the implicit ones because every object could have a tag of its own.
+ * @param names implicit entries to include even beyond the cap
  */
 export function* entriesOf(
   key: EntryKey,
@@ -82,7 +82,7 @@ export function* entriesOf(
   names: readonly string[] = [],
 ): Generator<Entry> {
   const missing = new Set(names.map(name => (key === null ? name : `${key}=${name}`)))
-  let left = UNENTERED_MAX
+  let left = IMPLICIT_ENTRIES_MAX
   for (const entry of allEntriesOf(key, context)) {
     if (entry.revision === 0) left -= 1
     if (left < 0) break
@@ -90,23 +90,23 @@ export function* entriesOf(
     yield entry
   }
   for (const tag of missing)
-    if (entryKeyOf(tag) === key && context.reads.tagUses().count(tag) > 0) yield unentered(tag)
+    if (entryKeyOf(tag) === key && context.reads.tagUses().count(tag) > 0) yield implicitEntry(tag)
 }
 
-/** However many they are: to be gone through in slices. */
+/** Uncapped, so iterate in time slices. */
 export function* allEntriesOf(key: EntryKey, context: Context): Generator<Entry> {
   for (const tag of context.reads.catalogue().tags())
     if (entryKeyOf(tag.name) === key) yield entryOf(tag)
-  yield* unenteredOf(key, context)
+  yield* implicitEntries(key, context)
 }
 
-function* unenteredOf(key: EntryKey, { reads }: Context): Generator<Entry> {
+function* implicitEntries(key: EntryKey, { reads }: Context): Generator<Entry> {
   const catalogue = reads.catalogue()
   for (const tag of reads.tagUses().names())
-    if (entryKeyOf(tag) === key && catalogue.tagNamed(tag) === null) yield unentered(tag)
+    if (entryKeyOf(tag) === key && catalogue.tagNamed(tag) === null) yield implicitEntry(tag)
 }
 
-function unentered(tag: string): Entry {
+function implicitEntry(tag: string): Entry {
   const nothing = { revision: 0, description: null, color: null, details: null }
   return { ...namesOf(tag, null), id: idFrom(tag), ...nothing, createdMs: 0, updatedMs: 0 }
 }
@@ -114,7 +114,7 @@ function unentered(tag: string): Entry {
 function namesOf(tag: string, title: string | null): Pick<Entry, 'tag' | 'name' | 'slug'> {
   const key = entryKeyOf(tag) ?? null
   const value = key === null ? tag : tag.slice(key.length + 1)
-  // Whoever gave it a name gave it that slug, too.
+  // An entry with a title had its slug chosen explicitly, so keep it unchanged.
   const slug = title !== null && isSlug(value) ? value : slugOf(value)
   return { tag, name: title ?? value, slug }
 }
@@ -123,7 +123,7 @@ export function isSlug(text: string): boolean {
   return /^[-\w]+$/.test(text)
 }
 
-/** As NetBox and its clients make one of a name: small letters, digits, `-` and `_`. */
+/** Slugifies like NetBox and its clients: lowercase letters, digits, `-` and `_`. */
 export function slugOf(text: string): string {
   const slug = fold(text)
     .replaceAll(/[^\p{L}\p{N}_]+/gu, '-')
@@ -135,5 +135,5 @@ export function slugOf(text: string): string {
 function idFrom(tag: string): number {
   let hash = 0x811c9dc5
   for (const byte of Buffer.from(tag)) hash = Math.imul(hash ^ byte, 0x01000193) >>> 0
-  return UNENTERED + (hash % UNENTERED)
+  return IMPLICIT_ID_BASE + (hash % IMPLICIT_ID_BASE)
 }

@@ -5,12 +5,12 @@ import { ApiError } from '../../answer/api-error.js'
 /** Field → sentences. */
 export type FieldErrors = { readonly [field: string]: readonly string[] }
 
-/** Of one value of a body or query; whoever reads it knows the field. */
+/** An invalid value in a body or query. The code that catches it adds the field name. */
 export class WrongValue extends Error {
   override readonly name = 'WrongValue'
 }
 
-/** Of fields that a whole body has wrong together. */
+/** The validation errors of one object, by field. */
 export class WrongFields extends Error {
   override readonly name = 'WrongFields'
   constructor(readonly errors: FieldErrors) {
@@ -18,7 +18,7 @@ export class WrongFields extends Error {
   }
 }
 
-/** @param errors of a list: one for each item, empty for those that are right */
+/** @param errors for a bulk request, one entry per item, empty if the item is valid */
 export function invalidBody(errors: FieldErrors | readonly FieldErrors[]): ApiError {
   return new ApiError(400, 'invalid', 'The body is not valid.', { errors })
 }

@@ -1,43 +1,46 @@
-// What NetBox keeps of prefixes and addresses in fields of their own, and the ledger as tags and custom fields.
+// Maps NetBox's built-in fields to the ledger's tags and custom fields.
 import type { CustomFieldChanges, CustomFields } from '../../../ledger/index.js'
 import { changedTags, tagValue } from './links.js'
 
 /** Tags by key; null takes one away, undefined leaves it. */
-type Marks = { readonly [key: string]: string | null | undefined }
+type TagChanges = { readonly [key: string]: string | null | undefined }
 
-type SaidInTags = {
+type TagInput = {
   readonly tags?: readonly string[] | undefined
   readonly status?: string | null | undefined
   readonly tenant?: string | null | undefined
   readonly site?: string | null | undefined
 }
 
-/** What is active has no such tag. */
-const USUAL_STATUS = 'active'
+/** The default status is not stored as a tag. */
+const DEFAULT_STATUS = 'active'
 
 export function statusOf(tags: readonly string[]): string {
-  return tagValue(tags, 'status') ?? USUAL_STATUS
+  return tagValue(tags, 'status') ?? DEFAULT_STATUS
 }
 
-/** @returns undefined when nothing of it is said */
+/** The tags after applying the request. @returns undefined if it sets no field stored as a tag */
 export function tagsAfter(
   old: readonly string[],
-  { tags, status, tenant, site }: SaidInTags,
-  more: Marks = {},
+  { tags, status, tenant, site }: TagInput,
+  more: TagChanges = {},
 ): readonly string[] | undefined {
-  const marks = { status: status === USUAL_STATUS ? null : status, tenant, site, ...more }
-  const isSaid = tags !== undefined || Object.values(marks).some(value => value !== undefined)
-  return isSaid ? changedTags(old, tags, marks) : undefined
+  const marks = { status: status === DEFAULT_STATUS ? null : status, tenant, site, ...more }
+  const hasInput = tags !== undefined || Object.values(marks).some(value => value !== undefined)
+  return hasInput ? changedTags(old, tags, marks) : undefined
 }
 
-/** Values that are as usual are not kept. @returns undefined when nothing is said */
+/**
+ * Merges built-in fields into the custom field changes; '' and false clear a field.
+ * @returns undefined if the request sets none
+ */
 export function keptFields(
   customFields: CustomFieldChanges | undefined,
   values: { readonly [name: string]: CustomFields[string] | null | undefined },
 ): CustomFieldChanges | undefined {
-  const said = Object.entries(values).flatMap(([name, value]) =>
+  const input = Object.entries(values).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value === '' || value === false ? null : value]],
   )
-  if (customFields === undefined && said.length === 0) return undefined
-  return { ...customFields, ...Object.fromEntries(said) }
+  if (customFields === undefined && input.length === 0) return undefined
+  return { ...customFields, ...Object.fromEntries(input) }
 }

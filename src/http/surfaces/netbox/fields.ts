@@ -1,21 +1,21 @@
-// Kinds of fields: how each is shown, and what a body may say of it.
+// Field types: their request and response schemas, and their parsers.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { Context } from './context.js'
 import { WrongValue } from './errors.js'
 
 export type Field<Value = unknown> = {
-  /** In answers. */
+  /** The response schema. */
   readonly shown: TSchema
-  /** In bodies; null: read-only, and ignored there. */
+  /** The request schema; null for a read-only field, which is ignored in requests. */
   readonly taken: TSchema | null
-  /** Of a new object. */
+  /** Applies only when creating an object. */
   readonly isRequired: boolean
   /** @throws WrongValue */
   readonly read: (value: unknown, context: Context) => Value
 }
 export type FieldTable = { readonly [name: string]: Field }
 
-/** What a body says, field by field: what it leaves out is not there. */
+/** A parsed request body. Omitted fields stay absent. */
 export type Said<Fields extends FieldTable> = {
   readonly [Name in keyof Fields]?: Fields[Name] extends Field<infer Value> ? Value : never
 }
@@ -23,7 +23,7 @@ export type Said<Fields extends FieldTable> = {
 const TEXT = /^(?:[^\p{Cc}\p{Cs}]|[\t\n\r])*$/u
 const INT_MAX = 2_147_483_647
 
-/** Shown and never taken. */
+/** A read-only field. */
 export function derived(shown: TSchema): Field<never> {
   const read = () => {
     throw new Error('A field that nobody may write was read from a body.')
@@ -31,22 +31,22 @@ export function derived(shown: TSchema): Field<never> {
   return { shown, taken: null, isRequired: false, read }
 }
 
-/** Blanks around it do not count; nothing is an empty text. */
+/** A trimmed string; null is read as ''. */
 export function text(charactersMax: number, isRequired = false): Field<string> {
   const read = (value: unknown) => {
     if (value !== null && typeof value !== 'string') throw new WrongValue('Not a valid string.')
-    const said = (value ?? '').trim()
-    if (!TEXT.test(said)) throw new WrongValue('Control characters are not allowed.')
-    if ([...said].length > charactersMax)
+    const input = (value ?? '').trim()
+    if (!TEXT.test(input)) throw new WrongValue('Control characters are not allowed.')
+    if ([...input].length > charactersMax)
       throw new WrongValue(`Ensure this field has no more than ${charactersMax} characters.`)
-    if (isRequired && said === '') throw new WrongValue('This field may not be blank.')
-    return said
+    if (isRequired && input === '') throw new WrongValue('This field may not be blank.')
+    return input
   }
   const taken = Type.String({ maxLength: charactersMax, nullable: !isRequired })
   return { shown: Type.String(), taken, isRequired, read }
 }
 
-/** Like `text`, but nothing is shown as null. */
+/** Like `text`, but an empty value is null. */
 export function textOrNull(charactersMax: number): Field<string | null> {
   const field = text(charactersMax)
   const read = (value: unknown, context: Context) => field.read(value, context) || null
@@ -92,7 +92,7 @@ export function listOfTexts(
   }
 }
 
-/** One of few words. Shown as `{value, label}`: with an id in it, pynetbox would take it for an object. */
+/** An enum, shown as `{value, label}`. It has no id, or pynetbox would treat it as a related object. */
 export function choice<Word extends string>(words: readonly Word[]): Field<Word | null> {
   const shown = Type.Object(
     { value: Type.String({ enum: [...words] }), label: Type.String() },
@@ -100,10 +100,10 @@ export function choice<Word extends string>(words: readonly Word[]): Field<Word 
   )
   const read = (value: unknown) => {
     if (value === null || value === '') return null
-    const said = typeof value === 'object' && 'value' in value ? value.value : value
-    const word = words.find(one => one === said)
+    const input = typeof value === 'object' && 'value' in value ? value.value : value
+    const word = words.find(one => one === input)
     if (word !== undefined) return word
-    const given = typeof said === 'string' ? said.slice(0, 100) : 'This'
+    const given = typeof input === 'string' ? input.slice(0, 100) : 'This'
     throw new WrongValue(`${given} is not a valid choice; there are ${words.join(', ')}.`)
   }
   const taken = Type.String({ enum: [...words, ''], nullable: true })
@@ -116,6 +116,6 @@ export function shownChoice(word: string | null): { value: string; label: string
 
 /** `dhcp` as DHCP, `reserved` as Reserved. */
 export function labelOf(word: string): string {
-  const isShort = /^(?:dhcp|slaac|vip|vrrp|hsrp|glbp|carp)$/.test(word)
-  return isShort ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1)
+  const isAcronym = /^(?:dhcp|slaac|vip|vrrp|hsrp|glbp|carp)$/.test(word)
+  return isAcronym ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1)
 }

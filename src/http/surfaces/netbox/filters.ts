@@ -1,4 +1,4 @@
-// Filters of lists: a value of each object, compared as the ending of the parameter's name says (`name__ic=web`).
+// List filters. The parameter's suffix selects the comparison, as in `name__ic=web`.
 import { fold } from '../../../lib/index.js'
 import type { Context } from './context.js'
 import { invalidBody, WrongValue } from './errors.js'
@@ -12,11 +12,11 @@ type Test = (value: Value) => boolean
 export type Filter<Item> = {
   /** Numbers and times also have an order. */
   readonly kind: 'text' | 'number' | 'time' | 'flag' | 'search'
-  /** Several: one is to fit. Also what `ordering` goes by. */
+  /** The value to filter and sort by. If it is a list, any element may match. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
-  /** All values asked for are to fit, not one of them. */
+  /** Combines repeated parameters with AND instead of OR. */
   readonly isEvery?: true
-  /** Decides by itself, where no value equals what is asked for: `contains=10.0.0.1`. @throws WrongValue */
+  /** A custom test for filters that are not plain comparisons, such as `contains=10.0.0.1`. @throws WrongValue */
   readonly matches?: (wanted: string, context: Context) => (item: Item) => boolean
 }
 export type FilterTable<Item> = { readonly [name: string]: Filter<Item> }
@@ -38,7 +38,7 @@ export function byFlag<Item>(read: (item: Item) => boolean): Filter<Item> {
   return { kind: 'flag', read: item => String(read(item)) }
 }
 
-/** @param read what `ordering` goes by; default: nothing */
+/** A filter with a custom test. @param read the sort key, if any */
 export function byOwnTest<Item>(
   matches: NonNullable<Filter<Item>['matches']>,
   read: Filter<Item>['read'] = () => null,
@@ -46,7 +46,7 @@ export function byOwnTest<Item>(
   return { kind: 'text', read, matches }
 }
 
-/** Somewhere in one of the values. */
+/** A case-insensitive substring match on any of the values. */
 export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
   return { kind: 'search', read }
 }
@@ -91,7 +91,7 @@ const testsOf = {
   search: searchTests,
 }
 
-/** What `n` in front of an ending turns round. */
+/** Maps each negated suffix to its positive form. */
 const negated: { readonly [ending: string]: string } = {
   n: '',
   nie: 'ie',

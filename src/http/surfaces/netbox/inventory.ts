@@ -1,4 +1,5 @@
-// What inventories ask for and is not kept here: devices and what belongs to them. Their lists are empty, and nothing can be added.
+// Stubs for devices and other objects that inventory clients request but we do not store. Lists are empty and creation
+// is refused.
 import { Type } from '@sinclair/typebox'
 import { ApiError } from '../../answer/api-error.js'
 import type { Route } from '../../route.js'

@@ -47,7 +47,7 @@ const HOSTNAME = new RegExp(hostname.pattern ?? '')
 const HOSTNAME_CHARACTERS_MAX = 255
 const TYPE_CHARACTERS_MAX = 100
 
-/** NetBox writes host names in small letters, and clients compare. */
+/** Lowercased as in NetBox, because clients compare the result with what they expect. */
 const dnsName: Field<string> = {
   ...text(HOSTNAME_CHARACTERS_MAX),
   read: (value, context) => {
@@ -84,7 +84,7 @@ export const addressFields = {
   nat_outside: derived(Type.Array(Type.Null())),
   dns_name: dnsName,
 }
-type Said = Partial<SaidOf<typeof addressFields>>
+type Input = Partial<SaidOf<typeof addressFields>>
 
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
@@ -158,7 +158,7 @@ export const addressKind = defineKind({
       dns_name: name ?? '',
     }
   },
-  create: (said, context) => newAddress(said, placeOfNew(said, context), context),
+  create: (input, context) => newAddress(input, placeOfNew(input, context), context),
   update: changes,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   made: expectAllocation,
@@ -176,7 +176,7 @@ function findAddress(id: number, { reads }: Context): Allocation | null {
   return found?.status === 'allocated' && found.kind === 'address' ? found : null
 }
 
-/** In other objects. */
+/** The short form that is nested in other objects. */
 function briefAddress(id: number, context: Context): object | null {
   const found = findAddress(id, context)
   if (found === null) return null
@@ -186,18 +186,18 @@ function briefAddress(id: number, context: Context): object | null {
 }
 
 /** @throws WrongFields */
-export function newAddress(said: Said, place: Place, context: Context): Command {
+export function newAddress(input: Input, place: Place, context: Context): Command {
   return newClaim(
-    said,
+    input,
     place,
-    tagsAfter([], said, { [ROLE_KEY]: said.role }),
-    keptOf(said),
+    tagsAfter([], input, { [ROLE_KEY]: input.role }),
+    keptOf(input),
     context,
   )
 }
 
 /** @throws WrongFields */
-function placeOfNew({ address, vrf }: Said, context: Context): Place {
+function placeOfNew({ address, vrf }: Input, context: Context): Place {
   const { family, value, prefixLength } = address as Interface
   const vrfId = vrf?.id ?? DEFAULT_VRF_ID
   const network = networkOf('address', address as Interface, vrfId, context)
@@ -206,19 +206,19 @@ function placeOfNew({ address, vrf }: Said, context: Context): Place {
 }
 
 /** @throws WrongFields */
-function changes(allocation: Allocation, said: Said, context: Context): readonly Command[] {
+function changes(allocation: Allocation, input: Input, context: Context): readonly Command[] {
   const { tags, vrfId } = allocation
-  const mask = changedMask(allocation, said, context)
-  if (said.vrf !== undefined && said.vrf.id !== vrfId)
+  const mask = changedMask(allocation, input, context)
+  if (input.vrf !== undefined && input.vrf.id !== vrfId)
     throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(vrfId, context)}.`] })
-  const newTags = tagsAfter(tags, said, { [ROLE_KEY]: said.role })
-  return changedClaim(allocation, said, newTags, { ...keptOf(said), mask_length: mask }, context)
+  const newTags = tagsAfter(tags, input, { [ROLE_KEY]: input.role })
+  return changedClaim(allocation, input, newTags, { ...keptOf(input), mask_length: mask }, context)
 }
 
-/** @returns undefined: it stays @throws WrongFields */
+/** @returns the mask to store, or undefined to leave it unchanged @throws WrongFields */
 function changedMask(
   { networkId, family, first }: Allocation,
-  { address }: Said,
+  { address }: Input,
   { reads }: Context,
 ): number | null | undefined {
   if (address === undefined) return undefined
@@ -229,11 +229,11 @@ function changedMask(
   })
 }
 
-function keptOf({ comments, assigned_object_type, assigned_object_id, nat_inside }: Said) {
+function keptOf({ comments, assigned_object_type, assigned_object_id, nat_inside }: Input) {
   return { comments, assigned_object_type, assigned_object_id, nat_inside }
 }
 
-/** Its id, where the type is such. */
+/** The assigned object's id, if its type matches. */
 function assignedTo({ details }: Allocation, type: RegExp): number | null {
   const { assigned_object_type: given, assigned_object_id: id } = details?.customFields ?? {}
   return typeof id === 'number' && type.test(String(given)) ? id : null

@@ -1,5 +1,5 @@
-// /api/ipam/ip-ranges/: allocations of several addresses in a row. NetBox hands out addresses of a range too; here the range
-// has them, and whoever wants single ones takes them from the prefix.
+// /api/ipam/ip-ranges/: allocations of consecutive addresses. Unlike in NetBox, a range occupies all its addresses, so
+// single ones must be allocated from the prefix.
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -55,7 +55,7 @@ const fields = {
   mark_populated: flag(),
   mark_utilized: flag(),
 }
-type Said = Partial<SaidOf<typeof fields>>
+type Input = Partial<SaidOf<typeof fields>>
 
 /** With the mask or without. */
 const byAddress = (addressOf: (range: Allocation) => bigint): Filter<Allocation> =>
@@ -100,7 +100,8 @@ export const rangeKind = defineKind({
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
   sortedBy: placeOfClaim,
-  all: (context, asked) => claimsIn(context, vrfsAsked(context, asked), placesAsked(asked), 'run'),
+  all: (context, asked) =>
+    claimsIn(context, vrfsAsked(context, asked), requestedCidrs(asked), 'run'),
   common: (range, context) => commonOf(range, nameOf(range, context), context),
   show: (range, context) => {
     const { family, first, last, vrfId, tags, details } = range
@@ -118,23 +119,23 @@ export const rangeKind = defineKind({
       mark_utilized: details?.customFields.mark_utilized === true,
     }
   },
-  create: (said, context) => {
-    const [start, end] = [said.start_address as Interface, said.end_address as Interface]
+  create: (input, context) => {
+    const [start, end] = [input.start_address as Interface, input.end_address as Interface]
     if (end.family !== start.family || end.value <= start.value)
       throw new WrongFields({ end_address: ['It must be behind start_address.'] })
-    const network = networkOf('start_address', start, vrfOfNew(said, start, context), context)
+    const network = networkOf('start_address', start, vrfOfNew(input, start, context), context)
     const [first, last] = [start, end].map(({ family, value }) => formatAddress(family, value))
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
-    const tags = tagsAfter([], said, { role: said.role })
-    return newClaim(said, { networkId: network.id, place, mask }, tags, keptOf(said), context)
+    const tags = tagsAfter([], input, { role: input.role })
+    return newClaim(input, { networkId: network.id, place, mask }, tags, keptOf(input), context)
   },
-  update: (range, said, context) => {
-    const mask = changedMask(range, said, context)
-    if (said.vrf !== undefined && said.vrf.id !== range.vrfId)
+  update: (range, input, context) => {
+    const mask = changedMask(range, input, context)
+    if (input.vrf !== undefined && input.vrf.id !== range.vrfId)
       throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(range.vrfId, context)}.`] })
-    const tags = tagsAfter(range.tags, said, { role: said.role })
-    return changedClaim(range, said, tags, { ...keptOf(said), mask_length: mask }, context)
+    const tags = tagsAfter(range.tags, input, { role: input.role })
+    return changedClaim(range, input, tags, { ...keptOf(input), mask_length: mask }, context)
   },
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   made: expectAllocation,
@@ -145,7 +146,7 @@ export const rangeKind = defineKind({
  * Terraform names the VRF only in a second request, and a range cannot move. So one that has no
  * prefix in the global table goes to the only VRF that has one for it.
  */
-function vrfOfNew({ vrf }: Said, start: Interface, { reads }: Context): number {
+function vrfOfNew({ vrf }: Input, start: Interface, { reads }: Context): number {
   const asked = vrf?.id ?? DEFAULT_VRF_ID
   if (asked !== DEFAULT_VRF_ID || reads.networkAt(asked, start) !== null) return asked
   const [only, other] = reads.vrfs().filter(({ id }) => reads.networkAt(id, start) !== null)
@@ -153,14 +154,14 @@ function vrfOfNew({ vrf }: Said, start: Interface, { reads }: Context): number {
   throw new WrongFields({ vrf: ['Several VRFs have a prefix for this range: name one.'] })
 }
 
-function keptOf({ comments, mark_populated, mark_utilized }: Said) {
+function keptOf({ comments, mark_populated, mark_utilized }: Input) {
   return { comments, mark_populated, mark_utilized }
 }
 
-/** @returns undefined: it stays @throws WrongFields */
+/** @returns the mask to store, or undefined to leave it unchanged @throws WrongFields */
 function changedMask(
   { networkId, family, first, last }: Allocation,
-  { start_address: start, end_address: end }: Said,
+  { start_address: start, end_address: end }: Input,
   { reads }: Context,
 ): number | null | undefined {
   const isSame = (address: Interface | undefined, value: bigint) =>
@@ -172,20 +173,20 @@ function changedMask(
   return start === undefined ? undefined : maskToKeep(start.prefixLength, reads.network(networkId))
 }
 
-function placesAsked(filters: ListQuery['filters']) {
+function requestedCidrs(filters: ListQuery['filters']) {
   const addresses = filters.get('start_address') ?? filters.get('end_address')
   const single = addresses ?? filters.get('contains')
   return single?.map(singleAddressOf) ?? filters.get('parent')?.map(cidrOf) ?? null
 }
 
-/** What both ends begin with stands once: 10.20.0.100-199/24. */
+/** Writes the shared leading part only once: 10.20.0.100-199/24. */
 function nameOf(range: Allocation, context: Context): string {
   const { family, first, last } = range
-  const sign = family === 4 ? '.' : ':'
-  const [start, end] = [first, last].map(value => formatAddress(family, value).split(sign))
+  const separator = family === 4 ? '.' : ':'
+  const [start, end] = [first, last].map(value => formatAddress(family, value).split(separator))
   const differs = (start ?? []).findIndex((part, n) => part !== end?.[n])
-  const rest = end?.slice(differs).join(sign)
-  return `${start?.join(sign)}-${rest}/${maskOf(range, context)}`
+  const rest = end?.slice(differs).join(separator)
+  return `${start?.join(separator)}-${rest}/${maskOf(range, context)}`
 }
 
 function refused(refusal: Refusal, context: Context): FieldErrors | null {
@@ -199,7 +200,7 @@ function refused(refusal: Refusal, context: Context): FieldErrors | null {
   return { __all__: [`Defined addresses overlap with range ${range}${where}`] }
 }
 
-/** Of the addresses of a range none is free. */
+/** A range occupies all its addresses, so none is ever available. */
 const available = {
   paths: [`/api/${rangeKind.path}/:id/available-ips/`],
   tag: rangeKind.nouns,

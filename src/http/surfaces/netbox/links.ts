@@ -1,4 +1,4 @@
-// Tenants, sites, roles and tags in other objects: shown as links, and borne as tags (`tenant=acme`).
+// References to tenants, sites, roles and tags. They are shown as nested objects and stored as tags (`tenant=acme`).
 import { Type } from '@sinclair/typebox'
 import { type Context, urlOf } from './context.js'
 import {
@@ -16,16 +16,16 @@ import { choice, derived, type Field } from './fields.js'
 import { byNumber, byText, type FilterTable } from './filters.js'
 
 const TAG_PATH = 'extras/tags'
-/** Of a tag without one, as in NetBox. */
+/** NetBox's default tag color. */
 export const USUAL_COLOR = '#9e9e9e'
 
 type Tagged = { readonly tags: readonly string[] }
 
-/** What a body says of a link is an id, or an object with an id, slug or name. The value is that of the tag; null = none. */
+/** A reference, given as an id or as an object with an id, slug or name. It parses to the tag's value, or null. */
 export function link(key: LinkKey): Field<string | null> {
   const read = (value: unknown, context: Context) => {
     if (value === null || value === '') return null
-    return chosen(value, key, context).tag.slice(key.length + 1)
+    return resolveEntry(value, key, context).tag.slice(key.length + 1)
   }
   return { shown: shownLinkSchema, taken: linkTaken, isRequired: false, read }
 }
@@ -44,7 +44,7 @@ export const tagList: Field<readonly string[]> = {
   isRequired: false,
   read: (value, context) => {
     if (!Array.isArray(value)) throw new WrongValue('Expected a list of items.')
-    return value.map(one => chosen(one, null, context).tag)
+    return value.map(one => resolveEntry(one, null, context).tag)
   },
 }
 
@@ -76,7 +76,7 @@ export function shownTags(tags: readonly string[], context: Context): readonly o
 
 const SITE = 'dcim.site'
 
-/** Where prefixes and groups of VLANs belong to: a site here. */
+/** The scope of a prefix or VLAN group. Only sites are supported. */
 export const scopeFields = {
   scope_type: { ...choice([SITE]), shown: Type.String({ nullable: true }) },
   scope_id: { ...link('site'), shown: Type.Integer({ nullable: true }) },
@@ -108,27 +108,27 @@ export function slugsOf(tags: readonly string[], context: Context): readonly str
   return tags.filter(isPlain).map(tag => entryNamed(tag, context).slug)
 }
 
-/** Of the tag with that key. @returns null when there is none */
+/** The value of the `key=value` tag, or null if there is none. */
 export function tagValue(tags: readonly string[], key: string): string | null {
   return tags.find(tag => tag.startsWith(`${key}=`))?.slice(key.length + 1) ?? null
 }
 
 /**
- * What a thing is to bear: the old tags with what a body says.
- * @param list from `tags` of the body; undefined = as they are. Tags that are other fields stay
- * @param values by key; null takes the tag away, undefined = as it is
+ * Applies a request's changes to an object's tags.
+ * @param list replaces the plain tags, unless undefined
+ * @param values `key=value` tags to set; null removes one and undefined leaves it
  */
 export function changedTags(
   old: readonly string[],
   list: readonly string[] | undefined,
   values: { readonly [key: string]: string | null | undefined },
 ): readonly string[] {
-  const said = Object.entries(values).filter(([, value]) => value !== undefined)
+  const input = Object.entries(values).filter(([, value]) => value !== undefined)
   const left = old.filter(
     tag =>
-      !(list !== undefined && isPlain(tag)) && !said.some(([key]) => tag.startsWith(`${key}=`)),
+      !(list !== undefined && isPlain(tag)) && !input.some(([key]) => tag.startsWith(`${key}=`)),
   )
-  const added = said.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
+  const added = input.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
   const wanted = new Set([...left, ...(list ?? []), ...added])
   // Those that stay keep their order: to the ledger another order is a change.
   return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
@@ -144,7 +144,7 @@ function isPlain(tag: string): boolean {
 }
 
 /** @throws WrongValue */
-function chosen(value: unknown, key: EntryKey, context: Context): Entry {
+function resolveEntry(value: unknown, key: EntryKey, context: Context): Entry {
   const { wanted, asked } = wantedBy(value, ['id', 'slug', 'name'])
   const { id } = wanted
   const names = [wanted.name, wanted.slug].filter(name => typeof name === 'string')
@@ -157,7 +157,7 @@ function chosen(value: unknown, key: EntryKey, context: Context): Entry {
 
 type Wanted = { readonly [field: string]: unknown }
 
-/** How a body names another object. @param fields that tell one from others @throws WrongValue */
+/** Parses a reference to another object. @param fields the fields that can identify it @throws WrongValue */
 export function wantedBy<Name extends string>(
   value: unknown,
   fields: readonly Name[],
@@ -171,6 +171,6 @@ export function wantedBy<Name extends string>(
 }
 
 export function notFoundBy(wanted: Wanted, asked: readonly string[]): WrongValue {
-  const said = asked.map(field => `${field} ${wanted[field]}`).join(' and ')
-  return new WrongValue(`Related object not found using ${said || `no id, slug or name`}.`)
+  const input = asked.map(field => `${field} ${wanted[field]}`).join(' and ')
+  return new WrongValue(`Related object not found using ${input || `no id, slug or name`}.`)
 }

@@ -1,4 +1,4 @@
-// The order of a list. Each row has a position, which still means something when the row is gone.
+// List ordering. A row's position is its sort key, so it works as a cursor even after the row is deleted.
 import { filtersOf } from './common.js'
 import type { Context } from './context.js'
 import { invalidBody } from './errors.js'
@@ -10,7 +10,7 @@ export type Position = readonly (string | number)[]
 export type ListOrder = {
   readonly positionOf: (item: Stored) => Position
   readonly compare: (left: Position, right: Position) => number
-  /** It is the one in which the kind lists its objects. */
+  /** Whether this is the kind's default order. */
   readonly isUsual: boolean
 }
 

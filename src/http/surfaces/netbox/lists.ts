@@ -1,4 +1,4 @@
-// Pages of a list: what the filters leave, in the order asked for, with the links to the pages around it.
+// Filters, sorts and pages a list, and builds its `next` and `previous` links.
 
 import { visitInSlices } from '../../lists/slices.js'
 import { sortInSlices } from '../../lists/sort-in-slices.js'
@@ -13,7 +13,7 @@ import type { ListQuery, Part } from './query.js'
 
 export type Page<Item = Stored> = { readonly items: readonly Item[]; readonly total: number }
 
-/** So many rows behind a position (null: from the start), but for the first `skip`. */
+/** Starts after `after` (null for the beginning), skips `skip` rows and takes `count`. */
 export type Window = {
   readonly after: Position | null
   readonly skip: number
@@ -28,7 +28,7 @@ type List = {
 }
 type Row = { readonly item: Stored; readonly position: Position }
 
-/** The caller has awaited a read. */
+/** Call `awaitRead` first. */
 export async function answerList(
   kind: AnyKind,
   query: ListQuery,
@@ -59,7 +59,7 @@ async function pageByOffset(list: List) {
   const { limit, offset, filters } = query
   const order = listOrder(kind, query.ordering, context)
   const after = previousEnd(kind.path, query, context)
-  // One more tells whether a page follows.
+  // Fetch one extra row to see whether another page follows.
   const window = { after, skip: after === null ? offset : 0, count: limit + 1 }
   const counted = order.isUsual ? await kind.page?.(filters, window, context) : null
   const { items, total } = counted ?? (await pageOf(list, order, window))
@@ -76,7 +76,7 @@ async function pageByOffset(list: List) {
 
 async function pageById(list: List, start: number) {
   const { kind, query, fits, context } = list
-  // One more tells where the next page begins.
+  // Fetch one extra row to find where the next page starts.
   const count = query.limit + 1
   const kept: Stored[] = []
   if (kind.inIdOrder === undefined) {
@@ -96,11 +96,11 @@ async function pageById(list: List, start: number) {
   return { count: null, next, previous: null, items: kept.slice(0, query.limit) }
 }
 
-/** Looks at all candidates, and holds none that lie behind the window. */
+/** Scans all candidates for the total, but keeps only the rows up to the end of the page. */
 async function pageOf(list: List, order: ListOrder, { after, skip, count }: Window): Promise<Page> {
   const { call } = list.context
   const candidates = await candidatesOf(list)
-  // Where they come sorted, those in front of the window need not be held either.
+  // If the candidates are already sorted, skipped rows need not be kept either.
   const dropped = order.isUsual && !Array.isArray(candidates) ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   const lowest = new Lowest(skip - dropped + count, compare)
@@ -122,7 +122,7 @@ function candidatesOf({ kind, query: { filters }, context }: List) {
   return ids.flatMap(id => kind.find(Number(id), context) ?? [])
 }
 
-/** Goes on until so many are kept. */
+/** Yields items until the caller has put `limit` of them in `kept`. */
 export function* upToLimit<Item>(
   items: Iterable<Item>,
   kept: readonly unknown[],
@@ -134,7 +134,7 @@ export function* upToLimit<Item>(
   }
 }
 
-/** Absolute, as clients request it as it is. @param place null takes a parameter away */
+/** A page URL, absolute because clients follow it unchanged. @param place parameters to set; null removes one */
 function linkTo(
   { query: { limit }, context: { call, api } }: List,
   place: { readonly [name: string]: number | string | null },

@@ -1,4 +1,4 @@
-// The lowest few of many things, without holding the others.
+// Keeps only the smallest `countMax` items of a stream.
 
 export class Lowest<T> {
   /** A heap with the highest on top. */

@@ -1,4 +1,4 @@
-// Objects that are pools of numbers: groups of VLANs, and ranges of AS numbers. Their slug is the pool's name, their name its title.
+// VLAN groups and ASN ranges, backed by number pools. NetBox's slug is the pool's name; NetBox's name is its title.
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
@@ -18,25 +18,25 @@ export type PoolObjects = {
   readonly path: string
   readonly noun: string
   readonly nouns: string
-  /** Beside name and slug. */
+  /** In addition to name and slug. */
   readonly fields: FieldTable
   readonly filters?: FilterTable<NumberPool>
   readonly kept?: Kept
-  /** First and last number, as far as a body names them. */
-  readonly rangeIn: (said: SaidOfNumber) => readonly (number | undefined)[]
-  /** Of a group about which nothing is said. */
+  /** The first and last number in the request; undefined where omitted. */
+  readonly rangeIn: (input: SaidOfNumber) => readonly (number | undefined)[]
+  /** The default range; null if the request must give one. */
   readonly usualRange: readonly [number, number] | null
   readonly show: (pool: NumberPool, context: Context) => { readonly [field: string]: unknown }
 }
 
-type Said = SaidOfNumber & { readonly slug?: string }
+type Input = SaidOfNumber & { readonly slug?: string }
 
 export function poolObjects(objects: PoolObjects): AnyKind {
   const { kind, path, noun, nouns, kept = {}, rangeIn, usualRange } = objects
-  /** The site is a scope. */
-  const detailsAfter = (pool: NumberPool | null, said: Said) => {
-    const { scope_id: site } = said as { readonly scope_id?: string | null }
-    const placed = site === undefined ? said : { ...said, site }
+  /** NetBox sends the site as `scope_id`. */
+  const detailsAfter = (pool: NumberPool | null, input: Input) => {
+    const { scope_id: site } = input as { readonly scope_id?: string | null }
+    const placed = site === undefined ? input : { ...input, site }
     return changedDetails(pool?.details ?? null, placed, kept)
   }
   return defineKind<NumberPool, FieldTable>({
@@ -71,36 +71,36 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       ...objects.show(pool, context),
     }),
     create: given => {
-      const { name: title = '', slug = '', ...said } = given as Said
+      const { name: title = '', slug = '', ...input } = given as Input
       const name = slug || slugOf(title)
-      const [rangeStart = usualRange?.[0], rangeEnd = usualRange?.[1]] = rangeIn(said)
+      const [rangeStart = usualRange?.[0], rangeEnd = usualRange?.[1]] = rangeIn(input)
       if (rangeStart === undefined || rangeEnd === undefined)
         throw new WrongFields({ start: ['This field is required.'] })
       return {
         type: 'number-pool.create',
         name,
-        description: said.description || null,
+        description: input.description || null,
         kind,
         format: null,
-        // Each group has VLANs of its own; of AS numbers there is one of each in the world.
+        // VLAN ids are unique per group, but AS numbers are unique globally.
         administrator: kind === 'vlan' ? name : null,
         rangeStart,
         rangeEnd,
-        details: { title, ...detailsAfter(null, said) },
+        details: { title, ...detailsAfter(null, input) },
       }
     },
     update: (pool, given) => {
-      const { name: title, slug, ...said } = given as Said
-      const [start = pool.rangeStart, end = pool.rangeEnd] = rangeIn(said)
+      const { name: title, slug, ...input } = given as Input
+      const [start = pool.rangeStart, end = pool.rangeEnd] = rangeIn(input)
       if (start !== pool.rangeStart || end !== pool.rangeEnd)
         throw new WrongFields({ __all__: ['The range stays as it was made; make another one.'] })
       if (slug && slug !== slugOfPool(pool))
         throw new WrongFields({ slug: ['It stays as it was made; the name may change.'] })
-      const { description } = said
+      const { description } = input
       const set = {
         ...(title === undefined ? {} : { title }),
         ...(description === undefined ? {} : { description: description || null }),
-        ...detailsAfter(pool, said),
+        ...detailsAfter(pool, input),
       }
       return [{ type: 'number-pool.update', name: pool.name, ifRevision: pool.revision, set }]
     },

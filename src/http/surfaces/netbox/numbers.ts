@@ -1,4 +1,4 @@
-// Objects that are numbers of pools: VLANs, AS numbers and route targets differ in their fields, and in which pool they belong to.
+// Code shared by VLANs, AS numbers and route targets, which are all allocated from number pools.
 import {
   type Command,
   formatNumber,
@@ -17,8 +17,8 @@ import { linkFilters } from './links.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 
 const PAGE = 500
-/** A pool that is there for what belongs to none: clients do not see it. */
-const UNSEEN = 'unseen'
+/** The custom field that marks a hidden pool, which holds numbers outside any group or range. */
+const HIDDEN_MARKER = 'unseen'
 
 export type Numbered = {
   readonly id: number
@@ -27,7 +27,7 @@ export type Numbered = {
   readonly pool: NumberPool
 }
 
-/** A pool that is there, or one that is to be made for what belongs to no other. */
+/** An existing pool, or a hidden one that is created on demand. */
 export type PoolChoice = { readonly pool: NumberPool } | { readonly unseen: UnseenPool }
 export type UnseenPool = Pick<
   Command<'number-pool.create'>,
@@ -45,13 +45,13 @@ export type NumberObjects = {
   readonly kept?: Kept
   readonly display: (item: Numbered) => string
   readonly show: (item: Numbered, context: Context) => { readonly [field: string]: unknown }
-  /** `value` as the pool writes it. @throws WrongFields */
+  /** Picks the pool for a new number, and gives `value` in that pool's notation. @throws WrongFields */
   readonly placeOf: (
-    said: SaidOfNumber,
+    input: SaidOfNumber,
     context: Context,
   ) => { readonly choice: PoolChoice; readonly value: string }
-  /** What an update says against what never changes. */
-  readonly moved: (item: Numbered, said: SaidOfNumber) => FieldErrors
+  /** Returns an error for each immutable field that the update would change. */
+  readonly moved: (item: Numbered, input: SaidOfNumber) => FieldErrors
   /** The field that has the number. */
   readonly field: string
 }
@@ -64,9 +64,9 @@ export type SaidOfNumber = Parameters<typeof changedDetails>[1] & {
 
 export function numberObjects(objects: NumberObjects): AnyKind {
   const { kind, path, noun, nouns, fields, brief, kept = {}, display, field } = objects
-  /** What a body says, less what is the number itself. */
-  const named = ({ name, ...said }: SaidOfNumber): SaidOfNumber =>
-    name === undefined || field === 'name' ? said : { ...said, name }
+  /** Drops `name` if it is the number itself, as for route targets. */
+  const withoutNumberName = ({ name, ...input }: SaidOfNumber): SaidOfNumber =>
+    name === undefined || field === 'name' ? input : { ...input, name }
   return defineKind<Numbered, FieldTable>({
     ...{ path, noun, nouns, fields, brief },
     permissions: { create: 'allocate', remove: 'release' },
@@ -93,24 +93,24 @@ export function numberObjects(objects: NumberObjects): AnyKind {
     }),
     create: (given, context) => {
       const { choice, value } = objects.placeOf(given as SaidOfNumber, context)
-      const said = named(given as SaidOfNumber)
-      if ('pool' in choice) return newNumber(said, choice.pool.name, value, kept)
+      const input = withoutNumberName(given as SaidOfNumber)
+      if ('pool' in choice) return newNumber(input, choice.pool.name, value, kept)
       const { unseen } = choice
-      const step = newNumber(said, unseen.name, value, kept)
+      const step = newNumber(input, unseen.name, value, kept)
       if (isMade(unseen.name, context)) return step
-      const details = { customFields: { [UNSEEN]: true } }
+      const details = { customFields: { [HIDDEN_MARKER]: true } }
       const pool = { type: 'number-pool.create', description: null, ...unseen, details } as const
       return { type: 'transaction', steps: [pool, step] }
     },
     update: (item, given) => {
-      const said = given as SaidOfNumber
-      const errors = objects.moved(item, said)
+      const input = given as SaidOfNumber
+      const errors = objects.moved(item, input)
       if (Object.keys(errors).length > 0) throw new WrongFields(errors)
-      const { name, description } = named(said)
+      const { name, description } = withoutNumberName(input)
       const set = {
         ...(name === undefined ? {} : { name }),
         ...(description === undefined ? {} : { description: description || null }),
-        ...changedDetails(item.claim.details, said, kept),
+        ...changedDetails(item.claim.details, input, kept),
       }
       return [{ type: 'number.update', ...placeOf(item), ifRevision: item.revision, set }]
     },
@@ -129,13 +129,13 @@ export function numberObjects(objects: NumberObjects): AnyKind {
 
 /** @param value null: the lowest free one */
 export function newNumber(
-  said: SaidOfNumber,
+  input: SaidOfNumber,
   pool: string,
   value: string | null,
   kept: Kept = {},
 ): Command<'number.allocate'> {
-  const { name, description } = said
-  const details = changedDetails(null, said, kept)
+  const { name, description } = input
+  const details = changedDetails(null, input, kept)
   const what = { pool, value, description: description || null, owner: null, details }
   return { type: 'number.allocate', ...what, ...(name === undefined ? {} : { name }) }
 }
@@ -189,15 +189,16 @@ export function* poolsOf(kind: NumberKind, { reads }: Context): Generator<Number
 }
 
 export function isUnseen({ details }: NumberPool): boolean {
-  return details?.customFields[UNSEEN] === true
+  return details?.customFields[HIDDEN_MARKER] === true
 }
 
-/** Pools that one request makes for the first of its objects. */
-const making = new WeakMap<Context, Set<string>>()
+/** Hidden pools that a request already plans to create, so a bulk request creates each only once. */
+const plannedPools = new WeakMap<Context, Set<string>>()
 
+/** Whether the pool exists or is planned. If not, marks it as planned, and the caller must create it. */
 function isMade(name: string, context: Context): boolean {
-  const names = making.get(context) ?? new Set()
+  const names = plannedPools.get(context) ?? new Set()
   if (context.reads.numberPool(name) !== null || names.has(name)) return true
-  making.set(context, names.add(name))
+  plannedPools.set(context, names.add(name))
   return false
 }

@@ -1,4 +1,4 @@
-// What an object of this surface is made of. One file declares one; `object-routes.ts` makes its endpoints.
+// Describes a NetBox object type. `object-routes.ts` builds the endpoints from it.
 import type {
   Command,
   CustomFields,
@@ -25,48 +25,48 @@ export type Common = {
   readonly tags: readonly string[]
   readonly customFields: CustomFields
   readonly createdMs: number
-  /** Some have to be looked up. */
+  /** A function, because some kinds need a lookup for it. */
   readonly updatedMs: () => number
 }
 
-/** What a body says, common fields included. */
+/** A parsed request body, including the common fields. */
 export type SaidOf<Fields extends FieldTable> = Said<Fields & CommonFields>
 
 export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
-  /** As `ipam/vrfs`, behind `/api/`. */
+  /** The path under `/api/`, such as `ipam/vrfs`. */
   readonly path: string
-  /** As NetBox calls one, and several. */
+  /** NetBox's singular and plural names. */
   readonly noun: string
   readonly nouns: string
-  /** Beside the common ones (common.ts). */
+  /** In addition to those in common.ts. */
   readonly fields: Fields
-  /** Of the short form, beside id, url, display and description. */
+  /** The fields of the brief form, in addition to id, url, display and description. */
   readonly brief: readonly (keyof Fields & string)[]
-  /** Beside the common ones. */
+  /** In addition to the common filters. */
   readonly filters: FilterTable<Item>
-  /** Whose custom fields it has; absent: none. */
+  /** The entity type whose custom field definitions apply, if any. */
   readonly customFieldsOf?: FieldEntity
   /** Default: `update`. */
   readonly permissions?: { readonly create: Permission; readonly remove: Permission }
   /** Fields in which the objects of one request must differ. */
   readonly unique?: readonly (keyof Fields & string)[]
-  /** Fields that a PUT without any of them sets to null; others stay. */
+  /** A PUT that sets none of these fields clears them all. Other omitted fields keep their values. */
   readonly clearedByPut?: readonly (keyof Fields & string)[]
 
   readonly find: (id: number, context: Context) => Item | null
   /** What lists are sorted by, before the id. */
   readonly sortedBy: (item: Item, context: Context) => string | number
   /**
-   * An array in any order, or else in the order of lists, with null wherever others may have a turn.
-   * Filters are checked afterwards; whoever can find fewer candidates by them does.
+   * The candidates for a list; the caller filters them, so using `filters` is optional. Anything but an array must be
+   * in `sortedBy` order, and may yield null to let the caller pause.
    */
   readonly all: (
     context: Context,
     filters: ListQuery['filters'],
   ) => Iterable<Item | null> | Promise<Iterable<Item | null>>
-  /** From that id on. Default: by looking at all. */
+  /** Iterates in id order, starting at `from`. Without it, paging by id scans everything. */
   readonly inIdOrder?: (from: number, context: Context) => Iterable<Item>
-  /** Where it can count without looking at all; null: it cannot. */
+  /** A fast path that gets a page and total without a scan. Returns null if the filters rule that out. */
   readonly page?: (
     filters: ListQuery['filters'],
     window: Window,
@@ -76,11 +76,15 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
 
   /** @throws WrongFields */
-  readonly create: (said: SaidOf<Fields>, context: Context) => Command
-  /** What it takes besides, once the object has its id. */
-  readonly createRest?: (item: Item, said: SaidOf<Fields>, context: Context) => readonly Command[]
-  /** The first with `ifRevision` from the item; the last gives the object. None: nothing is to change. @throws WrongFields */
-  readonly update: (item: Item, said: SaidOf<Fields>, context: Context) => readonly Command[]
+  readonly create: (input: SaidOf<Fields>, context: Context) => Command
+  /** Follow-up commands to run once the object exists. */
+  readonly createRest?: (item: Item, input: SaidOf<Fields>, context: Context) => readonly Command[]
+  /**
+   * The commands for an update; empty if nothing changes. The first must check the item's revision, and the last must
+   * return the object.
+   * @throws WrongFields
+   */
+  readonly update: (item: Item, input: SaidOf<Fields>, context: Context) => readonly Command[]
   /** @throws ApiError 404 */
   readonly remove: (
     id: number,

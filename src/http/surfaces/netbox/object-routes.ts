@@ -23,7 +23,7 @@ export type Handle = (
 type Schemas = {
   readonly shown: TSchema
   readonly list: TSchema
-  /** Of a new object, and of a change. */
+  /** The request bodies for create and update. */
   readonly taken: TSchema
   readonly changed: TSchema
   readonly filters: TProperties
@@ -45,7 +45,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   /** NetBox's own names of operations: `ipam_vrfs_list`. */
   const named = (what: string) => `${path.replaceAll(/\W/g, '_')}_${what}`
   const oneOrList = (schema: TSchema) => Type.Union([schema, Type.Array(schema)])
-  const written = (method: Method, id: string, summary: string) => ({
+  const operation = (method: Method, id: string, summary: string) => ({
     ...{ ...base, method, id: named(id), summary },
   })
   const answers = {
@@ -57,7 +57,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   const changes = { body: Type.Array(schemas.changed), answers: answers.many }
   return [
     {
-      ...written('GET', 'list', `List ${nouns}`),
+      ...operation('GET', 'list', `List ${nouns}`),
       description:
         'A filter may be given several times; texts also with `__ic`, `__isw`, `__iew`, `__ie`, `__empty` and, for the opposite, `__n`, `__nic` …; numbers and times with `__gt`, `__gte`, `__lt`, `__lte`.',
       paths: [all],
@@ -72,7 +72,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       },
     },
     {
-      ...written('GET', 'retrieve', `Read a ${noun}`),
+      ...operation('GET', 'retrieve', `Read a ${noun}`),
       paths: [one],
       permission: 'read',
       reads: true,
@@ -81,7 +81,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       handle: (call, { query }) => retrieve(kind, call, query),
     },
     {
-      ...written('POST', 'create', `Create a ${noun}, or a list of them`),
+      ...operation('POST', 'create', `Create a ${noun}, or a list of them`),
       paths: [all],
       permission: mayCreate,
       body: oneOrList(schemas.taken),
@@ -96,15 +96,15 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     },
     ...(['PATCH', 'PUT'] as const).flatMap((method): Route[] => {
       const partial = method === 'PATCH' ? 'partial_' : ''
-      const single = written(method, `${partial}update`, `Change a ${noun}`)
-      const bulk = written(method, `bulk_${partial}update`, `Change several ${nouns}`)
+      const single = operation(method, `${partial}update`, `Change a ${noun}`)
+      const bulk = operation(method, `bulk_${partial}update`, `Change several ${nouns}`)
       return [
         { ...single, paths: [one], ...change, handle: writing(kind, update, true) },
         { ...bulk, paths: [all], ...changes, handle: writing(kind, update, false) },
       ]
     }),
     {
-      ...written('DELETE', 'destroy', `Delete a ${noun}`),
+      ...operation('DELETE', 'destroy', `Delete a ${noun}`),
       paths: [one],
       permission: mayRemove,
       conditional: true,
@@ -112,7 +112,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       handle: writing(kind, remove, true),
     },
     {
-      ...written('DELETE', 'bulk_destroy', `Delete several ${nouns}`),
+      ...operation('DELETE', 'bulk_destroy', `Delete several ${nouns}`),
       paths: [all],
       permission: mayRemove,
       body: Type.Array(Type.Object({ id: Type.Integer() })),
@@ -120,7 +120,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       handle: writing(kind, remove, false),
     },
     {
-      ...written('OPTIONS', 'options', `What fields of ${nouns} may be`),
+      ...operation('OPTIONS', 'options', `What fields of ${nouns} may be`),
       paths: [all],
       permission: 'read',
       answers: {

@@ -1,5 +1,5 @@
-// Where a page ended, so that the next one goes on behind it while rows come and go. The `next` link
-// says it to any node; a node also remembers it, as pynetbox asks for its second page by offset.
+// Page cursors, which keep paging stable while rows are added or deleted. The `next` link carries the cursor, and the
+// node also caches it because pynetbox requests its second page by offset.
 import { createHash } from 'node:crypto'
 import { clientAddressOf } from '../../access/client-address.js'
 import type { App } from '../../app.js'
@@ -8,16 +8,16 @@ import { invalidBody } from './errors.js'
 import type { Position } from './list-order.js'
 import type { ListQuery } from './query.js'
 
-/** One for each client and list; the oldest go. */
+/** One cursor is cached per client and list; the oldest are evicted. */
 const ENDS_MAX = 10_000
 const KEPT_MS = 15 * 60_000
-/** Longer ones do not fit into a link: then the offset alone counts. */
+/** A longer cursor would not fit in a URL, so paging falls back to the offset. */
 const MARK_CHARACTERS_MAX = 1000
 
 type End = { readonly mark: string; readonly untilMs: number }
 const endsIn = new WeakMap<App, Map<string, End>>()
 
-/** @returns null: the offset counts @throws ApiError 400 */
+/** @returns the previous page's last position, or null to page by offset @throws ApiError 400 */
 export function previousEnd(path: string, query: ListQuery, context: Context): Position | null {
   if (query.offset === 0) return null
   const { app } = context.call
@@ -29,7 +29,7 @@ export function previousEnd(path: string, query: ListQuery, context: Context): P
   return offset === query.offset ? position : null
 }
 
-/** @param last null: no page follows @returns `after` of the next page, if it has one */
+/** Caches the cursor and returns it for the `next` link. @param last null on the final page */
 export function noteEnd(
   path: string,
   query: ListQuery,
@@ -58,12 +58,12 @@ function parseMark(mark: string): Position {
     const isValue = (value: unknown) => typeof value === 'string' || typeof value === 'number'
     if (Array.isArray(values) && values.every(isValue)) return values
   } catch {
-    // Refused like any other that we did not make.
+    // Falls through to the error below.
   }
   throw invalidBody({ after: ['It must be as the link to the next page has it.'] })
 }
 
-/** Others may have read the list at another time. */
+/** Cursors are per client, because each may have seen a different version of the list. */
 function keyOf(path: string, { filters, ordering, part }: ListQuery, { call }: Context): string {
   const who = [call.caller?.user.id, clientAddressOf(call), call.header('user-agent')]
   const list = [path, [...filters], ordering, part]

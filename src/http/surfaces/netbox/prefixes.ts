@@ -39,7 +39,7 @@ export const prefixFields = {
   prefix: cidrField,
   vrf: vrfField,
   ...scopeFields,
-  /** As clients of NetBox before 4.2 know the scope. */
+  /** Clients for NetBox before 4.2 send this instead of the scope. */
   site: link('site'),
   tenant: link('tenant'),
   vlan: vlanField,
@@ -50,7 +50,7 @@ export const prefixFields = {
   children: derived(Type.Integer()),
   _depth: derived(Type.Integer()),
 }
-type Said = Partial<SaidOf<typeof prefixFields>>
+type Input = Partial<SaidOf<typeof prefixFields>>
 
 const filters: FilterTable<Network> = {
   ...vrfFilters,
@@ -121,7 +121,8 @@ export const prefixKind = defineKind({
       _depth: nesting?.above ?? 0,
     }
   },
-  create: (said, context) => newNetwork(said, { cidr: formatCidr(said.prefix as Cidr) }, context),
+  create: (input, context) =>
+    newNetwork(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
   update: changes,
   remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
   made: result => {
@@ -137,29 +138,30 @@ export const prefixKind = defineKind({
 
 /** @param place where it is to be @throws WrongFields */
 export function newNetwork(
-  said: Said,
+  input: Input,
   place: Extract<Command, { type: 'network.create' }>['place'],
   context: Context,
 ): Command {
   const made = {
     type: 'network.create',
-    vrf: (said.vrf ?? context.reads.vrf(DEFAULT_VRF_ID))?.name ?? '',
+    vrf: (input.vrf ?? context.reads.vrf(DEFAULT_VRF_ID))?.name ?? '',
     place,
-    description: said.description || null,
-    tags: tagsAfter([], inTags(said), { role: said.role }) ?? [],
+    description: input.description || null,
+    tags: tagsAfter([], tagFieldsOf(input), { role: input.role }) ?? [],
     holdHours: 0,
   } as const
-  const { customFields, ...lines } = factsOf(said)
-  const set = { ...lines, customFields: newCustomFields(customFields) }
-  const isSaid = Object.values(set.customFields).length > 0 || Object.values(lines).some(Boolean)
-  if (!isSaid) return made
+  const { customFields, ...builtIn } = factsOf(input)
+  const set = { ...builtIn, customFields: newCustomFields(customFields) }
+  const hasInput =
+    Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
+  if (!hasInput) return made
   const facts = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
   return { type: 'transaction', steps: [made, facts] }
 }
 
-function changes(network: Network, said: Said): readonly Command[] {
+function changes(network: Network, input: Input): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
-  const { prefix, vrf, description } = said
+  const { prefix, vrf, description } = input
   const commands: Command[] = []
   if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
     commands.push({ type: 'network.resize', id, ifRevision, cidr: formatCidr(prefix) })
@@ -170,9 +172,9 @@ function changes(network: Network, said: Said): readonly Command[] {
       ifRevision: commands.length > 0 ? null : ifRevision,
       vrf: vrf.name,
     })
-  const newTags = tagsAfter(tags, inTags(said), { role: said.role })
+  const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
   const set = {
-    ...factsOf(said),
+    ...factsOf(input),
     ...(description === undefined ? {} : { description: description || null }),
     ...(newTags === undefined ? {} : { tags: newTags }),
   }
@@ -186,28 +188,28 @@ function changes(network: Network, said: Said): readonly Command[] {
   return commands
 }
 
-/** The site is a scope; clients of older versions name it by itself. */
-function inTags({ scope_id: scope, site, tags, status, tenant }: Said) {
+/** The fields stored as tags. The site comes from `scope_id`, or from `site` for older clients. */
+function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
   return { tags, status, tenant, site: scope ?? (site === undefined ? scope : site) }
 }
 
 /** Gateway and location are custom fields to these clients. */
-function factsOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Said) {
+function factsOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
   const { gateway, location, ...others } = custom_fields
-  const isSaid = Object.keys(others).length > 0
-  const customFields = keptFields(isSaid ? others : undefined, {
+  const hasInput = Object.keys(others).length > 0
+  const customFields = keptFields(hasInput ? others : undefined, {
     ...{ comments, is_pool, mark_utilized },
     vlan: vlan === undefined ? undefined : (vlan?.id ?? null),
   })
   return {
     ...(vlan === undefined ? {} : { vlanId: vlan?.claim.value ?? null }),
-    ...(gateway === undefined ? {} : { gateway: lineOf(gateway) }),
-    ...(location === undefined ? {} : { location: lineOf(location) }),
+    ...(gateway === undefined ? {} : { gateway: stringOrNull(gateway) }),
+    ...(location === undefined ? {} : { location: stringOrNull(location) }),
     ...(customFields === undefined ? {} : { customFields }),
   }
 }
 
-function lineOf(value: CustomFieldChanges[string]): string | null {
+function stringOrNull(value: CustomFieldChanges[string]): string | null {
   return value === null || value === '' ? null : String(value)
 }
 
@@ -221,7 +223,7 @@ function shownFields({ family, subnet }: Network) {
   }
 }
 
-/** By VRF and address; those of one CIDR are found without looking at others. */
+/** Yields networks by VRF and address. A `prefix` filter uses direct lookups instead of a scan. */
 function* candidates(context: Context, asked: ListQuery['filters']): Generator<Network | null> {
   const { reads } = context
   const parsed = asked.get('prefix')?.map(text => parseCidr(text))

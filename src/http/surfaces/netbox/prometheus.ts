@@ -13,7 +13,7 @@ import { addressKind } from './ip-addresses.js'
 import { shownLink, slugsOf } from './links.js'
 import { describedQuery, reader, readList, searchOf } from './query.js'
 
-/** More are no list for one Prometheus. */
+/** Caps the response, which is not paged. */
 const TARGETS_MAX = 50_000
 const LABEL = '__meta_netbox_'
 
@@ -60,7 +60,7 @@ function targetOf(allocation: Allocation, context: Context) {
   const tenant = shownLink('tenant', tags, context)
   const slugs = slugsOf(tags, context)
   const names = tags.map(tag => entryNamed(tag, context)).filter(({ slug }) => slugs.includes(slug))
-  const said = {
+  const builtIn = {
     id,
     ip: formatAddress(family, first),
     status: statusOf(tags),
@@ -71,11 +71,11 @@ function targetOf(allocation: Allocation, context: Context) {
     tags: names.map(({ name }) => name).join(',') || null,
     tag_slugs: slugs.join(',') || null,
   }
-  const own = Object.entries(details?.customFields ?? {}).map(([name, value]) => [
+  const custom = Object.entries(details?.customFields ?? {}).map(([name, value]) => [
     `custom_field_${name.toLowerCase().replaceAll(/\W/g, '_')}`,
     value,
   ])
-  const labels = [...Object.entries(said), ...own].flatMap(([name, value]) =>
+  const labels = [...Object.entries(builtIn), ...custom].flatMap(([name, value]) =>
     value == null ? [] : [[`${LABEL}${name}`, String(value)]],
   )
   return { targets: [hostname], labels: Object.fromEntries(labels) }

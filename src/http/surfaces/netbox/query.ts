@@ -21,9 +21,9 @@ export type ListQuery = {
   readonly ordering: readonly string[]
   /** Which fields the answer has. */
   readonly part: Part
-  /** Filter → values, of which one is to fit. */
+  /** Maps each filter to its requested values. */
   readonly filters: ReadonlyMap<string, readonly string[]>
-  /** Given without a value: as in NetBox they leave nothing out. */
+  /** Filters without a value. As in NetBox, they match everything. */
   readonly emptyFilters: readonly string[]
 }
 
@@ -65,19 +65,19 @@ export const listParameters = {
 const ignored: ReadonlySet<string> = new Set(['format', 'exclude', 'include'])
 const own: ReadonlySet<string> = new Set([...Object.keys(listParameters), ...ignored])
 
-const readLevels = compileQuery(Type.Object(readParameters, { additionalProperties: false }))
+const readConsistency = compileQuery(Type.Object(readParameters, { additionalProperties: false }))
 
-/** Leaves the query to the handler, but for how the state is to be read. */
+/** Parses only the read consistency parameters, and passes the raw query string on to the handler. */
 export const reader: Reader = {
   query: search => {
     const parameters = [...new URLSearchParams(search)]
     const levels = parameters.filter(([name]) => Object.hasOwn(readParameters, name))
-    return { ...readLevels(String(new URLSearchParams(levels))), search }
+    return { ...readConsistency(String(new URLSearchParams(levels))), search }
   },
   body: sent => sent,
 }
 
-/** As `reader` has left it. */
+/** Parses the raw query string that `reader` passed on. */
 export function searchOf(query: unknown): URLSearchParams {
   return new URLSearchParams(String((query as Query).search ?? ''))
 }
@@ -123,7 +123,7 @@ function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'em
   return { filters, emptyFilters }
 }
 
-/** null: not there, or empty. Clients that follow `next` send their parameters once more. */
+/** The last value, since clients that follow `next` repeat their parameters. null if missing or empty. */
 function lastOf(parameters: URLSearchParams, name: string): string | null {
   return parameters.getAll(name).at(-1)?.trim() || null
 }

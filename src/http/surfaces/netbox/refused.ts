@@ -13,35 +13,35 @@ const inUse: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   ...(['vrf-in-use', 'network-in-use', 'pool-in-use', 'block-in-use', 'tag-in-use'] as const),
 ])
 
-type Asked = {
+type RequestShape = {
   /** How many objects the request was about. */
   readonly count: number
   readonly isList: boolean
-  /** Which object a step of the request is about, from 0. */
+  /** Maps a transaction step to the index of its object in the request. */
   readonly placeOf: (step: number) => number
   /** Which field it is about; null: none. */
   readonly fieldsOf: (refusal: Refusal) => FieldErrors | null
 }
 
-/** pynetbox takes every 409 to a POST for a lack of room, so other conflicts are 400. */
-export function refusalError({ refusal: whole, headers }: Refused, asked: Asked): Error {
+/** pynetbox treats any 409 on a POST as "no space left", so most other conflicts are 400. */
+export function refusalError({ refusal: whole, headers }: Refused, asked: RequestShape): Error {
   const [refusal, place] =
     whole.code === 'step-refused'
       ? [whole.refusal, asked.placeOf(whole.step)]
       : [whole, asked.placeOf(0)]
   const message = messageOf(refusal, plainIds)
-  const say = (status: number, text: string) =>
+  const apiError = (status: number, text: string) =>
     new ApiError(status, refusal.code, text, {}, headers)
   if (noRoom.has(refusal.code))
-    return say(409, `Insufficient resources are available to satisfy the request. ${message}`)
+    return apiError(409, `Insufficient resources are available to satisfy the request. ${message}`)
   const errors = asked.fieldsOf(refusal) ?? invalidField(refusal)
   if (errors !== null) {
     const ofEach = Array.from({ length: asked.count }, (_, n) => (n === place ? errors : {}))
     return invalidBody(asked.isList ? ofEach : errors)
   }
-  if (inUse.has(refusal.code)) return say(409, `Unable to delete object. ${message}`)
+  if (inUse.has(refusal.code)) return apiError(409, `Unable to delete object. ${message}`)
   const status = statusOf(refusal, {})
-  return say(status === 409 ? 400 : status, message)
+  return apiError(status === 409 ? 400 : status, message)
 }
 
 function invalidField(refusal: Refusal): FieldErrors | null {

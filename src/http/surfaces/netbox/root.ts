@@ -1,4 +1,4 @@
-// What clients ask first: which parts there are, of what version, and the OpenAPI document of this surface.
+// Discovery endpoints: the API root, the version status and the OpenAPI document.
 import { Type } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
 import { openApiDocument } from '../../operations/openapi.js'

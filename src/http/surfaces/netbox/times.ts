@@ -1,4 +1,4 @@
-// Days and times as NetBox takes them: seconds and zone may be left out, and Python writes a blank for the T.
+// Parses dates and times as NetBox does. Seconds and zone are optional, and a space may replace the T.
 import { WrongValue } from './errors.js'
 import { type Field, textOrNull } from './fields.js'
 
@@ -14,7 +14,7 @@ export function parseTime(text: string): number {
   throw new WrongValue('Enter a valid time, such as 2030-01-31T23:59:59Z.')
 }
 
-/** Date.parse takes 30 February for a day in March. */
+/** Checks by round trip, because Date.parse rolls 30 February over into March. */
 function isDay(text: string): boolean {
   return new Date(`${text}T00:00:00Z`).toJSON()?.split('T')[0] === text
 }
@@ -22,19 +22,19 @@ function isDay(text: string): boolean {
 export const dayField: Field<string | null> = {
   ...timeText,
   read: (value, context) => {
-    const said = timeText.read(value, context)
-    if (said === null || isDay(said)) return said
+    const input = timeText.read(value, context)
+    if (input === null || isDay(input)) return input
     throw new WrongValue('Enter a valid date, such as 2030-01-31.')
   },
 }
 
-/** Milliseconds since 1970; null: never. */
+/** An expiry time in ms since 1970, which must be in the future; null means never. */
 export const endField: Field<number | null> = {
   ...timeText,
   read: (value, context) => {
-    const said = timeText.read(value, context)
-    if (said === null) return null
-    const endMs = parseTime(said)
+    const input = timeText.read(value, context)
+    if (input === null) return null
+    const endMs = parseTime(input)
     if (endMs > context.call.app.nowMs()) return endMs
     throw new WrongValue('It must be in the future.')
   },

@@ -19,7 +19,7 @@ import { endField } from './times.js'
 
 const PATH = 'users/tokens'
 const NOUN = 'Token'
-const unstored = ['Cache-Control', 'no-store']
+const noStoreHeaders = ['Cache-Control', 'no-store']
 const shown = Type.Object({}, { title: 'Token', additionalProperties: true })
 const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
 
@@ -31,11 +31,11 @@ const limitFields = {
   ),
 }
 
-/** Until when and from where a token is to work. @throws WrongFields */
+/** The token's expiry and allowed addresses. @throws WrongFields */
 function limitsOf(body: Body, context: Context) {
-  const said = readBody(body, limitFields, context, true) as Said<typeof limitFields>
-  const { expires: expiresMs = null, allowed_ips: addresses = [] } = said
-  if (said.write_enabled === false)
+  const input = readBody(body, limitFields, context, true) as Said<typeof limitFields>
+  const { expires: expiresMs = null, allowed_ips: addresses = [] } = input
+  if (input.write_enabled === false)
     throw new WrongFields({
       write_enabled: ['A token may do what its user may; ask as a user who only reads.'],
     })
@@ -75,7 +75,7 @@ const provision: Route = {
     )
     const { token } = resultOf(decided.result, 'api-token')
     const answer = { ...present(token, user, contextOf(call)), key: text, token: text }
-    return { status: 201, body: JSON.stringify(answer), headers: unstored }
+    return { status: 201, body: JSON.stringify(answer), headers: noStoreHeaders }
   },
 }
 
@@ -98,7 +98,7 @@ const retrieve: Route = {
   },
 }
 
-/** Of version 1: pynetbox takes `token` as it stands. */
+/** Presented as a NetBox v1 token, so that pynetbox uses `token` unchanged. */
 function present(
   { id, hint, description, createdMs, expiresMs, addresses }: Omit<ApiToken, 'hash'>,
   { id: userId, username }: User,

@@ -62,7 +62,7 @@ export const vlanGroupKind = poolObjects({
     ...scopeFields,
     tenant: link('tenant'),
     vid_ranges: ranges,
-    // As clients of NetBox before 4.2 name the range.
+    // Clients for NetBox before 4.2 send these instead of `vid_ranges`.
     min_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
     max_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
     total_vlan_ids: derived(Type.Integer()),
@@ -76,8 +76,8 @@ export const vlanGroupKind = poolObjects({
     scope_id: byNumber(({ details }, context) => shownScope(details?.tags ?? [], context).scope_id),
   },
   usualRange: [1, VID_MAX],
-  rangeIn: said => {
-    const { vid_ranges: range, min_vid: first, max_vid: last } = said
+  rangeIn: input => {
+    const { vid_ranges: range, min_vid: first, max_vid: last } = input
     if (range !== undefined) return range as [number, number]
     return [first ?? undefined, last ?? undefined] as (number | undefined)[]
   },
@@ -156,8 +156,8 @@ export const vlanKind = numberObjects({
       l2vpn_termination: null,
     }
   },
-  placeOf: said => {
-    const { vid, group: pool, site } = said
+  placeOf: input => {
+    const { vid, group: pool, site } = input
     const value = String(vid)
     if (pool) return { choice: { pool: pool as NumberPool }, value }
     const name = site ? `vlans-${site}` : 'vlans'
@@ -181,7 +181,7 @@ export function shownGroup(pool: NumberPool, context: Context) {
   return { id: pool.id, url, display: name, name, slug: slugOfPool(pool), description }
 }
 
-/** Of a prefix, which the ledger knows by its number alone. */
+/** A prefix's VLAN. The ledger's own field holds only the VID, so the object id goes in a custom field. */
 export const vlanField: Field<Numbered | null> = {
   shown: shownLinkSchema,
   taken: linkTaken,
@@ -200,7 +200,7 @@ export const vlanField: Field<Numbered | null> = {
   },
 }
 
-/** The one that was named, or the only one with that number. */
+/** The VLAN that the prefix was linked to, or else the only one with its VID. */
 export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const { vlanId = null, customFields = {} } = subnet ?? {}
   if (vlanId === null) return null

@@ -9,7 +9,10 @@ import type { ListQuery } from './query.js'
 
 const PATH = 'ipam/vrfs'
 
-/** What a body names by its id, or by an object with an id, name or rd. An object without them is none, as Terraform sends it. */
+/**
+ * A VRF, given as an id or as an object with an id, name or rd. An object with none of them, which Terraform sends,
+ * means the default VRF.
+ */
 export const vrfField: Field<Vrf> = {
   shown: Type.Object({}, { additionalProperties: true, nullable: true }),
   taken: Type.Unsafe<object>({ description: 'An id, an object with a name, or null.' }),
@@ -58,7 +61,7 @@ export function displayOf(vrf: Vrf): string {
   return rd === null ? vrf.name : `${vrf.name} (${rd})`
 }
 
-/** As errors name it. */
+/** The VRF's name for error messages. */
 export function vrfText(id: number, { reads }: Context): string {
   const vrf = id === DEFAULT_VRF_ID ? null : reads.vrf(id)
   return vrf === null ? 'global table' : `VRF ${displayOf(vrf)}`
@@ -73,7 +76,7 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
   }),
 }
 
-/** In which one has to look, in order of ids. */
+/** The ids of the VRFs to search, ascending. */
 export function vrfsAsked({ reads }: Context, filters: ListQuery['filters']): readonly number[] {
   const asked = filters.get('vrf_id')
   const ids =

@@ -1,4 +1,4 @@
-// /api/ipam/vrfs/. The default one is `null` where others are named, and is not listed.
+// /api/ipam/vrfs/. The default VRF is not listed, and other objects show it as `null`.
 import { DEFAULT_VRF_ID, type Vrf } from '../../../ledger/index.js'
 import { expectVrf } from '../../commands/submit.js'
 import { shownTargets, targetList } from './asns.js'
@@ -26,7 +26,7 @@ const fields = {
   export_targets: targetList,
 }
 
-type Said = SaidOf<typeof fields>
+type Input = SaidOf<typeof fields>
 
 const tagsOf = ({ details }: Vrf) => details?.tags ?? []
 
@@ -63,17 +63,17 @@ export const vrfKind = defineKind({
       export_targets: shownTargets(exported, context),
     }
   },
-  create: (said, context) => {
-    const { name = '', description } = checked(said, null, context)
-    const details = changedDetails(null, said, kept)
+  create: (input, context) => {
+    const { name = '', description } = checked(input, null, context)
+    const details = changedDetails(null, input, kept)
     return { type: 'vrf.create', name, description: description || null, details }
   },
-  update: ({ id, revision: ifRevision, details }, said, context) => {
-    const { name, description } = checked(said, id, context)
+  update: ({ id, revision: ifRevision, details }, input, context) => {
+    const { name, description } = checked(input, id, context)
     const set = {
       ...(name === undefined ? {} : { name }),
       ...(description === undefined ? {} : { description: description || null }),
-      ...changedDetails(details, said, kept),
+      ...changedDetails(details, input, kept),
     }
     return [{ type: 'vrf.update', id, ifRevision, set }]
   },
@@ -84,15 +84,15 @@ export const vrfKind = defineKind({
 })
 
 /** @param id null: a new one @throws WrongFields */
-function checked(said: Said, id: number | null, { reads }: Context): Said {
-  if (said.enforce_unique === false)
+function checked(input: Input, id: number | null, { reads }: Context): Input {
+  if (input.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
-  const { rd = null } = said
-  // The ledger refuses a second one of a name, or knows the request as one that is sent again.
-  const ownId = id ?? reads.vrfNamed(said.name ?? '')?.id
+  const { rd = null } = input
+  // Leave a duplicate name to the ledger, which either refuses it or recognizes a retry.
+  const ownId = id ?? reads.vrfNamed(input.name ?? '')?.id
   const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== ownId && rdOf(vrf) === rd)
   if (isTaken) throw new WrongFields({ rd: ['VRF with this route distinguisher already exists.'] })
-  return said
+  return input
 }
 
 export const vrfRoutes = objectRoutes(vrfKind, { name: 'Mgmt', description: 'Management' })

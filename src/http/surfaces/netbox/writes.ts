@@ -1,5 +1,4 @@
-// From one body or a list of them to commands and their answer. A list is done wholly or not at all wherever the
-// ledger takes its commands in one transaction.
+// Turns write requests into ledger commands. A bulk request is atomic if its commands can share a transaction.
 
 import {
   BULK_STEPS_MAX,
@@ -31,7 +30,7 @@ import type { AnyKind, Stored } from './object-kind.js'
 import { readPart, searchOf } from './query.js'
 import { isOvertaken, refusalError } from './refused.js'
 
-/** How often a change is decided anew because others write too. */
+/** How often an update is retried after a concurrent write. */
 const ATTEMPTS_MAX = 10
 
 const joinable: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
@@ -45,7 +44,7 @@ const joinable: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>(
   ...(['number-pool.create', 'number.allocate', 'number.release'] as const),
 ])
 
-/** A request to write. `id`: of the object in its path; null: a list names its own. */
+/** A write request. `id` comes from the path, and is null for creates and bulk requests. */
 export type Writing = {
   readonly kind: AnyKind
   readonly call: Call
@@ -57,40 +56,41 @@ export type Writing = {
 export function create(writing: Writing): Promise<Answer> {
   const { kind } = writing
   const fields = { ...kind.fields, ...commonFields }
-  return createAs(writing, fields, (said, context) => kind.create(said as never, context))
+  return createAs(writing, fields, (input, context) => kind.create(input as never, context))
 }
 
 /**
- * @param fields that a body may have
- * @param commandOf makes an object of that kind
- * @param lookUps fields for which the newest state is read if they say anything; default: it is read in any case
+ * @param fields the fields that a body may have
+ * @param commandOf builds the command that creates one object
+ * @param lookUps wait for the latest state only if one of these fields is set; by default, always wait
  */
 export async function createAs(
   writing: Writing,
   fields: FieldTable,
-  commandOf: (said: Body, context: Context) => Command,
+  commandOf: (input: Body, context: Context) => Command,
   lookUps?: readonly string[],
 ): Promise<Answer> {
   const { call, body } = writing
   const sent = readSent(body)
-  const isSaid = (value: unknown) => value != null && !(Array.isArray(value) && value.length === 0)
-  const looksUp = (one: Body) => lookUps?.some(field => isSaid(one[field])) ?? true
+  const hasInput = (value: unknown) =>
+    value != null && !(Array.isArray(value) && value.length === 0)
+  const looksUp = (one: Body) => lookUps?.some(field => hasInput(one[field])) ?? true
   if (sent.bodies.some(looksUp)) await call.awaitNewest()
   const context = contextOf(call)
   const checkRepeat = repeatCheck(writing.kind.unique)
   const planned = forEachBody(sent, one => {
-    const said = readBody(one, fields, context, true)
-    checkRepeat(said)
-    return { said, command: commandOf(said, context) }
+    const input = readBody(one, fields, context, true)
+    checkRepeat(input)
+    return { said: input, command: commandOf(input, context) }
   })
   const commands = planned.map(({ command }) => command)
-  const { results, headers } = await decide(writing, commands, sent.isList)
-  const made = await completed(writing, results, planned)
+  const { results, headers } = await submitCommands(writing, commands, sent.isList)
+  const made = await finishCreating(writing, results, planned)
   return writtenAnswer(writing, made, { status: 201, headers, isList: sent.isList })
 }
 
-/** New objects with what they take besides. */
-async function completed(
+/** Runs each new object's `createRest` commands and returns the final objects. */
+async function finishCreating(
   writing: Pick<Writing, 'kind' | 'call' | 'body'>,
   results: readonly Result[],
   planned: readonly { readonly said: Body }[],
@@ -100,9 +100,9 @@ async function completed(
   const items: Stored[] = []
   for (const [n, result] of results.entries()) {
     const made = kind.made(result)
-    const said = planned[n]?.said as never
-    const rest = kind.createRest?.(made, said, context) ?? []
-    const { results: last } = await decide(writing, rest, false, { attempt: n + 1 })
+    const input = planned[n]?.said as never
+    const rest = kind.createRest?.(made, input, context) ?? []
+    const { results: last } = await submitCommands(writing, rest, false, { attempt: n + 1 })
     items.push(last.length === 0 ? made : kind.made(last.at(-1) as Result))
   }
   return items
@@ -120,16 +120,16 @@ export async function update(writing: Writing): Promise<Answer> {
     const planned = forEachBody(sent, one => {
       const item = required(kind, id ?? idOf(one), context)
       if (id !== null) checkIfMatch(call, item)
-      const said = changesIn(one, kind, item, context)
-      checkRepeat(said)
-      const isSaid = Object.keys(said).length > 0
-      return { item, commands: isSaid ? kind.update(item, said as never, context) : [] }
+      const input = changesIn(one, kind, item, context)
+      checkRepeat(input)
+      const hasInput = Object.keys(input).length > 0
+      return { item, commands: hasInput ? kind.update(item, input as never, context) : [] }
     })
     const commands = planned.flatMap(one => one.commands)
     const places = planned.flatMap((one, n) => one.commands.map(() => n))
     try {
-      const decided = await decide(writing, commands, sent.isList, { attempt, places })
-      // By id where it stays: the first answer to a repeated request may have had more steps.
+      const decided = await submitCommands(writing, commands, sent.isList, { attempt, places })
+      // Match results by id where possible, since a replayed outcome may have more steps than this attempt.
       const changed = new Map(decided.ofSteps.map(kind.made).map(item => [item.id, item]))
       let done = 0
       const items = planned.map(({ item, commands }) => {
@@ -153,24 +153,24 @@ function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): B
   const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
   const shown = showWhole(kind, item, context)
   const changes = withoutShown({ ...cleared, ...body }, shown)
-  const said = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
-  // A request with a key must reach the ledger even if it changes nothing: its first answer is there.
+  const input = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
+  // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome.
   const hasKey = call.header('idempotency-key') !== undefined
-  return hasKey ? { description: shown.description, ...said } : said
+  return hasKey ? { description: shown.description, ...input } : input
 }
 
 export async function remove(writing: Writing): Promise<Answer> {
   const { kind, call, body, id } = writing
   const sent = id === null ? readSent(body) : { bodies: [{ id }], isList: false }
   const ids = forEachBody(sent, idOf)
-  // Only the ledger knows the first answer to a request that is sent once more.
+  // With an idempotency key, skip the existence check: the first attempt may have deleted the object.
   await call.awaitNewest()
   const context = contextOf(call)
   if (call.header('idempotency-key') === undefined)
     for (const one of ids) required(kind, one, context)
   const ifRevision = id === null ? null : ifMatchRevision(call)
   const commands = ids.flatMap(one => kind.remove(one, ifRevision, context))
-  const { headers } = await decide(writing, commands, sent.isList)
+  const { headers } = await submitCommands(writing, commands, sent.isList)
   return { status: 204, body: null, headers }
 }
 
@@ -190,17 +190,18 @@ function checkIfMatch(call: Call, { revision: actual }: Stored): void {
 
 type Decided = {
   readonly results: readonly Result[]
-  /** With one for each step of a transaction. */
+  /** Like `results`, but with transactions flattened into their steps. */
   readonly ofSteps: readonly Result[]
   readonly headers: readonly string[]
 }
 
 /**
- * One result for each command. @param attempt how often the request was decided before
- * @param places which item of the list each command is for; default: one command each
- * @throws ApiError; Refused revision-mismatch
+ * Submits the commands, in one transaction if possible, and returns a result for each.
+ * @param attempt the number of earlier submissions for this request
+ * @param places each command's item index in the request; by default, one command per item
+ * @throws ApiError, or Refused on a revision mismatch
  */
-async function decide(
+async function submitCommands(
   { kind, call, body }: Pick<Writing, 'kind' | 'call' | 'body'>,
   commands: readonly Command[],
   isList: boolean,
@@ -246,7 +247,7 @@ function resultsIn(result: Result): readonly Result[] {
   return result.type === 'transaction' ? result.results : [result]
 }
 
-/** Their steps one after the other, and behind which each command ends. @returns null when one cannot be a step */
+/** Flattens commands into transaction steps, noting where each ends. @returns null if one cannot be a step */
 function joinedSteps(commands: readonly Command[]) {
   const steps: TransactionStep[] = []
   const ends: number[] = []
@@ -261,7 +262,7 @@ function joinedSteps(commands: readonly Command[]) {
   return { steps, ends }
 }
 
-/** Of the steps that this surface makes, only these name earlier ones. */
+/** Offsets a reference to an earlier step. On this surface, only `subnet.update` has one. */
 function shifted(step: TransactionStep, by: number): TransactionStep {
   const isReference = step.type === 'subnet.update' && typeof step.id === 'object'
   return isReference ? { ...step, id: { step: step.id.step + by } } : step
