@@ -17,7 +17,7 @@ export type HttpAnswer = {
 }
 
 const REDIRECTS_MAX = 5
-const KEPT_METHOD = new Set([307, 308])
+const METHOD_PRESERVING_REDIRECTS = new Set([307, 308])
 
 /** Follows redirects, dropping the Authorization header if the origin changes. */
 export async function send(url: URL, request: HttpRequest): Promise<HttpAnswer> {
@@ -26,7 +26,7 @@ export async function send(url: URL, request: HttpRequest): Promise<HttpAnswer> 
   for (let left = REDIRECTS_MAX; ; left--) {
     const answer = await sendOnce(at, { ...request, headers })
     const { location } = answer.headers
-    const isFollowed = request.method === 'GET' || KEPT_METHOD.has(answer.status)
+    const isFollowed = request.method === 'GET' || METHOD_PRESERVING_REDIRECTS.has(answer.status)
     const isRedirection = answer.status >= 300 && answer.status < 400 && location !== undefined
     if (!isRedirection || !isFollowed || left === 0) return answer
     answer.body.resume()

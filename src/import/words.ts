@@ -2,13 +2,13 @@
 
 const ASCII = /^[ -~]*$/
 const DOT = 46
-const MARK = 33
+const EXCLAMATION_MARK = 33
 
 /** `Free.`, `FREE` and `ｆｒｅｅ` all become `free`. */
 export function wordOf(text: string): string {
   const word = (ASCII.test(text) ? text : text.normalize('NFKC')).trim().toLowerCase()
   const last = word.charCodeAt(word.length - 1)
-  return last === DOT || last === MARK ? word.replace(/[.!]+$/, '') : word
+  return last === DOT || last === EXCLAMATION_MARK ? word.replace(/[.!]+$/, '') : word
 }
 
 /** Labels of a table's totals row. */

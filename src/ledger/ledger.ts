@@ -108,7 +108,7 @@ export class Ledger {
     }
     if (admission !== 'new') return admission
     const outcome =
-      this.refuseAsker(request, at) ?? this.replay(request, revision) ?? this.decide(request, at)
+      this.checkPrincipal(request, at) ?? this.replay(request, revision) ?? this.decide(request, at)
     this.sessions.keep(request, outcome)
     return outcome
   }
@@ -322,7 +322,7 @@ export class Ledger {
   }
 
   /** Runs before a stored outcome is replayed, since the token may no longer be allowed to see it. */
-  private refuseAsker({ principal }: Request, { revision, timeMs }: Placement): Outcome | null {
+  private checkPrincipal({ principal }: Request, { revision, timeMs }: Placement): Outcome | null {
     if (principal === null) return null
     const refusal = refusePrincipal(this.state.identities, principal, timeMs)
     return refusal && { revision, originalRevision: revision, ok: false, refusal }

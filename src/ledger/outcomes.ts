@@ -50,7 +50,7 @@ export type Refusal =
       readonly allocations: number
       readonly reservations?: number
     }
-  /** The network already has a subnet facet. */
+  /** The network already has subnet settings (gateway, VLAN, location). */
   | { readonly code: 'subnet-exists'; readonly id: number; readonly cidr: string }
   /** The new network would contain its parent's gateway without having the same gateway. */
   | {
@@ -186,7 +186,7 @@ export type Result =
   | JobResult
   | { readonly type: 'none' }
   | { readonly type: 'allocation'; readonly allocation: Allocation }
-  /** A network with its pool facet. */
+  /** A network that is a pool. */
   | { readonly type: 'pool'; readonly network: Network; readonly figures: PoolFigures }
   /** A block and the pool's network as it was then. */
   | { readonly type: 'block'; readonly allocation: Allocation; readonly network: Network }

@@ -18,24 +18,24 @@ export type UuidKind = (typeof kinds)[number]
 const UUID = /^([0-9a-f]{8})-([0-9a-f]{4})-(8[0-9a-f]{3})-([89ab][0-9a-f]{3})-([0-9a-f]{12})$/
 const ID_MAX = 2 ** 48 - 1
 
-/** @param space the cluster's UUID @param id 1 to 2^48 - 1 */
-export function uuidIn(space: string, kind: UuidKind, id: number): string {
+/** @param id 1 to 2^48 - 1 */
+export function uuidIn(clusterUuid: string, kind: UuidKind, id: number): string {
   const digits = id.toString(16).padStart(12, '0')
-  return `${digits.slice(0, 8)}-${digits.slice(8)}-${tailOf(space, kind)}`
+  return `${digits.slice(0, 8)}-${digits.slice(8)}-${tailOf(clusterUuid, kind)}`
 }
 
 /** @returns null unless the text is a UUID of this kind from this cluster */
-export function idIn(space: string, kind: UuidKind, text: string): number | null {
+export function idIn(clusterUuid: string, kind: UuidKind, text: string): number | null {
   const [, high, low, ...tail] = UUID.exec(text.toLowerCase()) ?? []
   if (high === undefined || low === undefined) return null
   const id = Number.parseInt(high + low, 16)
-  return tail.join('-') === tailOf(space, kind) && id > 0 && id <= ID_MAX ? id : null
+  return tail.join('-') === tailOf(clusterUuid, kind) && id > 0 && id <= ID_MAX ? id : null
 }
 
 /** A deterministic UUID for things without a numeric id, such as deliveries. */
-function hashedUuid(space: string, ...parts: readonly (string | number)[]): string {
+function hashedUuid(clusterUuid: string, ...parts: readonly (string | number)[]): string {
   const hash = createHash('sha256')
-    .update([space, ...parts].join(' '))
+    .update([clusterUuid, ...parts].join(' '))
     .digest('hex')
   const variant = ((Number.parseInt(hash.slice(16, 18), 16) & 0x3f) | 0x80).toString(16)
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-${variant}${hash.slice(18, 20)}-${hash.slice(20, 32)}`
@@ -44,8 +44,8 @@ function hashedUuid(space: string, ...parts: readonly (string | number)[]): stri
 const tails = new Map<string, string>()
 
 /** The suffix shared by all UUIDs of one kind. */
-function tailOf(space: string, kind: UuidKind): string {
-  const key = `${space} ${kind}`
+function tailOf(clusterUuid: string, kind: UuidKind): string {
+  const key = `${clusterUuid} ${kind}`
   const known = tails.get(key)
   if (known !== undefined) return known
   const number = kinds.indexOf(kind).toString(16).padStart(3, '0')
@@ -62,9 +62,9 @@ function tailOf(space: string, kind: UuidKind): string {
  * Used in X-IPAM-Delivery and the delivery history.
  */
 export function deliveryUuid(
-  space: string,
+  clusterUuid: string,
   webhookId: number,
   { revision, n }: { readonly revision: number; readonly n: number },
 ): string {
-  return hashedUuid(space, 'delivery', webhookId, revision, n)
+  return hashedUuid(clusterUuid, 'delivery', webhookId, revision, n)
 }

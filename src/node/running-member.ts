@@ -25,6 +25,7 @@ export function startMember(opened: Opened): RunningMember {
   const { config, log, closing, nodeLog, joining, members, state, registry, fail } = opened
   const { store } = state
   const { directory } = nodeLog
+  // The software versions of this node and of every peer seen since startup.
   const heard = () => joining.heard()
   const conflicts = historyConflicts({
     ...{ heard, store, directory, log, fail },
@@ -113,8 +114,14 @@ function createGateway(opened: Opened, driver: RaftDriver): Gateway {
 function versionLimitOf({ state, joining, members }: Opened, driver: RaftDriver): number {
   const cluster = state.store.reads.cluster()
   const { nodeId, membership } = driver.status()
-  const [book, version] = [cluster?.members ?? members, cluster?.commandVersion ?? 1]
-  return versionLimit({ nodeId, membership, book, heard: joining.heard(), cluster: version })
+  const [knownMembers, version] = [cluster?.members ?? members, cluster?.commandVersion ?? 1]
+  return versionLimit({
+    nodeId,
+    membership,
+    book: knownMembers,
+    heard: joining.heard(),
+    cluster: version,
+  })
 }
 
 function addGauges(

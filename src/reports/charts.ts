@@ -12,13 +12,13 @@ const FIGURES_WIDTH = 120
 const GAP = 8
 const PLOT_HEIGHT = 90
 const DAY_LABEL_STEP = 44
-const AFTER = 18
+const BOTTOM_MARGIN = 18
 const QUARTERS = [0, 25, 50, 75, 100]
 
 export function drawChart(page: Page, type: Typesetter, chart: Chart): void {
   if (chart.kind === 'bars') drawBars(page, type, chart.title, chart.bars)
   else drawDays(page, type, chart)
-  page.y += AFTER
+  page.y += BOTTOM_MARGIN
 }
 
 export function drawHeading(page: Page, type: Typesetter, text: string): void {

@@ -22,8 +22,8 @@ parentPort?.on('message', (message: ToPdfWorker) => {
     post({ type: 'laid-out' })
     return
   }
-  composer.end(lost => {
-    post({ type: 'done', lost })
+  composer.end(missingGlyphs => {
+    post({ type: 'done', lost: missingGlyphs })
     parentPort?.close()
   })
 })

@@ -15,8 +15,9 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from './tables/a
 import { type DeletedPools, deletedPoolsReader, withDeletion } from './tables/deletion-rows.js'
 import { liveNumberOf, NUMBER_COLUMNS, type NumberRaw } from './tables/number-rows.js'
 
+/** Every status code in the `claims` table; 0 is live. */
 const statuses = [0, 1, 2]
-const KINDS = 4
+const NUMBER_KIND_COUNT = 4
 /** Placeholder that matches no kind. */
 const NO_KIND = -1
 
@@ -86,7 +87,9 @@ export class Pages {
     )
     const { columns, table } = stored.numberPools
     const ofKind = 'INDEXED BY number_pools_by_kind WHERE kind = ? AND id > ?'
-    const kindArms = Array(KINDS).fill(ofKind).join(` UNION ALL SELECT ${columns} FROM ${table} `)
+    const kindArms = Array(NUMBER_KIND_COUNT)
+      .fill(ofKind)
+      .join(` UNION ALL SELECT ${columns} FROM ${table} `)
     this.#numberPools = new RecordReader(db, stored.numberPools).select(
       `${kindArms} ORDER BY id LIMIT ?`,
     )
@@ -139,7 +142,7 @@ export class Pages {
 
   numberPools(kinds: readonly NumberKind[], { afterId, limit }: PageRequest): NumberPool[] {
     const asked = [...new Set(kinds)].map(kind => numberKinds.codeOf(kind))
-    const codes = Array.from({ length: KINDS }, (_, at) => asked[at] ?? NO_KIND)
+    const codes = Array.from({ length: NUMBER_KIND_COUNT }, (_, at) => asked[at] ?? NO_KIND)
     const parameters = codes.flatMap(code => [code, afterId])
     return this.#numberPools.all(...parameters, limit)
   }

@@ -105,6 +105,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const { appliedIndex } = this.#live
     const fresh = entries.filter(entry => entry.index > appliedIndex)
     if (fresh.length === 0) return
+    // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
     const cut = this.#wantedHash.cut(fresh)
     const decided = this.#applyFresh(fresh.slice(0, cut))
     this.#wantedHash.reached(this.appliedIndex(), () => this.#live.scans.hashNow())
@@ -118,6 +119,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#wantedHash.at(index, this.appliedIndex(), () => this.#live.scans.hashNow())
   }
 
+  /** The history hash at that index; null if it was pruned or is not applied yet. */
   historyAt(index: Index): Uint8Array | null {
     this.#assertUsable()
     return this.#live.historyAt(index)

@@ -83,10 +83,10 @@ export type WebhookReadsOfJob = WebhookLineReads & {
   }
 }
 
-const GIVEN_UP = 'deliveries of webhooks were given up and are gone on with'
+const ROUND_FAILED_WARNING = 'deliveries of webhooks were given up and are gone on with'
 const HOUR_MS = 3_600_000
 /** Pause for a webhook that has used up its hourly quota. */
-const FULL_HOUR_WAIT_MS = 10_000
+const QUOTA_WAIT_MS = 10_000
 /** Pause after an attempt that could not be recorded, before it is repeated. */
 const UNRECORDABLE_WAIT_MS = 60_000
 /** Receivers slower than this may use only half of the delivery slots. */
@@ -102,7 +102,7 @@ export class WebhookJob {
   readonly #dependencies: WebhookJobDependencies
   readonly #rounds: Rounds
   readonly #lead: SettledLead
-  readonly #lines: WebhookQueues
+  readonly #queues: WebhookQueues
   readonly #reports: DeliveryReports
   readonly #abort = new AbortController()
   readonly #underWay = new Set<Promise<void>>()
@@ -117,7 +117,7 @@ export class WebhookJob {
     // Each running attempt adds a listener.
     setMaxListeners(options.concurrency + 1, this.#abort.signal)
     this.#lead = new SettledLead(options.settleMs, dependencies)
-    this.#lines = new WebhookQueues(
+    this.#queues = new WebhookQueues(
       () => dependencies.reads,
       () => dependencies.clock.monotonicMs(),
     )
@@ -132,7 +132,7 @@ export class WebhookJob {
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
       work: () => this.#poll(),
-      warning: GIVEN_UP,
+      warning: ROUND_FAILED_WARNING,
     })
   }
 
@@ -176,7 +176,7 @@ export class WebhookJob {
   #sync(term: number): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
     if (term === this.#syncedTerm && nowMs < this.#syncAtMs) return
-    this.#lines.sync(term, this.#dependencies.appliedIndex())
+    this.#queues.sync(term, this.#dependencies.appliedIndex())
     this.#syncedTerm = term
     this.#syncAtMs = nowMs + this.#options.syncMs
   }
@@ -185,7 +185,7 @@ export class WebhookJob {
     const { appliedIndex, clock } = this.#dependencies
     const index = appliedIndex()
     for (let term = this.#term; term !== null; term = this.#term) {
-      if (term !== this.#syncedTerm || !this.#lines.readPage(term, index)) return
+      if (term !== this.#syncedTerm || !this.#queues.readPage(term, index)) return
       this.#startAttempts()
       await new Promise<void>(resolve => void clock.after(PAUSE_MS, resolve))
     }
@@ -196,37 +196,37 @@ export class WebhookJob {
     const term = this.#term
     if (term === null) return
     const { concurrency } = this.#options
-    for (const line of this.#lines.inTurn(term)) {
+    for (const queue of this.#queues.inTurn(term)) {
       if (this.inFlight >= concurrency) return
-      const room = line.leavesRoom ? Math.ceil(concurrency / 2) : concurrency
-      while (this.inFlight < room && this.#beginNext(line));
+      const room = queue.leavesRoom ? Math.ceil(concurrency / 2) : concurrency
+      while (this.inFlight < room && this.#beginNext(queue));
     }
   }
 
   /** @returns whether the webhook may have more attempts to start */
-  #beginNext(line: WebhookQueue): boolean {
+  #beginNext(queue: WebhookQueue): boolean {
     const { clock, reads, entryTimeMs } = this.#dependencies
     const times = { entryMs: entryTimeMs(), monotonicMs: clock.monotonicMs() }
     const { retryMs } = this.#options
-    if (times.monotonicMs < line.waitsUntilMs) return false
-    if (line.next(times, retryMs) === null) return false
+    if (times.monotonicMs < queue.waitsUntilMs) return false
+    if (queue.next(times, retryMs) === null) return false
     // Read again, as somebody may have changed it.
-    const webhook = reads.webhooks.webhook(line.id)
-    if (!webhook?.isActive || webhook.revision !== line.revision) this.#lines.refresh(line.id)
-    const delivery = webhook?.isActive ? line.next(times, retryMs) : null
-    if (webhook === null || delivery === null || !this.#hasQuota(line)) return false
+    const webhook = reads.webhooks.webhook(queue.id)
+    if (!webhook?.isActive || webhook.revision !== queue.revision) this.#queues.refresh(queue.id)
+    const delivery = webhook?.isActive ? queue.next(times, retryMs) : null
+    if (webhook === null || delivery === null || !this.#hasQuota(queue)) return false
     this.#sending ??= this.#openSending()
     const prepared = prepareDelivery(webhook, delivery, this.#sending)
-    if (prepared === null) line.skip()
-    else this.#begin(line, delivery, prepared)
+    if (prepared === null) queue.skip()
+    else this.#begin(queue, delivery, prepared)
     return true
   }
 
-  #hasQuota(line: WebhookQueue): boolean {
+  #hasQuota(queue: WebhookQueue): boolean {
     const { reads, entryTimeMs, clock } = this.#dependencies
-    const made = reads.webhooks.attemptsSince(line.id, Math.max(0, entryTimeMs() - HOUR_MS))
-    if (made + line.underWay < this.#options.perHour) return true
-    line.waitsUntilMs = clock.monotonicMs() + FULL_HOUR_WAIT_MS
+    const made = reads.webhooks.attemptsSince(queue.id, Math.max(0, entryTimeMs() - HOUR_MS))
+    if (made + queue.underWay < this.#options.perHour) return true
+    queue.waitsUntilMs = clock.monotonicMs() + QUOTA_WAIT_MS
     return false
   }
 
@@ -247,16 +247,16 @@ export class WebhookJob {
     }
   }
 
-  #begin(line: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): void {
-    line.begin(delivery)
-    const work = this.#send(line, delivery, prepared).finally(() => this.#underWay.delete(work))
+  #begin(queue: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): void {
+    queue.begin(delivery)
+    const work = this.#send(queue, delivery, prepared).finally(() => this.#underWay.delete(work))
     this.#underWay.add(work)
     const next = () => work.then(() => this.#startAttempts())
-    void attempt(next, this.#dependencies.log, GIVEN_UP)
+    void attempt(next, this.#dependencies.log, ROUND_FAILED_WARNING)
   }
 
   /** Never rejects. */
-  async #send(line: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): Promise<void> {
+  async #send(queue: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): Promise<void> {
     const { clock, metrics } = this.#dependencies
     const startMs = clock.monotonicMs()
     let ended: ReportedAttempt
@@ -264,13 +264,13 @@ export class WebhookJob {
       ended = await this.#attempt(delivery, prepared)
     } catch {
       // Aborted by shutdown. The next leader repeats this attempt.
-      line.free(delivery)
+      queue.free(delivery)
       return
     }
     const tookMs = clock.monotonicMs() - startMs
-    line.leavesRoom = ended.error !== null || tookMs > SLOW_MS
+    queue.leavesRoom = ended.error !== null || tookMs > SLOW_MS
     metrics.ended(ended.error === null ? 'delivered' : 'failed', tookMs / 1000)
-    this.#report(line, line.end(delivery), ended)
+    this.#report(queue, queue.end(delivery), ended)
   }
 
   #attempt(delivery: Delivery, prepared: PreparedDelivery): Promise<ReportedAttempt> {
@@ -284,9 +284,9 @@ export class WebhookJob {
     )
   }
 
-  #report(line: WebhookQueue, seen: HistoryPosition, ended: ReportedAttempt | null): void {
-    line.reportedAtMs = this.#dependencies.clock.monotonicMs()
-    this.#reports.add(line.id, seen, ended)
+  #report(queue: WebhookQueue, seen: HistoryPosition, ended: ReportedAttempt | null): void {
+    queue.reportedAtMs = this.#dependencies.clock.monotonicMs()
+    this.#reports.add(queue.id, seen, ended)
   }
 
   /** Records the cursors of webhooks that have long had nothing to send. */
@@ -294,30 +294,30 @@ export class WebhookJob {
     const term = this.#term
     if (term === null) return
     const nowMs = this.#dependencies.clock.monotonicMs()
-    for (const line of this.#lines.of(term)) {
-      line.reportedAtMs ??= nowMs
-      const sinceMs = nowMs - line.reportedAtMs
-      const isFar = line.unreported >= UNREPORTED_MAX && sinceMs >= this.#options.syncMs
-      const isLong = line.unreported > 0 && sinceMs >= UNREPORTED_MS_MAX
-      if (!line.isBusy && (isFar || isLong)) this.#report(line, line.seen, null)
+    for (const queue of this.#queues.of(term)) {
+      queue.reportedAtMs ??= nowMs
+      const sinceMs = nowMs - queue.reportedAtMs
+      const isFarBehind = queue.unreported >= UNREPORTED_MAX && sinceMs >= this.#options.syncMs
+      const isOverdue = queue.unreported > 0 && sinceMs >= UNREPORTED_MS_MAX
+      if (!queue.isBusy && (isFarBehind || isOverdue)) this.#report(queue, queue.seen, null)
     }
   }
 
   #recorded(reports: Command<'deliveries.record'>['reports']): void {
     for (const { webhookId, attempts } of reports) {
-      const line = this.#lines.line(webhookId)
-      for (const ended of attempts) line?.free(ended)
-      this.#lines.refresh(webhookId)
+      const queue = this.#queues.line(webhookId)
+      for (const ended of attempts) queue?.free(ended)
+      this.#queues.refresh(webhookId)
     }
     this.#startAttempts()
   }
 
   /** Only a bug gets a report refused. Pause and reload the webhook, so no event is lost or resent in a tight loop. */
   #refused({ webhookId, attempts }: Command<'deliveries.record'>['reports'][number]): void {
-    const line = this.#lines.line(webhookId)
-    if (line === null) return
-    for (const ended of attempts) line.free(ended)
-    line.waitsUntilMs = this.#dependencies.clock.monotonicMs() + UNRECORDABLE_WAIT_MS
-    this.#lines.restart(webhookId)
+    const queue = this.#queues.line(webhookId)
+    if (queue === null) return
+    for (const ended of attempts) queue.free(ended)
+    queue.waitsUntilMs = this.#dependencies.clock.monotonicMs() + UNRECORDABLE_WAIT_MS
+    this.#queues.restart(webhookId)
   }
 }

@@ -44,7 +44,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
   'clock.stood-still': {
     office: 'SET_CLOCK',
     event: 'clock_stood_still',
-    details: image => `All nodes were off for ${offFor(image)}`,
+    details: image => `All nodes were off for ${downtimeOf(image)}`,
   },
   'clock.set': {
     office: 'SET_CLOCK',
@@ -57,8 +57,8 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
     event: 'clock_settled',
     details: image =>
       image.kept
-        ? `Gave what was leased or reserved before all nodes were off that time back: ${offFor(image)}`
-        : `What ended while all nodes were off, for ${offFor(image)}, is over`,
+        ? `Gave what was leased or reserved before all nodes were off that time back: ${downtimeOf(image)}`
+        : `What ended while all nodes were off, for ${downtimeOf(image)}, is over`,
   },
   'member.added': {
     office: 'ADD_MEMBER',
@@ -114,7 +114,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
     event: 'network_deleted',
     details: image => `Deleted network ${image.cidr}`,
   },
-  // A pool is a facet of a network, so these count as updates.
+  // A pool is stored as part of its network, so these count as updates.
   'pool.created': {
     office: 'UPDATE',
     event: 'pool_created',
@@ -328,7 +328,7 @@ export const officeEntities: { readonly [Kind in EntityKind]: string } = {
   job: 'job',
 }
 
-function offFor({ seconds }: Image): string {
+function downtimeOf({ seconds }: Image): string {
   return roughDuration(Number(seconds) * 1000)
 }
 

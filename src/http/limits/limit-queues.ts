@@ -5,7 +5,10 @@ import type { LimitStatus, Windows } from './windows.js'
 /** Timers may fire up to this much before the window ends. */
 const TIMER_SLACK_MS = 2
 
-type Line = { readonly opensMs: number; readonly waiting: ((turn: Promise<LimitStatus>) => void)[] }
+type Queue = {
+  readonly opensMs: number
+  readonly waiting: ((turn: Promise<LimitStatus>) => void)[]
+}
 
 /** Caps the number of queued requests across all rules. */
 export class WaitingRoom {
@@ -28,7 +31,7 @@ export class WaitingRoom {
 
 export class LimitQueues {
   /** One queue per key that has waiting requests. */
-  readonly #lines = new Map<string, Line>()
+  readonly #queues = new Map<string, Queue>()
 
   constructor(
     readonly windows: Windows,
@@ -38,40 +41,36 @@ export class LimitQueues {
 
   /** @returns allowed, immediately or after queueing; refused if the wait would exceed `patienceMs` */
   async take(key: string, patienceMs: number): Promise<LimitStatus> {
-    const line = this.#lines.get(key)
-    if (line !== undefined) return this.#join(line, patienceMs)
-    const standing = await this.windows.take(key)
-    if (standing.allowed) return standing
-    const begunMeanwhile = this.#lines.get(key)
+    const queue = this.#queues.get(key)
+    if (queue !== undefined) return this.#join(queue, patienceMs)
+    const status = await this.windows.take(key)
+    if (status.allowed) return status
+    const begunMeanwhile = this.#queues.get(key)
     if (begunMeanwhile !== undefined) return this.#join(begunMeanwhile, patienceMs)
-    return this.#begin(key, standing, patienceMs)
+    return this.#begin(key, status, patienceMs)
   }
 
-  #begin(
-    key: string,
-    standing: LimitStatus,
-    patienceMs: number,
-  ): LimitStatus | Promise<LimitStatus> {
-    if (standing.resetMs > patienceMs || this.room.isFull) return standing
-    const line = { opensMs: this.clock.monotonicMs() + standing.resetMs, waiting: [] }
-    this.#lines.set(key, line)
-    this.clock.after(standing.resetMs + TIMER_SLACK_MS, () => this.#open(key, line))
-    return this.#join(line, patienceMs)
+  #begin(key: string, status: LimitStatus, patienceMs: number): LimitStatus | Promise<LimitStatus> {
+    if (status.resetMs > patienceMs || this.room.isFull) return status
+    const queue = { opensMs: this.clock.monotonicMs() + status.resetMs, waiting: [] }
+    this.#queues.set(key, queue)
+    this.clock.after(status.resetMs + TIMER_SLACK_MS, () => this.#open(key, queue))
+    return this.#join(queue, patienceMs)
   }
 
-  #join(line: Line, patienceMs: number): LimitStatus | Promise<LimitStatus> {
+  #join(queue: Queue, patienceMs: number): LimitStatus | Promise<LimitStatus> {
     const { points } = this.windows.allowance
-    const resetMs = Math.max(line.opensMs - this.clock.monotonicMs(), 0)
-    if (line.waiting.length >= points || this.room.isFull || resetMs > patienceMs)
+    const resetMs = Math.max(queue.opensMs - this.clock.monotonicMs(), 0)
+    if (queue.waiting.length >= points || this.room.isFull || resetMs > patienceMs)
       return { allowed: false, points, remaining: 0, resetMs }
     this.room.enter()
-    return new Promise(resolve => line.waiting.push(resolve))
+    return new Promise(resolve => queue.waiting.push(resolve))
   }
 
   /** Releases the whole queue, which never exceeds one window's allowance. */
-  #open(key: string, line: Line): void {
-    this.#lines.delete(key)
-    for (const resolve of line.waiting) {
+  #open(key: string, queue: Queue): void {
+    this.#queues.delete(key)
+    for (const resolve of queue.waiting) {
       this.room.leave()
       resolve(this.windows.take(key))
     }

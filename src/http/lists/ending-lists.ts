@@ -6,7 +6,7 @@ import { beginOf, momentText } from '../request/dates.js'
 import type { Answer } from '../route.js'
 import { nextUrl } from './lists.js'
 
-type Place = { readonly expiresMs: number; readonly id: number }
+type ExpiryCursor = { readonly expiresMs: number; readonly id: number }
 type Ending = { readonly id: number; readonly expiresMs: number | null }
 
 export const endingParameters = {
@@ -31,13 +31,13 @@ export type EndingQuery = {
 export function answerByExpiry<Item extends Ending>(
   call: Call,
   query: EndingQuery,
-  page: (untilMs: number, after: Place | null, limit: number) => readonly Item[],
+  page: (untilMs: number, after: ExpiryCursor | null, limit: number) => readonly Item[],
   render: (item: Item) => string,
 ): Answer {
   const { limit = call.app.options.pageLimit, cursor, expires_before: before } = query
   const untilMs =
     before === undefined ? Number.MAX_SAFE_INTEGER : beginOf('expires_before', before) - 1
-  const items = page(untilMs, cursor === undefined ? null : placeOf(cursor), limit + 1)
+  const items = page(untilMs, cursor === undefined ? null : parseCursor(cursor), limit + 1)
   const shown = items.slice(0, limit)
   const last = shown.at(-1)
   const next =
@@ -50,7 +50,7 @@ function cursorOf({ expiresMs, id }: Ending): string {
   return Buffer.from(`ends:${expiresMs}:${id}`).toString('base64url')
 }
 
-function placeOf(cursor: string): Place {
+function parseCursor(cursor: string): ExpiryCursor {
   const text = Buffer.from(cursor, 'base64url').toString('latin1')
   const [, expiresMs, id] = /^ends:(\d{1,15}):(\d{1,15})$/.exec(text) ?? []
   if (expiresMs === undefined || id === undefined)

@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { HttpClock } from '../ports.js'
 
-const TURN_MS = 3
+const TIME_SLICE_MS = 3
 
 export class Turns {
   #begunMs: number
@@ -16,7 +16,7 @@ export class Turns {
 
   /** @returns null while the time slice lasts, otherwise a promise to await @throws the signal's reason */
   over(): Promise<void> | null {
-    if (this.clock.monotonicMs() - this.#begunMs < TURN_MS) return null
+    if (this.clock.monotonicMs() - this.#begunMs < TIME_SLICE_MS) return null
     return this.#next()
   }
 

@@ -5,11 +5,11 @@ import { detailsOf } from './details.js'
 import type { Numbers, PlannedRow, State } from './types.js'
 import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
 
-const usual = { type: 'pool', description: null, administrator: null, format: null } as const
+const poolDefaults = { type: 'pool', description: null, administrator: null, format: null } as const
 /** Default pools for numbers outside any pool. RTs and RDs have none, as theirs depend on the administrator field. */
-const usualPools: { readonly [Kind in NumberKind]?: PoolItem } = {
-  vlan: { ...usual, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
-  asn: { ...usual, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
+const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
+  vlan: { ...poolDefaults, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
+  asn: { ...poolDefaults, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
 }
 
 export class NumberPlan {
@@ -39,7 +39,7 @@ export class NumberPlan {
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
   number(wanted: WantedRow, item: NumberItem): PlannedRow[] {
-    const { kind, value, name: called, description, owner } = item
+    const { kind, value, name: numberName, description, owner } = item
     // Each VLAN group has its own ids; other numbers are unique across pools.
     const isPerPool = kind === 'vlan' && !!item.pool
     const key = isPerPool ? `${kind} ${value} ${item.pool}` : `${kind} ${value}`
@@ -56,22 +56,22 @@ export class NumberPlan {
     const other = this.#state.numbers(kind).find(isGiven)
     if (other !== undefined && !isPerPool)
       return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
-    const usualPool = usualPools[kind]
-    const name = item.pool ?? pool?.pool ?? usualPool?.name ?? ''
+    const defaultPool = defaultPools[kind]
+    const name = item.pool ?? pool?.pool ?? defaultPool?.name ?? ''
     const step = {
       phase: 'number',
       command: {
         ...({ type: 'number.allocate', pool: name, value, description, owner } as const),
-        ...(called === null ? {} : { name: called }),
+        ...(numberName === null ? {} : { name: numberName }),
         ...detailsOf(item),
       },
     } as const
     const row = plannedRow(wanted, add(step))
     if (pool !== undefined || this.#pools.has(name)) return [row]
-    if (usualPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
+    if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
       return [plannedRow(wanted, refused(`no pool has the number ${value}`))]
-    const made = this.pool({ ...usualPool, name })
-    const before = { ...wanted, item: { ...usualPool, name }, notes: [], cells: null }
+    const made = this.pool({ ...defaultPool, name })
+    const before = { ...wanted, item: { ...defaultPool, name }, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
     return [plannedRow(before, { ...made, reason }), row]
   }

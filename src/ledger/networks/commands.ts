@@ -4,20 +4,20 @@ import { count, ids, maybe, text } from '../records/field.js'
 
 export const SPLIT_PARTS_MAX = 256
 
-const one = { id: count, ifRevision: maybe(count) }
+const target = { id: count, ifRevision: maybe(count) }
 
 export const refitCommands = {
   /** The new CIDR must contain the old one or be inside it. Growing takes over the parent's claims in the range. */
-  'network.resize': command(190, 7, { ...one, cidr: text }),
+  'network.resize': command(190, 7, { ...target, cidr: text }),
   /** Splits into equal parts that inherit the attributes. The first keeps the id; the gateway keeps its address. */
-  'network.split': command(191, 7, { ...one, prefixLength: count }),
+  'network.split': command(191, 7, { ...target, prefixLength: count }),
   /**
    * Merges networks of one VRF into the smallest CIDR that covers them.
    * This one keeps its id and attributes; the others are deleted.
    */
-  'network.merge': command(192, 7, { ...one, others: ids }),
+  'network.merge': command(192, 7, { ...target, others: ids }),
   /** Moves a network and all its contents, including child networks, to another VRF. */
-  'network.move': command(193, 7, { ...one, vrf: text }),
+  'network.move': command(193, 7, { ...target, vrf: text }),
 }
 
 export type RefitCommand = AnyCommandOf<typeof refitCommands>

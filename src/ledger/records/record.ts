@@ -34,7 +34,7 @@ export function record<F extends FieldsOf>(
   return { fields: Object.entries(fields) }
 }
 
-/** The fields that an update sets; unchanged ones are absent. Names are stored as they are. */
+/** The fields that an update sets; unchanged ones are absent. Enum values are stored as names, not codes. */
 export function changes<F extends FieldsOf>(
   fields: F,
 ): Field<{ readonly [K in keyof F]?: ValueOf<F[K]> }> {
@@ -57,8 +57,8 @@ export function part<Value>(of: RecordDescription<Value, unknown>): Field<Value>
 
 /** Flattens a nested record's fields into the history image, or omits them all if it is null. */
 function nestedHistory({ fields }: RecordDescription<unknown, unknown>): Field<unknown>['told'] {
-  return fields.flatMap(([name, { told }]) =>
-    told.map(({ name: ownName, as }) => ({
+  return fields.flatMap(([name, { told: historyFields }]) =>
+    historyFields.map(({ name: ownName, as }) => ({
       name: ownName ?? historyName(name),
       as: (value: Record<string, never> | null, whole: never) =>
         value === null ? undefined : as(value[name] as never, whole),
@@ -69,8 +69,8 @@ function nestedHistory({ fields }: RecordDescription<unknown, unknown>): Field<u
 /** Builds a record's history image. Key order is part of the storage format, since the hash chain covers it. */
 export function imageOf<Value>({ fields }: RecordDescription<Value, unknown>, whole: Value): Image {
   const image: Record<string, unknown> = {}
-  for (const [name, { told }] of fields) {
-    for (const { name: ownName, as } of told) {
+  for (const [name, { told: historyFields }] of fields) {
+    for (const { name: ownName, as } of historyFields) {
       const converted = as(whole[name as keyof Value] as never, whole as never)
       if (converted !== undefined) image[ownName ?? historyName(name)] = converted
     }

@@ -25,7 +25,7 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
   const node = nodeAtAddress(context.space, site.vrfId, { family, value })
   if (node === null) return refuse({ code: 'address-in-no-network', ip })
   const command = commandOf(context, step, node.network.id, place)
-  return checkNotOver(command, ip) ?? createAllocation(context, command)
+  return checkNotExpired(command, ip) ?? createAllocation(context, command)
 }
 
 export function importBlock(context: CommandContext, step: BlockStep): Decision {
@@ -37,7 +37,7 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   if ('reason' in cidr) return invalid('block', step.cidr, cidr.reason)
   const command = commandOf(context, step, exact.network.id, cidr)
   return (
-    checkNotOver(command, step.cidr) ??
+    checkNotExpired(command, step.cidr) ??
     allocateAt(context, command, () => chooseNamedBlock(exact, cidr))
   )
 }
@@ -101,6 +101,6 @@ function commandOf(
   return facts === undefined ? command : { facts, ...command }
 }
 
-function checkNotOver({ ttlMs }: CreateAllocationCommand, what: string): Decision | null {
+function checkNotExpired({ ttlMs }: CreateAllocationCommand, what: string): Decision | null {
   return ttlMs !== null && ttlMs <= 0 ? invalid('expires_at', what, 'is over by now') : null
 }

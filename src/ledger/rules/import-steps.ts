@@ -31,7 +31,7 @@ export function takeStep(
     const isChanged = revisionOf(decision.result) === revision
     return { decision, deed: isChanged ? { revision, back } : null }
   }
-  const deed = madeBy(decision.result, revision)
+  const deed = undoRecordOfCreate(decision.result, revision)
   if (command.type !== 'subnet.create' || command.pool === undefined) return { decision, deed }
   // If the pool name has been taken since, the network is kept without a pool and the row reports why.
   const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
@@ -72,7 +72,7 @@ function revisionOf(result: Result): number | null {
   return result.type === 'allocation' ? result.allocation.revision : null
 }
 
-function madeBy(result: Result, revision: number): UndoRecord | null {
+function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null {
   switch (result.type) {
     case 'vrf':
       return { revision, made: 'vrf', id: result.vrf.id }
@@ -102,7 +102,7 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
     return before === undefined ? null : { ...command, set: networkAsWas(before, command.set) }
   }
   if (command.type !== 'subnet.create') return null
-  // On an existing network, `subnet.create` only adds the facet, so its undo is an update.
+  // On an existing network, `subnet.create` only sets fields such as the gateway, so its undo is an update.
   const vrf = context.vrfs.named(command.vrf)
   const cidr = parseCidr(command.cidr)
   if (vrf === null || 'reason' in cidr) return null

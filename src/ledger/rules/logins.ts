@@ -31,7 +31,7 @@ export function recordLoginFailure(
   const failures = countFailure(context, command)
   const { userId } = command
   const user = userId === null ? null : context.identities.user(userId)
-  const lockedUntilMs = user === null ? null : countAtUser(context, user, command)
+  const lockedUntilMs = user === null ? null : countAccountFailure(context, user, command)
   return answer({ type: 'login', failures, lockedUntilMs })
 }
 
@@ -41,11 +41,11 @@ function countFailure(
   { failuresKey: key, windowMs }: Command<'login.fail'>,
 ): number {
   const known = identities.loginFailures(key)
-  const goesOn = known !== null && known.sinceMs > timeMs - windowMs
+  const isInWindow = known !== null && known.sinceMs > timeMs - windowMs
   if (known === null && identities.loginFailureCount >= LOGIN_FAILURES_MAX) {
     identities.deleteLoginFailures(oldest(identities).key)
   }
-  const failures = goesOn
+  const failures = isInWindow
     ? { ...known, count: known.count + 1 }
     : { key, count: 1, sinceMs: timeMs }
   identities.saveLoginFailures(failures)
@@ -64,7 +64,7 @@ function oldest(identities: Identities): LoginFailures {
  * Attempts on a locked account do not count, or anyone could lock its owner out forever.
  * @returns when the lock ends
  */
-function countAtUser(
+function countAccountFailure(
   context: CommandContext,
   user: User,
   { lockAfter, lockMs }: Command<'login.fail'>,

@@ -1,4 +1,4 @@
-// Creates and updates subnets. A subnet is a facet with LAN attributes on a new or existing network.
+// Creates and updates subnets. A subnet is a network with a "facet": optional fields such as gateway and VLAN.
 
 import { type Address, parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -81,8 +81,8 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   if ('refused' in custom) return custom.refused
   const gateway = set.gateway === undefined ? null : readGateway(set.gateway)
   if (gateway !== null && 'refused' in gateway) return gateway.refused
-  const unfit = gateway === null ? null : checkGateway(context, node, gateway.address)
-  if (unfit !== null) return unfit
+  const gatewayRefusal = gateway === null ? null : checkGateway(context, node, gateway.address)
+  if (gatewayRefusal !== null) return gatewayRefusal
   const subnet: SubnetFacet = {
     ...old,
     gateway: gateway === null ? old.gateway : (gateway.address?.value ?? null),
@@ -91,6 +91,7 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
     customFields: custom.fields,
   }
   const description = set.description === undefined ? network.description : set.description
+  // Since command version 7, an update does not add an empty facet. Older entries must replay as before.
   const isPlain = context.version >= 7 && network.subnet === null && isEmpty(subnet)
   const facet = isPlain ? null : subnet
   return replace(context, network, { description, tags: tagList.tags, holdHours, subnet: facet })
@@ -146,8 +147,8 @@ function planSubnet(context: CommandContext, site: Site, gateway: Gateway): Netw
   const { vrfId, cidr } = site
   if (gateway === null || takesNoAddress(context, cidr, gateway))
     return planNetwork(context, site, null)
-  const unfit = checkOwnAddress(context, { id: 0, vrfId, ...cidr }, gateway)
-  if (unfit !== null) return unfit
+  const gatewayRefusal = checkOwnAddress(context, { id: 0, vrfId, ...cidr }, gateway)
+  if (gatewayRefusal !== null) return gatewayRefusal
   const plan = planNetwork(context, site, gateway.value)
   if ('ok' in plan) return plan
   const { value } = gateway
@@ -164,8 +165,8 @@ function checkGateway(
   gateway: Gateway,
 ): Decision | null {
   if (gateway === null || takesNoAddress(context, node.network, gateway)) return null
-  const unfit = checkOwnAddress(context, node.network, gateway)
-  if (unfit !== null) return unfit
+  const gatewayRefusal = checkOwnAddress(context, node.network, gateway)
+  if (gatewayRefusal !== null) return gatewayRefusal
   const reservation = reservationAt(context, node, gateway.value)
   return reservation === null ? null : reservationTaken(reservation, gateway.value)
 }

@@ -37,7 +37,7 @@ export function createWebhook(
   }
   rows.webhooks.saveWebhook(webhook)
   context.record('webhook.created', 'webhook', webhook.id, null, imageOf(Webhook, webhook))
-  return shown(webhook)
+  return answerWithoutSecret(webhook)
 }
 
 /** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
@@ -53,9 +53,9 @@ export function updateWebhook(
   if (refused !== null) return refused
   const beginsAnew = !found.isActive && set.isActive === true
   const anew = beginsAnew ? { failures: 0, seen: endOfEntry(context.revision) } : {}
-  if (changesNothing(context, found, { ...found, ...set })) return shown(found)
+  if (changesNothing(context, found, { ...found, ...set })) return answerWithoutSecret(found)
   const webhook = changeWebhook(context, 'webhook.updated', found, { ...set, ...anew })
-  return shown(webhook)
+  return answerWithoutSecret(webhook)
 }
 
 /** @returns the updated webhook */
@@ -101,6 +101,6 @@ function checkCount({ rows }: CommandContext, userId: number): Decision | null {
   return null
 }
 
-function shown({ secret: _, ...webhook }: Webhook): Decision {
+function answerWithoutSecret({ secret: _, ...webhook }: Webhook): Decision {
   return answer({ type: 'webhook', webhook })
 }

@@ -1,4 +1,4 @@
-// How a MembershipChange stands in a log entry: a fixed binary form, so that every node and version reads the same change.
+// Encodes a MembershipChange for the log. The binary format is fixed, so every node and version reads the same change.
 import { assert } from '../../lib/index.js'
 import type { MemberChange, MembershipChange } from './types.js'
 

@@ -3,7 +3,7 @@ import type { Index } from '../core/index.js'
 import type { LogPoint } from './group-codec.js'
 import type { GroupRef } from './log-walk.js'
 
-/** Sorted by first index. A group ends where the next one begins. */
+/** A group is a run of entries stored as one LevelDB value. Sorted by first index; each ends where the next begins. */
 export class GroupIndex {
   readonly #refs: GroupRef[]
 

@@ -18,6 +18,7 @@ import { type SnapshotPorts, type SnapshotsUnderWay, SnapshotTraffic } from './s
 
 export type SnapshotDutiesOptions = {
   readonly nodeId: NodeId
+  /** A follower within this many entries of the applied index counts as caught up. */
   readonly tailEntries: number
   readonly logBytesMax: number
 }

@@ -87,9 +87,9 @@ export class HostSearch {
   *#hits(search: Search): Ids {
     const { streams, wanted } = search
     const { places, order, conditions } = wanted
-    const few = this.#fewest(conditions)
-    if (few?.rows === 0) return
-    if (few !== null) yield* streams.gathered(few.source)
+    const smallest = this.#smallestSource(conditions)
+    if (smallest?.rows === 0) return
+    if (smallest !== null) yield* streams.gathered(smallest.source)
     else if (this.#isSmall(places)) yield* streams.gatheredIn(places.ranges)
     else if (places.isOrdered) yield* this.#byRank(search)
     else if (order !== 'ip_address') yield* this.#byColumn(search, order)
@@ -135,7 +135,7 @@ export class HostSearch {
   }
 
   /** The most selective source, if it is small enough to collect. */
-  #fewest(
+  #smallestSource(
     conditions: readonly HostCondition[],
   ): { readonly source: Sql; readonly rows: number } | null {
     const tooMany = this.#limits.gatherMax + 1

@@ -1,4 +1,4 @@
-// Matches search words against an occupant directly, without the index.
+// Matches search words against an occupant (allocation, reservation or gateway) directly, without the index.
 import { formatAddress } from '../../ledger/index.js'
 import { fold } from '../../lib/index.js'
 import type { Occupant } from '../reads.js'

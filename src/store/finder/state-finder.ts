@@ -40,7 +40,7 @@ export class StateFinder implements Finder {
   readonly #dependencies: StateFinderDependencies
   readonly #closing = new AbortController()
   readonly #questions = new Set<Promise<unknown>>()
-  readonly #bounds = new Set<Bounds>()
+  readonly #deadlines = new Set<QueryDeadline>()
   /** The running catch-up, shared by all waiting queries. */
   #catchingUp: Promise<void> | null = null
   #percent = 0
@@ -78,27 +78,27 @@ export class StateFinder implements Finder {
   /** Rejects pending queries with `reason`. Resolves once the state is no longer in use. */
   async close(reason: Error): Promise<void> {
     this.#closing.abort(reason)
-    for (const bounds of [...this.#bounds]) bounds.end(reason)
+    for (const deadline of [...this.#deadlines]) deadline.end(reason)
     this.#cancelFollowing?.()
     await this.#dependencies.port.close()
     await Promise.allSettled([this.#catchingUp, ...this.#questions])
   }
 
   async #ask<Q extends Question>(question: Q, signal: AbortSignal): Promise<Answers[Q['type']]> {
-    const bounds = new Bounds(this.#dependencies.clock)
-    const giveUp = () => bounds.end(bounds.isPaused ? this.#busy() : signal.reason)
-    this.#bounds.add(bounds)
+    const deadline = new QueryDeadline(this.#dependencies.clock)
+    const giveUp = () => deadline.end(deadline.isPaused ? this.#busy() : signal.reason)
+    this.#deadlines.add(deadline)
     signal.addEventListener('abort', giveUp, { once: true })
     if (signal.aborted) giveUp()
-    if (this.#closing.signal.aborted) bounds.end(this.#closing.signal.reason)
-    const asked = this.#answer(question, bounds)
+    if (this.#closing.signal.aborted) deadline.end(this.#closing.signal.reason)
+    const asked = this.#answer(question, deadline)
     this.#questions.add(asked)
     try {
-      return (await orAborted(asked, bounds.signal)) as Answers[Q['type']]
+      return (await orAborted(asked, deadline.signal)) as Answers[Q['type']]
     } finally {
       this.#questions.delete(asked)
-      this.#bounds.delete(bounds)
-      bounds.stop()
+      this.#deadlines.delete(deadline)
+      deadline.stop()
       signal.removeEventListener('abort', giveUp)
     }
   }
@@ -108,17 +108,17 @@ export class StateFinder implements Finder {
   }
 
   /** While the index is being built, only the caller's signal applies, not the query timeout. */
-  async #answer(question: Question, bounds: Bounds): Promise<Answers[keyof Answers]> {
-    const { signal } = bounds
+  async #answer(question: Question, deadline: QueryDeadline): Promise<Answers[keyof Answers]> {
+    const { signal } = deadline
     const givenUp = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
     signal.addEventListener('abort', () => Atomics.store(givenUp, 0, 1), { once: true })
     for (;;) {
-      bounds.count()
+      deadline.count()
       const reply = await this.#call({ question, givenUp }, signal)
       this.#percent = reply.percent
       this.follow()
       if (reply.answer !== null) return reply.answer
-      bounds.pause()
+      deadline.pause()
       await this.#catchUp()
       signal.throwIfAborted()
     }
@@ -173,7 +173,7 @@ export class StateFinder implements Finder {
 }
 
 /** A query's timeout and cancellation. */
-class Bounds {
+class QueryDeadline {
   readonly #controller = new AbortController()
   readonly #clock: Clock
   #cancel: (() => void) | null = null

@@ -1,4 +1,5 @@
-// Schema 11: details of VRFs, tags, custom fields, numbers and their pools. All three are null, or the title alone.
+// Schema 11: details of VRFs, tags, custom fields, numbers and their pools. Without details all three columns
+// are null; otherwise only the title may be.
 
 const tables = ['vrfs', 'tags', 'custom_fields', 'number_pools', 'number_claims', 'past_numbers']
 

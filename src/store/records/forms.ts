@@ -42,7 +42,7 @@ const list = {
   toColumn: (values: readonly unknown[]) => (values.length === 0 ? '[]' : JSON.stringify(values)),
   ofColumn: (text: string) => JSON.parse(text),
 }
-const none = (): never => {
+const noColumn = (): never => {
   throw new Error('Changes of custom fields have no column.')
 }
 
@@ -78,10 +78,10 @@ const forms: Readonly<
     isValue: value => typeof value === 'bigint',
   },
   position: {
-    read: fields => placeOf(fields.count()),
+    read: fields => decodePosition(fields.count()),
     toPacked: positionOf,
     toColumn: positionOf,
-    ofColumn: placeOf,
+    ofColumn: decodePosition,
     isValue: () => false,
   },
   'custom-fields': {
@@ -94,14 +94,14 @@ const forms: Readonly<
   'custom-field-changes': {
     read: fields => readCustomFieldChanges(fields.raw()),
     toPacked: (changes: CustomFieldChanges) => Object.entries(changes),
-    toColumn: none,
-    ofColumn: none,
+    toColumn: noColumn,
+    ofColumn: noColumn,
     isValue: isCustomFieldChanges,
     ofChange: readCustomFieldChanges,
   },
 }
 
-function placeOf(position: number): HistoryPosition {
+function decodePosition(position: number): HistoryPosition {
   return { revision: revisionOf(position), n: numberOf(position) }
 }
 
@@ -112,12 +112,12 @@ export function storedForm(field: Field<unknown>): StoredForm {
     const isValue = (other: unknown) => other === field.value
     return { read: value, toPacked: value, toColumn: value, ofColumn: value, isValue }
   }
-  const stored = names === null ? forms[form as keyof typeof forms] : named(form, names)
+  const stored = names === null ? forms[form as keyof typeof forms] : enumForm(form, names)
   return isNullable ? nullable(stored) : stored
 }
 
 /** A single name is stored as its code. Lists are stored as names, except that the 'codes' form packs codes. */
-function named(form: Form, names: NameCodes<string | number>): StoredForm {
+function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
   if (form !== 'texts' && form !== 'codes') {
     const toCode = (name: string) => names.codeOf(name)
     const ofColumn = (code: number) => names.nameOf(code)

@@ -46,7 +46,7 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
     await reserve(id, [{ ip: place.ip, reason: name.trim() || null, until: timeIn(hours) }])
     onClose()
   }
-  const isElsewhere = more.some(({ name: fact }) => fact === refusal?.field)
+  const isExtraFieldError = more.some(({ name: fact }) => fact === refusal?.field)
   return (
     <form className="give-out" onSubmit={submit}>
       <header>
@@ -60,7 +60,7 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
         name="hostname"
         value={name}
         onChange={event => setName(event.currentTarget.value)}
-        error={!isElsewhere && refusal?.message}
+        error={!isExtraFieldError && refusal?.message}
         autoFocus
         autoComplete="off"
         autoCapitalize="none"

@@ -20,13 +20,13 @@ export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode
   const { kind: chosen, ids } = useSelection()
   const mayChange = useMay('update')
   if (!mayChange) return null
-  const isUsed = chosen === kind && ids.size > 0
+  const hasSelection = chosen === kind && ids.size > 0
   const press = (event: MouseEvent): void => toggle(kind, id, event.shiftKey ? order : undefined)
   return (
     <Checkbox
-      className={`select-box${isUsed ? ' used' : ''}`}
+      className={`select-box${hasSelection ? ' used' : ''}`}
       aria-label={name}
-      checked={isUsed && ids.has(id)}
+      checked={hasSelection && ids.has(id)}
       onChange={() => {}}
       onClick={press}
       tabIndex={tabIndex}

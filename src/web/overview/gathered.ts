@@ -5,12 +5,12 @@ export type Deed = { readonly last: AuditEntry; readonly count: number }
 
 /** @param changes newest first */
 export function gathered(changes: readonly AuditEntry[]): Deed[] {
-  const deeds: Deed[] = []
+  const groups: Deed[] = []
   for (const change of changes) {
-    const before = deeds.at(-1)
+    const before = groups.at(-1)
     if (before?.last.user === change.user && before.last.action === change.action)
-      deeds[deeds.length - 1] = { last: before.last, count: before.count + 1 }
-    else deeds.push({ last: change, count: 1 })
+      groups[groups.length - 1] = { last: before.last, count: before.count + 1 }
+    else groups.push({ last: change, count: 1 })
   }
-  return deeds
+  return groups
 }

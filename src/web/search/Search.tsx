@@ -20,7 +20,7 @@ export function Search(): ReactNode {
   const isPhone = useScreen('phone')
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
-  const asked = useSettled(text.trim(), TYPING_MS)
+  const asked = useDebounced(text.trim(), TYPING_MS)
   const isIndexing = indexing.use()
   const { data: results = [], isFetching } = useQuery({
     ...searchQuery(asked),
@@ -105,7 +105,7 @@ export function Search(): ReactNode {
 }
 
 /** Debounces a value. */
-function useSettled<T>(value: T, ms: number): T {
+function useDebounced<T>(value: T, ms: number): T {
   const [settled, setSettled] = useState(value)
   useEffect(() => {
     const timer = setTimeout(() => setSettled(value), ms)

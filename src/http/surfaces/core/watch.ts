@@ -48,18 +48,22 @@ const watchRoute: Route = defineRoute({
     await call.awaitRead()
     const { app, response, upgrade } = call
     const start = watchStart(call, query)
-    const stays = () => mayGoOn(call)
+    const isAuthorized = () => mayGoOn(call)
     if (call.request.method === 'HEAD') {
       startPosition(app, start)
       sendText(call, 200, '', EVENT_STREAM, undefined)
       return null
     }
     if (upgrade !== null)
-      acceptWebSocket(call, upgrade, open => app.watchHub.begin(start, open, stays))
+      acceptWebSocket(call, upgrade, open => app.watchHub.begin(start, open, isAuthorized))
     else if (!response.destroyed) {
-      const gone = app.watchHub.begin(start, position => openEventStream(call, position), stays)
+      const unsubscribe = app.watchHub.begin(
+        start,
+        position => openEventStream(call, position),
+        isAuthorized,
+      )
       response.once('close', () => {
-        gone()
+        unsubscribe()
         countAnswer(call, 200)
       })
     }

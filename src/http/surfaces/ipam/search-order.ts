@@ -43,7 +43,7 @@ const EQUAL = 1
 const BEGINS = 0.9
 const WITHIN = 0.8
 /** Relevance of a region when only the end of an address was searched. */
-const AROUND = 0.7
+const SUFFIX_ONLY = 0.7
 
 /** Scores how well the text matches. @param word a lowercase substring of the text */
 export function matchScore(text: string, word: string): number {
@@ -55,7 +55,7 @@ export function matchScore(text: string, word: string): number {
 export function regionRelevance(name: string, query: SearchQuery): number {
   if (query.regionName !== null) return matchScore(name, query.regionName)
   if (query.address === null) return EQUAL
-  if (query.address.startsWith('.')) return AROUND
+  if (query.address.startsWith('.')) return SUFFIX_ONLY
   return isFullAddress(query.address) ? WITHIN : BEGINS
 }
 
