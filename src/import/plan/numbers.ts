@@ -5,11 +5,11 @@ import { detailsOf } from './details.js'
 import type { Numbers, PlannedRow, State } from './types.js'
 import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
 
-const usual = { type: 'pool', description: null, administrator: null, format: null } as const
+const poolBase = { type: 'pool', description: null, administrator: null, format: null } as const
 /** Default pools for numbers outside any pool. RTs and RDs have none, as theirs depend on the administrator field. */
-const usualPools: { readonly [Kind in NumberKind]?: PoolItem } = {
-  vlan: { ...usual, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
-  asn: { ...usual, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
+const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
+  vlan: { ...poolBase, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
+  asn: { ...poolBase, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
 }
 
 export class NumberPlan {
@@ -39,7 +39,7 @@ export class NumberPlan {
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
   number(wanted: WantedRow, item: NumberItem): PlannedRow[] {
-    const { kind, value, name: called, description, owner } = item
+    const { kind, value, name: numberName, description, owner } = item
     // Each VLAN group has its own ids; other numbers are unique across pools.
     const isPerPool = kind === 'vlan' && !!item.pool
     const key = isPerPool ? `${kind} ${value} ${item.pool}` : `${kind} ${value}`
@@ -56,23 +56,23 @@ export class NumberPlan {
     const other = this.#state.numbers(kind).find(isGiven)
     if (other !== undefined && !isPerPool)
       return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
-    const usualPool = usualPools[kind]
-    const name = item.pool ?? pool?.pool ?? usualPool?.name ?? ''
+    const defaultPool = defaultPools[kind]
+    const name = item.pool ?? pool?.pool ?? defaultPool?.name ?? ''
     const step = {
       phase: 'number',
       command: {
         ...({ type: 'number.allocate', pool: name, value, description, owner } as const),
-        ...(called === null ? {} : { name: called }),
+        ...(numberName === null ? {} : { name: numberName }),
         ...detailsOf(item),
       },
     } as const
     const row = plannedRow(wanted, add(step))
     if (pool !== undefined || this.#pools.has(name)) return [row]
-    if (usualPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
+    if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
       return [plannedRow(wanted, refused(`no pool has the number ${value}`))]
     // The ledger keeps VLAN ids unique per domain, so a group needs its own.
-    const isGroup = isPerPool && name !== usualPool.name
-    const newPool = { ...usualPool, name, administrator: isGroup ? name : null }
+    const isGroup = isPerPool && name !== defaultPool.name
+    const newPool = { ...defaultPool, name, administrator: isGroup ? name : null }
     const made = this.pool(newPool)
     const before = { ...wanted, item: newPool, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
@@ -85,7 +85,7 @@ export class NumberPlan {
     const fitting = pools.filter(
       one => one.first <= number && number <= one.last && one.text(number) === value,
     )
-    const usualName = usualPools[kind]?.name
-    return fitting.find(one => one.pool === usualName && one.has(number)) ?? fitting[0]
+    const defaultName = defaultPools[kind]?.name
+    return fitting.find(one => one.pool === defaultName && one.has(number)) ?? fitting[0]
   }
 }
