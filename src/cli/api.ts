@@ -124,10 +124,12 @@ export type ClusterStatusAnswer = {
 export type ClockAnswer = {
   readonly time: string
   readonly clocks_ahead_seconds: number | null
+  /** How long the whole cluster was down. */
   readonly standstill_seconds: number
   /** Number of leases and reservations that expired while all nodes were down. */
   readonly waiting: number
   readonly released_at: string | null
+  /** Lease expiry times are still being shifted after a clock correction. */
   readonly ends_moving: boolean
 }
 

@@ -1,11 +1,11 @@
-// Reads what a running NetBox has, as one file for an import.
+// Downloads the data of a running NetBox as a single import file.
 import { CommandError, exitCodes, UsageError } from './errors.js'
 import { causeOf, send } from './request.js'
 
 export type NetBox = {
   readonly url: string
   readonly token: string | null
-  /** Certificates in PEM that it may be signed by; null: as the system trusts. */
+  /** Trusted CA certificates in PEM; null uses the system's. */
   readonly ca: string | null
 }
 
@@ -18,15 +18,15 @@ const ENDPOINTS = [
   'ipam/vlans',
   'ipam/asns',
 ] as const
-/** NetBox gives no more at once unless it is told to. */
+/** NetBox's default maximum page size. */
 const PAGE = 1000
-const PAGE_MS = 60_000
-/** How often the reading of one list goes back because rows were deleted. */
+const PAGE_TIMEOUT_MS = 60_000
+/** Maximum number of times to back up in one list because rows were deleted. */
 const STEPS_BACK_MAX = 1000
-/** Every NetBox has it; older ones lack some of the others. */
-const ALWAYS_THERE = 'ipam/prefixes'
+/** Every NetBox version has this endpoint; older ones lack some of the others. */
+const REQUIRED_ENDPOINT = 'ipam/prefixes'
 const REASON_MAX = 200
-/** Neither an import nor a person needs them. */
+/** Fields that are of no use to the import or to someone reading the file. */
 const noise = /^(?:id|url|display|display_url|created|last_updated|_depth|.*_count)$/
 
 type Page = { readonly count: number; readonly results: readonly { readonly id: number }[] }
@@ -42,8 +42,8 @@ export async function readNetBox(
 }
 
 /**
- * Pages overlap by one row. If a page begins with an unknown one, rows before it were deleted and
- * others have moved up unseen: so it goes back.
+ * Pages overlap by one row. If a page starts with a row we have not seen, deletions have shifted the offsets and rows
+ * may have been missed, so we back up.
  */
 async function readList(
   netbox: NetBox,
@@ -75,15 +75,15 @@ async function readList(
 async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: number): Promise<Page> {
   const path = `api/${endpoint}/?limit=${PAGE}&offset=${offset}&ordering=id`
   const address = new URL(path, base(url))
-  // NetBox 4.5 has tokens that want the other word.
+  // The `nbt_` tokens of NetBox 4.5 use the Bearer scheme.
   const scheme = token?.startsWith('nbt_') ? 'Bearer' : 'Token'
   const headers = {
     accept: 'application/json',
     ...(token === null ? {} : { authorization: `${scheme} ${token}` }),
   }
-  const request = { method: 'GET', headers, body: null, signal: AbortSignal.timeout(PAGE_MS), ca }
+  const request = { method: 'GET', headers, body: null, signal: AbortSignal.timeout(PAGE_TIMEOUT_MS), ca }
   const { status, text } = await answerOf(address, request)
-  if (status === 404 && endpoint === ALWAYS_THERE)
+  if (status === 404 && endpoint === REQUIRED_ENDPOINT)
     throw new CommandError(
       `${url} is no NetBox: ${address.pathname} is not there (404)`,
       exitCodes.refused,
@@ -98,7 +98,7 @@ async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: numb
     const page = JSON.parse(text) as Page
     if (Array.isArray(page.results)) return page
   } catch {
-    // A page for people, of whatever else runs there.
+    // Not JSON: probably another application's HTML page.
   }
   throw new CommandError(`${url} is no NetBox: /${path} is no list`, exitCodes.refused)
 }
@@ -108,7 +108,7 @@ function reasonIn(text: string): string {
     const { detail } = JSON.parse(text) as { readonly detail?: string }
     if (detail !== undefined) return detail
   } catch {
-    // Something before it has answered.
+    // Not JSON: probably a proxy's error page.
   }
   return text.slice(0, REASON_MAX)
 }
@@ -130,23 +130,23 @@ async function answerOf(address: URL, request: Parameters<typeof send>[1]) {
 function base(url: string): URL {
   const whole = /^https?:\/\//.test(url) ? url : `https://${url}`
   if (!URL.canParse(whole)) throw new UsageError(`${url} is no address`)
-  // As people copy it, with /api behind it or without.
+  // Accept the URL with or without a trailing /api.
   return new URL(`${whole.replace(/\/+$/, '').replace(/\/api$/, '')}/`)
 }
 
-/** Without what is empty or is known anyway: a file may only be so large. */
+/** Strips empty and redundant fields, because import files have a size limit. */
 function tidied(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(tidied)
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    filled(value).flatMap(([name, one]) => {
+    nonEmptyEntries(value).flatMap(([name, one]) => {
       if (noise.test(name)) return []
-      return [[name, name === 'custom_fields' ? Object.fromEntries(filled(one)) : tidied(one)]]
+      return [[name, name === 'custom_fields' ? Object.fromEntries(nonEmptyEntries(one)) : tidied(one)]]
     }),
   )
 }
 
-function filled(thing: object): [name: string, value: object][] {
+function nonEmptyEntries(thing: object): [name: string, value: object][] {
   return Object.entries(thing).filter(
     ([, one]) => one !== null && one !== '' && !(Array.isArray(one) && one.length === 0),
   )

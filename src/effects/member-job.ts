@@ -52,6 +52,7 @@ export type MemberJobDependencies = {
   }
   /** null before the cluster's first command. */
   readonly book: () => readonly Member[] | null
+  /** What peers reported about themselves when they connected. */
   readonly met: () => readonly ConnectedNode[]
   readonly clock: {
     monotonicMs(): number

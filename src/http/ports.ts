@@ -45,7 +45,7 @@ export type RaftStatusView = {
   }[]
   readonly leaderHeardMs: number | null
   readonly leaderCommit: number
-  /** By node id. */
+  /** By node id. `forgot`: its disk lost writes or was rolled back. `another-history`: its log has diverged. */
   readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'>
 }
 
@@ -70,7 +70,7 @@ export type ClusterFacts = {
   readonly clusterId: number
   /** Addresses of all known nodes, whether or not they are members. */
   addressBook(): readonly MemberAddress[]
-  /** null if there has been no contact with that node since this process started. */
+  /** A node's software version; null if there has been no contact with it since this process started. */
   programOf(nodeId: number): { readonly program: string; readonly commandVersion: number } | null
   /** Milliseconds since another node was last heard; null = never. */
   heardMs(nodeId: number): number | null

@@ -69,9 +69,9 @@ export class TargetPolicy {
 
   #allowsOne(address: Address): boolean {
     if (this.#denied.some(range => contains(range, address))) return false
-    const lifting = this.#allowed.filter(range => contains(range, address))
+    const exceptions = this.#allowed.filter(range => contains(range, address))
     return REFUSED.filter(range => contains(range, address)).every(refused =>
-      lifting.some(range => liesIn(refused, range)),
+      exceptions.some(range => containsCidr(refused, range)),
     )
   }
 }
@@ -89,7 +89,7 @@ function contains(range: Cidr, { family, value }: Address): boolean {
   return range.family === family && range.first <= value && value <= lastAddress(range)
 }
 
-function liesIn(outer: Cidr, inner: Cidr): boolean {
+function containsCidr(outer: Cidr, inner: Cidr): boolean {
   return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))
 }
 

@@ -77,22 +77,25 @@ class Planner {
     const vrf = item.vrf ?? this.options.vrf
     const before = this.#missingVrf(wanted, vrf)
     if ('network' in item) before.push(...this.#missingNetwork(wanted, vrf, item.network))
-    const behind = (verdict: Verdict) => [...before, plannedRow(wanted, verdict)]
+    const withPrerequisites = (verdict: Verdict) => [...before, plannedRow(wanted, verdict)]
     switch (item.type) {
       case 'network':
-        return behind(this.#network(vrf, item, wanted.row))
+        return withPrerequisites(this.#network(vrf, item, wanted.row))
       case 'ip-pool':
-        return behind(this.#prefixes.pool(wanted.row, vrf, item))
+        return withPrerequisites(this.#prefixes.pool(wanted.row, vrf, item))
       case 'block':
-        return behind(this.#prefixes.block(wanted.row, vrf, item))
+        return withPrerequisites(this.#prefixes.block(wanted.row, vrf, item))
       case 'reserved-cidr':
-        return behind(this.#prefixes.reservation(vrf, item))
+        return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
         return before.concat(this.#addresses.plan(at, wanted, vrf, item))
     }
   }
 
-  /** @returns rows for the VRF and network that must be created for a single address */
+  /**
+   * Registers a single address early, so that ranges above it in the file exclude it.
+   * @returns rows for the VRF and network that must be created for it
+   */
   foresee(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
     if (!('ip' in item)) return []
@@ -136,8 +139,8 @@ class Planner {
     const gateway = isFit ? item.gateway : null
     const known = this.state.network(vrf, text)
     if (known === null) {
-      const among = checkAgainstAllocations(this.state, vrf, cidr)
-      if (among !== null) return among
+      const conflict = checkAgainstAllocations(this.state, vrf, cidr)
+      if (conflict !== null) return conflict
       const subnet = { gateway, vlanId, location, customFields }
       const made = {
         cidr,

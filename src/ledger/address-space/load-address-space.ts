@@ -55,6 +55,7 @@ export function* loadAddressSpace(
     if (slice.isFull()) yield
   }
 
+  // Set up each pool's placement strategy and replay past releases into it.
   for (const node of space.poolNodes()) {
     space.choose(node, [])
     for (const claim of endedClaimsFor(node, image)) {

@@ -10,6 +10,7 @@ export type ClaimRange = AddressRange & {
   readonly block: boolean
 }
 
+/** A run is a live allocation of several consecutive addresses, other than a pool's block. */
 export function isRun({ state, block, first, last }: ClaimRange): boolean {
   return state === 'live' && !block && first < last
 }
@@ -22,7 +23,10 @@ export function inAddressOrder(a: ClaimRange, b: ClaimRange): number {
 
 export class SpaceFiller {
   private readonly builder: FreeSpaceBuilder
-  /** Barred edges, children and the gateway, in address order. These are taken regardless of claims. */
+  /**
+   * Ranges that are taken regardless of claims, in address order: unusable edges (such as the network and broadcast
+   * addresses), children and the gateway.
+   */
   private readonly fixed: AddressRange[] = []
   private readonly gateway: AddressRange | null
   private next = 0

@@ -19,7 +19,7 @@ import { AGE_WORDS, ageOf, ReleaseAges, readAge, type Segment } from './release-
 const SEGMENTS_LOOKED_AT_MAX = 1_000
 
 /**
- * Indexes each free segment (contiguous free addresses of one age) by age and first address. Its mark is its **reach**:
+ * Indexes each free segment (contiguous free addresses of one age) by age and first address, storing its **reach**:
  * the exponent of the largest free aligned block that overlaps the segment and has no younger address.
  *
  * A block is as old as its youngest segment, so the first entry with enough reach gives the least recently released

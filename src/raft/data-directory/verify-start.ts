@@ -37,8 +37,8 @@ export type Marks = {
  * Compares the log with the identity file and the state. An empty node passes.
  *
  * 'finish-install' means the node crashed after a snapshot replaced the state but before the log was compacted. The
- * caller must then `compact` the log to the applied mark and continue with `loadedAbove(loaded, mark)`. In either case
- * the caller clears the installing mark.
+ * caller must then `compact` the log to the applied entry and continue with `loadedAbove(loaded, mark)`. In either case
+ * the caller clears `identity.installing`.
  * @throws RefusalToVote
  */
 export function verifyLogAtStartup(marks: Marks): 'sound' | 'finish-install' {
@@ -52,7 +52,7 @@ export function verifyLogAtStartup(marks: Marks): 'sound' | 'finish-install' {
     throw new RefusalToVote('another-cluster', detail)
   }
   checkVote(loaded, identity)
-  return checkReach(loaded, applied, identity.installing)
+  return checkLogCoversApplied(loaded, applied, identity.installing)
 }
 
 function checkVote(
@@ -73,7 +73,7 @@ function checkVote(
   }
 }
 
-function checkReach(
+function checkLogCoversApplied(
   loaded: LoadedLog,
   applied: { readonly index: Index; readonly term: Term },
   installing: Identity['installing'],

@@ -27,6 +27,7 @@ type StoredField = {
   readonly packer: Packer | null
 }
 
+/** `Shown` is `Value` without its secret fields. */
 export class StoredRecord<Value, Shown = Value> {
   /** The SQL column list. The first column is the key. */
   readonly columns: string

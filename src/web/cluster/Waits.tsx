@@ -25,6 +25,7 @@ export function Waits(): ReactNode {
     await switchEffects(true)
     showNotice(t('leasesEndAgain'), () => switchEffects(false))
   }
+  /** `keep` extends leases by the length of the outage; `count` counts the outage against them. */
   const decide = async (standstill: 'count' | 'keep'): Promise<void> => {
     await call('POST', CLOCK, { standstill })
     await client.invalidateQueries({ queryKey: clockKey })

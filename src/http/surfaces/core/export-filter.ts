@@ -1,4 +1,4 @@
-// The conditions of an export, as the lists of the same things have them. What cannot meet one is left out.
+// Export filters, which work like the corresponding list filters. Entries that a filter cannot apply to are left out.
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
 import type { Network, Vrf } from '../../../ledger/index.js'
@@ -35,7 +35,7 @@ type Conditions = Static<typeof Conditions>
 export type ExportFilter = {
   readonly network: (network: Network, vrf: Vrf) => boolean
   readonly occupant: (occupant: Occupant) => boolean
-  /** Of VRFs, pools and numbers. */
+  /** Filters VRFs, pools and numbers. */
   readonly other: (entry: Entry) => boolean
 }
 
@@ -44,18 +44,18 @@ const all = () => true
 /** @throws ApiError 400 */
 export function exportFilter({ q, tags, state, expires_before: before }: Conditions): ExportFilter {
   const hasTag = tagMatcher(tags)
-  const isMeant = q === undefined ? all : networkMatcher(q)
+  const matchesNetwork = q === undefined ? all : networkMatcher(q)
   const hasWords = q === undefined ? all : occupantMatcher(q)
-  const isOther = q === undefined ? all : entryMatcher(q)
-  const isOfAddresses = state !== undefined || before !== undefined
+  const matchesEntry = q === undefined ? all : entryMatcher(q)
+  const addressesOnly = state !== undefined || before !== undefined
   const hasState = state === undefined ? all : stateMatcher(state)
   const endsInTime = before === undefined ? all : endMatcher(beginOf('expires_before', before))
   return {
-    network: (network, vrf) => !isOfAddresses && hasTag(network.tags) && isMeant(network, vrf),
+    network: (network, vrf) => !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
     occupant: occupant =>
       hasTag(tagsOf(occupant)) && hasState(occupant) && endsInTime(occupant) && hasWords(occupant),
     other: entry =>
-      !isOfAddresses && hasTag(Array.isArray(entry.tags) ? entry.tags : []) && isOther(entry),
+      !addressesOnly && hasTag(Array.isArray(entry.tags) ? entry.tags : []) && matchesEntry(entry),
   }
 }
 
@@ -83,7 +83,7 @@ function tagsOf(occupant: Occupant): readonly string[] {
 function entryMatcher(text: string): (entry: Entry) => boolean {
   const words = fold(text).split(/\s+/).filter(Boolean)
   return entry => {
-    const said = fold(Object.values(entry).join('\n'))
-    return words.every(word => said.includes(word))
+    const content = fold(Object.values(entry).join('\n'))
+    return words.every(word => content.includes(word))
   }
 }

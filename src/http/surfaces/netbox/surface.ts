@@ -1,4 +1,5 @@
-// What NetBox's own clients call: pynetbox, netbox.netbox of Ansible, Terraform's provider. It has its own OpenAPI document.
+// The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider. It has its own OpenAPI
+// document.
 import { plainIds } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { aggregateRoutes } from './aggregates.js'
