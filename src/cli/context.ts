@@ -11,7 +11,7 @@ import { paintFor } from './terminal.js'
 export type Environment = { readonly [name: string]: string | undefined }
 
 /** The process's environment and I/O; tests pass their own. */
-export type Surroundings = {
+export type ProcessIo = {
   readonly environment: Environment
   readonly stdout: (text: string) => void
   readonly stderr: (text: string) => void
@@ -87,7 +87,7 @@ export function listOptions(command: Command): Command {
  */
 export function contextOf(
   command: Command,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
   profile?: Profile | null,
 ): Context {
   const { environment, stdout, isTerminal } = surroundings
@@ -109,7 +109,7 @@ export function contextOf(
   return { client, output, servers, ca }
 }
 
-function profileFor(flags: ClientFlags, { environment, stderr }: Surroundings): Profile | null {
+function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {
   const named = flags.profile ?? environment.IPAM_PROFILE ?? null
   // Flags name both server and token, so the profile is not needed.
   if (named === null && flags.server !== undefined && flags.token !== undefined) return null

@@ -81,7 +81,13 @@ async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: numb
     accept: 'application/json',
     ...(token === null ? {} : { authorization: `${scheme} ${token}` }),
   }
-  const request = { method: 'GET', headers, body: null, signal: AbortSignal.timeout(PAGE_TIMEOUT_MS), ca }
+  const request = {
+    method: 'GET',
+    headers,
+    body: null,
+    signal: AbortSignal.timeout(PAGE_TIMEOUT_MS),
+    ca,
+  }
   const { status, text } = await answerOf(address, request)
   if (status === 404 && endpoint === REQUIRED_ENDPOINT)
     throw new CommandError(
@@ -141,7 +147,9 @@ function tidied(value: unknown): unknown {
   return Object.fromEntries(
     nonEmptyEntries(value).flatMap(([name, one]) => {
       if (noise.test(name)) return []
-      return [[name, name === 'custom_fields' ? Object.fromEntries(nonEmptyEntries(one)) : tidied(one)]]
+      return [
+        [name, name === 'custom_fields' ? Object.fromEntries(nonEmptyEntries(one)) : tidied(one)],
+      ]
     }),
   )
 }

@@ -2,20 +2,17 @@
 // from an argument, which would show up in the process list and shell history.
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
-import type { Surroundings } from './context.js'
+import type { ProcessIo } from './context.js'
 import { InterruptedError } from './errors.js'
 
 /** @param question `Password for anna` @throws when there is nothing to read; InterruptedError */
-export async function readPassword(surroundings: Surroundings, question: string): Promise<string> {
+export async function readPassword(surroundings: ProcessIo, question: string): Promise<string> {
   const [password = ''] = await ask(surroundings, [question])
   return password
 }
 
 /** Prompts twice on a terminal, as the input is hidden. @throws if the two differ; otherwise as `readPassword` */
-export async function readNewPassword(
-  surroundings: Surroundings,
-  question: string,
-): Promise<string> {
+export async function readNewPassword(surroundings: ProcessIo, question: string): Promise<string> {
   const [first = '', second = first] = await ask(surroundings, [question, 'The same again'])
   if (first === second) return first
   throw new Error('the two passwords differ; nothing was changed')
@@ -23,7 +20,7 @@ export async function readNewPassword(
 
 /** Prompts with echo on. @param fallback used if the input is empty or stdin is not a terminal */
 export async function readAnswer(
-  { stderr }: Surroundings,
+  { stderr }: ProcessIo,
   question: string,
   fallback: string,
 ): Promise<string> {
@@ -44,7 +41,7 @@ export async function readAnswer(
 }
 
 async function ask(
-  { environment, stderr }: Surroundings,
+  { environment, stderr }: ProcessIo,
   questions: readonly string[],
 ): Promise<string[]> {
   const given = environment.IPAM_PASSWORD

@@ -1,7 +1,7 @@
 // The `ipam` program: its lazily loaded commands, and the mapping from errors to exit codes.
 import { Command, CommanderError, type Option } from 'commander'
 import { RefusedError, UnreachableError } from './client.js'
-import { clientOptions, SHARED_GROUP, type Surroundings, VALUE_FLAGS } from './context.js'
+import { clientOptions, type ProcessIo, SHARED_GROUP, VALUE_FLAGS } from './context.js'
 import { describeProgram } from './describe-program.js'
 import { CommandError, exitCodes, InterruptedError, UsageError } from './errors.js'
 import { paintFor } from './terminal.js'
@@ -10,13 +10,13 @@ import { paintFor } from './terminal.js'
 export type CommandEntry = {
   readonly name: string
   readonly description: string
-  readonly load: (surroundings: Surroundings) => Promise<Command>
+  readonly load: (surroundings: ProcessIo) => Promise<Command>
   /** Left out of the help, as only scripts use it. */
   readonly hidden?: true
 }
 
 export type Program = {
-  readonly surroundings: Surroundings
+  readonly surroundings: ProcessIo
   readonly entries: readonly CommandEntry[]
 }
 
@@ -147,7 +147,7 @@ function operations(localOfCluster: readonly CommandEntry['load'][]): readonly C
  * @param localOfCluster local subcommands of `cluster`
  */
 export function createProgram(
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
   local: readonly CommandEntry[],
   localOfCluster: readonly CommandEntry['load'][] = [],
 ): Program {
@@ -173,7 +173,7 @@ export function createProgram(
 export async function runProgram(
   program: Program,
   args: readonly string[],
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): Promise<number> {
   try {
     const wanted = wantedEntries(program, args)
@@ -241,7 +241,7 @@ function wantedEntries({ entries }: Program, args: readonly string[]): CommandEn
   return entries.filter(entry => entry.name === name)
 }
 
-function codeOf(error: unknown, { stderr, isTerminal, environment }: Surroundings): number {
+function codeOf(error: unknown, { stderr, isTerminal, environment }: ProcessIo): number {
   if (error instanceof CommanderError)
     return error.exitCode === 0 ? exitCodes.done : exitCodes.usage
   if (error instanceof InterruptedError) return exitCodes.interrupted
@@ -252,7 +252,7 @@ function codeOf(error: unknown, { stderr, isTerminal, environment }: Surrounding
   return error instanceof UnreachableError ? exitCodes.unreachable : exitCodes.refused
 }
 
-function configure(command: Command, output: Pick<Surroundings, 'stdout' | 'stderr'>): void {
+function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'>): void {
   command.exitOverride()
   command.configureHelp({ minWidthToWrap: HELP_TEXT_CHARS_MIN })
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })

@@ -2,13 +2,13 @@
 // recorded in the log. If the leader dies in between, the next one resends the mail with the same Message-ID.
 import type { GatewayView } from '../gateway/index.js'
 import type { Alert, Settings } from '../ledger/index.js'
+import { LeaderGracePeriod } from './leader-grace-period.js'
 import { MailBackoff } from './mail-backoff.js'
 import { failureOf, type MailFailure } from './mail-failure.js'
 import { type MailRoute, routeLogFields, routeOf } from './mail-route.js'
 import { composeMail, type Mail, type MailLocale } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
 import { Rounds } from './rounds.js'
-import { SettledLead } from './settled-lead.js'
 import { stepContext } from './step.js'
 
 export type MailJobOptions = {
@@ -64,7 +64,7 @@ export class MailJob {
   readonly #dependencies: MailJobDependencies
   readonly #rounds: Rounds
   readonly #backoff: MailBackoff
-  readonly #lead: SettledLead
+  readonly #lead: LeaderGracePeriod
   readonly #abort = new AbortController()
   #mailer: { readonly key: string; readonly mailer: Mailer } | null = null
   /** Accepted by the server but not yet recorded. No other mail is sent until it is. */
@@ -76,7 +76,7 @@ export class MailJob {
     this.#options = options
     this.#dependencies = dependencies
     this.#backoff = new MailBackoff(dependencies.random)
-    this.#lead = new SettledLead(options.settleMs, dependencies)
+    this.#lead = new LeaderGracePeriod(options.settleMs, dependencies)
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
       work: () => this.#sendPending(),

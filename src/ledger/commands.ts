@@ -17,7 +17,7 @@ import {
   type RemoveMemberCommand,
 } from './member-commands.js'
 import { networkCommands } from './network-commands.js'
-import { refitCommands } from './networks/commands.js'
+import { reshapeCommands } from './networks/commands.js'
 import { personalCommands } from './personal/commands.js'
 import { poolCommands } from './pool-commands.js'
 import { type AnyCommandOf, type CommandOf, command } from './records/command.js'
@@ -199,7 +199,7 @@ export const describedCommands = {
   ...jobCommands,
   ...clockCommands,
   ...importCommands,
-  ...refitCommands,
+  ...reshapeCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends keyof typeof describedCommands> = CommandOf<

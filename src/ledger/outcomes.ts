@@ -12,7 +12,7 @@ import type { IdentityRefusal, IdentityResult } from './identity/outcomes.js'
 import type { ImportRefusal } from './imports/outcomes.js'
 import type { JobResult } from './jobs/outcomes.js'
 import type { EntityResult } from './kinds.js'
-import type { RefitRefusal } from './networks/outcomes.js'
+import type { ReshapeRefusal } from './networks/outcomes.js'
 import type { PersonalRefusal, PersonalResult } from './personal/outcomes.js'
 import type { RegionRefusal, RegionResult } from './regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from './reservations/outcomes.js'
@@ -24,7 +24,7 @@ export type Refusal =
   | RegionRefusal
   | PersonalRefusal
   | ImportRefusal
-  | RefitRefusal
+  | ReshapeRefusal
   | {
       readonly code: 'invalid'
       readonly field: string

@@ -37,7 +37,7 @@ export {
   replaceIdentity,
   singleNodeBootstrap,
 } from './data-directory/refound.js'
-export type { Marks, RefusalCode } from './data-directory/verify-start.js'
+export type { RefusalCode, StartupState } from './data-directory/verify-start.js'
 export { loadedAbove, RefusalToVote, verifyLogAtStartup } from './data-directory/verify-start.js'
 export type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
 export { RaftError } from './driver.js'

@@ -156,3 +156,35 @@ t.test('a hash is of the very entry that was asked for, or none', async t => {
   await compared.write(6)
   t.match(await second, /^[0-9a-f]{64}$/)
 })
+
+t.test('a learner with the same wrong state makes no majority', async t => {
+  const membership = { voters: [1, 2, 3], learners: [4] }
+  const timers: (() => void)[] = []
+  const diverged: number[] = []
+  const ignore = () => {}
+  const nodes: StateComparison[] = [1, 2, 3, 4].map(
+    nodeId =>
+      new StateComparison(
+        { nodeId, schema: 1, everyMs: EVERY_MS, answerMs: EVERY_MS },
+        {
+          raft: {
+            status: () => ({ role: 'leader', lastIndex: 9, membership }),
+            sendApplication: (to, frame) => nodes[to - 1]?.onFrame(nodeId, frame),
+          },
+          hashAt: async () => (nodeId % 2 === 0 ? 'wrong' : 'right'),
+          clock: {
+            after: (_, callback) => {
+              timers.push(callback)
+              return ignore
+            },
+          },
+          log: { info: ignore, warn: ignore, error: ignore },
+          metrics: { compared: ignore, mismatch: ignore },
+          onDiverged: () => diverged.push(nodeId),
+        },
+      ),
+  )
+  timers[0]?.()
+  await new Promise(setImmediate)
+  t.same(diverged, [2, 4])
+})

@@ -1,11 +1,11 @@
 import t from 'tap'
-import { Turns } from '../../src/http/lists/turns.js'
+import { TimeSlicer } from '../../src/http/lists/time-slicer.js'
 
 t.test('a turn is over after some milliseconds, and then others have theirs', async t => {
   let nowMs = 0
   const clock = { monotonicMs: () => nowMs, wallMs: () => 0, after: () => () => undefined }
   const controller = new AbortController()
-  const turns = new Turns(clock, controller.signal)
+  const turns = new TimeSlicer(clock, controller.signal)
   t.equal(turns.over(), null)
   nowMs = 3
   let served = false

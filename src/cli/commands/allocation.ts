@@ -2,7 +2,7 @@
 import { Command, Option } from 'commander'
 import type { AllocationAnswer, NetworkAnswer } from '../api.js'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { allocationId, networkId } from '../names.js'
 import { type Column, show, showList } from '../output.js'
 import { positiveNumber, wholeNumber, words } from '../parse.js'
@@ -33,7 +33,7 @@ function rangeOf(allocation: AllocationAnswer): string {
   return allocation.end_ip === null ? allocation.ip : `${allocation.ip}-${allocation.end_ip}`
 }
 
-export function allocateCommand(surroundings: Surroundings): Command {
+export function allocateCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('allocate'))
     .requiredOption('-n, --network <id>', 'network to take from: its id or its CIDR')
     .option('--vrf <name>', 'in which the CIDR is looked up')
@@ -74,7 +74,7 @@ function endsOf(text: string | undefined): { readonly ip?: string; readonly end_
   return { ip, end_ip: /[.:]/.test(end) ? end : ip.replace(/[^.:]*$/, end) }
 }
 
-export function releaseCommand(surroundings: Surroundings): Command {
+export function releaseCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('release'))
     .argument('<id-or-ip>', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30')
     .option('-n, --network <id>', 'id or CIDR: where to look the address up')
@@ -105,7 +105,7 @@ type ListOptions = {
   readonly expiresBefore?: string
 }
 
-export function listCommand(surroundings: Surroundings): Command {
+export function listCommand(surroundings: ProcessIo): Command {
   const command = listOptions(new Command('list'))
     .option('-n, --network <id>', 'only of this network: its id or its CIDR')
     .option('--vrf <name>', 'only of this VRF')

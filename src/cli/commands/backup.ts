@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
 import { type Stream, UnreachableError } from '../client.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'
 
 type Download = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
@@ -14,7 +14,7 @@ type BackupOptions = { readonly force?: boolean; readonly level: string }
 /** Minimum interval between progress updates. */
 const PROGRESS_MS = 500
 
-export function backupCommand(surroundings: Surroundings): Command {
+export function backupCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('backup'))
     .argument('<file>', 'where to; - is standard output')
     .option('--force', 'replace a file that is there')
@@ -44,7 +44,7 @@ async function save(
   path: string,
   force: boolean,
   request: () => Promise<Stream>,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): Promise<Download> {
   // Check first, so that the server does not make its copy for nothing.
   if (!force) await refuseExisting(path)
@@ -77,7 +77,7 @@ async function refuseExisting(path: string): Promise<void> {
 /** @param write resolves when it can accept more data @throws if the backup is truncated or corrupt */
 async function receive(
   response: Stream,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
   write: (bytes: Uint8Array) => Promise<void>,
 ): Promise<Download> {
   const reader = new BackupReader()
@@ -143,7 +143,7 @@ class Progress {
   #said = false
 
   constructor(
-    readonly surroundings: Surroundings,
+    readonly surroundings: ProcessIo,
     readonly total: number,
   ) {}
 

@@ -2,7 +2,7 @@
 import { Argument, Command } from 'commander'
 import { roughDuration } from '../../lib/index.js'
 import type { ClockAnswer } from '../api.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'
 
 const HELP = `
@@ -10,7 +10,7 @@ const HELP = `
   count   release now what ended while all nodes were off
   keep    give everything that was leased or reserved before that time back`
 
-export function clockCommand(surroundings: Surroundings): Command {
+export function clockCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('clock'))
     .addArgument(new Argument('[action]').choices(['status', 'count', 'keep']).default('status'))
     .addHelpText('after', HELP)

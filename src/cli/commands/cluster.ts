@@ -1,7 +1,7 @@
 // ipam cluster: shows the members and the leader.
 import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { type Column, show } from '../output.js'
 import { table } from '../table.js'
 import { describeClock } from './clock.js'
@@ -27,7 +27,7 @@ const columns: readonly Column<Member>[] = [
   },
 ]
 
-export function clusterCommand(surroundings: Surroundings): Command {
+export function clusterCommand(surroundings: ProcessIo): Command {
   const status = clientOptions(new Command('status')).description(
     'members, leader, term and commit index',
   )

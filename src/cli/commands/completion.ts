@@ -1,6 +1,6 @@
 // ipam completion bash|zsh|fish: generates a completion script for commands, options and values from the command tree.
 import { Argument, Command } from 'commander'
-import type { Surroundings } from '../context.js'
+import type { ProcessIo } from '../context.js'
 import { bashScript, fishScript } from './completion-scripts.js'
 
 /** Completions after a command or option: fixed words, or names that `ipam __names` looks up. */
@@ -25,7 +25,7 @@ export type Places = {
   readonly options: readonly OptionPlace[]
 }
 
-export function completionCommand({ stdout }: Surroundings, tree: () => Promise<Command>): Command {
+export function completionCommand({ stdout }: ProcessIo, tree: () => Promise<Command>): Command {
   return new Command('completion')
     .addArgument(new Argument('<shell>').choices(['bash', 'zsh', 'fish']))
     .addHelpText(

@@ -1,11 +1,11 @@
 // ipam effects [on | off]: controls lease expiry and history pruning, which are off after a restore.
 import { Argument, Command } from 'commander'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'
 
 type EffectsAnswer = { readonly enabled: boolean }
 
-export function effectsCommand(surroundings: Surroundings): Command {
+export function effectsCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('effects')).addArgument(
     new Argument('[state]', 'left out: shows whether they are on').choices(['on', 'off']),
   )

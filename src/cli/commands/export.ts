@@ -14,7 +14,7 @@ import {
   type Stream,
   UnreachableError,
 } from '../client.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
 import { byCidr } from '../names.js'
 
@@ -40,7 +40,7 @@ type Options = {
   readonly run?: string
 }
 
-export function exportCommand(surroundings: Surroundings): Command {
+export function exportCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('export'))
     .argument('[file]', 'where to; default: standard output')
     .addOption(
@@ -149,7 +149,7 @@ async function exists(path: string): Promise<boolean> {
 /** Writes the file, and again after each change. */
 async function keepUpdated(
   client: Client,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
   { watch, run, ...options }: Options & { readonly watch: string },
 ): Promise<never> {
   await mkdir(watch, { recursive: true })
@@ -191,7 +191,7 @@ async function writeAgain(
   client: Client,
   request: ApiRequest,
   path: string,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): Promise<Written | null> {
   try {
     return await writeAtomic(client, request, path)
@@ -206,7 +206,7 @@ async function writeAgain(
 }
 
 /** Shows the command's output. A failure is reported but does not end the watch. */
-function runShell(command: string, surroundings: Surroundings): Promise<void> {
+function runShell(command: string, surroundings: ProcessIo): Promise<void> {
   return new Promise(resolve => {
     const child = spawn(command, { shell: true, stdio: ['ignore', 'inherit', 'inherit'] })
     child.once('error', error => surroundings.stderr(`${command}: ${error.message}\n`))

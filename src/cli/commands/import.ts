@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import { IMPORT_BYTES_MAX } from '../../lib/index.js'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, readCa, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo, readCa } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { type Column, isForPeople, type Output, showList } from '../output.js'
@@ -68,7 +68,7 @@ const columns: readonly Column<Row>[] = [
   { title: 'REASON', value: row => row.reason, text: true },
 ]
 
-export function importCommand(surroundings: Surroundings): Command {
+export function importCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('import'))
     .argument('[file]', 'CSV, XLSX, XLS, or what another program has written')
     .option(
@@ -154,7 +154,7 @@ function meaningIn(text: string): [header: string, meaning: string] {
 
 async function undoImport(
   client: Client,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
   output: Output,
   id: string,
 ): Promise<void> {
@@ -231,7 +231,7 @@ async function previewRows(
   return rows
 }
 
-async function confirm(surroundings: Surroundings, steps: number): Promise<boolean> {
+async function confirm(surroundings: ProcessIo, steps: number): Promise<boolean> {
   if (!process.stdin.isTTY)
     throw new UsageError('nothing was written: --yes imports without asking, --dry-run only looks')
   const answer = await readAnswer(surroundings, `Make ${steps} changes? yes or no`, 'no')
@@ -241,7 +241,7 @@ async function confirm(surroundings: Surroundings, steps: number): Promise<boole
 /** Starts the apply or undo and polls until it finishes, even across leader changes. */
 async function follow(
   client: Client,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
   id: string,
   what: 'apply' | 'undo',
 ): Promise<Import> {
@@ -259,13 +259,13 @@ async function follow(
 
 const underWay: ReadonlySet<string> = new Set(['applying', 'undoing'])
 
-function progress(surroundings: Surroundings, done: number, steps: number): void {
+function progress(surroundings: ProcessIo, done: number, steps: number): void {
   const full = Math.floor((done / Math.max(1, steps)) * BAR)
   showStatus(surroundings, `[${'#'.repeat(full).padEnd(BAR)}] ${done} of ${steps} `)
 }
 
 /** Overwrites the status line, if stderr is a terminal. */
-function showStatus({ isTerminal, stderr }: Surroundings, text: string): void {
+function showStatus({ isTerminal, stderr }: ProcessIo, text: string): void {
   if (isTerminal) stderr(`\r\u001b[K${text}`)
 }
 

@@ -1,7 +1,7 @@
 // ipam __names KIND: prints existing names, one per line. Used only by the completion scripts.
 import { Argument, Command } from 'commander'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { readProfiles } from '../profiles.js'
 
 /** More candidates than this are useless for tab completion. */
@@ -28,7 +28,7 @@ const kinds: { readonly [name: string]: Kind } = {
   nodes: { path: '/api/v1/cluster/status', fields: ['node_id'], within: 'members' },
 }
 
-export function namesCommand(surroundings: Surroundings): Command {
+export function namesCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('__names')).addArgument(
     new Argument('<kind>').choices([...Object.keys(kinds), 'profiles']),
   )

@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, type Environment, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type Environment, type ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
@@ -23,7 +23,7 @@ const DAY_MS = 86_400_000
 
 type LoginOptions = { readonly user?: string; readonly days: number; readonly withToken?: boolean }
 
-export function loginCommand(surroundings: Surroundings): Command {
+export function loginCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('login'))
     .argument('[profile]', `name to keep it under (default: ${DEFAULT_NAME})`)
     .option('-u, --user <name>', 'who signs in; asked for when not given')
@@ -61,7 +61,7 @@ type Credentials = Pick<Profile, 'token' | 'token_id' | 'user'>
 /** Creates one token per machine, so that each can be revoked separately. */
 async function signIn(
   client: Client,
-  from: LoginOptions & { readonly old: Profile | null; readonly surroundings: Surroundings },
+  from: LoginOptions & { readonly old: Profile | null; readonly surroundings: ProcessIo },
 ): Promise<Credentials> {
   const { old, surroundings, days } = from
   const user = from.user ?? (await readAnswer(surroundings, 'User name', old?.user ?? 'admin'))
@@ -97,7 +97,7 @@ function revoke(client: Client, tokenId: string): Promise<boolean> {
   )
 }
 
-export function logoutCommand(surroundings: Surroundings): Command {
+export function logoutCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('logout')).argument(
     '[profile]',
     'default: the current one',
@@ -133,7 +133,7 @@ const columns: readonly Column<ProfileRow>[] = [
   { title: 'SERVER', value: row => row.servers, text: true },
 ]
 
-export function profileCommand(surroundings: Surroundings): Command {
+export function profileCommand(surroundings: ProcessIo): Command {
   const { environment, stderr } = surroundings
   const list = clientOptions(new Command('list')).description('list what ipam login has kept')
   list.action(async () => {
@@ -154,7 +154,7 @@ function rowsOf({ current, profiles }: Profiles): ProfileRow[] {
   })
 }
 
-function switchTo(name: string, surroundings: Surroundings): void {
+function switchTo(name: string, surroundings: ProcessIo): void {
   const environment: Environment = surroundings.environment
   const profiles = readProfiles(environment, surroundings.stderr)
   const profile = pickProfile(profiles, name)

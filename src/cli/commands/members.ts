@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
 import { RefusedError } from '../client.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
 
@@ -14,7 +14,7 @@ type Change = MemberChange & { readonly done: string }
 
 const NODES = '/api/v1/cluster/nodes'
 
-export function memberCommands(surroundings: Surroundings): Command[] {
+export function memberCommands(surroundings: ProcessIo): Command[] {
   const run = (of: Command, change: Change) => carryOut(of, surroundings, change)
   const add = memberCommand('add')
     .description('add a node, started with --join, and wait until it votes')
@@ -123,7 +123,7 @@ function transferTo(id: number | undefined): Change {
   }
 }
 
-async function carryOut(of: Command, surroundings: Surroundings, change: Change): Promise<void> {
+async function carryOut(of: Command, surroundings: ProcessIo, change: Change): Promise<void> {
   const { client, output } = contextOf(of, surroundings)
   const { wait = true, timeout } = of.opts<{ wait?: boolean; timeout?: number }>()
   await awaitMemberChange(client, change, {

@@ -1,7 +1,7 @@
 // ipam network resize, split, merge, move: reshapes a network that is in use.
 import { Command } from 'commander'
 import type { NetworkAnswer } from '../api.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { networkId } from '../names.js'
 import { show } from '../output.js'
 import { wholeNumber } from '../parse.js'
@@ -9,7 +9,7 @@ import { namedNetwork, pathOf } from './named-network.js'
 
 type Where = { readonly vrf?: string }
 
-export function formCommands(surroundings: Surroundings): Command[] {
+export function formCommands(surroundings: ProcessIo): Command[] {
   return [
     resizeCommand(surroundings),
     splitCommand(surroundings),
@@ -18,7 +18,7 @@ export function formCommands(surroundings: Surroundings): Command[] {
   ]
 }
 
-function resizeCommand(surroundings: Surroundings): Command {
+function resizeCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('resize')))
     .description('make a network larger or smaller; its addresses stay')
     .argument('<cidr>', 'around it or within it, such as 10.0.0.0/23')
@@ -30,7 +30,7 @@ function resizeCommand(surroundings: Surroundings): Command {
   })
 }
 
-function splitCommand(surroundings: Surroundings): Command {
+function splitCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('split')))
     .description('split a network into equal parts; its addresses stay')
     .argument('<prefix-length>', 'of each part', wholeNumber)
@@ -43,7 +43,7 @@ function splitCommand(surroundings: Surroundings): Command {
   })
 }
 
-function mergeCommand(surroundings: Surroundings): Command {
+function mergeCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('merge')))
     .description('merge others into a network; all addresses stay')
     .argument('<others...>', 'such as net-2 or 10.0.1.0/24')
@@ -56,7 +56,7 @@ function mergeCommand(surroundings: Surroundings): Command {
   })
 }
 
-function moveCommand(surroundings: Surroundings): Command {
+function moveCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('move')))
     .description('move a network to another VRF, with all that lies in it')
     .argument('<to>', 'name of the VRF')

@@ -1,7 +1,7 @@
 // ipam network: add, list, show, stats, delete.
 import { Command } from 'commander'
 import type { NetworkAnswer } from '../api.js'
-import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { networkId } from '../names.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { wholeNumber, words } from '../parse.js'
@@ -19,7 +19,7 @@ const columns: readonly Column<NetworkAnswer>[] = [
   { title: 'DESCRIPTION', value: network => network.description, text: true },
 ]
 
-export function networkCommand(surroundings: Surroundings): Command {
+export function networkCommand(surroundings: ProcessIo): Command {
   const network = new Command('network')
   network.addCommand(addCommand(surroundings))
   network.addCommand(listCommand(surroundings))
@@ -40,7 +40,7 @@ export function networkCommand(surroundings: Surroundings): Command {
   return network.addCommand(deleteCommand(surroundings))
 }
 
-function addCommand(surroundings: Surroundings): Command {
+function addCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('add'))
     .description('add a network: a CIDR, or the next free child of a parent')
     .argument('[cidr]', 'such as 10.0.0.0/16 or 2001:db8::/48')
@@ -70,7 +70,7 @@ function addCommand(surroundings: Surroundings): Command {
   })
 }
 
-function listCommand(surroundings: Surroundings): Command {
+function listCommand(surroundings: ProcessIo): Command {
   const command = listOptions(new Command('list'))
     .description('list all networks of a VRF')
     .option('--vrf <name>', 'address space (default: default)')
@@ -87,7 +87,7 @@ function listCommand(surroundings: Surroundings): Command {
   })
 }
 
-function deleteCommand(surroundings: Surroundings): Command {
+function deleteCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('delete'))).description(
     'delete a network that has no live allocations',
   )

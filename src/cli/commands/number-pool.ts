@@ -1,7 +1,7 @@
 // ipam rtrd: pools of route targets and route distinguishers. ipam number: pools of VLAN ids and AS numbers.
 import { Argument, type Command, Option } from 'commander'
 import type { NumberAnswer, NumberPoolAnswer } from '../api.js'
-import type { Surroundings } from '../context.js'
+import type { ProcessIo } from '../context.js'
 import { wholeNumber } from '../parse.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
@@ -96,11 +96,11 @@ const numbers: NumberFamily = {
   },
 }
 
-export function routeCommand(surroundings: Surroundings): Command {
+export function routeCommand(surroundings: ProcessIo): Command {
   return poolFamilyCommand(routes, surroundings)
 }
 
-export function numberCommand(surroundings: Surroundings): Command {
+export function numberCommand(surroundings: ProcessIo): Command {
   return poolFamilyCommand(numbers, surroundings)
 }
 

@@ -1,7 +1,7 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
 import { Argument, Command } from 'commander'
-import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 
 /** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
@@ -30,7 +30,7 @@ type Listed<Pool, Item> = Pool & { readonly allocations?: readonly Item[] }
 
 export function poolFamilyCommand<Pool extends object, Item extends object>(
   family: PoolFamily<Pool, Item>,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): Command {
   const group = new Command(family.command)
   const add = (name: string, description: string): Command => {
@@ -79,7 +79,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
 function addList<Pool extends object, Item extends object>(
   command: Command,
   family: PoolFamily<Pool, Item>,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): void {
   const { path, items } = family
   command.argument('[name]', `of the pool whose ${items} are listed`)
@@ -110,7 +110,7 @@ function addList<Pool extends object, Item extends object>(
 function addAllocate<Pool, Item>(
   command: Command,
   family: PoolFamily<Pool, Item>,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): void {
   command.addArgument(nameArgument())
   const bodyOf = family.allocation(command)
@@ -128,7 +128,7 @@ function addAllocate<Pool, Item>(
 function addRelease<Pool, Item>(
   command: Command,
   family: PoolFamily<Pool, Item>,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): void {
   command.addArgument(nameArgument())
   const bodyOf = family.release(command)

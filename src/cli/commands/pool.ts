@@ -1,7 +1,7 @@
 // ipam pool: named pools of addresses that hand out aligned blocks.
 import { type Command, Option } from 'commander'
 import type { BlockAnswer, PoolAnswer } from '../api.js'
-import type { Surroundings } from '../context.js'
+import type { ProcessIo } from '../context.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
@@ -59,6 +59,6 @@ const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
   },
 }
 
-export function poolCommand(surroundings: Surroundings): Command {
+export function poolCommand(surroundings: ProcessIo): Command {
   return poolFamilyCommand(blocks, surroundings)
 }

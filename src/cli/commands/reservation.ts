@@ -1,6 +1,6 @@
 // ipam reservation: sets addresses and CIDRs aside for later use.
 import { Command } from 'commander'
-import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { positiveNumber } from '../parse.js'
 
@@ -25,14 +25,14 @@ const columns: readonly Column<Reservation>[] = [
   { title: 'REASON', value: row => row.reason, text: true },
 ]
 
-export function reservationCommand(surroundings: Surroundings): Command {
+export function reservationCommand(surroundings: ProcessIo): Command {
   return new Command('reservation')
     .addCommand(addCommand(surroundings))
     .addCommand(listCommand(surroundings))
     .addCommand(cancelCommand(surroundings))
 }
 
-function addCommand(surroundings: Surroundings): Command {
+function addCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('add'))
     .description('keep an address or a CIDR from being handed out')
     .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
@@ -49,7 +49,7 @@ function addCommand(surroundings: Surroundings): Command {
   })
 }
 
-function listCommand(surroundings: Surroundings): Command {
+function listCommand(surroundings: ProcessIo): Command {
   const command = listOptions(new Command('list')).description('list what is reserved now')
   return command.action(async () => {
     const { client, output } = contextOf(command, surroundings)
@@ -58,7 +58,7 @@ function listCommand(surroundings: Surroundings): Command {
   })
 }
 
-function cancelCommand(surroundings: Surroundings): Command {
+function cancelCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('cancel'))
     .description('end a reservation')
     .argument('<id>', 'such as reservation-7')

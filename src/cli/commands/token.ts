@@ -2,7 +2,7 @@
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'
-import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber, words } from '../parse.js'
 import { readPassword } from '../password.js'
@@ -19,14 +19,14 @@ const columns: readonly Column<TokenAnswer>[] = [
   { title: 'DESCRIPTION', value: token => token.description, text: true },
 ]
 
-export function tokenCommand(surroundings: Surroundings): Command {
+export function tokenCommand(surroundings: ProcessIo): Command {
   return new Command('token')
     .addCommand(createCommand(surroundings))
     .addCommand(listCommand(surroundings))
     .addCommand(revokeCommand(surroundings))
 }
 
-function createCommand(surroundings: Surroundings): Command {
+function createCommand(surroundings: ProcessIo): Command {
   const command = withUser(new Command('create'))
     .description('make a token; it is shown this once')
     .option('-d, --description <text>')
@@ -53,7 +53,7 @@ function withHint(error: unknown): never {
   throw new RefusedError(403, error.message, 'with a password: ipam token create --user NAME')
 }
 
-function listCommand(surroundings: Surroundings): Command {
+function listCommand(surroundings: ProcessIo): Command {
   const command = withUser(new Command('list')).description("list one's own tokens")
   return command.action(async () => {
     const { client, output } = await signedIn(command, surroundings)
@@ -63,7 +63,7 @@ function listCommand(surroundings: Surroundings): Command {
   })
 }
 
-function revokeCommand(surroundings: Surroundings): Command {
+function revokeCommand(surroundings: ProcessIo): Command {
   const command = withUser(new Command('revoke'))
     .description('end a token at once')
     .argument('<id>', 'as ipam token list shows it')
@@ -82,18 +82,14 @@ function withUser(command: Command): Command {
   )
 }
 
-async function signedIn(command: Command, surroundings: Surroundings) {
+async function signedIn(command: Command, surroundings: ProcessIo) {
   const context = contextOf(command, surroundings)
   const { user } = command.opts<{ user?: string }>()
   if (user === undefined) return context
   return { ...context, client: await signIn(context.client, user, surroundings) }
 }
 
-async function signIn(
-  client: Client,
-  username: string,
-  surroundings: Surroundings,
-): Promise<Client> {
+async function signIn(client: Client, username: string, surroundings: ProcessIo): Promise<Client> {
   const password = await readPassword(surroundings, `Password for ${username}`)
   const { access_token: token } = await client.call<LoginAnswer>({
     method: 'POST',

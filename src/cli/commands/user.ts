@@ -2,7 +2,7 @@
 import { Argument, Command, Option } from 'commander'
 import type { UserAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'
-import { clientOptions, contextOf, listOptions, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { readNewPassword } from '../password.js'
 
@@ -19,7 +19,7 @@ const columns: readonly Column<UserAnswer>[] = [
 
 const nameArgument = () => new Argument('<name>', 'of the user')
 
-export function userCommand(surroundings: Surroundings): Command {
+export function userCommand(surroundings: ProcessIo): Command {
   return new Command('user')
     .addCommand(addCommand(surroundings))
     .addCommand(listCommand(surroundings))
@@ -37,7 +37,7 @@ export function userCommand(surroundings: Surroundings): Command {
     .addCommand(deleteCommand(surroundings))
 }
 
-function addCommand(surroundings: Surroundings): Command {
+function addCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('add'))
     .description('add a user; the password is asked for, or taken from IPAM_PASSWORD')
     .addArgument(nameArgument())
@@ -53,7 +53,7 @@ function addCommand(surroundings: Surroundings): Command {
   })
 }
 
-function listCommand(surroundings: Surroundings): Command {
+function listCommand(surroundings: ProcessIo): Command {
   const command = listOptions(new Command('list')).description('list all users')
   return command.action(async () => {
     const { client, output } = contextOf(command, surroundings)
@@ -63,7 +63,7 @@ function listCommand(surroundings: Surroundings): Command {
   })
 }
 
-function passwdCommand(surroundings: Surroundings): Command {
+function passwdCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('passwd'))
     .description('set a new password; sign-ins with the old one end')
     .addArgument(nameArgument())
@@ -76,7 +76,7 @@ function passwdCommand(surroundings: Surroundings): Command {
   })
 }
 
-function roleCommand(surroundings: Surroundings): Command {
+function roleCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('role'))
     .description('give a user another role')
     .addArgument(nameArgument())
@@ -92,7 +92,7 @@ function activityCommand(
   verb: string,
   description: string,
   isActive: boolean,
-  surroundings: Surroundings,
+  surroundings: ProcessIo,
 ): Command {
   const command = clientOptions(new Command(verb))
     .description(description)
@@ -104,7 +104,7 @@ function activityCommand(
   })
 }
 
-function deleteCommand(surroundings: Surroundings): Command {
+function deleteCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('delete'))
     .description('delete a user and all tokens of his')
     .addArgument(nameArgument())

@@ -3,11 +3,11 @@ import { Command } from 'commander'
 import { programCommit, programVersion } from '../../lib/index.js'
 import type { VersionAnswer } from '../api.js'
 import { UnreachableError } from '../client.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { describeProgram, withCommit } from '../describe-program.js'
 import { show } from '../output.js'
 
-export function versionCommand(surroundings: Surroundings): Command {
+export function versionCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('version'))
   return command.action(async () => {
     const { client, output } = contextOf(command, surroundings)

@@ -1,13 +1,13 @@
 // ipam watch: prints changes live, starting at any revision, with no gaps or duplicates across reconnects.
 import { Command } from 'commander'
 import { ChangeStream, type WatchEvent } from '../change-stream.js'
-import { clientOptions, contextOf, type Surroundings } from '../context.js'
+import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { formatCell, isForPeople, type Output, show } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { escapeControls } from '../plain-text.js'
 import { cutLine } from '../table.js'
 
-export function watchCommand(surroundings: Surroundings): Command {
+export function watchCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('watch')).option(
     '--from <revision>',
     'from this revision on (default: from now)',

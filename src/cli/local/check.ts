@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'
-import { CommandError, exitCodes, type Surroundings } from '../index.js'
+import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 
 type CheckOptions = { readonly dataDir?: string; readonly json?: boolean }
 
 const DATA_DIRECTORY = './ipam-data'
 
-export function checkCommand({ stdout }: Surroundings): Command {
+export function checkCommand({ stdout }: ProcessIo): Command {
   return new Command('check')
     .argument('[file]', 'a backup, instead of a data directory')
     .option('--data-dir <dir>', `where log and state are kept (default: ${DATA_DIRECTORY})`)

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RecoveryPlan } from '../../node/index.js'
-import { CommandError, exitCodes, type Surroundings } from '../index.js'
+import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 
 type RecoverOptions = {
   readonly dataDir: string
@@ -11,7 +11,7 @@ type RecoverOptions = {
   readonly json?: boolean
 }
 
-export function recoverCommand({ stdout }: Surroundings): Command {
+export function recoverCommand({ stdout }: ProcessIo): Command {
   return new Command('recover')
     .description('make a stopped node a cluster of its own, when the majority is lost for ever')
     .requiredOption('--data-dir <dir>', 'where its log and state are kept')

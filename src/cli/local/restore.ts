@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { Restored } from '../../node/index.js'
-import { CommandError, exitCodes, type Surroundings } from '../index.js'
+import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { nodeIdOf } from './node-id.js'
 
 type RestoreOptions = { readonly dataDir: string; readonly nodeId: number; readonly json?: boolean }
 
-export function restoreCommand({ stdout }: Surroundings): Command {
+export function restoreCommand({ stdout }: ProcessIo): Command {
   return new Command('restore')
     .argument('<file>', 'the backup')
     .requiredOption('--data-dir <dir>', 'the empty directory')

@@ -10,7 +10,7 @@ import {
   readPort,
 } from '../../config/index.js'
 import type { IpamNode } from '../../node/index.js'
-import { CommandError, exitCodes, type Surroundings } from '../index.js'
+import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { exposedSecretWarnings } from './open-secrets.js'
 import { explainStart } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
@@ -29,7 +29,7 @@ type ServeOptions = {
 /** Under npm, Ctrl-C arrives twice: from the terminal and from npm. */
 const SAME_PRESS_MS = 1_000
 
-export function serveCommand(surroundings: Surroundings): Command {
+export function serveCommand(surroundings: ProcessIo): Command {
   return new Command('serve')
     .option('--config <file>', 'cluster.yaml, the same on every node (IPAM_CONFIG)')
     .option('--node <id>', 'which of its nodes this is (IPAM_NODE)')
@@ -44,7 +44,7 @@ export function serveCommand(surroundings: Surroundings): Command {
 
 async function serve(
   options: ServeOptions,
-  { environment, stdout, stderr }: Surroundings,
+  { environment, stdout, stderr }: ProcessIo,
 ): Promise<void> {
   const file = options.config ?? environment.IPAM_CONFIG ?? null
   const { config, values } = load(file, options, environment)
@@ -77,7 +77,7 @@ async function serve(
 function load(
   file: string | null,
   options: ServeOptions,
-  environment: Surroundings['environment'],
+  environment: ProcessIo['environment'],
 ): ReturnType<typeof loadConfig> {
   const flags: { [Key in OptionKey]?: unknown } = {}
   if (options.node !== undefined) flags.node = options.node

@@ -1,7 +1,7 @@
 // Explains why a node failed to start and, where possible, how to fix it.
 import { statfsSync } from 'node:fs'
 import { type Config, formatHostPort } from '../../config/index.js'
-import type { Surroundings } from '../index.js'
+import type { ProcessIo } from '../index.js'
 
 const PORT_MAX = 65_535
 const NEXT_PORT = 10
@@ -14,7 +14,7 @@ const OTHER_DIRECTORY =
 export function explainStart(
   error: Error,
   config: Config,
-  environment: Surroundings['environment'],
+  environment: ProcessIo['environment'],
 ): string {
   const { code, address, port } = error as NodeJS.ErrnoException & {
     address?: string

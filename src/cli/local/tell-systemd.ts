@@ -1,10 +1,10 @@
 // Tells systemd that the node is ready, so that `systemctl start` and `restart` return no sooner (Type=notify).
 import { execFile } from 'node:child_process'
-import type { Surroundings } from '../index.js'
+import type { ProcessIo } from '../index.js'
 
 /** Uses systemd-notify, as Node has no Unix datagram sockets. */
 export function tellSystemd(
-  environment: Surroundings['environment'],
+  environment: ProcessIo['environment'],
   stderr: (text: string) => void,
 ): void {
   if (!environment.NOTIFY_SOCKET) return

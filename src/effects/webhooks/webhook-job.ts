@@ -10,12 +10,12 @@ import type {
   HistoryPosition,
   ReportedAttempt,
 } from '../../ledger/index.js'
+import { LeaderGracePeriod } from '../leader-grace-period.js'
 import { Rounds } from '../rounds.js'
-import { SettledLead } from '../settled-lead.js'
 import { attempt } from '../step.js'
 import { DeliveryReports } from './delivery-reports.js'
 import type { Delivery, WebhookQueue } from './webhook-queue.js'
-import { type WebhookLineReads, WebhookQueues } from './webhook-queues.js'
+import { type WebhookQueueReads, WebhookQueues } from './webhook-queues.js'
 import {
   type PreparedDelivery,
   prepareDelivery,
@@ -70,7 +70,7 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
   readonly metrics: { ended(result: 'delivered' | 'failed', seconds: number): void }
 }
 
-export type WebhookReadsOfJob = WebhookLineReads & {
+export type WebhookReadsOfJob = WebhookQueueReads & {
   cluster(): { readonly clusterUuid: string; readonly idSpace?: string } | null
   readonly regions: { countryOfX(x: number): { readonly code: string } | null }
   readonly webhooks: {
@@ -101,7 +101,7 @@ export class WebhookJob {
   readonly #options: WebhookJobOptions
   readonly #dependencies: WebhookJobDependencies
   readonly #rounds: Rounds
-  readonly #lead: SettledLead
+  readonly #lead: LeaderGracePeriod
   readonly #queues: WebhookQueues
   readonly #reports: DeliveryReports
   readonly #abort = new AbortController()
@@ -116,7 +116,7 @@ export class WebhookJob {
     this.#dependencies = dependencies
     // Each running attempt adds a listener.
     setMaxListeners(options.concurrency + 1, this.#abort.signal)
-    this.#lead = new SettledLead(options.settleMs, dependencies)
+    this.#lead = new LeaderGracePeriod(options.settleMs, dependencies)
     this.#queues = new WebhookQueues(
       () => dependencies.reads,
       () => dependencies.clock.monotonicMs(),

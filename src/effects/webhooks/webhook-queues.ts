@@ -10,7 +10,7 @@ import {
 import { WebhookQueue } from './webhook-queue.js'
 
 /** The state queries that deliveries need. */
-export type WebhookLineReads = {
+export type WebhookQueueReads = {
   changesAfter(position: HistoryPosition, limit: number): readonly Change[]
   readonly webhooks: {
     webhook(id: number): Webhook | null
@@ -24,7 +24,7 @@ export type WebhookLineReads = {
 const PAGE_ROWS = 100
 
 export class WebhookQueues {
-  readonly #reads: () => WebhookLineReads
+  readonly #reads: () => WebhookQueueReads
   readonly #nowMs: () => number
   readonly #lines = new Map<number, WebhookQueue>()
   #turn = 0
@@ -32,7 +32,7 @@ export class WebhookQueues {
   #nextId = 0
 
   /** @param nowMs the monotonic clock */
-  constructor(reads: () => WebhookLineReads, nowMs: () => number) {
+  constructor(reads: () => WebhookQueueReads, nowMs: () => number) {
     this.#reads = reads
     this.#nowMs = nowMs
   }

@@ -46,7 +46,7 @@ export function requireStillAuthorized(call: Call): void {
 }
 
 /** Whether a stream may continue: its user and token are still valid. */
-export function mayGoOn(call: Call): boolean {
+export function isStillAuthorized(call: Call): boolean {
   const expiresMs = call.caller?.expiresMs ?? null
   if (expiresMs !== null && expiresMs <= call.app.nowMs()) return false
   return refusalOf(call) === null

@@ -11,12 +11,12 @@ import { releaseRest, takeRest } from './free-rest.js'
 import { claimGateway, withdrawGateway } from './gateway.js'
 import { NetworkForest, type Position } from './network-forest.js'
 import {
-  barredEdges,
   childrenIn,
   gatewayOf,
   makeNode,
   type NetworkNode,
   ownUsable,
+  unusableEdges,
   usableWithin,
   withEdgesFree,
 } from './network-node.js'
@@ -173,7 +173,7 @@ export class AddressSpace {
    */
   setPool(node: NetworkNode, network: Network, ended: Iterable<EndedClaim>): void {
     const { network: old, choice, space } = node
-    const edges = barredEdges(node).filter(edge => edge !== null)
+    const edges = unusableEdges(node).filter(edge => edge !== null)
     for (const edge of edges) space.release(edge.first, edge.last)
     choice?.close()
     node.network = network
@@ -198,7 +198,7 @@ export class AddressSpace {
     node.choice = null
     this.pools.delete(pool.name)
     node.network = network
-    for (const edge of barredEdges(node)) {
+    for (const edge of unusableEdges(node)) {
       if (edge !== null) node.space.take(edge.first, edge.last)
     }
     this.undo.push(() => {

@@ -130,7 +130,7 @@ export function bareEdges(node: NetworkNode): readonly [AddressRange | null, Add
  * Edges that are marked as taken to keep claims off them, although a child network may use them.
  * A pool has none, because its blocks may include the edges.
  */
-export function barredEdges(
+export function unusableEdges(
   node: NetworkNode,
 ): readonly [AddressRange | null, AddressRange | null] {
   return node.network.pool === null ? bareEdges(node) : NO_EDGES
@@ -139,7 +139,7 @@ export function barredEdges(
 /** Calls `find` with the edges temporarily freed, since a child network may use them. */
 export function withEdgesFree<Found>(node: NetworkNode, find: (node: NetworkNode) => Found): Found {
   const { space } = node
-  const edges = barredEdges(node).filter(edge => edge !== null)
+  const edges = unusableEdges(node).filter(edge => edge !== null)
   for (const edge of edges) space.release(edge.first, edge.last)
   const found = find(node)
   for (const edge of edges) space.take(edge.first, edge.last)

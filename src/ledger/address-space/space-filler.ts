@@ -1,7 +1,7 @@
 // Builds a network's free space and counters from its sorted claims in O(n). Its children must already be attached.
 import type { AddressRange } from '../address/range.js'
 import { FreeSpaceBuilder } from '../free-space/free-space.js'
-import { barredEdges, gatewayOf, type NetworkNode, usableWithin } from './network-node.js'
+import { gatewayOf, type NetworkNode, unusableEdges, usableWithin } from './network-node.js'
 import { addReserved } from './reserved-ranges.js'
 
 /** The range of a live claim, a held claim or a reservation. */
@@ -43,7 +43,7 @@ export class SpaceFiller {
     node.liveBlocks = 0
     node.liveRuns = 0
     node.childUsable = 0n
-    const [low, high] = barredEdges(node)
+    const [low, high] = unusableEdges(node)
     if (low !== null) this.fixed.push(low)
     for (const child of node.children) {
       this.fixed.push(child.range)

@@ -2,7 +2,7 @@
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, number } from '../records/field.js'
 import { listOf } from '../records/record.js'
-import { TagItem, tagWork } from './nouns.js'
+import { TagItem, tagOperationFields } from './nouns.js'
 
 export const TAGGED_AT_ONCE_MAX = 100
 export const TAGGED_BY_JOB_MAX = 500
@@ -11,8 +11,8 @@ export const JOBS_MAX = 20
 
 export const jobCommands = {
   /** Tags up to TAGGED_AT_ONCE_MAX items. A failure on one does not affect the others. */
-  'tags.apply': command(130, 6, { ...tagWork, items: listOf(TagItem) }),
-  'job.create': command(131, 6, { ...tagWork, items: listOf(TagItem) }),
+  'tags.apply': command(130, 6, { ...tagOperationFields, items: listOf(TagItem) }),
+  'job.create': command(131, 6, { ...tagOperationFields, items: listOf(TagItem) }),
   /** Proposed by the leader to process `count` items starting at `from`. Does nothing unless the job is at `from`. */
   'job.advance': command(132, 6, { id: count, from: number, count: number }),
 }

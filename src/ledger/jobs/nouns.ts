@@ -27,20 +27,20 @@ export const TagOutcome = record({ key: text, error: maybe(text) })
 export type TagOutcome = RecordOf<typeof TagOutcome>
 
 /** The tag operation and the resource type it applies to. */
-export const tagWork = {
+export const tagOperationFields = {
   resourceType: oneOf(commentedTypes),
   operation: oneOf(tagOperations),
   /** `key` or `key=value`; `remove` matches on the key only. */
   tags: texts,
 }
-const TagWork = record(tagWork)
+const TagWork = record(tagOperationFields)
 export type TagWork = RecordOf<typeof TagWork>
 
 /** History records only the job's creation and completion, with resource counts but not ids. */
 export const TagJob = record({
   id: count,
   userId: count,
-  ...tagWork,
+  ...tagOperationFields,
   items: historyAs('total', listOf(TagItem), items => items.length),
   /** One per item processed so far. */
   outcomes: historyFields(textsOrNulls, {

@@ -6,7 +6,7 @@ export const SPLIT_PARTS_MAX = 256
 
 const target = { id: count, ifRevision: maybe(count) }
 
-export const refitCommands = {
+export const reshapeCommands = {
   /** The new CIDR must contain the old one or be inside it. Growing takes over the parent's claims in the range. */
   'network.resize': command(190, 7, { ...target, cidr: text }),
   /** Splits into equal parts that inherit the attributes. The first keeps the id; the gateway keeps its address. */
@@ -20,4 +20,4 @@ export const refitCommands = {
   'network.move': command(193, 7, { ...target, vrf: text }),
 }
 
-export type RefitCommand = AnyCommandOf<typeof refitCommands>
+export type ReshapeCommand = AnyCommandOf<typeof reshapeCommands>

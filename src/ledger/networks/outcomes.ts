@@ -1,7 +1,7 @@
 // Refusals for resizing, splitting, merging or moving a network.
 import type { ClaimHolder } from '../outcomes.js'
 
-export type RefitRefusal =
+export type ReshapeRefusal =
   /** The range of a pool or region cannot change. */
   | {
       readonly code: 'network-fixed'

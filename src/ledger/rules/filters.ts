@@ -8,7 +8,7 @@ import { imageOf } from '../records/record.js'
 import { checkBytes, checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid } from './decision.js'
-import { findToDelete, notSignedIn } from './ownership.js'
+import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
 
 export function createFilter(context: CommandContext, command: Command<'filter.create'>): Decision {
   const { rows, origin, timeMs: createdMs } = context
@@ -34,7 +34,7 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
 
 export function deleteFilter(context: CommandContext, { id }: Command<'filter.delete'>): Decision {
   const thing = context.rows.personal.filters.byKey(id)
-  const lookup = findToDelete(context, { noun: 'filter', id, thing })
+  const lookup = findAsOwnerOrAdmin(context, { noun: 'filter', id, thing })
   if ('refused' in lookup) return lookup.refused
   remove(context, lookup.found)
   return done()

@@ -8,7 +8,7 @@ import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
-import { findOwn, findToDelete, notSignedIn } from './ownership.js'
+import { findAsOwnerOrAdmin, findOwn, notSignedIn } from './ownership.js'
 import { checkResource } from './resources.js'
 
 /** 100 % in hundredths of a percent. */
@@ -55,7 +55,7 @@ export function updateRule(context: CommandContext, { id, set }: Command<'rule.u
 
 export function deleteRule(context: CommandContext, { id }: Command<'rule.delete'>): Decision {
   const { personal } = context.rows
-  const lookup = findToDelete(context, { noun: 'rule', id, thing: personal.rules.byKey(id) })
+  const lookup = findAsOwnerOrAdmin(context, { noun: 'rule', id, thing: personal.rules.byKey(id) })
   if ('refused' in lookup) return lookup.refused
   personal.rules.delete(id)
   context.record('rule.deleted', 'rule', id, imageOf(NotificationRule, lookup.found), null)

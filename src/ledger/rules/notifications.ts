@@ -6,7 +6,7 @@ import { Notification } from '../personal/nouns.js'
 import { imageOf } from '../records/record.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done } from './decision.js'
-import { findOwn, findToDelete } from './ownership.js'
+import { findAsOwnerOrAdmin, findOwn } from './ownership.js'
 
 export function readNotification(
   context: CommandContext,
@@ -31,7 +31,7 @@ export function deleteNotification(
   { id }: Command<'notification.delete'>,
 ): Decision {
   const thing = context.rows.personal.notifications.byKey(id)
-  const lookup = findToDelete(context, { noun: 'notification', id, thing })
+  const lookup = findAsOwnerOrAdmin(context, { noun: 'notification', id, thing })
   if ('refused' in lookup) return lookup.refused
   remove(context, lookup.found)
   return done()

@@ -35,7 +35,7 @@ export function findOwn<Thing extends { readonly userId: number }>(
 }
 
 /** Like `findOwn`, but admins may revoke or delete anyone's item. */
-export function findToDelete<Thing extends { readonly userId: number }>(
+export function findAsOwnerOrAdmin<Thing extends { readonly userId: number }>(
   context: CommandContext,
   subject: Subject<Thing>,
 ): { readonly found: Thing } | { readonly refused: Decision } {

@@ -7,7 +7,7 @@ import { imageOf } from '../records/record.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
-import { findToDelete, notSignedIn } from './ownership.js'
+import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
 import { checkResource } from './resources.js'
 
 /** URL-safe characters, with room for 128 random bits. */
@@ -39,7 +39,11 @@ export function createShare(context: CommandContext, command: Command<'share.cre
 
 export function revokeShare(context: CommandContext, { id }: Command<'share.revoke'>): Decision {
   const { personal } = context.rows
-  const lookup = findToDelete(context, { noun: 'share', id, thing: personal.shares.byKey(id) })
+  const lookup = findAsOwnerOrAdmin(context, {
+    noun: 'share',
+    id,
+    thing: personal.shares.byKey(id),
+  })
   if ('refused' in lookup) return lookup.refused
   personal.shares.delete(id)
   context.record('share.revoked', 'share', id, imageOf(Share, lookup.found), null)

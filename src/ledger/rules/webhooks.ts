@@ -9,7 +9,7 @@ import { endOfEntry } from '../webhooks/position.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
-import { findToDelete, notSignedIn } from './ownership.js'
+import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
 import { checkSecret, checkWebhook } from './webhook-checks.js'
 
 export function createWebhook(
@@ -87,7 +87,7 @@ export function deleteWebhook(
 
 function findWebhook(context: CommandContext, id: number) {
   const thing = context.rows.webhooks.webhook(id)
-  return findToDelete(context, { noun: 'webhook', id, thing })
+  return findAsOwnerOrAdmin(context, { noun: 'webhook', id, thing })
 }
 
 function checkCount({ rows }: CommandContext, userId: number): Decision | null {

@@ -24,7 +24,7 @@ export class RefusalToVote extends Error {
   }
 }
 
-export type Marks = {
+export type StartupState = {
   readonly loaded: LoadedLog
   readonly identity: Identity
   /** The state machine's last applied entry at startup. */
@@ -41,7 +41,7 @@ export type Marks = {
  * the caller clears `identity.installing`.
  * @throws RefusalToVote
  */
-export function verifyLogAtStartup(marks: Marks): 'sound' | 'finish-install' {
+export function verifyLogAtStartup(marks: StartupState): 'sound' | 'finish-install' {
   const { loaded, identity, applied, clusterUuid } = marks
   if (
     clusterUuid !== null &&

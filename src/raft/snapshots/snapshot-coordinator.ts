@@ -18,14 +18,14 @@ import { CatchingUp } from './catching-up.js'
 import { Installs } from './installs.js'
 import { type SnapshotPorts, type SnapshotsUnderWay, SnapshotTraffic } from './snapshot-traffic.js'
 
-export type SnapshotDutiesOptions = {
+export type SnapshotCoordinatorOptions = {
   readonly nodeId: NodeId
   /** A follower within this many entries of the applied index counts as caught up. */
   readonly tailEntries: number
   readonly logBytesMax: number
 }
 
-export type SnapshotDutiesDependencies = SnapshotPorts & {
+export type SnapshotCoordinatorDependencies = SnapshotPorts & {
   readonly core: RaftNode
   readonly stateMachine: StateMachine
   readonly logWriter: LogWriter
@@ -43,13 +43,13 @@ export type SnapshotDutiesDependencies = SnapshotPorts & {
 }
 
 export class SnapshotCoordinator {
-  readonly #options: SnapshotDutiesOptions
-  readonly #dependencies: SnapshotDutiesDependencies
+  readonly #options: SnapshotCoordinatorOptions
+  readonly #dependencies: SnapshotCoordinatorDependencies
   readonly #traffic: SnapshotTraffic
   readonly #installs: Installs
   readonly #catchingUp = new CatchingUp()
 
-  constructor(options: SnapshotDutiesOptions, dependencies: SnapshotDutiesDependencies) {
+  constructor(options: SnapshotCoordinatorOptions, dependencies: SnapshotCoordinatorDependencies) {
     const { core, stateMachine } = dependencies
     this.#options = options
     this.#dependencies = dependencies

@@ -4,7 +4,7 @@ import type { Database, Statement } from '../open.js'
 import type { AddressOrder, AddressQuery } from '../reads.js'
 import {
   type Condition,
-  type Covering,
+  type FindEnclosing,
   isNever,
   joined,
   placeChecks,
@@ -66,7 +66,7 @@ type Driver = {
 
 export class AddressSearch {
   readonly #db: Database
-  readonly #covering: Covering
+  readonly #covering: FindEnclosing
   readonly #facts: FactCodes
   readonly #counts: Statement<[number], [number, number]>
   readonly #reference: Statement<[number], [number, number]>

@@ -25,10 +25,13 @@ const MAC_PART = /^[-:.]?[0-9a-f]{1,2}([-:.]?[0-9a-f])*[-:.]?$/
 const MAC_END = 'g'
 
 /** Finds the ids of occupants that enclose a range. */
-export type Covering = (span: AddressSpan) => readonly number[]
+export type FindEnclosing = (span: AddressSpan) => readonly number[]
 
 /** One condition for each of the first ten words. */
-export function wordConditions({ text, fields }: AddressQuery, covering: Covering): Condition[] {
+export function wordConditions(
+  { text, fields }: AddressQuery,
+  covering: FindEnclosing,
+): Condition[] {
   // A NUL would truncate the full-text query.
   const words = new Set(
     fold(text ?? '')
@@ -123,7 +126,7 @@ function wordsOf(query: string | null): Sources | null {
 function alternatives(
   word: string,
   isAsked: (field: SearchField) => boolean,
-  covering: Covering,
+  covering: FindEnclosing,
 ): Condition[] {
   const found: Condition[] = []
   const texts = (['hostname', 'description'] as const).filter(isAsked)
@@ -147,7 +150,7 @@ function macCondition(word: string): Condition {
   return { check: joined([begins, ends], ' OR ', '0'), sources: wordsOf(macQuery(digits)) }
 }
 
-function addressConditions(word: string, covering: Covering): Condition[] {
+function addressConditions(word: string, covering: FindEnclosing): Condition[] {
   const { spans, covered } = partialAddressRanges(word)
   const found = spans.map(spanCondition)
   const ids = covered === null ? [] : covering(covered)

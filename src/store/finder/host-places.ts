@@ -2,7 +2,7 @@
 // places.ts).
 import type { HostQuery } from '../reads.js'
 import { type AddressSpan, type Beginnings, partialAddressRanges } from './address-beginnings.js'
-import type { Covering } from './conditions.js'
+import type { FindEnclosing } from './conditions.js'
 import { ipv4Id, lastIdOf } from './places.js'
 import { hasBit, REGION_KEYS } from './region-bits.js'
 
@@ -31,7 +31,7 @@ export class HostPlaces {
   /** Ids of runs that cover the queried address from an earlier start. */
   readonly #covering: ReadonlySet<number>
 
-  constructor(query: HostQuery, bits: Uint8Array, covering: Covering) {
+  constructor(query: HostQuery, bits: Uint8Array, covering: FindEnclosing) {
     const { regions } = query
     this.#keys = regions?.keys ?? null
     this.#ranks = regions === undefined ? null : ranksOf(regions)

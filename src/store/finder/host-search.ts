@@ -2,7 +2,7 @@
 // until the page is full, falling back to collecting all matches if that takes too many rows.
 import type { Database, Statement } from '../open.js'
 import type { HostQuery } from '../reads.js'
-import { type Covering, type Sql, sql } from './conditions.js'
+import { type FindEnclosing, type Sql, sql } from './conditions.js'
 import { coveringReader } from './covering.js'
 import { FactCodes } from './fact-codes.js'
 import { type FoundIds, findIds, type Ids, type Tick } from './found-ids.js'
@@ -46,7 +46,7 @@ export class HostSearch {
   readonly #db: Database
   readonly #bits: RegionBits
   readonly #vocabulary: Vocabulary
-  readonly #covering: Covering
+  readonly #covering: FindEnclosing
   readonly #limits: HostLimits
 
   constructor(db: Database, limits = defaultLimits) {

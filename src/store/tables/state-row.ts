@@ -6,7 +6,7 @@ import {
   type Sequence,
   sequences,
 } from '../../ledger/index.js'
-import { given } from '../../lib/index.js'
+import { omitUndefined } from '../../lib/index.js'
 import type { Membership } from '../../raft/index.js'
 import type { Database, Statement } from '../open.js'
 
@@ -128,7 +128,7 @@ function clusterText(cluster: ClusterIdentity): string {
     clusterId,
     clusterUuid,
     members: members.map(orderedMember),
-    ...given({ removed, effects, commandVersion, mailTlsSince, idSpace }),
+    ...omitUndefined({ removed, effects, commandVersion, mailTlsSince, idSpace }),
     ...(time === undefined ? {} : { time: orderedTime(time) }),
   })
 }
@@ -146,6 +146,6 @@ function orderedMember(member: Member): Member {
     raftAddress,
     apiAddress,
     dataUuid,
-    ...given({ leaving, forced, replaces }),
+    ...omitUndefined({ leaving, forced, replaces }),
   }
 }

@@ -5,7 +5,7 @@ import { call, indexing } from '../api/call'
 import { useMay } from '../api/session'
 import type { Change, CustomValues, Image } from '../api/types'
 import { showError } from '../look/Notice'
-import { exactly, type TextKey, t, when } from '../look/words'
+import { exactTime, type TextKey, t, when } from '../look/words'
 import type { Network } from '../networks/tree'
 import { PREFIX } from '../parts/customValues'
 import { undoOf } from './undo'
@@ -61,7 +61,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
           <li key={`${change.revision} ${change.n}`}>
             <b>{change.user}</b> {t(actionLabels[change.action] ?? 'didGateway')}
             {index === 0 && <UndoButton change={change} />}
-            <time className="quiet small" dateTime={change.time} title={exactly(change.time)}>
+            <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
               {when(change.time)}
             </time>
             <Differences change={change} />

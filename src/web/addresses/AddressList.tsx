@@ -3,8 +3,8 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Link } from '../look/Link'
 import { useScreen } from '../look/screen'
-import { exactly, t, when } from '../look/words'
-import { Chosen, SelectAllBox, SelectBox } from '../many/SelectBox'
+import { exactTime, t, when } from '../look/words'
+import { SelectAllBox, SelectBox, SelectionBar } from '../many/SelectBox'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { setHot, useIsHot } from './hot'
@@ -85,7 +85,7 @@ export function AddressList(props: Props): ReactNode {
         {found?.isAll === false && <p className="nothing">{t('firstOnes', { n: items.length })}</p>}
         {items.length === 0 && <p className="nothing">{t('noneHere')}</p>}
       </div>
-      <Chosen kind="address" />
+      <SelectionBar kind="address" />
     </section>
   )
 }
@@ -145,7 +145,7 @@ function ListRow({ network, item, order, top, height, isPicked }: RowProps): Rea
         {holder ? (hostname ?? description ?? t(stateNames[state])) : free}
       </span>
       <span className="mono quiet cut">{mac}</span>
-      <span className="cut when">{ends && <span title={exactly(ends)}>{when(ends)}</span>}</span>
+      <span className="cut when">{ends && <span title={exactTime(ends)}>{when(ends)}</span>}</span>
     </li>
   )
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useScreen } from '../look/screen'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { useHot } from './hot'
@@ -30,7 +30,7 @@ export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
       <b className="cut">{hostname ?? description}</b>
       {mac && <span className="mono quiet">{mac}</span>}
       {ends && (
-        <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactly(ends)}>
+        <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(ends)}>
           {t('until', { when: when(ends) })}
         </span>
       )}

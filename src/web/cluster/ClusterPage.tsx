@@ -9,14 +9,14 @@ import { Loading } from '../look/Loading'
 import { go, type PageProps } from '../look/route'
 import { t } from '../look/words'
 import { List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { AddNode } from './AddNode'
 import { BackupDays } from './BackupDays'
 import { columnsFor } from './columns'
 import { NodePanel } from './NodePanel'
-import { sentenceOf, useStatus, worstOf } from './status'
-import { UnderWay } from './UnderWay'
-import { Waits } from './Waits'
+import { sentenceOf, useStatus, worstProblemOf } from './status'
+import { MembershipProgress } from './UnderWay'
+import { PausedExpiry } from './Waits'
 
 export function ClusterPage({ rest }: PageProps): ReactNode {
   const status = useStatus()
@@ -33,9 +33,9 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
     )
   const others = status.members.filter(({ node_id }) => node_id !== status.node_id)
   return (
-    <SentencePage
+    <SummaryPage
       title={t('cluster')}
-      sentence={[sentenceOf(status), worstOf(status)].filter(Boolean).join(' ')}
+      sentence={[sentenceOf(status), worstProblemOf(status)].filter(Boolean).join(' ')}
       panel={panel}
     >
       {isAdmin && !status.removed && (
@@ -56,7 +56,7 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
           </Button>
         </div>
       )}
-      <Waits />
+      <PausedExpiry />
       {isAlone && <p className="quiet">{t('aloneMeans')}</p>}
       {status.removed && (
         <p>
@@ -76,8 +76,8 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
         keyOf={({ node_id }) => node_id}
         isPicked={member => member === picked}
       />
-      <UnderWay status={status} />
+      <MembershipProgress status={status} />
       {!status.removed && <BackupDays />}
-    </SentencePage>
+    </SummaryPage>
   )
 }

@@ -6,8 +6,8 @@ import { useMay, useSession } from '../api/session'
 import { showNotice } from '../look/Notice'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
-import { Final } from '../parts/Final'
+import { ActionButton } from '../parts/Act'
+import { ConfirmByName } from '../parts/Final'
 import { Panel } from '../parts/Page'
 import { AddNode } from './AddNode'
 import { handOver, remove } from './change'
@@ -50,7 +50,9 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
       {isAdmin && !isAlone && !member.leaving && (
         <>
           <div className="buttons">
-            {role === 'follower' && <Act work={() => lead(id)}>{t('letLead')}</Act>}
+            {role === 'follower' && (
+              <ActionButton work={() => lead(id)}>{t('letLead')}</ActionButton>
+            )}
             <Button variant="default" onClick={() => setReplacing(true)}>
               {t('replaceIt')}
             </Button>
@@ -91,14 +93,14 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
           <p className="wrong-word" role="alert">
             {risk}
           </p>
-          <Final
+          <ConfirmByName
             name={t('nodeN', { node: id })}
             button={t('removeByForce')}
             send={() => send(true)}
           />
         </>
       ) : (
-        <Act work={() => send(false)}>{t('removeIt')}</Act>
+        <ActionButton work={() => send(false)}>{t('removeIt')}</ActionButton>
       )}
     </section>
   )

@@ -2,13 +2,13 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { keep, remove } from './change'
 import { isMoving, type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status }
 
-export function UnderWay({ status }: { readonly status: Status }): ReactNode {
+export function MembershipProgress({ status }: { readonly status: Status }): ReactNode {
   const moving = status.members.filter(isMoving)
   if (moving.length === 0) return null
   return (
@@ -47,7 +47,9 @@ function Joining({ member, status }: Props): ReactNode {
         </Step>
       </ol>
       {held && isHeard && <p className="soon-word">{t('isHeld', { why: held })}</p>}
-      {isAdmin && <Act work={() => remove(node)}>{t('stopAdding', { node })}</Act>}
+      {isAdmin && (
+        <ActionButton work={() => remove(node)}>{t('stopAdding', { node })}</ActionButton>
+      )}
     </>
   )
 }
@@ -61,7 +63,7 @@ function Leaving({ member: { node_id: node, held } }: { readonly member: Member 
           {held && <span className="soon-word">{t('isHeld', { why: held })}</span>}
         </Step>
       </ol>
-      {isAdmin && <Act work={() => keep(node)}>{t('keepNode', { node })}</Act>}
+      {isAdmin && <ActionButton work={() => keep(node)}>{t('keepNode', { node })}</ActionButton>}
     </>
   )
 }

@@ -5,7 +5,7 @@ import { client } from '../api/client'
 import { useMay } from '../api/session'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { useData } from '../parts/useData'
 
 const EFFECTS = 'api/v1/effects'
@@ -13,7 +13,7 @@ const CLOCK = 'api/v1/cluster/clock'
 const effectsKey = ['effects']
 const clockKey = ['clock']
 
-export function Waits(): ReactNode {
+export function PausedExpiry(): ReactNode {
   const isAdmin = useMay('admin')
   const effects = useData<{ enabled: boolean }>(effectsKey, EFFECTS, isAdmin)
   const waiting = useData<{ waiting: number }>(clockKey, CLOCK, isAdmin)?.waiting ?? 0
@@ -36,14 +36,14 @@ export function Waits(): ReactNode {
       {effects?.enabled === false && (
         <section className="waits">
           <p>{t('noLeaseEnds')}</p>
-          <Act work={start}>{t('letLeasesEnd')}</Act>
+          <ActionButton work={start}>{t('letLeasesEnd')}</ActionButton>
         </section>
       )}
       {isAdmin && waiting > 0 && (
         <section className="waits">
           <p>{t('endedMeanwhile', { n: waiting })}</p>
-          <Act work={() => decide('keep')}>{t('giveTimeBack')}</Act>
-          <Act work={() => decide('count')}>{t('endThemNow')}</Act>
+          <ActionButton work={() => decide('keep')}>{t('giveTimeBack')}</ActionButton>
+          <ActionButton work={() => decide('count')}>{t('endThemNow')}</ActionButton>
         </section>
       )}
     </>

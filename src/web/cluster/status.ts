@@ -93,7 +93,7 @@ export function isOld({ program }: Member, { members }: Status): boolean {
 }
 
 /** The most serious problem other than unreachable nodes, if any. */
-export function worstOf(status: Status): string | undefined {
+export function worstProblemOf(status: Status): string | undefined {
   const { members, clock } = status
   const conflict = members.find(({ history_conflict }) => history_conflict !== null)
   if (conflict) return t('nodeConflict', { node: conflict.node_id })

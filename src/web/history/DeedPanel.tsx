@@ -4,7 +4,7 @@ import { client } from '../api/client'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
-import { exactly, t } from '../look/words'
+import { exactTime, t } from '../look/words'
 import { Panel } from '../parts/Page'
 import { Differences } from './Differences'
 import {
@@ -52,7 +52,7 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
       </p>
       <dl>
         <dt>{t('whenHead')}</dt>
-        <dd className="times">{exactly(first.created_at)}</dd>
+        <dd className="times">{exactTime(first.created_at)}</dd>
         {first.ip_address && (
           <>
             <dt>{t('cameFrom')}</dt>

@@ -5,9 +5,9 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go, usePlace } from '../look/route'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
 import { useIsSeen } from '../parts/useIsSeen'
 import { DeedPanel } from './DeedPanel'
@@ -58,7 +58,7 @@ function Log(): ReactNode {
       ? t('noChanges')
       : t('history')
   return (
-    <SentencePage
+    <SummaryPage
       title={t('history')}
       sentence={sentence}
       panel={picked && <DeedPanel deed={picked} onClose={() => go(addressOf())} />}
@@ -90,7 +90,7 @@ function Log(): ReactNode {
         <Loading />
       )}
       <div ref={end} className="list-end" />
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -100,7 +100,7 @@ function columnsFor(addressOf: (revision: number) => string): Column<EntryGroup>
       title: t('whenHead'),
       looks: 'quiet num at',
       cell: ({ first: { created_at: time } }) => (
-        <time dateTime={time} title={exactly(time)}>
+        <time dateTime={time} title={exactTime(time)}>
           {when(time)}
         </time>
       ),

@@ -2,9 +2,9 @@ import { Button } from '@mantine/core'
 import { type DragEvent, type ReactNode, useRef, useState } from 'react'
 import { exportUrl, Refusal } from '../api/call'
 import { Link } from '../look/Link'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { type Import, isUnderWay, send } from './imports'
 
@@ -24,7 +24,7 @@ const programs = {
 export function Begin(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (
-    <SentencePage title={t('importExport')} sentence={t('bringFile')}>
+    <SummaryPage title={t('importExport')} sentence={t('bringFile')}>
       <DropZone />
       {imports !== undefined && imports.length > 0 && (
         <>
@@ -47,7 +47,7 @@ export function Begin(): ReactNode {
           </a>
         ))}
       </div>
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -66,7 +66,7 @@ const columns = (): Column<Import>[] => [
     title: t('atTime'),
     looks: 'quiet num',
     cell: ({ created_at: time }) => (
-      <time dateTime={time} title={exactly(time)}>
+      <time dateTime={time} title={exactTime(time)}>
         {when(time)}
       </time>
     ),

@@ -6,8 +6,8 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { go } from '../look/route'
 import { count, t } from '../look/words'
-import { Act } from '../parts/Act'
-import { SentencePage } from '../parts/Page'
+import { ActionButton } from '../parts/Act'
+import { SummaryPage } from '../parts/Page'
 import { Answers } from './Answers'
 import {
   type Import,
@@ -37,14 +37,14 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
   }, [isError])
   if (!one)
     return (
-      <SentencePage title={t('importExport')} sentence={t('importExport')}>
+      <SummaryPage title={t('importExport')} sentence={t('importExport')}>
         <Loading />
-      </SentencePage>
+      </SummaryPage>
     )
   const { summary, name, kind } = one
   const mayChange = upload?.id === id && one.state === 'planned'
   return (
-    <SentencePage title={t('importExport')} sentence={sentenceOf(one)}>
+    <SummaryPage title={t('importExport')} sentence={sentenceOf(one)}>
       <p className="import-file">
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
@@ -78,7 +78,7 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
       <footer className="import-deeds">
         <Actions one={one} />
       </footer>
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -113,15 +113,21 @@ function Actions({ one }: { readonly one: Import }): ReactNode {
   return (
     <>
       {state === 'planned' && steps > 0 && (
-        <Act variant="filled" isWaiting={isPlanning} work={() => runImportAction(id, 'apply')}>
+        <ActionButton
+          variant="filled"
+          isWaiting={isPlanning}
+          work={() => runImportAction(id, 'apply')}
+        >
           {t('importN', { n: steps })} <Icon name="to" />
-        </Act>
+        </ActionButton>
       )}
       {(state === 'applied' || state === 'stopped') && made > 0 && (
-        <Act work={() => runImportAction(id, 'undo')}>{t('takeBack')}</Act>
+        <ActionButton work={() => runImportAction(id, 'undo')}>{t('takeBack')}</ActionButton>
       )}
       {summary.refused > 0 && !isUnderWay(one) && (
-        <Act work={() => saveRefused(one)}>{t('saveRefused', { n: summary.refused })}</Act>
+        <ActionButton work={() => saveRefused(one)}>
+          {t('saveRefused', { n: summary.refused })}
+        </ActionButton>
       )}
       {state === 'planned' && steps > 0 && <span className="quiet">{t('mayTakeBack')}</span>}
     </>

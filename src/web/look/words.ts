@@ -126,7 +126,7 @@ export function clock(time: string): string {
 }
 
 /** For tooltips: local time and UTC. */
-export function exactly(time: string): string {
+export function exactTime(time: string): string {
   const local = new Date(time).toLocaleString(locale(), { dateStyle: 'medium', timeStyle: 'long' })
   return `${local}\n${time.replace('T', ' ').replace(/(\.\d+)?Z$/, ' UTC')}`
 }

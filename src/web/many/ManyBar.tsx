@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { releaseMany } from './change'
 import { EditMany } from './EditMany'
 import { clearSelection, type Kind, useSelection } from './selection'
@@ -31,7 +31,7 @@ export function ManyBar({ kind }: { readonly kind: Kind }): ReactNode {
         <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
         {mayEdit && !isEditing && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
         {kind === 'address' && mayRelease && !isEditing && (
-          <Act work={() => releaseMany(ids)}>{t('releaseN', { n })}</Act>
+          <ActionButton work={() => releaseMany(ids)}>{t('releaseN', { n })}</ActionButton>
         )}
         <ActionIcon aria-label={t('chooseNone')} onClick={clearSelection}>
           <Icon name="cross" />

@@ -62,7 +62,7 @@ export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
 const ManyBar = lazy(async () => ({ default: (await import('./ManyBar')).ManyBar }))
 
 /** Lazily loads the bulk action bar once a row is selected. */
-export function Chosen({ kind }: { readonly kind: Kind }): ReactNode {
+export function SelectionBar({ kind }: { readonly kind: Kind }): ReactNode {
   const selection = useSelection()
   if (selection.kind !== kind || selection.ids.size === 0) return null
   return (

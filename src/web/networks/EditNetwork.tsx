@@ -9,7 +9,7 @@ import { t } from '../look/words'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { changeNetwork, deleteNetwork } from './actions'
-import { changedFacts, isPlaced, NetworkFields } from './NetworkFields'
+import { changedFacts, isShownAtField, NetworkFields } from './NetworkFields'
 import { useCustomValues } from './ownValues'
 import type { Network } from './tree'
 
@@ -86,7 +86,7 @@ function Form({ network, onClose }: Props): ReactNode {
           {custom && <CustomFields of="subnet" values={custom} />}
         </>
       )}
-      {refusal && !isPlaced(refusal) && <p className="wrong-word">{refusal.message}</p>}
+      {refusal && !isShownAtField(refusal) && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons
         action={t(isDeleting ? 'deleteIt' : 'save')}
         isBusy={isBusy || (isDeleting && typed.trim() !== cidr)}

@@ -47,7 +47,7 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
 }
 
 /** Whether the error is shown next to one of these fields. */
-export const isPlaced = (refusal: Refusal | undefined): boolean =>
+export const isShownAtField = (refusal: Refusal | undefined): boolean =>
   fields.some(({ name }) => name === refusal?.field)
 
 function formValuesOf({ name, gateway, vlan, place, tags, hold }: Network) {

@@ -12,7 +12,7 @@ import {
 import { go, useTyped } from '../look/route'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
-import { Chosen } from '../many/SelectBox'
+import { SelectionBar } from '../many/SelectBox'
 import { parseAddress } from './cidr'
 import { type Column, columns, rememberColumns, rememberedColumns, templateOf } from './columns'
 import { useClosed } from './folding'
@@ -156,7 +156,7 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
         </div>
         {rows.length === 0 && <Nothing filter={filter} onClear={() => setFilter('')} />}
       </div>
-      <Chosen kind="network" />
+      <SelectionBar kind="network" />
     </section>
   )
 }

@@ -5,7 +5,7 @@ import { call } from '../api/call'
 import { FormButtons, textOf, useSending } from '../look/Form'
 import { t } from '../look/words'
 import { createNetwork } from './actions'
-import { changedFacts, isPlaced, NetworkFields } from './NetworkFields'
+import { changedFacts, isShownAtField, NetworkFields } from './NetworkFields'
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
@@ -25,7 +25,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
         label={t('network')}
         name="cidr"
         placeholder="10.0.0.0/8"
-        error={!isPlaced(refusal) && refusal?.message}
+        error={!isShownAtField(refusal) && refusal?.message}
         required
         withAsterisk={false}
         autoFocus

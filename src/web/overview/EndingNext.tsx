@@ -7,7 +7,7 @@ import { extend } from '../addresses/reservations'
 import { useMay } from '../api/session'
 import type { Allocation } from '../api/types'
 import { Link } from '../look/Link'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import type { Ending } from './figures'
 import { useShort } from './useShort'
 
@@ -79,7 +79,7 @@ function Line({ what, name, action, onChoose }: LineProps): ReactNode {
       </Link>
       <span className="cut grow">{name}</span>
       {ends && (
-        <time dateTime={ends} title={exactly(ends)} className="soon-word">
+        <time dateTime={ends} title={exactTime(ends)} className="soon-word">
           {when(ends)}
         </time>
       )}

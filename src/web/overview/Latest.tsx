@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import type { AuditEntry } from '../api/types'
-import { clock, exactly, isToday, t } from '../look/words'
-import { type Deed, gathered } from './gathered'
+import { clock, exactTime, isToday, t } from '../look/words'
+import { type ChangeGroup, groupChanges } from './gathered'
 import { WhatWasDone } from './WhatWasDone'
 
 const CHANGES_MAX = 200
@@ -17,10 +17,10 @@ export function Latest(): ReactNode {
       call<AuditEntry[]>('GET', `api/v1/audit?limit=${CHANGES_MAX}`, undefined, { signal }),
   })
   const today = changes.filter(({ timestamp }) => isToday(timestamp))
-  const deeds = gathered(today.length > 0 ? today : changes)
+  const deeds = groupChanges(today.length > 0 ? today : changes)
   // The fetch limit may have truncated the oldest group.
   const isCut = changes.length === CHANGES_MAX && changes.length === deeds.reduce(countAll, 0)
-  const moreOf = ({ count }: Deed, at: number): string =>
+  const moreOf = ({ count }: ChangeGroup, at: number): string =>
     `${count - 1}${isCut && at === deeds.length - 1 ? '+' : ''}`
   if (deeds.length === 0) return null
   return (
@@ -31,7 +31,11 @@ export function Latest(): ReactNode {
           const { last, count } = deed
           return (
             <li key={`${last.revision} ${last.n}`}>
-              <time className="num quiet" dateTime={last.timestamp} title={exactly(last.timestamp)}>
+              <time
+                className="num quiet"
+                dateTime={last.timestamp}
+                title={exactTime(last.timestamp)}
+              >
                 {clock(last.timestamp)}
               </time>
               <span>
@@ -48,4 +52,4 @@ export function Latest(): ReactNode {
   )
 }
 
-const countAll = (sum: number, { count }: Deed): number => sum + count
+const countAll = (sum: number, { count }: ChangeGroup): number => sum + count

@@ -1,11 +1,11 @@
 import type { AuditEntry } from '../api/types'
 
 /** Consecutive entries with the same user and action, shown as one line. */
-export type Deed = { readonly last: AuditEntry; readonly count: number }
+export type ChangeGroup = { readonly last: AuditEntry; readonly count: number }
 
 /** @param changes newest first */
-export function gathered(changes: readonly AuditEntry[]): Deed[] {
-  const groups: Deed[] = []
+export function groupChanges(changes: readonly AuditEntry[]): ChangeGroup[] {
+  const groups: ChangeGroup[] = []
   for (const change of changes) {
     const before = groups.at(-1)
     if (before?.last.user === change.user && before.last.action === change.action)

@@ -11,7 +11,12 @@ type Props = {
 }
 
 /** A button that acts without confirmation and shows the node's error message on failure. */
-export function Act({ work, variant = 'default', isWaiting = false, children }: Props): ReactNode {
+export function ActionButton({
+  work,
+  variant = 'default',
+  isWaiting = false,
+  children,
+}: Props): ReactNode {
   const [isBusy, setBusy] = useState(false)
   const act = (): void => {
     setBusy(true)

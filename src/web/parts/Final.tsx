@@ -15,7 +15,7 @@ type Props = {
   readonly children?: ReactNode
 }
 
-export function Final({ name, button, send, children }: Props): ReactNode {
+export function ConfirmByName({ name, button, send, children }: Props): ReactNode {
   const [isAsked, setAsked] = useState<boolean>()
   if (!isAsked)
     return (

@@ -13,7 +13,7 @@ type Props = {
   readonly children: ReactNode
 }
 
-export function SentencePage({ title, sentence, panel, children }: Props): ReactNode {
+export function SummaryPage({ title, sentence, panel, children }: Props): ReactNode {
   return (
     <div className="sentence-page">
       <title>{`${title} · ipam`}</title>

@@ -4,7 +4,7 @@ import { askForSignIn } from '../api/call'
 import { client } from '../api/client'
 import { useSession } from '../api/session'
 import { t } from '../look/words'
-import { SentencePage } from './Page'
+import { SummaryPage } from './Page'
 
 type Props = { readonly title: string; readonly children: ReactNode }
 
@@ -16,10 +16,10 @@ export function SignedIn({ title, children }: Props): ReactNode {
     if (await askForSignIn()) await client.invalidateQueries()
   }
   return (
-    <SentencePage title={title} sentence={t('signInFirst')}>
+    <SummaryPage title={title} sentence={t('signInFirst')}>
       <div className="bar">
         <Button onClick={() => void signIn()}>{t('signIn')}</Button>
       </div>
-    </SentencePage>
+    </SummaryPage>
   )
 }

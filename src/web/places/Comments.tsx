@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
 import { live, useData } from '../parts/useData'
 
@@ -30,7 +30,7 @@ export function Comments({ path }: { readonly path: string }): ReactNode {
         {comments.map(({ comment_id: id, text, created_by: name, created_at: time }) => (
           <li key={id}>
             <b>{name}</b>{' '}
-            <time className="quiet" dateTime={time} title={exactly(time)}>
+            <time className="quiet" dateTime={time} title={exactTime(time)}>
               {when(time)}
             </time>
             <p>{text}</p>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { type CountryFacts, changeCountry, deleteCountry, makeCountry } from './countries'
@@ -36,7 +36,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
       <Form
         button={t(before ? 'save' : 'create')}
         onCancel={onClose}
-        others={before && <Act work={remove}>{t('deleteIt')}</Act>}
+        others={before && <ActionButton work={remove}>{t('deleteIt')}</ActionButton>}
         send={save}
       >
         {!before && (

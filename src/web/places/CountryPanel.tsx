@@ -3,7 +3,7 @@ import { type ReactNode, useRef, useState } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -94,7 +94,7 @@ function NextRegion({ code }: { readonly code: string }): ReactNode {
   return (
     <Form
       button={t('takeValue', { value: next.cidr })}
-      others={<Act work={reserve}>{t('reserveIt')}</Act>}
+      others={<ActionButton work={reserve}>{t('reserveIt')}</ActionButton>}
       send={async (typed, form) => {
         await makeRegion(code, typed('region_name'))
         form.reset()

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Final } from '../parts/Final'
+import { ConfirmByName } from '../parts/Final'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { changeRegion, type Region, retireRegion } from './regions'
@@ -41,7 +41,7 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
         ))}
       </Form>
       {mayRetire && (
-        <Final
+        <ConfirmByName
           name={region.region_name}
           button={t('retireRegion')}
           send={async typed => {
@@ -50,7 +50,7 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
           }}
         >
           <Field name="reason" label={t('whyRetire')} required />
-        </Final>
+        </ConfirmByName>
       )}
     </Panel>
   )

@@ -1,7 +1,7 @@
 import './for-you.css'
 import type { ReactNode } from 'react'
-import { exactly, t, when } from '../look/words'
-import { Act } from '../parts/Act'
+import { exactTime, t, when } from '../look/words'
+import { ActionButton } from '../parts/Act'
 import { markSeen, useUnreadNotifications } from './notices'
 
 /** The user's unread notifications. */
@@ -14,10 +14,10 @@ export function ForYou(): ReactNode {
         {unread.map(each => (
           <li key={each.notification_id}>
             <span className="grow">{each.message}</span>
-            <time className="quiet" dateTime={each.created_at} title={exactly(each.created_at)}>
+            <time className="quiet" dateTime={each.created_at} title={exactTime(each.created_at)}>
               {when(each.created_at)}
             </time>
-            <Act work={() => markSeen(each)}>{t('seen')}</Act>
+            <ActionButton work={() => markSeen(each)}>{t('seen')}</ActionButton>
           </li>
         ))}
       </ul>

@@ -9,7 +9,7 @@ import { Loading } from '../look/Loading'
 import { go, type PageProps } from '../look/route'
 import { count, t } from '../look/words'
 import { type Column, List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
 import { useData } from '../parts/useData'
 import { CountryForm } from './CountryForm'
@@ -37,7 +37,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
   const used = countries.filter(({ allocated_regions: n }) => n > 0).length
   const country = countries.find(({ country_code }) => country_code === code)
   return (
-    <SentencePage
+    <SummaryPage
       title={t('places')}
       sentence={
         regions === 0
@@ -75,7 +75,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
         keyOf={({ country_code }) => country_code}
         isPicked={row => row === country}
       />
-    </SentencePage>
+    </SummaryPage>
   )
 }
 

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import { type Country, convertReservation, countriesKey, giveUp, type Reserved } from './regions'
@@ -56,7 +56,7 @@ function One({ reserved }: { readonly reserved: Reserved }): ReactNode {
           <Button variant="default" onClick={() => setMaking(true)}>
             {t('makeRegion')}
           </Button>{' '}
-          <Act work={() => giveUp(reserved)}>{t('release')}</Act>
+          <ActionButton work={() => giveUp(reserved)}>{t('release')}</ActionButton>
         </div>
       )}
     </li>

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import {
@@ -29,7 +29,7 @@ export function TellMe(props: Props): ReactNode {
     return (
       <p className="whole-line">
         {t('toldAt', { n: rule.conditions.utilization_threshold })}{' '}
-        <Act work={() => stopTelling(rule)}>{t('stopTelling')}</Act>
+        <ActionButton work={() => stopTelling(rule)}>{t('stopTelling')}</ActionButton>
       </p>
     )
   if (!isAsking)

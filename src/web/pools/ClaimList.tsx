@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
-import { exactly, t, when } from '../look/words'
-import { Act } from '../parts/Act'
+import { exactTime, t, when } from '../look/words'
+import { ActionButton } from '../parts/Act'
 import { type Column, List } from '../parts/List'
 import { type PoolRef, release } from './pools'
 import { isFree, type Row, type Stretch } from './stretches'
@@ -57,10 +57,10 @@ export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
               </button>
             )
           : mayRelease && (
-              <Act variant="subtle" work={() => release(pool.family, pool.name, row)}>
+              <ActionButton variant="subtle" work={() => release(pool.family, pool.name, row)}>
                 {t('release')}
                 <span className="unseen"> {row.value}</span>
-              </Act>
+              </ActionButton>
             ),
     },
   ]
@@ -75,7 +75,7 @@ export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
 }
 
 const timeOf = (time: string): ReactNode => (
-  <time dateTime={time} title={exactly(time)}>
+  <time dateTime={time} title={exactTime(time)}>
     {when(time)}
   </time>
 )

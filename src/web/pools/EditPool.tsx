@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Final } from '../parts/Final'
+import { ConfirmByName } from '../parts/Final'
 import { Choice, Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import {
@@ -48,7 +48,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
           />
         )}
       </Form>
-      <Final
+      <ConfirmByName
         name={name}
         button={t('deletePool')}
         send={async () => {

@@ -6,7 +6,7 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { t } from '../look/words'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
 import { ClaimList } from './ClaimList'
@@ -50,7 +50,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const free = pool?.available_count ?? 0
   const rows = claims && numberPool ? withFree(claims, numberPool) : claims
   return (
-    <SentencePage
+    <SummaryPage
       title={name}
       sentence={pool ? t(free === 0 ? 'poolIsFull' : 'poolHas', { name, n: free }) : name}
       panel={
@@ -82,7 +82,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
       {!rows && <Loading />}
       {rows?.length === 0 && <p className="quiet">{t('nothingTaken')}</p>}
       <div ref={end} className="list-end" />
-    </SentencePage>
+    </SummaryPage>
   )
 }
 

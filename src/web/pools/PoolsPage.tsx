@@ -10,7 +10,7 @@ import { Loading } from '../look/Loading'
 import { go, type PageProps } from '../look/route'
 import { count, t } from '../look/words'
 import { type Column, List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { countriesKey, type Regions } from '../places/regions'
 import { NewPool } from './NewPool'
@@ -50,7 +50,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
         ? t('poolsFull', { n: full.length, name: full[0]?.name ?? '' })
         : t('poolsHaveRoom')
   return (
-    <SentencePage
+    <SummaryPage
       title={t('pools')}
       sentence={sentence}
       panel={mayMake && rest === 'new' && <NewPool onClose={() => go('pools')} />}
@@ -81,7 +81,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
       {rows.length > 0 && (
         <List label={t('pools')} rows={rows} columns={columns()} keyOf={({ to }) => to} />
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }
 

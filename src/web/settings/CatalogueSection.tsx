@@ -4,10 +4,10 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Form, type Typed } from '../parts/Form'
 import { type Column, List } from '../parts/List'
-import { Panel, SentencePage } from '../parts/Page'
+import { Panel, SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import type { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
@@ -59,14 +59,14 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
       <Form
         send={save}
         button={t(row ? 'save' : 'create')}
-        others={row && <Act work={remove}>{t('deleteIt')}</Act>}
+        others={row && <ActionButton work={remove}>{t('deleteIt')}</ActionButton>}
       >
         {fields(row)}
       </Form>
     </Panel>
   )
   return (
-    <SentencePage
+    <SummaryPage
       title={words.title}
       sentence={rows ? words.sentence(rows.length) : words.title}
       panel={panel}
@@ -88,6 +88,6 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
           isPicked={each => each === row}
         />
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }

@@ -3,10 +3,10 @@ import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
-import { Act } from '../parts/Act'
+import { exactTime, t, when } from '../look/words'
+import { ActionButton } from '../parts/Act'
 import { type Column, List } from '../parts/List'
-import { Panel, SentencePage } from '../parts/Page'
+import { Panel, SummaryPage } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { useData } from '../parts/useData'
 import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
@@ -20,7 +20,7 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
   const link = links?.find(({ share_id }) => share_id === picked)
   const close = (): void => go('settings/links')
   return (
-    <SentencePage
+    <SummaryPage
       title={t('links')}
       sentence={
         open ? t('linksSentence', { n: open }) : t(open === undefined ? 'links' : 'noLinks')
@@ -29,14 +29,14 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
         link && (
           <Panel key={picked} title={nameOf(link)} onClose={close}>
             <Snippet label={t('link')} text={pageOf(link)} />
-            <Act
+            <ActionButton
               work={async () => {
                 await revokeLink(link)
                 close()
               }}
             >
               {t('revokeLink')}
-            </Act>
+            </ActionButton>
           </Panel>
         )
       }
@@ -51,7 +51,7 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
           isPicked={row => row === link}
         />
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -78,7 +78,7 @@ const columns = (): Column<PublicLink>[] => [
     looks: 'quiet',
     cell: ({ expires_at: time, is_active: isOpen }) =>
       isOpen ? (
-        <time dateTime={time} title={exactly(time)}>
+        <time dateTime={time} title={exactTime(time)}>
           {when(time)}
         </time>
       ) : (

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react'
 import { showError, showNotice } from '../look/Notice'
 import { type TextKey, t } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Field, Form, type Typed } from '../parts/Form'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import type { SectionProps } from './SettingsPage'
 import { changeSettings, type SystemSettings, sendTestMail, useSystemSettings } from './system'
 
@@ -34,7 +34,7 @@ export function Mail({ sections }: SectionProps): ReactNode {
     else showNotice(t('mailSent', { to: to ?? '' }))
   }
   return (
-    <SentencePage
+    <SummaryPage
       title={t('mail')}
       sentence={to && host ? t('mailSentence', { to }) : t(settings ? 'noMail' : 'mail')}
     >
@@ -45,7 +45,7 @@ export function Mail({ sections }: SectionProps): ReactNode {
           className="edit mail"
           button={t('save')}
           send={save}
-          others={to && host && <Act work={test}>{t('sendTestMail')}</Act>}
+          others={to && host && <ActionButton work={test}>{t('sendTestMail')}</ActionButton>}
         >
           {fields.map(({ name, label, placeholder }) => (
             <Field
@@ -59,6 +59,6 @@ export function Mail({ sections }: SectionProps): ReactNode {
           ))}
         </Form>
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }

@@ -7,10 +7,10 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
-import { Final } from '../parts/Final'
+import { exactTime, t, when } from '../look/words'
+import { ConfirmByName } from '../parts/Final'
 import { type Column, List } from '../parts/List'
-import { Panel, SentencePage } from '../parts/Page'
+import { Panel, SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { NewToken } from './NewToken'
 import type { SectionProps } from './SettingsPage'
@@ -38,7 +38,7 @@ export function Tokens({ picked, sections }: SectionProps): ReactNode {
       token && <TokenPanel key={picked} token={token} onClose={close} />
     )
   return (
-    <SentencePage
+    <SummaryPage
       title={t('tokens')}
       sentence={tokens ? sentenceOf(tokens.length) : t('tokens')}
       panel={panel}
@@ -58,7 +58,7 @@ export function Tokens({ picked, sections }: SectionProps): ReactNode {
           isPicked={row => row === token}
         />
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -79,7 +79,7 @@ const columns = (): Column<Token>[] => [
     looks: 'quiet',
     cell: ({ expires_at: time }) =>
       time ? (
-        <time dateTime={time} title={exactly(time)}>
+        <time dateTime={time} title={exactTime(time)}>
           {when(time)}
         </time>
       ) : (
@@ -106,9 +106,9 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
         <dt>{t('beginsWith')}</dt>
         <dd className="mono">{hint}</dd>
         <dt>{t('since')}</dt>
-        <dd title={exactly(made)}>{when(made)}</dd>
+        <dd title={exactTime(made)}>{when(made)}</dd>
       </dl>
-      <Final name={name} button={t('revokeToken')} send={revoke} />
+      <ConfirmByName name={name} button={t('revokeToken')} send={revoke} />
     </Panel>
   )
 }

@@ -2,8 +2,8 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Act } from '../parts/Act'
-import { Final } from '../parts/Final'
+import { ActionButton } from '../parts/Act'
+import { ConfirmByName } from '../parts/Final'
 import { Choice, Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
@@ -88,11 +88,11 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
       )}
       {!isMe && (
         <section className="more-deeds">
-          <Act work={renew}>{t('makePassword')}</Act>
-          <Act work={() => changeUser(user, { is_active: !isActive })}>
+          <ActionButton work={renew}>{t('makePassword')}</ActionButton>
+          <ActionButton work={() => changeUser(user, { is_active: !isActive })}>
             {t(isActive ? 'lockOut' : 'letIn')}
-          </Act>
-          <Final
+          </ActionButton>
+          <ConfirmByName
             name={name}
             button={t('deleteUser')}
             send={async () => {

@@ -4,9 +4,9 @@ import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { roleNames, type User } from './people'
 import type { SectionProps } from './SettingsPage'
@@ -20,7 +20,7 @@ export function Users({ picked, sections }: SectionProps): ReactNode {
   const active = users?.filter(({ is_active }) => is_active) ?? []
   const admins = active.filter(({ role }) => role === 'admin').length
   return (
-    <SentencePage
+    <SummaryPage
       title={t('users')}
       sentence={users ? t('usersSentence', { n: active.length, admins }) : t('users')}
       panel={
@@ -48,7 +48,7 @@ export function Users({ picked, sections }: SectionProps): ReactNode {
           isPicked={row => row === user}
         />
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -69,7 +69,7 @@ const columns = (): Column<User>[] => [
     cell: ({ last_login: time, is_active: isActive }) =>
       isActive ? (
         time && (
-          <time dateTime={time} title={exactly(time)}>
+          <time dateTime={time} title={exactTime(time)}>
             {when(time)}
           </time>
         )

@@ -3,9 +3,9 @@ import { call } from '../api/call'
 import { useMay } from '../api/session'
 import { showError, showNotice } from '../look/Notice'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
-import { Act } from '../parts/Act'
-import { Final } from '../parts/Final'
+import { exactTime, t, when } from '../look/words'
+import { ActionButton } from '../parts/Act'
+import { ConfirmByName } from '../parts/Final'
 import { Field, Form, type Typed } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -35,10 +35,10 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
       {mayChange && (
         <>
           <div className="buttons">
-            <Act work={test}>{t('sendTest')}</Act>
-            <Act work={() => changeWebhook(hook, { is_active: !isOn })}>
+            <ActionButton work={test}>{t('sendTest')}</ActionButton>
+            <ActionButton work={() => changeWebhook(hook, { is_active: !isOn })}>
               {t(isOn ? 'switchOff' : 'switchOn')}
-            </Act>
+            </ActionButton>
           </div>
           <Form key={`${url} ${hook.events}`} button={t('save')} send={save}>
             <Field name="webhook_url" label={t('url')} defaultValue={url} required />
@@ -48,7 +48,7 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
       )}
       <Deliveries id={id} />
       {mayChange && (
-        <Final
+        <ConfirmByName
           name={url}
           button={t('deleteWebhook')}
           send={async () => {
@@ -75,7 +75,7 @@ function Deliveries({ id }: { readonly id: string }): ReactNode {
             <time
               className="quiet"
               dateTime={delivery.delivered_at}
-              title={exactly(delivery.delivered_at)}
+              title={exactTime(delivery.delivered_at)}
             >
               {when(delivery.delivered_at)}
             </time>

@@ -5,9 +5,9 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { go } from '../look/route'
-import { exactly, t, when } from '../look/words'
+import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { type Webhook, webhooksKey } from './hooks'
 import { NewWebhook } from './NewWebhook'
@@ -31,7 +31,7 @@ export function Webhooks({ picked, sections }: SectionProps): ReactNode {
       hook && <WebhookPanel key={picked} hook={hook} onClose={close} />
     )
   return (
-    <SentencePage
+    <SummaryPage
       title={t('webhooks')}
       sentence={broken > 0 ? `${all} ${t('webhooksBroken', { n: broken })}` : all}
       panel={panel}
@@ -53,7 +53,7 @@ export function Webhooks({ picked, sections }: SectionProps): ReactNode {
           isPicked={row => row === hook}
         />
       )}
-    </SentencePage>
+    </SummaryPage>
   )
 }
 
@@ -72,7 +72,7 @@ const columns = (): Column<Webhook>[] => [
     looks: 'quiet',
     cell: ({ last_delivery: time }) =>
       time && (
-        <time dateTime={time} title={exactly(time)}>
+        <time dateTime={time} title={exactTime(time)}>
           {when(time)}
         </time>
       ),

@@ -5,7 +5,7 @@ import { signIn } from '../api/session'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { Field, Form, type Typed } from '../parts/Form'
-import { SentencePage } from '../parts/Page'
+import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { type Role, roleMeanings } from './people'
 import type { SectionProps } from './SettingsPage'
@@ -40,7 +40,7 @@ export function You({ sections }: SectionProps): ReactNode {
     showNotice(t('passwordChanged'))
   }
   return (
-    <SentencePage
+    <SummaryPage
       title={t('you')}
       sentence={me ? t('youAre', { name: me.username, may: t(roleMeanings[me.role]) }) : t('you')}
     >
@@ -56,6 +56,6 @@ export function You({ sections }: SectionProps): ReactNode {
         <Field name="new_password" type="password" label={t('newPassword')} required />
         <Field name="again" type="password" label={t('onceMore')} required />
       </Form>
-    </SentencePage>
+    </SummaryPage>
   )
 }

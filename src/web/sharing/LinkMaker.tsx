@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { t, when } from '../look/words'
-import { Act } from '../parts/Act'
+import { ActionButton } from '../parts/Act'
 import { Snippet } from '../parts/Snippet'
 import { makeLink, type PublicLink, pageOf, type Shared } from './links'
 
@@ -10,7 +10,11 @@ type Props = { readonly type: Shared; readonly id: string; readonly name: string
 export function LinkMaker({ type, id, name }: Props): ReactNode {
   const [link, setLink] = useState<PublicLink>()
   if (link === undefined)
-    return <Act work={async () => setLink(await makeLink(type, id, name))}>{t('makeLink')}</Act>
+    return (
+      <ActionButton work={async () => setLink(await makeLink(type, id, name))}>
+        {t('makeLink')}
+      </ActionButton>
+    )
   return (
     <div className="whole-line">
       <p className="quiet">{t('linkOpens', { when: when(link.expires_at) })}</p>

@@ -4,9 +4,9 @@ import type { Entry } from '../../../src/raft/core/index.js'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
 import {
   loadedAbove,
-  type Marks,
   type RefusalCode,
   RefusalToVote,
+  type StartupState,
   verifyLogAtStartup,
 } from '../../../src/raft/data-directory/verify-start.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
@@ -39,7 +39,7 @@ const LOG: LoadedLog = {
   entries: [entry(11, 2), entry(12, 2), entry(13, 4), entry(14, 4)],
 }
 
-function marks(change: Partial<Marks>): Marks {
+function marks(change: Partial<StartupState>): StartupState {
   const applied = { index: 12, term: 2 }
   return { loaded: LOG, identity: KNOWN, applied, clusterUuid: 'c-1', ...change }
 }
@@ -57,7 +57,7 @@ t.test('a fresh node may vote', async t => {
 })
 
 t.test('a log that holds all it promised may vote', async t => {
-  const cases: [string, Partial<Marks>][] = [
+  const cases: [string, Partial<StartupState>][] = [
     ['in the middle', {}],
     ['at its end', { applied: { index: 14, term: 4 } }],
     ['at the mark', { applied: { index: 10, term: 2 } }],
@@ -82,7 +82,7 @@ t.test('a log that holds all it promised may vote', async t => {
 })
 
 t.test('a log that has forgotten something must not vote, and says what to do', async t => {
-  const cases: [string, RefusalCode, Partial<Marks>][] = [
+  const cases: [string, RefusalCode, Partial<StartupState>][] = [
     ['an empty log', 'term-behind', { loaded: EMPTY }],
     ['a term below the copy', 'term-behind', { loaded: withVote(3, 2) }],
     [

@@ -10,7 +10,7 @@ import {
   type Vrf,
 } from '../../../ledger/index.js'
 import { type PageRequest, type Reads, rangeOfOccupant } from '../../../store/index.js'
-import type { Turns } from '../../lists/turns.js'
+import type { TimeSlicer } from '../../lists/time-slicer.js'
 import type { ExportFilter } from './export-filter.js'
 import {
   claimEntry,
@@ -41,7 +41,7 @@ const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 export async function* entriesOf(
   reads: Reads,
   asked: ExportSelection,
-  turns: Turns,
+  turns: TimeSlicer,
 ): AsyncGenerator<readonly Entry[], void, void> {
   let entries: Entry[] = []
   for (const entry of all(reads, asked)) {

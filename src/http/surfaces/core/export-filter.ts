@@ -51,7 +51,8 @@ export function exportFilter({ q, tags, state, expires_before: before }: Conditi
   const hasState = state === undefined ? all : stateMatcher(state)
   const endsInTime = before === undefined ? all : endMatcher(beginOf('expires_before', before))
   return {
-    network: (network, vrf) => !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
+    network: (network, vrf) =>
+      !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
     occupant: occupant =>
       hasTag(tagsOf(occupant)) && hasState(occupant) && endsInTime(occupant) && hasWords(occupant),
     other: entry =>

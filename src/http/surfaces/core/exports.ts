@@ -19,7 +19,7 @@ import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { stream } from '../../lists/lists.js'
-import { Turns } from '../../lists/turns.js'
+import { TimeSlicer } from '../../lists/time-slicer.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { type ExportSelection, entriesOf } from './export-entries.js'
@@ -120,7 +120,7 @@ async function* pieces(
 ): AsyncGenerator<string, void, void> {
   yield writer.head
   const { clock, store } = call.app
-  for await (const entries of entriesOf(store.reads, asked, new Turns(clock, signal)))
+  for await (const entries of entriesOf(store.reads, asked, new TimeSlicer(clock, signal)))
     if (entries.length > 0) yield writer.write(entries)
   yield writer.end
 }
@@ -130,7 +130,7 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
   const workbook = new Workbook()
   const gone = new AbortController()
   call.response.once('close', () => gone.abort())
-  const turns = new Turns(call.app.clock, gone.signal)
+  const turns = new TimeSlicer(call.app.clock, gone.signal)
   for await (const entries of entriesOf(call.app.store.reads, asked, turns))
     for (const entry of entries) addTo(workbook, entry)
   const bytes = await workbook.bytes([...asked.kinds], gone.signal)

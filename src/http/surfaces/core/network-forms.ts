@@ -1,6 +1,6 @@
 // /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
-import { type RefitCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
+import { type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
 import { line, listOf, strict } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { expectNetwork, resultOf, submit } from '../../commands/submit.js'
@@ -99,7 +99,7 @@ const moveNetwork = defineRoute({
     changed(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
 })
 
-async function changed(call: Call, body: object, commandOf: (target: Target) => RefitCommand) {
+async function changed(call: Call, body: object, commandOf: (target: Target) => ReshapeCommand) {
   const { result, headers } = await submit(call, commandOf(await targetOf(call)), body)
   const network = expectNetwork(result)
   headers.push('ETag', `"${network.revision}"`)

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
 import { VRFS_MAX, type Vrf } from '../../../ledger/index.js'
-import { given } from '../../../lib/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { expectVrf, submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
@@ -101,7 +101,7 @@ const updateVrf = defineRoute({
         type: 'vrf.update',
         id: requireId('VRF', call.param('id')),
         ifRevision: ifMatchRevision(call),
-        set: given({ name: body.name, description: body.description }),
+        set: omitUndefined({ name: body.name, description: body.description }),
       },
       body,
     )

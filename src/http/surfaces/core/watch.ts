@@ -1,6 +1,6 @@
 // GET /api/v1/watch: every change in order, as server-sent events here and over WebSocket by upgrade.
 import { type Static, Type } from '@sinclair/typebox'
-import { mayGoOn } from '../../access/caller.js'
+import { isStillAuthorized } from '../../access/caller.js'
 import { countAnswer, sendText } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -48,7 +48,7 @@ const watchRoute: Route = defineRoute({
     await call.awaitRead()
     const { app, response, upgrade } = call
     const start = watchStart(call, query)
-    const isAuthorized = () => mayGoOn(call)
+    const isAuthorized = () => isStillAuthorized(call)
     if (call.request.method === 'HEAD') {
       startPosition(app, start)
       sendText(call, 200, '', EVENT_STREAM, undefined)

@@ -1,7 +1,7 @@
 // /ipam/countries: the table of countries, which admins may edit.
 
 import type { Command, RegionCommand } from '../../../ledger/index.js'
-import { fold, given } from '../../../lib/index.js'
+import { fold, omitUndefined } from '../../../lib/index.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -126,7 +126,7 @@ const updateCountry = defineRoute({
   example: { x_end: 230 },
   answers: { 200: { description: 'The country as it is now.', schema: schemas.Country.schema } },
   handle: async (call, { body }) => {
-    const set: Command<'country.update'>['set'] = given({
+    const set: Command<'country.update'>['set'] = omitUndefined({
       name: body.country,
       continent: body.continent,
       xFirst: body.x_start,

@@ -1,7 +1,7 @@
 // /ipam/notifications/rules: notify at a given utilization.
 import type { Static } from '@sinclair/typebox'
 import type { Command, NotificationRule } from '../../../ledger/index.js'
-import { given } from '../../../lib/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
@@ -129,7 +129,7 @@ function changeOf(
     ...(body.rule_name === undefined ? {} : { name: body.rule_name }),
     ...(threshold === undefined ? {} : { threshold: hundredths(threshold) }),
     ...narrowedBy(call, narrowing, rule),
-    ...given({
+    ...omitUndefined({
       channels: body.notification_channels,
       severity: body.severity,
       isActive: body.is_active,

@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { type RandomBytes, WEBHOOK_SECRET } from '../../../auth/index.js'
-import { given } from '../../../lib/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
@@ -99,7 +99,7 @@ const updateWebhook = defineRoute({
   handle: async (call, { body }) => {
     const id = requireOwnId(call, 'Webhook')
     if (body.webhook_url !== undefined) requireUrl(body.webhook_url)
-    const set = given({
+    const set = omitUndefined({
       url: body.webhook_url,
       events: body.events,
       description: body.description,

@@ -4,7 +4,7 @@ import type { Allocation, Cidr, Network } from '../../../ledger/index.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { searchAddresses } from './address-search.js'
 import { addressesFrom, claimsIn, networksOf } from './address-walk.js'
-import { cidrOf, isWithin, parsePlace, singleAddressOf } from './cidr-fields.js'
+import { cidrOf, isWithin, parseCidrSortKey, singleAddressOf } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { type Page, upToLimit, type Window } from './lists.js'
 import type { ListQuery } from './query.js'
@@ -63,7 +63,7 @@ export async function pageOfAll(
   if (hasPartialNetwork) return null
   const items: Allocation[] = []
   if (window.skip >= total) return { items, total }
-  const after = window.after === null ? null : parsePlace(String(window.after[0]))
+  const after = window.after === null ? null : parseCidrSortKey(String(window.after[0]))
   const rows = addressesFrom(reads, vrfIds, { after, skip: window.skip, place })
   await visitInSlices(call, upToLimit(rows, items, window.count), item => {
     if (item !== null) items.push(item)

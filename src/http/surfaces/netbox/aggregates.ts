@@ -9,13 +9,13 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, familyField, placeOf, prefixFilter, shownFamily } from './cidr-fields.js'
+import { cidrField, cidrSortKey, familyField, prefixFilter, shownFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { keptFields, tagsAfter } from './facts.js'
 import { byNumber } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
-import { defineKind, type SaidOf } from './object-kind.js'
+import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { dayField } from './times.js'
 
@@ -28,7 +28,7 @@ const fields = {
   tenant: link('tenant'),
   date_added: dayField,
 }
-type Input = SaidOf<typeof fields>
+type Input = InputOf<typeof fields>
 
 /** Custom field of networks that were made as aggregates. */
 const aggregateMarker = { made_as: 'aggregate' }
@@ -46,7 +46,7 @@ export const aggregateKind = defineKind({
     ...linkFilters<Network>(['rir', 'tenant']),
   },
   find: withId,
-  sortedBy: network => placeOf(network.vrfId, network),
+  sortedBy: network => cidrSortKey(network.vrfId, network),
   all: function* ({ reads }) {
     for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
       if (isAggregate(network)) yield network

@@ -6,10 +6,10 @@ import { type Context, urlOf } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
 import { derived, type Field, text, wholeNumber } from './fields.js'
 import { byNumber, byText } from './filters.js'
-import { link, notFoundBy, shownLink, wantedBy } from './links.js'
+import { link, notFoundBy, parseReference, shownLink } from './links.js'
 import { poolObjects } from './number-pools.js'
 import {
-  isUnseen,
+  isHiddenPool,
   type Numbered,
   numbered,
   numberObjects,
@@ -135,7 +135,7 @@ export const targetList: Field<string | null> = {
   read: (value, context) => {
     if (!Array.isArray(value)) throw new WrongValue('Expected a list of items.')
     const names = value.map(one => {
-      const { wanted, asked } = wantedBy(one, ['id', 'name'])
+      const { wanted, asked } = parseReference(one, ['id', 'name'])
       const { id, name } = wanted
       const found =
         id == null ? targetNamed(name, context) : numberWithId(Number(id), 'rt', context)
@@ -179,7 +179,12 @@ function poolWith(
   const isAlike = (pool: NumberPool) =>
     pool.format === unseen.format && pool.administrator === unseen.administrator
   for (const pool of poolsOf(unseen.kind, context))
-    if (!isUnseen(pool) && isAlike(pool) && number >= pool.rangeStart && number <= pool.rangeEnd)
+    if (
+      !isHiddenPool(pool) &&
+      isAlike(pool) &&
+      number >= pool.rangeStart &&
+      number <= pool.rangeEnd
+    )
       return { pool }
   return { unseen }
 }

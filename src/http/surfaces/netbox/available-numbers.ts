@@ -5,12 +5,12 @@ import type { Route } from '../../route.js'
 import { asnKind, asnRangeKind } from './asns.js'
 import { commonFields } from './common.js'
 import { type Context, contextOf } from './context.js'
-import { newNumber, type SaidOfNumber } from './numbers.js'
+import { type NumberBody, newNumber } from './numbers.js'
 import type { AnyKind } from './object-kind.js'
 import { pathId, schemasOf } from './object-routes.js'
 import { reader, readList, searchOf } from './query.js'
 import { shownGroup, vlanGroupKind, vlanKind } from './vlans.js'
-import { createAs, required } from './writes.js'
+import { createAs, requireObject } from './writes.js'
 
 type Available = {
   /** Last part of the path. */
@@ -52,7 +52,7 @@ function routesOf(available: Available): readonly Route[] {
         const { limit } = readList(searchOf(query))
         await call.awaitRead()
         const context = contextOf(call)
-        const pool = required(pools, pathId(pools, call), context) as unknown as NumberPool
+        const pool = requireObject(pools, pathId(pools, call), context) as unknown as NumberPool
         const free = context.reads.freeNumbers(pool.id, limit)
         const list = free.map(number => available.shown(number, pool, context))
         return { status: 200, body: JSON.stringify(list) }
@@ -78,8 +78,8 @@ function routesOf(available: Available): readonly Route[] {
         const poolId = pathId(pools, call)
         const writing = { kind: numbers, call, query, body: sent, id: null }
         return createAs(writing, fields, (input, context) => {
-          const pool = required(pools, poolId, context) as unknown as NumberPool
-          return newNumber(input as SaidOfNumber, pool.name, null)
+          const pool = requireObject(pools, poolId, context) as unknown as NumberPool
+          return newNumber(input as NumberBody, pool.name, null)
         })
       },
     },

@@ -23,7 +23,7 @@ import { type Handle, pathId, schemasOf } from './object-routes.js'
 import { newNetwork, prefixFields, prefixKind } from './prefixes.js'
 import { reader, readList, searchOf } from './query.js'
 import { shownVrf } from './vrf-links.js'
-import { createAs, required } from './writes.js'
+import { createAs, requireObject } from './writes.js'
 
 const PREFIX_LENGTH_MAX = 128
 /** Free ranges read at once; the rest is for the next request. */
@@ -92,10 +92,12 @@ function freeRanges(reads: Reads, network: Network): readonly AddressRange[] {
   const { id, vrfId, family, first } = network
   const ranges = [...reads.freeRanges(id, first, RANGES_MAX)]
   const last = lastAddress(network)
-  const isOwn = (value: bigint) => reads.networkAt(vrfId, { family, value })?.id === id
+  const isFree = (value: bigint) =>
+    reads.networkAt(vrfId, { family, value })?.id === id &&
+    reads.occupants(id, value, value, 1).length === 0
   const [lowest, highest] = [ranges[0], ranges.at(-1)]
-  if (lowest?.first === first + 1n && isOwn(first)) ranges[0] = { ...lowest, first }
-  if (highest?.last === last - 1n && isOwn(last))
+  if (lowest?.first === first + 1n && isFree(first)) ranges[0] = { ...lowest, first }
+  if (highest?.last === last - 1n && isFree(last))
     ranges[ranges.length - 1] = { ...(ranges.at(-1) as AddressRange), last }
   return ranges
 }
@@ -124,7 +126,11 @@ function listing(
     const { limit } = readList(searchOf(query))
     await call.awaitRead()
     const context = contextOf(call)
-    const network = required(prefixKind, pathId(prefixKind, call), context) as unknown as Network
+    const network = requireObject(
+      prefixKind,
+      pathId(prefixKind, call),
+      context,
+    ) as unknown as Network
     const vrf = shownVrf(network.vrfId, context)
     const free = list(context.reads, network, limit).map(one => ({ ...one, vrf }))
     return { status: 200, body: JSON.stringify(free) }

@@ -83,7 +83,7 @@ export function forEachBody<Made>(
  * Drops the fields that the client sent back unchanged. Other APIs can store values that this one would reject,
  * normalize or truncate.
  */
-export function withoutShown(body: Body, shown: Body): Body {
+export function withoutUnchanged(body: Body, shown: Body): Body {
   const changes = differences(body, shown)
   const { custom_fields: custom } = changes
   if (!isObject(custom)) return changes

@@ -2,7 +2,7 @@
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, type Kept, keptValues, ownDetails } from './details.js'
+import { changedDetails, keptValues, ownDetails, type StoredFieldDefaults } from './details.js'
 import {
   type Entry,
   type EntryKey,
@@ -26,7 +26,7 @@ export type CatalogueKind = {
   readonly nouns: string
   /** In addition to name and slug. */
   readonly fields: FieldTable
-  readonly kept: Kept
+  readonly kept: StoredFieldDefaults
   readonly filters?: FilterTable<Entry>
   readonly show?: (entry: Entry, context: Context) => { readonly [field: string]: unknown }
 }

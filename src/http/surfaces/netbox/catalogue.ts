@@ -15,7 +15,7 @@ import {
   wholeNumber,
 } from './fields.js'
 import { byFlag, byText } from './filters.js'
-import { link, shownLink, USUAL_COLOR } from './links.js'
+import { DEFAULT_TAG_COLOR, link, shownLink } from './links.js'
 import { objectRoutes } from './object-routes.js'
 
 const LINE_CHARACTERS_MAX = 200
@@ -59,9 +59,9 @@ export const tagKind = catalogueKind({
     tagged_items: counted,
   },
   kept: { weight: DEFAULT_WEIGHT },
-  filters: { color: byText(entry => (entry.color ?? USUAL_COLOR).slice(1)) },
+  filters: { color: byText(entry => (entry.color ?? DEFAULT_TAG_COLOR).slice(1)) },
   show: (entry, context) => ({
-    color: (entry.color ?? USUAL_COLOR).slice(1),
+    color: (entry.color ?? DEFAULT_TAG_COLOR).slice(1),
     object_types: [],
     tagged_items: usesOf(entry, context),
   }),

@@ -14,7 +14,7 @@ import {
 } from '../../../ledger/index.js'
 import { WrongValue } from './errors.js'
 import { derived, type Field } from './fields.js'
-import { byOwnTest, type Filter } from './filters.js'
+import { byPredicate, type Filter } from './filters.js'
 
 /** An address with the mask that it was given. */
 export type Interface = Address & { readonly prefixLength: number }
@@ -84,13 +84,13 @@ export function isWithin(inner: Cidr, outer: Cidr): boolean {
 }
 
 /** Sorts as text: by VRF, family, address, the larger network first. */
-export function placeOf(vrfId: number, { family, first, prefixLength }: Cidr): string {
+export function cidrSortKey(vrfId: number, { family, first, prefixLength }: Cidr): string {
   const address = first.toString(16).padStart(32, '0')
   return `${String(vrfId).padStart(9, '0')} ${family} ${address} ${String(prefixLength).padStart(3, '0')}`
 }
 
-/** The reverse of `placeOf`. @returns null for any other text */
-export function parsePlace(text: string): Pick<Network, 'vrfId' | 'family' | 'first'> | null {
+/** The reverse of `cidrSortKey`. @returns null for any other text */
+export function parseCidrSortKey(text: string): Pick<Network, 'vrfId' | 'family' | 'first'> | null {
   const [, vrfId, family, address] = /^(\d+) ([46]) ([0-9a-f]{32}) /.exec(text) ?? []
   if (address === undefined) return null
   return { vrfId: Number(vrfId), family: Number(family) as Family, first: BigInt(`0x${address}`) }
@@ -98,12 +98,12 @@ export function parsePlace(text: string): Pick<Network, 'vrfId' | 'family' | 'fi
 
 /** Removes duplicates and sorts by address, larger networks first. */
 export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
-  const byPlace = new Map(cidrs.map(cidr => [placeOf(0, cidr), cidr]))
+  const byPlace = new Map(cidrs.map(cidr => [cidrSortKey(0, cidr), cidr]))
   return [...byPlace.keys()].sort().map(place => byPlace.get(place) as Cidr)
 }
 
 /** Compares parsed CIDRs, so notation does not matter. As in NetBox, invalid input or set host bits match nothing. */
-export const prefixFilter: Filter<Network> = byOwnTest(
+export const prefixFilter: Filter<Network> = byPredicate(
   wanted => {
     const cidr = parseCidr(wanted)
     const address = parseAddress(wanted.split('/')[0] ?? '')
@@ -111,5 +111,5 @@ export const prefixFilter: Filter<Network> = byOwnTest(
     return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
   },
   // The sort key ignores the VRF.
-  network => placeOf(0, network),
+  network => cidrSortKey(0, network),
 )

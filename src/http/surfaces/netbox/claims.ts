@@ -16,12 +16,12 @@ import {
 } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { newCustomFields } from '../../commands/address-facts.js'
-import { cidrOf, type Interface, placeOf } from './cidr-fields.js'
+import { cidrOf, cidrSortKey, type Interface } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
 import { keptFields } from './facts.js'
 import type { Common } from './object-kind.js'
-import { endField } from './times.js'
+import { expiryField } from './times.js'
 
 /** The prefix length to suggest when no prefix contains an address. */
 const SUGGESTED_LENGTH = { 4: 24, 6: 64 } as const
@@ -91,7 +91,7 @@ function leaseIn(given: Input, context: Context): { said: Input; ttlMs?: number 
   if (expires === undefined || isExpiresDefined(context)) return { said: given }
   const input = { ...given, custom_fields: { ...given.custom_fields, expires: null } }
   try {
-    const endMs = endField.read(expires, context)
+    const endMs = expiryField.read(expires, context)
     if (endMs === null) return { said: input, ttlMs: null }
     // The TTL starts at the leader's time, not ours. Aiming for mid-second tolerates a small difference either way.
     const middleMs = endMs - (endMs % SECOND_MS) + SECOND_MS / 2
@@ -141,8 +141,8 @@ export function commonOf(allocation: Allocation, display: string, context: Conte
 }
 
 /** What lists are sorted by. */
-export function placeOfClaim({ vrfId, family, first }: Allocation): string {
-  return placeOf(vrfId, { family, first, prefixLength: 0 })
+export function claimSortKey({ vrfId, family, first }: Allocation): string {
+  return cidrSortKey(vrfId, { family, first, prefixLength: 0 })
 }
 
 export function maskOf({ networkId, details, family }: Allocation, { reads }: Context): number {

@@ -8,7 +8,7 @@ import { changedDetails, keptValues, ownDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
 import { choice, derived, flag, listOfTexts, shownChoice, text, wholeNumber } from './fields.js'
 import { byText } from './filters.js'
-import { defineKind, type SaidOf } from './object-kind.js'
+import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 
 const NOUN = 'Custom field'
@@ -67,7 +67,7 @@ const fields = {
   choices: listOfTexts(given => given),
   choice_set: derived(Type.Null()),
 }
-type Input = SaidOf<typeof fields>
+type Input = InputOf<typeof fields>
 
 export const customFieldKind = defineKind({
   path: 'extras/custom-fields',
@@ -133,11 +133,12 @@ export const customFieldKind = defineKind({
     if (countDiffers || wanted?.some(type => !own.some(one => typeOf[one.entityType] === type)))
       throw new WrongFields({ object_types: ['They stay; delete this field and create another.'] })
     const { name, type, required, choices } = input
+    const fieldType = type == null ? newest.fieldType : types[type][0]
     const set = {
       ...(name === undefined ? {} : { fieldName: name }),
-      ...(type == null ? {} : { fieldType: types[type][0] }),
+      ...(type == null ? {} : { fieldType }),
       ...(required === undefined ? {} : { isRequired: required }),
-      ...(choices === undefined || newest.fieldType !== 'select' ? {} : { fieldOptions: choices }),
+      ...(choices === undefined || fieldType !== 'select' ? {} : { fieldOptions: choices }),
     }
     return own.map(({ id, revision, details }) => ({
       type: 'custom-field.update',

@@ -5,7 +5,7 @@ import { keptFields, tagsAfter } from './facts.js'
 type Value = CustomFields[string] | null
 
 /** The NetBox fields stored as custom fields, with their defaults. */
-export type Kept = { readonly [field: string]: Value }
+export type StoredFieldDefaults = { readonly [field: string]: Value }
 
 type Input = {
   readonly tags?: readonly string[] | undefined
@@ -19,7 +19,11 @@ type Input = {
 }
 
 /** Converts request fields to the ledger's detail changes. */
-export function changedDetails(old: Details | null, input: Input, kept: Kept = {}): DetailChanges {
+export function changedDetails(
+  old: Details | null,
+  input: Input,
+  kept: StoredFieldDefaults = {},
+): DetailChanges {
   const { custom_fields: others, comments, role, rir } = input
   const given = new Map<string, unknown>(Object.entries(input))
   const values = Object.entries(kept).flatMap(([field, usual]) => {
@@ -34,7 +38,10 @@ export function changedDetails(old: Details | null, input: Input, kept: Kept = {
   }
 }
 
-export function keptValues(details: Details | null, kept: Kept): Kept {
+export function keptValues(
+  details: Details | null,
+  kept: StoredFieldDefaults,
+): StoredFieldDefaults {
   const stored = details?.customFields ?? {}
   return Object.fromEntries(
     Object.entries(kept).map(([field, usual]) => [field, stored[field] ?? usual]),
@@ -42,7 +49,7 @@ export function keptValues(details: Details | null, kept: Kept): Kept {
 }
 
 /** The tags and custom fields, without the custom fields that back NetBox's built-in ones. */
-export function ownDetails(details: Details | null, kept: Kept = {}) {
+export function ownDetails(details: Details | null, kept: StoredFieldDefaults = {}) {
   const others = Object.entries(details?.customFields ?? {}).filter(
     ([field]) => !Object.hasOwn(kept, field),
   )

@@ -16,7 +16,7 @@ export type Field<Value = unknown> = {
 export type FieldTable = { readonly [name: string]: Field }
 
 /** A parsed request body. Omitted fields stay absent. */
-export type Said<Fields extends FieldTable> = {
+export type ParsedBody<Fields extends FieldTable> = {
   readonly [Name in keyof Fields]?: Fields[Name] extends Field<infer Value> ? Value : never
 }
 

@@ -39,7 +39,7 @@ export function byFlag<Item>(read: (item: Item) => boolean): Filter<Item> {
 }
 
 /** A filter with a custom test. @param read the sort key, if any */
-export function byOwnTest<Item>(
+export function byPredicate<Item>(
   matches: NonNullable<Filter<Item>['matches']>,
   read: Filter<Item>['read'] = () => null,
 ): Filter<Item> {

@@ -24,21 +24,21 @@ import {
 } from './cidr-fields.js'
 import {
   changedClaim,
+  claimSortKey,
   commonOf,
   maskOf,
   maskToKeep,
   networkOf,
   newClaim,
   type Place,
-  placeOfClaim,
 } from './claims.js'
 import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
 import { statusOf, tagsAfter } from './facts.js'
 import { choice, derived, type Field, shownChoice, text, wholeNumber } from './fields.js'
-import { byFlag, byNumber, byOwnTest, bySearch, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byPredicate, bySearch, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
-import { defineKind, type SaidOf } from './object-kind.js'
+import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { shownVrf, vrfField, vrfFilters, vrfText } from './vrf-links.js'
 
@@ -84,7 +84,7 @@ export const addressFields = {
   nat_outside: derived(Type.Array(Type.Null())),
   dns_name: dnsName,
 }
-type Input = Partial<SaidOf<typeof addressFields>>
+type Input = Partial<InputOf<typeof addressFields>>
 
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
@@ -93,15 +93,15 @@ const filters: FilterTable<Allocation> = {
     const { description, hostname: name, details } = allocation
     return [textOf(allocation, context), description, name, ...macSpellings(details?.mac ?? null)]
   }),
-  address: byOwnTest((wanted, context) => {
+  address: byPredicate((wanted, context) => {
     const { family, value, prefixLength } = interfaceOf(wanted)
     const hasMask = wanted.includes('/')
     return allocation =>
       allocation.first === value &&
       allocation.family === family &&
       (!hasMask || maskOf(allocation, context) === prefixLength)
-  }, placeOfClaim),
-  parent: byOwnTest(wanted => {
+  }, claimSortKey),
+  parent: byPredicate(wanted => {
     const outer = cidrOf(wanted)
     return ({ family, first }) =>
       isWithin({ family, first, prefixLength: addressBits(family) }, outer)
@@ -131,7 +131,7 @@ export const addressKind = defineKind({
   filters,
   permissions: { create: 'allocate', remove: 'release' },
   find: findAddress,
-  sortedBy: placeOfClaim,
+  sortedBy: claimSortKey,
   all: candidates,
   inIdOrder,
   page: pageOfAll,

@@ -14,34 +14,34 @@ import type { Route } from '../../route.js'
 import { claimsIn } from './address-walk.js'
 import {
   cidrOf,
+  cidrSortKey,
   familyField,
   type Interface,
   interfaceField,
   interfaceOf,
-  placeOf,
   shownFamily,
   singleAddressOf,
 } from './cidr-fields.js'
 import {
   changedClaim,
+  claimSortKey,
   commonOf,
   maskOf,
   maskToKeep,
   networkOf,
   newClaim,
-  placeOfClaim,
 } from './claims.js'
 import { type Context, contextOf } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
 import { statusOf, tagsAfter } from './facts.js'
 import { choice, derived, flag, shownChoice } from './fields.js'
-import { byNumber, byOwnTest, byText, type Filter, type FilterTable } from './filters.js'
+import { byNumber, byPredicate, byText, type Filter, type FilterTable } from './filters.js'
 import { link, linkFilters, shownLink } from './links.js'
-import { defineKind, type SaidOf } from './object-kind.js'
+import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes, pathId } from './object-routes.js'
 import { type ListQuery, reader } from './query.js'
 import { shownVrf, vrfField, vrfFilters, vrfsAsked, vrfText } from './vrf-links.js'
-import { required } from './writes.js'
+import { requireObject } from './writes.js'
 
 const fields = {
   family: familyField,
@@ -55,17 +55,17 @@ const fields = {
   mark_populated: flag(),
   mark_utilized: flag(),
 }
-type Input = Partial<SaidOf<typeof fields>>
+type Input = Partial<InputOf<typeof fields>>
 
 /** With the mask or without. */
 const byAddress = (addressOf: (range: Allocation) => bigint): Filter<Allocation> =>
-  byOwnTest(
+  byPredicate(
     wanted => {
       const { family, value } = interfaceOf(wanted)
       return range => range.family === family && addressOf(range) === value
     },
     range =>
-      placeOf(range.vrfId, { family: range.family, first: addressOf(range), prefixLength: 0 }),
+      cidrSortKey(range.vrfId, { family: range.family, first: addressOf(range), prefixLength: 0 }),
   )
 
 const filters: FilterTable<Allocation> = {
@@ -73,11 +73,11 @@ const filters: FilterTable<Allocation> = {
   ...linkFilters(['tenant', 'role']),
   start_address: byAddress(({ first }) => first),
   end_address: byAddress(({ last }) => last),
-  contains: byOwnTest(wanted => {
+  contains: byPredicate(wanted => {
     const { family, value } = interfaceOf(wanted)
     return range => range.family === family && range.first <= value && value <= range.last
   }),
-  parent: byOwnTest(wanted => {
+  parent: byPredicate(wanted => {
     const outer = cidrOf(wanted)
     return ({ family, first, last }) =>
       family === outer.family && outer.first <= first && last <= lastAddress(outer)
@@ -99,7 +99,7 @@ export const rangeKind = defineKind({
     const found = reads.allocation(id)
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
-  sortedBy: placeOfClaim,
+  sortedBy: claimSortKey,
   all: (context, asked) =>
     claimsIn(context, vrfsAsked(context, asked), requestedCidrs(asked), 'run'),
   common: (range, context) => commonOf(range, nameOf(range, context), context),
@@ -221,7 +221,7 @@ const availableRoutes: readonly Route[] = [
     answers: { 200: { description: 'An empty list.', schema: Type.Array(Type.Object({})) } },
     handle: async call => {
       await call.awaitRead()
-      required(rangeKind, pathId(rangeKind, call), contextOf(call))
+      requireObject(rangeKind, pathId(rangeKind, call), contextOf(call))
       return { status: 200, body: '[]' }
     },
   },
@@ -236,7 +236,11 @@ const availableRoutes: readonly Route[] = [
     handle: async call => {
       await call.awaitNewest()
       const context = contextOf(call)
-      const range = required(rangeKind, pathId(rangeKind, call), context) as unknown as Allocation
+      const range = requireObject(
+        rangeKind,
+        pathId(rangeKind, call),
+        context,
+      ) as unknown as Allocation
       const prefix = context.reads.network(range.networkId)
       const message = `Insufficient resources are available to satisfy the request. The range has all of its addresses; take single ones from prefix ${prefix?.id}.`
       throw new ApiError(409, 'no-space', message)

@@ -17,7 +17,7 @@ import { byNumber, byText, type FilterTable } from './filters.js'
 
 const TAG_PATH = 'extras/tags'
 /** NetBox's default tag color. */
-export const USUAL_COLOR = '#9e9e9e'
+export const DEFAULT_TAG_COLOR = '#9e9e9e'
 
 type Tagged = { readonly tags: readonly string[] }
 
@@ -27,10 +27,10 @@ export function link(key: LinkKey): Field<string | null> {
     if (value === null || value === '') return null
     return resolveEntry(value, key, context).tag.slice(key.length + 1)
   }
-  return { shown: shownLinkSchema, taken: linkTaken, isRequired: false, read }
+  return { shown: shownLinkSchema, taken: linkRequestSchema, isRequired: false, read }
 }
 
-export const linkTaken = Type.Unsafe<object>({
+export const linkRequestSchema = Type.Unsafe<object>({
   description: 'An id, or an object with a slug or name.',
 })
 export const shownLinkSchema = Type.Unsafe<object>(
@@ -70,7 +70,7 @@ export function shownTags(tags: readonly string[], context: Context): readonly o
   return tags.filter(isPlain).map(tag => {
     const { id, name, slug, color } = entryNamed(tag, context)
     const url = urlOf(context, TAG_PATH, id)
-    return { id, url, display: name, name, slug, color: (color ?? USUAL_COLOR).slice(1) }
+    return { id, url, display: name, name, slug, color: (color ?? DEFAULT_TAG_COLOR).slice(1) }
   })
 }
 
@@ -145,7 +145,7 @@ function isPlain(tag: string): boolean {
 
 /** @throws WrongValue */
 function resolveEntry(value: unknown, key: EntryKey, context: Context): Entry {
-  const { wanted, asked } = wantedBy(value, ['id', 'slug', 'name'])
+  const { wanted, asked } = parseReference(value, ['id', 'slug', 'name'])
   const { id } = wanted
   const names = [wanted.name, wanted.slug].filter(name => typeof name === 'string')
   const entries =
@@ -158,7 +158,7 @@ function resolveEntry(value: unknown, key: EntryKey, context: Context): Entry {
 type Wanted = { readonly [field: string]: unknown }
 
 /** Parses a reference to another object. @param fields the fields that can identify it @throws WrongValue */
-export function wantedBy<Name extends string>(
+export function parseReference<Name extends string>(
   value: unknown,
   fields: readonly Name[],
 ): { readonly wanted: Wanted; readonly asked: readonly Name[] } {

@@ -9,7 +9,7 @@ import { type ListOrder, listOrder, type Position } from './list-order.js'
 import { Lowest } from './lowest.js'
 import type { AnyKind, Stored } from './object-kind.js'
 import { noteEnd, previousEnd } from './page-ends.js'
-import type { ListQuery, Part } from './query.js'
+import type { FieldSelection, ListQuery } from './query.js'
 
 export type Page<Item = Stored> = { readonly items: readonly Item[]; readonly total: number }
 
@@ -42,7 +42,12 @@ export async function answerList(
   return { status: 200, body: JSON.stringify({ ...around, results }) }
 }
 
-export function shownPart(kind: AnyKind, item: Stored, part: Part, context: Context): Shown {
+export function shownPart(
+  kind: AnyKind,
+  item: Stored,
+  part: FieldSelection,
+  context: Context,
+): Shown {
   const whole = showWhole(kind, item, context)
   const { isBrief, only, without } = part
   if (!isBrief && only === null && without.length === 0) return whole

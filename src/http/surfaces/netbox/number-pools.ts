@@ -2,13 +2,13 @@
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, type Kept, keptValues, ownDetails } from './details.js'
+import { changedDetails, keptValues, ownDetails, type StoredFieldDefaults } from './details.js'
 import { isSlug, slugOf } from './entries.js'
 import { notFound, WrongFields } from './errors.js'
 import { type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'
 import { linkFilters } from './links.js'
-import { isUnseen, poolsOf, type SaidOfNumber } from './numbers.js'
+import { isHiddenPool, type NumberBody, poolsOf } from './numbers.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 
 const NAME_CHARACTERS_MAX = 100
@@ -21,15 +21,15 @@ export type PoolObjects = {
   /** In addition to name and slug. */
   readonly fields: FieldTable
   readonly filters?: FilterTable<NumberPool>
-  readonly kept?: Kept
+  readonly kept?: StoredFieldDefaults
   /** The first and last number in the request; undefined where omitted. */
-  readonly rangeIn: (input: SaidOfNumber) => readonly (number | undefined)[]
+  readonly rangeIn: (input: NumberBody) => readonly (number | undefined)[]
   /** The default range; null if the request must give one. */
   readonly usualRange: readonly [number, number] | null
   readonly show: (pool: NumberPool, context: Context) => { readonly [field: string]: unknown }
 }
 
-type Input = SaidOfNumber & { readonly slug?: string }
+type Input = NumberBody & { readonly slug?: string }
 
 export function poolObjects(objects: PoolObjects): AnyKind {
   const { kind, path, noun, nouns, kept = {}, rangeIn, usualRange } = objects
@@ -56,7 +56,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     },
     find: (id, context) => poolWithId(id, kind, context),
     sortedBy: nameOf,
-    all: context => [...poolsOf(kind, context)].filter(pool => !isUnseen(pool)),
+    all: context => [...poolsOf(kind, context)].filter(pool => !isHiddenPool(pool)),
     common: pool => ({
       display: nameOf(pool),
       description: pool.description,
@@ -119,7 +119,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
 
 export function poolWithId(id: number, kind: NumberKind, { reads }: Context): NumberPool | null {
   const pool = reads.rows.numberPools.byKey(id)
-  return pool === null || pool.kind !== kind || isUnseen(pool) ? null : pool
+  return pool === null || pool.kind !== kind || isHiddenPool(pool) ? null : pool
 }
 
 export function nameOf({ name, details }: NumberPool): string {

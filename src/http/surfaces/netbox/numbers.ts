@@ -9,7 +9,7 @@ import {
 } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, type Kept, keptValues, ownDetails } from './details.js'
+import { changedDetails, keptValues, ownDetails, type StoredFieldDefaults } from './details.js'
 import { type FieldErrors, notFound, WrongFields } from './errors.js'
 import type { FieldTable } from './fields.js'
 import type { FilterTable } from './filters.js'
@@ -28,8 +28,8 @@ export type Numbered = {
 }
 
 /** An existing pool, or a hidden one that is created on demand. */
-export type PoolChoice = { readonly pool: NumberPool } | { readonly unseen: UnseenPool }
-export type UnseenPool = Pick<
+export type PoolChoice = { readonly pool: NumberPool } | { readonly unseen: HiddenPool }
+export type HiddenPool = Pick<
   Command<'number-pool.create'>,
   'name' | 'kind' | 'format' | 'administrator' | 'rangeStart' | 'rangeEnd'
 >
@@ -42,21 +42,21 @@ export type NumberObjects = {
   readonly fields: FieldTable
   readonly brief: readonly string[]
   readonly filters: FilterTable<Numbered>
-  readonly kept?: Kept
+  readonly kept?: StoredFieldDefaults
   readonly display: (item: Numbered) => string
   readonly show: (item: Numbered, context: Context) => { readonly [field: string]: unknown }
   /** Picks the pool for a new number, and gives `value` in that pool's notation. @throws WrongFields */
   readonly placeOf: (
-    input: SaidOfNumber,
+    input: NumberBody,
     context: Context,
   ) => { readonly choice: PoolChoice; readonly value: string }
   /** Returns an error for each immutable field that the update would change. */
-  readonly moved: (item: Numbered, input: SaidOfNumber) => FieldErrors
+  readonly moved: (item: Numbered, input: NumberBody) => FieldErrors
   /** The field that has the number. */
   readonly field: string
 }
 
-export type SaidOfNumber = Parameters<typeof changedDetails>[1] & {
+export type NumberBody = Parameters<typeof changedDetails>[1] & {
   readonly name?: string
   readonly description?: string
   readonly [field: string]: unknown
@@ -65,7 +65,7 @@ export type SaidOfNumber = Parameters<typeof changedDetails>[1] & {
 export function numberObjects(objects: NumberObjects): AnyKind {
   const { kind, path, noun, nouns, fields, brief, kept = {}, display, field } = objects
   /** Drops `name` if it is the number itself, as for route targets. */
-  const withoutNumberName = ({ name, ...input }: SaidOfNumber): SaidOfNumber =>
+  const withoutNumberName = ({ name, ...input }: NumberBody): NumberBody =>
     name === undefined || field === 'name' ? input : { ...input, name }
   return defineKind<Numbered, FieldTable>({
     ...{ path, noun, nouns, fields, brief },
@@ -92,8 +92,8 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       ...objects.show(item, context),
     }),
     create: (given, context) => {
-      const { choice, value } = objects.placeOf(given as SaidOfNumber, context)
-      const input = withoutNumberName(given as SaidOfNumber)
+      const { choice, value } = objects.placeOf(given as NumberBody, context)
+      const input = withoutNumberName(given as NumberBody)
       if ('pool' in choice) return newNumber(input, choice.pool.name, value, kept)
       const { unseen } = choice
       const step = newNumber(input, unseen.name, value, kept)
@@ -103,7 +103,7 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       return { type: 'transaction', steps: [pool, step] }
     },
     update: (item, given) => {
-      const input = given as SaidOfNumber
+      const input = given as NumberBody
       const errors = objects.moved(item, input)
       if (Object.keys(errors).length > 0) throw new WrongFields(errors)
       const { name, description } = withoutNumberName(input)
@@ -129,10 +129,10 @@ export function numberObjects(objects: NumberObjects): AnyKind {
 
 /** @param value null: the lowest free one */
 export function newNumber(
-  input: SaidOfNumber,
+  input: NumberBody,
   pool: string,
   value: string | null,
-  kept: Kept = {},
+  kept: StoredFieldDefaults = {},
 ): Command<'number.allocate'> {
   const { name, description } = input
   const details = changedDetails(null, input, kept)
@@ -188,7 +188,7 @@ export function* poolsOf(kind: NumberKind, { reads }: Context): Generator<Number
   }
 }
 
-export function isUnseen({ details }: NumberPool): boolean {
+export function isHiddenPool({ details }: NumberPool): boolean {
   return details?.customFields[HIDDEN_MARKER] === true
 }
 

@@ -10,7 +10,7 @@ import type {
 import type { CommonFields } from './common.js'
 import type { Context } from './context.js'
 import type { FieldErrors } from './errors.js'
-import type { FieldTable, Said } from './fields.js'
+import type { FieldTable, ParsedBody } from './fields.js'
 import type { FilterTable } from './filters.js'
 import type { Page, Window } from './lists.js'
 import type { ListQuery } from './query.js'
@@ -30,7 +30,7 @@ export type Common = {
 }
 
 /** A parsed request body, including the common fields. */
-export type SaidOf<Fields extends FieldTable> = Said<Fields & CommonFields>
+export type InputOf<Fields extends FieldTable> = ParsedBody<Fields & CommonFields>
 
 export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   /** The path under `/api/`, such as `ipam/vrfs`. */
@@ -76,15 +76,15 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
 
   /** @throws WrongFields */
-  readonly create: (input: SaidOf<Fields>, context: Context) => Command
+  readonly create: (input: InputOf<Fields>, context: Context) => Command
   /** Follow-up commands to run once the object exists. */
-  readonly createRest?: (item: Item, input: SaidOf<Fields>, context: Context) => readonly Command[]
+  readonly createRest?: (item: Item, input: InputOf<Fields>, context: Context) => readonly Command[]
   /**
    * The commands for an update; empty if nothing changes. The first must check the item's revision, and the last must
    * return the object.
    * @throws WrongFields
    */
-  readonly update: (item: Item, input: SaidOf<Fields>, context: Context) => readonly Command[]
+  readonly update: (item: Item, input: InputOf<Fields>, context: Context) => readonly Command[]
   /** @throws ApiError 404 */
   readonly remove: (
     id: number,

@@ -12,7 +12,7 @@ import { type FieldTable, labelOf } from './fields.js'
 import { answerList, shownPart } from './lists.js'
 import type { AnyKind } from './object-kind.js'
 import { describedPart, describedQuery, reader, readList, readPart, searchOf } from './query.js'
-import { create, remove, required, update, type Writing } from './writes.js'
+import { create, remove, requireObject, update, type WriteRequest } from './writes.js'
 
 export type Handle = (
   call: Call,
@@ -137,7 +137,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
 async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answer> {
   await call.awaitRead()
   const context = contextOf(call)
-  const item = required(kind, pathId(kind, call), context)
+  const item = requireObject(kind, pathId(kind, call), context)
   const body = JSON.stringify(shownPart(kind, item, readPart(searchOf(query)), context))
   const tag = entityTag(item.revision, body)
   const headers = ['ETag', `"${tag}"`]
@@ -147,7 +147,7 @@ async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answ
 
 function writing(
   kind: AnyKind,
-  write: (writing: Writing) => Promise<Answer>,
+  write: (writing: WriteRequest) => Promise<Answer>,
   isOne: boolean,
 ): Handle {
   return async (call, { query, body }) =>

@@ -16,19 +16,19 @@ import { expectNetwork } from '../../commands/submit.js'
 import {
   cidrField,
   cidrOf,
+  cidrSortKey,
   familyField,
   inTreeOrder,
   isWithin,
-  placeOf,
   prefixFilter,
   shownFamily,
 } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { keptFields, statusOf, tagsAfter } from './facts.js'
 import { choice, derived, flag, shownChoice } from './fields.js'
-import { byFlag, byNumber, byOwnTest, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, scopeFields, shownLink, shownScope } from './links.js'
-import { defineKind, type SaidOf } from './object-kind.js'
+import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import type { ListQuery } from './query.js'
 import { shownVlan, vlanField } from './vlans.js'
@@ -50,21 +50,21 @@ export const prefixFields = {
   children: derived(Type.Integer()),
   _depth: derived(Type.Integer()),
 }
-type Input = Partial<SaidOf<typeof prefixFields>>
+type Input = Partial<InputOf<typeof prefixFields>>
 
 const filters: FilterTable<Network> = {
   ...vrfFilters,
   ...linkFilters(['tenant', 'site', 'role']),
   prefix: prefixFilter,
-  within: byOwnTest(wanted => {
+  within: byPredicate(wanted => {
     const outer = cidrOf(wanted)
     return network => isWithin(network, outer) && network.prefixLength > outer.prefixLength
   }),
-  within_include: byOwnTest(wanted => {
+  within_include: byPredicate(wanted => {
     const outer = cidrOf(wanted)
     return network => isWithin(network, outer)
   }),
-  contains: byOwnTest(wanted => {
+  contains: byPredicate(wanted => {
     const inner = cidrOf(
       wanted.includes('/') ? wanted : `${wanted}/${wanted.includes(':') ? 128 : 32}`,
     )
@@ -91,7 +91,7 @@ export const prefixKind = defineKind({
   filters,
   clearedByPut: ['scope_type', 'scope_id', 'site'],
   find: (id, { reads }) => reads.network(id),
-  sortedBy: network => placeOf(network.vrfId, network),
+  sortedBy: network => cidrSortKey(network.vrfId, network),
   all: candidates,
   common: network => ({
     display: formatCidr(network),

@@ -20,14 +20,14 @@ export type ListQuery = {
   /** Fields, with `-` in front for the other direction. */
   readonly ordering: readonly string[]
   /** Which fields the answer has. */
-  readonly part: Part
+  readonly part: FieldSelection
   /** Maps each filter to its requested values. */
   readonly filters: ReadonlyMap<string, readonly string[]>
   /** Filters without a value. As in NetBox, they match everything. */
   readonly emptyFilters: readonly string[]
 }
 
-export type Part = {
+export type FieldSelection = {
   readonly isBrief: boolean
   /** null: all. */
   readonly only: readonly string[] | null
@@ -101,7 +101,7 @@ export function readList(parameters: URLSearchParams): ListQuery {
   }
 }
 
-export function readPart(parameters: URLSearchParams): Part {
+export function readPart(parameters: URLSearchParams): FieldSelection {
   const only = lastOf(parameters, 'fields')
   return {
     isBrief: lastOf(parameters, 'brief') !== null,

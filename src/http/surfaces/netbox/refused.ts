@@ -51,7 +51,7 @@ function invalidField(refusal: Refusal): FieldErrors | null {
 }
 
 /** Somebody else has changed it since it was read. */
-export function isOvertaken(error: unknown): boolean {
+export function isRevisionMismatch(error: unknown): boolean {
   if (!(error instanceof Refused)) return false
   const { refusal } = error
   return (refusal.code === 'step-refused' ? refusal.refusal : refusal).code === 'revision-mismatch'

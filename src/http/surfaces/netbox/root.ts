@@ -73,7 +73,7 @@ const status: Route = {
   },
 }
 
-export function startRoutes(surface: () => Surface): readonly Route[] {
+export function discoveryRoutes(surface: () => Surface): readonly Route[] {
   let document: string | null = null
   const schema: Route = {
     ...base,

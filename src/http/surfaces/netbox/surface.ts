@@ -14,7 +14,7 @@ import { addressRoutes } from './ip-addresses.js'
 import { rangeRoutes } from './ip-ranges.js'
 import { prefixRoutes } from './prefixes.js'
 import { prometheusRoutes } from './prometheus.js'
-import { API_VERSION, startRoutes } from './root.js'
+import { API_VERSION, discoveryRoutes } from './root.js'
 import { tokenRoutes } from './tokens.js'
 import { vlanRoutes } from './vlans.js'
 import { vrfRoutes } from './vrfs.js'
@@ -42,7 +42,7 @@ export const netboxSurface: Surface = {
     ...tokenRoutes,
     ...prometheusRoutes,
     ...absentRoutes,
-    ...startRoutes(() => netboxSurface),
+    ...discoveryRoutes(() => netboxSurface),
   ],
   spell: plainIds,
   signIn: 'as-configured',

@@ -29,7 +29,7 @@ export const dayField: Field<string | null> = {
 }
 
 /** An expiry time in ms since 1970, which must be in the future; null means never. */
-export const endField: Field<number | null> = {
+export const expiryField: Field<number | null> = {
   ...timeText,
   read: (value, context) => {
     const input = timeText.read(value, context)

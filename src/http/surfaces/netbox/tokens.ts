@@ -13,9 +13,9 @@ import { type Body, forEachBody, readBody, readSent } from './bodies.js'
 import { cidrOf, singleAddressOf } from './cidr-fields.js'
 import { type Context, contextOf, urlOf } from './context.js'
 import { notFound, WrongFields } from './errors.js'
-import { flag, listOfTexts, type Said } from './fields.js'
+import { flag, listOfTexts, type ParsedBody } from './fields.js'
 import { reader } from './query.js'
-import { endField } from './times.js'
+import { expiryField } from './times.js'
 
 const PATH = 'users/tokens'
 const NOUN = 'Token'
@@ -24,7 +24,7 @@ const shown = Type.Object({}, { title: 'Token', additionalProperties: true })
 const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
 
 const limitFields = {
-  expires: endField,
+  expires: expiryField,
   write_enabled: flag(),
   allowed_ips: listOfTexts(texts =>
     texts.map(text => formatCidr(text.includes('/') ? cidrOf(text) : singleAddressOf(text))),
@@ -33,7 +33,7 @@ const limitFields = {
 
 /** The token's expiry and allowed addresses. @throws WrongFields */
 function limitsOf(body: Body, context: Context) {
-  const input = readBody(body, limitFields, context, true) as Said<typeof limitFields>
+  const input = readBody(body, limitFields, context, true) as ParsedBody<typeof limitFields>
   const { expires: expiresMs = null, allowed_ips: addresses = [] } = input
   if (input.write_enabled === false)
     throw new WrongFields({

@@ -12,24 +12,24 @@ import { choice, derived, type Field, shownChoice, text, wholeNumber } from './f
 import { byNumber, byText } from './filters.js'
 import {
   link,
-  linkTaken,
+  linkRequestSchema,
   notFoundBy,
+  parseReference,
   scopeFields,
   shownLink,
   shownLinkSchema,
   shownScope,
-  wantedBy,
 } from './links.js'
 import { nameOf, poolObjects, slugOfPool } from './number-pools.js'
 import {
-  isUnseen,
+  isHiddenPool,
+  type NumberBody,
   type Numbered,
   numbered,
   numberObjects,
   numbersOf,
   numberWithId,
   poolsOf,
-  type SaidOfNumber,
   tagsOf,
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
@@ -98,14 +98,14 @@ export const vlanGroupKind = poolObjects({
 
 const group: Field<NumberPool | null> = {
   shown: shownLinkSchema,
-  taken: linkTaken,
+  taken: linkRequestSchema,
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
-    const { wanted, asked } = wantedBy(value, ['id', 'slug', 'name'])
+    const { wanted, asked } = parseReference(value, ['id', 'slug', 'name'])
     for (const pool of poolsOf('vlan', context)) {
       const own = { id: pool.id, slug: slugOfPool(pool), name: nameOf(pool) }
-      if (!isUnseen(pool) && asked.every(field => own[field] === wanted[field])) return pool
+      if (!isHiddenPool(pool) && asked.every(field => own[field] === wanted[field])) return pool
     }
     throw notFoundBy(wanted, asked)
   },
@@ -136,8 +136,8 @@ export const vlanKind = numberObjects({
     vid: byNumber(({ claim }) => claim.value),
     name: byText(({ claim }) => claim.name),
     status: byText(item => statusOf(tagsOf(item))),
-    group: byText(({ pool }) => (isUnseen(pool) ? null : slugOfPool(pool))),
-    group_id: byNumber(({ pool }) => (isUnseen(pool) ? null : pool.id)),
+    group: byText(({ pool }) => (isHiddenPool(pool) ? null : slugOfPool(pool))),
+    group_id: byNumber(({ pool }) => (isHiddenPool(pool) ? null : pool.id)),
   },
   display: ({ claim }) => displayOf(claim),
   show: (item, context) => {
@@ -147,7 +147,7 @@ export const vlanKind = numberObjects({
       vid: claim.value,
       name: claim.name ?? '',
       site: shownLink('site', tags, context),
-      group: isUnseen(pool) ? null : shownGroup(pool, context),
+      group: isHiddenPool(pool) ? null : shownGroup(pool, context),
       tenant: shownLink('tenant', tags, context),
       status: shownChoice(statusOf(tags)),
       role: shownLink('role', tags, context),
@@ -165,11 +165,12 @@ export const vlanKind = numberObjects({
     const unseen = { name, kind: 'vlan', format: null, administrator: name, ...range } as const
     return { choice: { unseen }, value }
   },
-  moved: ({ claim, pool }, { vid, group: other }: SaidOfNumber) => ({
+  moved: ({ claim, pool }, { vid, group: other }: NumberBody) => ({
     ...(vid === undefined || vid === claim.value
       ? {}
       : { vid: ['A VLAN keeps its number; delete this one and create another.'] }),
-    ...(other == null || (other as NumberPool).id === pool.id
+    ...(other === undefined ||
+    (other === null ? isHiddenPool(pool) : (other as NumberPool).id === pool.id)
       ? {}
       : { group: ['A VLAN stays in its group; delete this one and create another.'] }),
   }),
@@ -184,11 +185,11 @@ export function shownGroup(pool: NumberPool, context: Context) {
 /** A prefix's VLAN. The ledger's own field holds only the VID, so the object id goes in a custom field. */
 export const vlanField: Field<Numbered | null> = {
   shown: shownLinkSchema,
-  taken: linkTaken,
+  taken: linkRequestSchema,
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
-    const { wanted, asked } = wantedBy(value, ['id', 'vid', 'name'])
+    const { wanted, asked } = parseReference(value, ['id', 'vid', 'name'])
     const { id } = wanted
     const vlans =
       id == null ? numbersOf('vlan', context) : [numberWithId(Number(id), 'vlan', context)]

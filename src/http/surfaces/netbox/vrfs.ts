@@ -8,7 +8,7 @@ import { WrongFields } from './errors.js'
 import { flag, text, textOrNull } from './fields.js'
 import { byText } from './filters.js'
 import { link, linkFilters, shownLink } from './links.js'
-import { defineKind, type SaidOf } from './object-kind.js'
+import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { displayOf, rdOf } from './vrf-links.js'
 
@@ -26,7 +26,7 @@ const fields = {
   export_targets: targetList,
 }
 
-type Input = SaidOf<typeof fields>
+type Input = InputOf<typeof fields>
 
 const tagsOf = ({ details }: Vrf) => details?.tags ?? []
 

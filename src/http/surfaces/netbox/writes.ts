@@ -18,7 +18,7 @@ import {
   readBody,
   readSent,
   repeatCheck,
-  withoutShown,
+  withoutUnchanged,
 } from './bodies.js'
 import { commonFields, showWhole } from './common.js'
 import { type Context, contextOf } from './context.js'
@@ -28,7 +28,7 @@ import type { FieldTable } from './fields.js'
 import { shownPart } from './lists.js'
 import type { AnyKind, Stored } from './object-kind.js'
 import { readPart, searchOf } from './query.js'
-import { isOvertaken, refusalError } from './refused.js'
+import { isRevisionMismatch, refusalError } from './refused.js'
 
 /** How often an update is retried after a concurrent write. */
 const ATTEMPTS_MAX = 10
@@ -45,7 +45,7 @@ const joinable: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>(
 ])
 
 /** A write request. `id` comes from the path, and is null for creates and bulk requests. */
-export type Writing = {
+export type WriteRequest = {
   readonly kind: AnyKind
   readonly call: Call
   readonly query: unknown
@@ -53,7 +53,7 @@ export type Writing = {
   readonly id: number | null
 }
 
-export function create(writing: Writing): Promise<Answer> {
+export function create(writing: WriteRequest): Promise<Answer> {
   const { kind } = writing
   const fields = { ...kind.fields, ...commonFields }
   return createAs(writing, fields, (input, context) => kind.create(input as never, context))
@@ -65,7 +65,7 @@ export function create(writing: Writing): Promise<Answer> {
  * @param lookUps wait for the latest state only if one of these fields is set; by default, always wait
  */
 export async function createAs(
-  writing: Writing,
+  writing: WriteRequest,
   fields: FieldTable,
   commandOf: (input: Body, context: Context) => Command,
   lookUps?: readonly string[],
@@ -91,7 +91,7 @@ export async function createAs(
 
 /** Runs each new object's `createRest` commands and returns the final objects. */
 async function finishCreating(
-  writing: Pick<Writing, 'kind' | 'call' | 'body'>,
+  writing: Pick<WriteRequest, 'kind' | 'call' | 'body'>,
   results: readonly Result[],
   planned: readonly { readonly said: Body }[],
 ): Promise<readonly Stored[]> {
@@ -108,7 +108,7 @@ async function finishCreating(
   return items
 }
 
-export async function update(writing: Writing): Promise<Answer> {
+export async function update(writing: WriteRequest): Promise<Answer> {
   const { kind, call, body, id } = writing
   const sent = readSent(body)
   if (sent.isList !== (id === null))
@@ -118,7 +118,7 @@ export async function update(writing: Writing): Promise<Answer> {
     const context = contextOf(call)
     const checkRepeat = repeatCheck(kind.unique)
     const planned = forEachBody(sent, one => {
-      const item = required(kind, id ?? idOf(one), context)
+      const item = requireObject(kind, id ?? idOf(one), context)
       if (id !== null) checkIfMatch(call, item)
       const input = changesIn(one, kind, item, context)
       checkRepeat(input)
@@ -140,7 +140,7 @@ export async function update(writing: Writing): Promise<Answer> {
       const { headers } = decided
       return writtenAnswer(writing, items, { status: 200, headers, isList: sent.isList })
     } catch (error) {
-      if (!isOvertaken(error) || attempt === ATTEMPTS_MAX) throw error
+      if (!isRevisionMismatch(error) || attempt === ATTEMPTS_MAX) throw error
     }
   }
 }
@@ -152,14 +152,14 @@ function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): B
   const clears = call.request.method === 'PUT' && clearedByPut.every(field => body[field] == null)
   const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
   const shown = showWhole(kind, item, context)
-  const changes = withoutShown({ ...cleared, ...body }, shown)
+  const changes = withoutUnchanged({ ...cleared, ...body }, shown)
   const input = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
   // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome.
   const hasKey = call.header('idempotency-key') !== undefined
   return hasKey ? { description: shown.description, ...input } : input
 }
 
-export async function remove(writing: Writing): Promise<Answer> {
+export async function remove(writing: WriteRequest): Promise<Answer> {
   const { kind, call, body, id } = writing
   const sent = id === null ? readSent(body) : { bodies: [{ id }], isList: false }
   const ids = forEachBody(sent, idOf)
@@ -167,7 +167,7 @@ export async function remove(writing: Writing): Promise<Answer> {
   await call.awaitNewest()
   const context = contextOf(call)
   if (call.header('idempotency-key') === undefined)
-    for (const one of ids) required(kind, one, context)
+    for (const one of ids) requireObject(kind, one, context)
   const ifRevision = id === null ? null : ifMatchRevision(call)
   const commands = ids.flatMap(one => kind.remove(one, ifRevision, context))
   const { headers } = await submitCommands(writing, commands, sent.isList)
@@ -175,7 +175,7 @@ export async function remove(writing: Writing): Promise<Answer> {
 }
 
 /** @throws ApiError 404 */
-export function required(kind: AnyKind, id: number, context: Context): Stored {
+export function requireObject(kind: AnyKind, id: number, context: Context): Stored {
   const item = kind.find(id, context)
   if (item === null) throw notFound(kind.noun)
   return item
@@ -202,7 +202,7 @@ type Decided = {
  * @throws ApiError, or Refused on a revision mismatch
  */
 async function submitCommands(
-  { kind, call, body }: Pick<Writing, 'kind' | 'call' | 'body'>,
+  { kind, call, body }: Pick<WriteRequest, 'kind' | 'call' | 'body'>,
   commands: readonly Command[],
   isList: boolean,
   {
@@ -229,7 +229,7 @@ async function submitCommands(
     }
     return { results, ofSteps: results.flatMap(resultsIn), headers }
   } catch (error) {
-    if (!(error instanceof Refused) || isOvertaken(error)) throw error
+    if (!(error instanceof Refused) || isRevisionMismatch(error)) throw error
     const fieldsOf = (refusal: Refused['refusal']) =>
       kind.refused?.(refusal, contextOf(call)) ?? null
     const commandAt = (step: number) => joined?.ends.findIndex(end => step < end) ?? results.length
@@ -276,7 +276,7 @@ type Form = {
 
 /** In the form of the body: one object, or a list. */
 function writtenAnswer(
-  { kind, call, query }: Pick<Writing, 'kind' | 'call' | 'query'>,
+  { kind, call, query }: Pick<WriteRequest, 'kind' | 'call' | 'query'>,
   items: readonly Stored[],
   { status, isList, headers }: Form,
 ): Answer {

@@ -49,7 +49,7 @@ export function callerOf({ caller }: Call): Caller {
 }
 
 /** The caller's current user record. Call `awaitRead` first. */
-export function callerNow(call: Call): User {
+export function currentUserRecord(call: Call): User {
   return findUser(call, callerOf(call).user.id)
 }
 

@@ -4,7 +4,7 @@ import { issueToken, signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerNow, callerOf, messageAnswer, noStoreHeaders } from './answers.js'
+import { callerOf, currentUserRecord, messageAnswer, noStoreHeaders } from './answers.js'
 import { AccessToken, Credentials, ErrorBody, Message, SignedIn } from './schemas.js'
 
 export const AUTH_TAG = 'Sign-in'
@@ -68,7 +68,7 @@ const refresh = defineRoute({
   handle: async call => {
     requireAccessToken(callerOf(call).principal.kind)
     await call.awaitNewest()
-    const token = await issueToken(call, callerNow(call))
+    const token = await issueToken(call, currentUserRecord(call))
     return { status: 200, body: AccessToken.text(token), headers: noStoreHeaders }
   },
 })

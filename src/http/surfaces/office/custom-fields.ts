@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import type { Command } from '../../../ledger/index.js'
-import { given } from '../../../lib/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
@@ -134,7 +134,7 @@ function setOf(
   body: Static<typeof schemas.CustomFieldChange>,
 ): Command<'custom-field.update'>['set'] {
   const { field_name, field_type, is_required, field_options } = body
-  return given({
+  return omitUndefined({
     fieldName: field_name,
     fieldType: field_type,
     isRequired: is_required,

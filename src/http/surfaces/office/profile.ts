@@ -6,7 +6,13 @@ import { invalidSecret } from '../../answer/api-error.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerNow, callerOf, changedUserAnswer, noStoreHeaders, readAnswer } from './answers.js'
+import {
+  callerOf,
+  changedUserAnswer,
+  currentUserRecord,
+  noStoreHeaders,
+  readAnswer,
+} from './answers.js'
 import { AUTH_TAG as tag, tooMany } from './auth.js'
 import { AccessToken, PasswordChange, PasswordChanged, Profile, ProfileChange } from './schemas.js'
 
@@ -24,7 +30,7 @@ const readProfile = defineRoute({
   answers: { 200: { description: 'The user.', schema: Profile.schema } },
   handle: async call => {
     await call.awaitRead()
-    const user = callerNow(call)
+    const user = currentUserRecord(call)
     return readAnswer(call, user, Profile.show(user))
   },
 })
@@ -64,7 +70,7 @@ const changePassword = defineRoute({
   answers: { 200: { description: 'It is changed.', schema: PasswordChanged }, 429: tooMany },
   handle: async (call, { body }) => {
     await call.awaitNewest()
-    const user = callerNow(call)
+    const user = currentUserRecord(call)
     requireValidPassword('new_password', body.new_password, user.username)
     const attempt = { username: user.username, user, password: body.old_password }
     if (!(await checkPassword(call, attempt))) throw invalidSecret('old_password', 'it is wrong')

@@ -3,7 +3,7 @@ import { formatCidr } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { stream } from '../../lists/lists.js'
-import { Turns } from '../../lists/turns.js'
+import { TimeSlicer } from '../../lists/time-slicer.js'
 import { csvOf } from './reports-csv.js'
 import {
   type InventoryCounts,
@@ -50,7 +50,7 @@ export function sendUtilization(
   sending: ReportOutput,
 ): Promise<null> {
   return sendReport(call, 'utilization', sending, async function* (signal) {
-    const turns = new Turns(call.app.clock, signal)
+    const turns = new TimeSlicer(call.app.clock, signal)
     const report = await new Utilization(call, asked, turns).begin()
     yield* utilizationPieces(call, report, sending.format)
   })
@@ -85,7 +85,7 @@ export function sendInventory(
   // Throw for an unknown subnet before the response starts.
   subnetsOf(call, asked.subnetId)
   return sendReport(call, 'inventory', sending, signal => {
-    const turns = new Turns(call.app.clock, signal)
+    const turns = new TimeSlicer(call.app.clock, signal)
     const rows = () => inventoryRows(call, asked, turns)
     switch (sending.format) {
       case 'json':

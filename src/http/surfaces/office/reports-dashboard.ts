@@ -3,7 +3,7 @@ import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import type { ChangePosition, ChangeRow, Reads } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { App } from '../../app.js'
-import { Turns } from '../../lists/turns.js'
+import { TimeSlicer } from '../../lists/time-slicer.js'
 import { Fullest, Sums } from './reports-figures.js'
 import { Activity, Dashboard, SubnetUtilization, Summary } from './reports-schemas.js'
 
@@ -37,7 +37,7 @@ export function dashboardText(app: App): Promise<string> {
 
 async function dashboardOf(app: App): Promise<string> {
   const { reads } = app.store
-  const turns = new Turns(app.clock, new AbortController().signal)
+  const turns = new TimeSlicer(app.clock, new AbortController().signal)
   const { sums, fullest } = await subnetsIn(reads, turns)
   return writeDashboard({
     summary: Summary.show(sums),
@@ -46,7 +46,7 @@ async function dashboardOf(app: App): Promise<string> {
   })
 }
 
-async function subnetsIn(reads: Reads, turns: Turns) {
+async function subnetsIn(reads: Reads, turns: TimeSlicer) {
   const [sums, fullest] = [new Sums(), new Fullest(FULLEST_SHOWN)]
   let visited = 0
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID)) {

@@ -10,7 +10,7 @@ import {
 import { type Occupant, type Reads, rangeOfOccupant } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import type { Turns } from '../../lists/turns.js'
+import type { TimeSlicer } from '../../lists/time-slicer.js'
 import { subnetsOf } from './reports-figures.js'
 import type { InventoryStatus } from './reports-schemas.js'
 
@@ -36,7 +36,7 @@ export type InventoryRow = {
 export async function* inventoryRows(
   call: Call,
   asked: InventoryAsked,
-  turns: Turns,
+  turns: TimeSlicer,
 ): AsyncGenerator<readonly InventoryRow[], void, void> {
   let rows: InventoryRow[] = []
   let visited = 0

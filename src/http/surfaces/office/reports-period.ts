@@ -4,7 +4,7 @@ import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import type { Turns } from '../../lists/turns.js'
+import type { TimeSlicer } from '../../lists/time-slicer.js'
 import { DAY_MS, dayOf } from '../../request/dates.js'
 
 const DAYS_DEFAULT = 30
@@ -61,7 +61,7 @@ export class Movements {
 /** @param networkId null for all networks in the default VRF, plus deleted ones */
 export async function movementsOf(
   call: Call,
-  { networkId, period, turns }: { networkId: number | null; period: Period; turns: Turns },
+  { networkId, period, turns }: { networkId: number | null; period: Period; turns: TimeSlicer },
 ): Promise<Movements> {
   const { finder, reads } = call.app.store
   const movements = new Movements(period)

@@ -4,7 +4,7 @@ import type { Figures } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
-import type { Turns } from '../../lists/turns.js'
+import type { TimeSlicer } from '../../lists/time-slicer.js'
 import { dayName } from '../../request/dates.js'
 import { Fullest, Sums, subnetsOf } from './reports-figures.js'
 import { type Counts, type Movements, movementsOf, type Period } from './reports-period.js'
@@ -33,7 +33,7 @@ export class Utilization {
   constructor(
     readonly call: Call,
     readonly asked: UtilizationAsked,
-    readonly turns: Turns,
+    readonly turns: TimeSlicer,
   ) {}
 
   /** @throws what the finder throws; ApiError 404 */

@@ -8,7 +8,7 @@ import {
   type NetworkStatistics,
   parseCidr,
 } from '../../../ledger/index.js'
-import { given } from '../../../lib/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -143,7 +143,7 @@ function setOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {
   const { gateway, description, vlan_id, location, tags, custom_fields } = body
   return {
     ...(gateway === undefined ? {} : { gateway: canonicalOrNull('gateway', gateway) }),
-    ...given({ description, vlanId: vlan_id }),
+    ...omitUndefined({ description, vlanId: vlan_id }),
     ...(location === undefined ? {} : { location: location || null }),
     ...(tags === undefined ? {} : { tags: tags ?? [] }),
     ...(custom_fields === undefined ? {} : { customFields: custom_fields }),

@@ -4,7 +4,7 @@ import type { HttpClock } from '../ports.js'
 
 const TIME_SLICE_MS = 3
 
-export class Turns {
+export class TimeSlicer {
   #begunMs: number
 
   constructor(

@@ -10,7 +10,7 @@ export type SettledLeadDependencies = {
   readonly clock: { monotonicMs(): number }
 }
 
-export class SettledLead {
+export class LeaderGracePeriod {
   readonly #settleMs: number
   readonly #dependencies: SettledLeadDependencies
   #lead: { readonly term: number; readonly sinceMs: number; hasRead: boolean } | null = null
