@@ -5,11 +5,11 @@ import type { Details } from '../../ledger/index.js'
 type Detailed = { readonly details: Details | null }
 type ShownOf = readonly [schema: TSchema, value: (source: Detailed) => unknown]
 
-const NOTE = 'Only where somebody has said it, as programs written against NetBox do.'
+const NOTE = 'Present only if set, typically by a NetBox client.'
 
 export const detailFields: { readonly [name: string]: ShownOf } = {
   title: [
-    Type.Optional(Type.String({ description: `What people read instead of the name. ${NOTE}` })),
+    Type.Optional(Type.String({ description: `Display name. ${NOTE}` })),
     ({ details }) => details?.title ?? undefined,
   ],
   tags: [

@@ -54,7 +54,7 @@ export const ttlHours = Type.Number({
   exclusiveMinimum: 0,
   maximum: HOURS_MAX,
   nullable: true,
-  description: 'Expires that many hours after it is made; fractions are fine; null = never.',
+  description: 'Hours from creation to expiry; fractions are allowed; null = never.',
 })
 
 export const prefixLength = Type.Integer({ minimum: 0, maximum: 128 })
@@ -76,7 +76,7 @@ export const poolName = Type.String({
 export const holder = Type.String({
   ...line(0, HOLDER_CHARS_MAX),
   nullable: true,
-  description: 'Client or service that it is for.',
+  description: 'The client or service using it.',
   examples: ['router-01'],
 })
 
@@ -102,14 +102,14 @@ export const numberText = Type.String({
 
 /** Machine-readable error fields common to all surfaces. */
 export const errorFields = {
-  reason: Type.Optional(Type.String({ description: 'The kind of error, for programs.' })),
+  reason: Type.Optional(Type.String({ description: 'Machine-readable error type.' })),
   field: Type.Optional(Type.String({ description: 'Which field or parameter was wrong.' })),
   value: Type.Optional(Type.String({ description: 'Its value as JSON, at most 100 characters.' })),
   outcome: Type.Optional(
     Type.String({
       enum: ['known', 'unknown'],
       description:
-        'known: nothing happened; unknown: ask again with the same Idempotency-Key to learn it.',
+        'known: nothing changed; unknown: retry with the same Idempotency-Key to find out.',
     }),
   ),
 }

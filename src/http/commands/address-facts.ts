@@ -18,7 +18,7 @@ const CUSTOM_FIELDS_OF_ONE_MAX = 50
 export const macAddress = Type.String({
   maxLength: MAC_CHARS_MAX,
   nullable: true,
-  description: 'Twelve hexadecimal digits, with `:`, `-` or `.` between them, or nothing.',
+  description: 'Twelve hexadecimal digits, optionally separated by `:`, `-` or `.`.',
   examples: ['00:11:22:33:44:55'],
 })
 export const location = Type.String({ ...line(0, LOCATION_CHARS_MAX), nullable: true })
@@ -33,7 +33,7 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
         { [ERROR_CLAUSE]: 'it must be a text, a number, true or false' },
       ),
       description:
-        'Values by name; names need no definition. In an update, fields left out stay, and null deletes one.',
+        'Values by field name; fields need not be defined. An update keeps omitted fields; null deletes one.',
     },
   ),
 )
@@ -65,7 +65,7 @@ export const factInputSchemas = {
     Type.String({
       ...line(0, ASSIGNED_TO_CHARS_MAX),
       nullable: true,
-      description: 'Person or service that it is for.',
+      description: 'The person or service using it.',
     }),
   ),
   custom_fields: Type.Optional(customFields),

@@ -13,11 +13,14 @@ export const endingParameters = {
   sort: Type.Optional(
     Type.String({
       enum: ['expires_at'],
-      description: 'The next to end first; what never ends is left out.',
+      description: 'Soonest expiry first; omits entries that never expire.',
     }),
   ),
   expires_before: Type.Optional(
-    Type.String({ ...momentText, description: 'Only what ends before it, the next to end first.' }),
+    Type.String({
+      ...momentText,
+      description: 'Only entries that expire before this time, soonest first.',
+    }),
   ),
 }
 

@@ -17,7 +17,7 @@ export function pageParameters(limitMax: number) {
       Type.Integer({
         minimum: 1,
         maximum: limitMax,
-        description: 'One page of at most that many; without it (and cursor) the list is complete.',
+        description: 'Page size. Without limit and cursor, the whole list is returned.',
       }),
     ),
     cursor: Type.Optional(

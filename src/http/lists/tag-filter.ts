@@ -5,7 +5,7 @@ const CHARACTERS_MAX = 1000
 
 export const tagsParameter = Type.String({
   maxLength: CHARACTERS_MAX,
-  description: 'With commas between them: any of them. `key` also finds `key=value`.',
+  description: 'Comma-separated; matches any of them. `key` also matches `key=value`.',
 })
 
 /** Each comma-separated part, plus the whole text, because a tag may contain commas. */

@@ -40,7 +40,7 @@ export const consoleRoutes: readonly Route[] = [
     tag: 'Console',
     summary: 'The web console',
     permission: 'open',
-    answers: { 200: { description: 'Its page, or a file of it.', type: 'text/html' } },
+    answers: { 200: { description: 'The page or an asset.', type: 'text/html' } },
     handle: async call => {
       const [path = ''] = (call.request.url ?? '').split('?', 1)
       const name = path.slice('/ui/'.length)

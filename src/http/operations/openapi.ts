@@ -51,7 +51,7 @@ const bearer = {
   scheme: 'bearer',
   bearerFormat: 'JWT',
   description:
-    'An access token from POST /api/auth/login, or a permanent token (`ipam_…`) from POST /api/auth/permanent-tokens. The names listed at each operation are what its user must be allowed (GET /api/users/{id}/permissions).',
+    'An access token from POST /api/auth/login, or a permanent token (`ipam_…`) from POST /api/auth/permanent-tokens. Each operation lists the permissions the user needs (GET /api/users/{id}/permissions).',
 }
 
 /** `description`: Markdown. */

@@ -12,9 +12,9 @@ const livez = defineRoute({
   paths: ['/livez'],
   id: 'livez',
   tag,
-  summary: 'Whether the process runs at all',
+  summary: 'Whether the process is alive',
   permission: 'open',
-  answers: { 200: { description: 'It does.', type: 'text/plain' } },
+  answers: { 200: { description: 'Alive.', type: 'text/plain' } },
   whileStarting: () => ({ status: 200, body: 'ok\n', type: TEXT }),
   handle: call => {
     sendText(call, 200, 'ok\n', TEXT, undefined)
@@ -31,7 +31,7 @@ const readyz = defineRoute({
   permission: 'open',
   answers: {
     200: { description: 'Every check passes.', type: 'text/plain' },
-    503: { description: 'One fails; its line says why.', type: 'text/plain' },
+    503: { description: 'A check fails; its line says why.', type: 'text/plain' },
   },
   whileStarting: ({ why }) => ({
     status: 503,
@@ -82,7 +82,7 @@ const version = defineRoute({
   paths: ['/version'],
   id: 'version',
   tag,
-  summary: 'Which version runs here',
+  summary: 'Read the running version',
   permission: 'open',
   answers: { 200: { description: 'The version.', schema: Version } },
   whileStarting: versionAnswer,

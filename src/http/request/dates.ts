@@ -17,14 +17,14 @@ const TIME_CLAUSE = 'it must be a day like 2024-01-31 or a time like 2024-01-31T
 export const dayText = Type.String({
   pattern: `^${DAY}$`,
   [ERROR_CLAUSE]: DAY_CLAUSE,
-  description: 'A day of UTC, included.',
+  description: 'A date (UTC), inclusive.',
   examples: ['2024-01-31'],
 })
 
 export const momentText = Type.String({
   pattern: `^${DAY}(?:${QUERY_CLOCK})?$`,
   [ERROR_CLAUSE]: TIME_CLAUSE,
-  description: 'A day (UTC) or a time, included.',
+  description: 'A date (UTC) or time, inclusive.',
   examples: ['2024-01-31', '2024-01-31T23:59:59Z'],
 })
 

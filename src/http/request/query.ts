@@ -63,7 +63,7 @@ export const readParameters = {
     Type.String({
       enum: [...levels],
       description:
-        "linearizable (default): as of now; weak: the leader's own word; none: this node's own state.",
+        "linearizable (default): fully up to date; weak: trusts the leader without a quorum check; none: this node's local state.",
     }),
   ),
   freshness: Type.Optional(
@@ -71,7 +71,7 @@ export const readParameters = {
       pattern: '^[0-9]{1,9}(ms|s|m|h)$',
       [ERROR_CLAUSE]: 'it must be a duration like 500ms, 5s, 1m or 1h',
       description:
-        'With level=none: refuse (503) when this node last heard of a leader longer ago, e.g. 5s.',
+        'With level=none: return 503 if this node has not heard from a leader within this time, e.g. 5s.',
     }),
   ),
   min_revision: Type.Optional(

@@ -18,9 +18,9 @@ const addressHistory = defineRoute({
   paths: ['/api/v1/addresses/:ip/history'],
   id: 'addressHistory',
   tag: 'Allocations',
-  summary: 'What became of an address, the newest first',
+  summary: 'Read the history of an address, newest first',
   description:
-    'Allocations, blocks, reservations and gateways that had it, each with all that happened to it.',
+    'The allocations, blocks, reservations and gateways that used it, each with its history.',
   permission: 'read',
   reads: true,
   query: Type.Object({

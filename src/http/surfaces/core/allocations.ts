@@ -35,7 +35,7 @@ const createAllocation = defineRoute({
   tag,
   summary: 'Allocate',
   description:
-    'The lowest free address; or a run of `count`; or the address `ip`, or all from there to `end_ip`; or the lowest free block of `prefix_length`.',
+    'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`.',
   permission: 'allocate',
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },
@@ -53,7 +53,7 @@ const readAllocation = defineRoute({
   paths: ['/api/v1/allocations/:id'],
   id: 'readAllocation',
   tag,
-  summary: 'Read an allocation, also a past one',
+  summary: 'Read a current or past allocation',
   permission: 'read',
   exampleId: 'alloc-1',
   reads: true,
@@ -79,7 +79,7 @@ const releaseAllocation = defineRoute({
   body: schemas.Release,
   bodyOptional: true,
   example: {},
-  answers: { 204: { description: 'The addresses are free again (or kept back for a while).' } },
+  answers: { 204: { description: 'The addresses are free again, or temporarily on hold.' } },
   handle: async (call, { body }) => {
     const ifRevision = releaseRevision(call, body.revision)
     const command = releaseCommand<never>({ ...body, id: call.param('id') })
@@ -93,16 +93,16 @@ const restoreAllocation = defineRoute({
   paths: ['/api/v1/allocations/:id/restore'],
   id: 'restoreAllocation',
   tag,
-  summary: 'Take a release back',
+  summary: 'Undo a release',
   description:
-    'The allocation continues with all its details, if its addresses are still free or held. One that expired needs a new ttl_hours.',
+    'Restores the allocation with all its details, if its addresses are still free or on hold. An expired one needs a new ttl_hours.',
   permission: 'allocate',
   conditional: true,
   body: schemas.Restoration,
   bodyOptional: true,
   example: {},
   answers: {
-    200: { description: 'The allocation as it is now.', schema: views.Allocation.schema },
+    200: { description: 'The updated allocation.', schema: views.Allocation.schema },
   },
   handle: async (call, { body }) => {
     const command = restoreCommand({ id: call.param('id'), ...body }, ifMatchRevision(call))
@@ -122,7 +122,7 @@ const renewAllocation = defineRoute({
   body: schemas.Renewal,
   example: { ttl_hours: 24 },
   answers: {
-    200: { description: 'The allocation as it is now.', schema: views.Allocation.schema },
+    200: { description: 'The updated allocation.', schema: views.Allocation.schema },
   },
   handle: async (call, { body }) => {
     const command = renewCommand({ id: call.param('id'), ...body }, ifMatchRevision(call))
@@ -138,13 +138,13 @@ const updateAllocation = defineRoute({
   tag,
   summary: 'Change an allocation',
   description:
-    'A different mac_address puts the address in conflict, until its current one is sent once more.',
+    'A different mac_address marks the address as in conflict until the current MAC is sent again.',
   permission: 'update',
   conditional: true,
   body: schemas.AllocationPatch,
   example: { description: 'Web server', tags: ['env=production'] },
   answers: {
-    200: { description: 'The allocation as it is now.', schema: views.Allocation.schema },
+    200: { description: 'The updated allocation.', schema: views.Allocation.schema },
   },
   handle: async (call, { body }) => {
     const command = updateCommand(call.param('id'), ifMatchRevision(call), body)
@@ -158,22 +158,26 @@ const listAllocations = defineRoute({
   paths: ['/api/v1/allocations'],
   id: 'listAllocations',
   tag,
-  summary: 'List allocations, blocks and runs included',
+  summary: 'List allocations, including blocks and ranges',
   permission: 'read',
   reads: true,
   query: Type.Object({
     network_id: Type.Optional(
-      Type.String({ maxLength: 64, description: 'Only of this network; an unknown one has none.' }),
+      Type.String({
+        maxLength: 64,
+        description: 'Only in this network; an unknown one matches nothing.',
+      }),
     ),
-    all: Type.Optional(Type.Boolean({ description: 'Also released and expired ones.' })),
+    all: Type.Optional(Type.Boolean({ description: 'Include released and expired ones.' })),
     ip: Type.Optional(
       Type.String({
         maxLength: 64,
-        description: 'Only live ones that have this address, in all VRFs unless one is named.',
+        description:
+          'Only active allocations that contain this address, in all VRFs unless one is given.',
       }),
     ),
     vrf: Type.Optional(
-      Type.String({ ...schemas.vrfName, description: 'Where the address is looked up.' }),
+      Type.String({ ...schemas.vrfName, description: 'The VRF to look up the address in.' }),
     ),
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
@@ -213,7 +217,7 @@ const bulk = defineRoute({
   paths: ['/api/v1/allocations/bulk'],
   id: 'bulkAllocations',
   tag,
-  summary: 'Allocate, renew, change, reserve and release many at once, all or none',
+  summary: 'Allocate, renew, change, reserve and release in bulk, all or nothing',
   permission: 'allocate',
   body: schemas.Bulk,
   example: {

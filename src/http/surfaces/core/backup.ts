@@ -14,9 +14,9 @@ const backup = defineRoute({
   paths: ['/api/v1/backup'],
   id: 'backup',
   tag: 'System',
-  summary: 'The whole state as one file',
+  summary: 'Download a full backup',
   description:
-    'Begins with a line of JSON (index, term, cluster, time, SHA-256), goes on with an SQLite database, and ends with checksums. By default it holds everything that was answered before it was asked for; level=none takes this node as it is. One at a time on a node.',
+    "A line of JSON (index, term, cluster, time, SHA-256), then an SQLite database, then checksums. By default it includes every write acknowledged before the request; level=none uses this node's local state. One backup at a time per node.",
   permission: 'admin',
   guarded: true,
   reads: true,

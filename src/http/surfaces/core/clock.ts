@@ -18,14 +18,14 @@ const timeOf = ({ store }: App) => store.reads.cluster()?.time ?? NO_TIME
 
 export const Clock = view<App, LeaderView | null>('Clock', {
   time: [
-    Type.String({ description: "The cluster's time: leases and dates go by it." }),
+    Type.String({ description: 'Cluster time, used for leases and dates.' }),
     app => timestamp(app.nowMs()),
   ],
   clocks_ahead_seconds: [
     Type.Integer({
       nullable: true,
       description:
-        "How far the nodes' clocks are ahead of it (negative: behind). After a minute of more than 10 minutes it follows them, and every lease keeps the time it has left. Null while fewer than a majority of the clocks are known.",
+        "How far the nodes' clocks are ahead of cluster time (negative: behind). If the gap exceeds 10 minutes for a minute, cluster time is set to match, and leases keep their remaining time. Null unless a majority of the clocks are known.",
     }),
     (_, leader) => {
       const aheadMs = leader?.clocksAheadMs ?? null
@@ -34,18 +34,19 @@ export const Clock = view<App, LeaderView | null>('Clock', {
   ],
   standstill_seconds: [
     Type.Integer({
-      description: 'How long all nodes were off, while leases that ended meanwhile wait; else 0.',
+      description:
+        'How long the whole cluster was down, if leases that expired then await release; otherwise 0.',
     }),
     app => Math.round(timeOf(app).waitingMs / 1000),
   ],
   waiting: [
-    Type.Integer({ description: 'Leases, holds and reservations that wait.' }),
+    Type.Integer({ description: 'Leases, holds and reservations awaiting release.' }),
     app => (timeOf(app).waitingMs === 0 ? 0 : app.store.reads.endedCount(app.nowMs())),
   ],
   released_at: [
     Type.String({
       nullable: true,
-      description: 'When they will be released; null when none wait, or while effects are off.',
+      description: 'When they will be released; null if there are none or effects are off.',
     }),
     app => {
       const isOff = app.store.reads.cluster()?.effects === 'off'
@@ -55,7 +56,7 @@ export const Clock = view<App, LeaderView | null>('Clock', {
   ends_moving: [
     Type.Boolean({
       description:
-        'The time was set, and leases are being moved with it. None ends before that is done.',
+        'Lease end times are being shifted after a clock change. None expires until that is done.',
     }),
     app => timeOf(app).movingMs !== 0,
   ],
@@ -66,7 +67,7 @@ const show = defineRoute({
   paths: ['/api/v1/cluster/clock', '/cluster/clock'],
   id: 'clock',
   tag,
-  summary: "The cluster's time, and what waits after all nodes were off",
+  summary: 'Read cluster time and the releases pending after a full outage',
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'The current state.', schema: Clock.schema } },
@@ -81,16 +82,16 @@ const settle = defineRoute({
   paths: ['/api/v1/cluster/clock', '/cluster/clock'],
   id: 'settleClock',
   tag,
-  summary: 'Decide about leases that ended while all nodes were off',
+  summary: 'Release or extend leases that expired during a full outage',
   description:
-    'Otherwise they are released an hour after the start, but not while effects are off.',
+    'Without this request they are released an hour after startup, unless effects are off.',
   permission: 'admin',
   body: Type.Object(
     {
       standstill: Type.String({
         enum: ['count', 'keep'],
         description:
-          'count: release them now. keep: give everything that was leased or reserved before the time back for which all nodes were off.',
+          'count: release them now. keep: extend all leases and reservations from before the outage by its duration.',
       }),
     },
     { additionalProperties: false },

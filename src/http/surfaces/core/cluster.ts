@@ -28,7 +28,7 @@ const ChangeHead = view<ChangePosition & { readonly hash: Uint8Array }>(
     n: [Type.Integer(), ({ n }) => n],
     hash: [Type.String(), ({ hash }) => Buffer.from(hash).toString('hex')],
   },
-  { description: 'Hash of the last change: equal applied index, equal hash.' },
+  { description: 'Hash of the last change; the same on nodes with the same applied index.' },
 )
 
 const StateHash = view<{ readonly appliedIndex: number; readonly hash: string }>('StateHash', {
@@ -67,7 +67,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
   membership_changing: [Type.Boolean(), ({ raft }) => raft.membership.votersOutgoing.length > 0],
   command_version: [
     Type.Integer({
-      description: 'Command version in use; a node whose program knows less cannot be a member.',
+      description: 'Command version in use; every member must support it.',
     }),
     ({ app }) => app.store.reads.cluster()?.commandVersion ?? 1,
   ],
@@ -117,10 +117,10 @@ const stateHash = defineRoute({
   paths: ['/api/v1/cluster/state-hash', '/cluster/state-hash'],
   id: 'stateHash',
   tag,
-  summary: "SHA-256 over this node's whole state: equal applied index, equal hash",
+  summary: "SHA-256 of this node's state, to compare nodes at the same applied index",
   permission: 'admin',
   direct: true,
-  answers: { 200: { description: 'The hash and where it stands.', schema: StateHash.schema } },
+  answers: { 200: { description: 'The hash and its applied index.', schema: StateHash.schema } },
   handle: async call => {
     requireCluster(call)
     const controller = new AbortController()

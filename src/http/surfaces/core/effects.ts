@@ -21,7 +21,7 @@ const show = defineRoute({
   paths: ['/api/v1/effects'],
   id: 'effects',
   tag,
-  summary: 'Whether effects are on: leases end, history is pruned, mails are sent',
+  summary: 'Whether effects are on: lease expiry, history pruning, mail',
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'The current state.', schema: Effects.schema } },
@@ -39,7 +39,7 @@ const switchEffects = defineRoute({
   tag,
   summary: 'Switch effects on or off',
   description:
-    'They are off after a restore: a lease that was renewed after the backup must not end before somebody has looked.',
+    'Effects are off after a restore, so that leases renewed since the backup do not expire before you have checked them.',
   permission: 'admin',
   body: Type.Object({ enabled: Type.Boolean() }, { additionalProperties: false }),
   example: { enabled: true },

@@ -13,19 +13,19 @@ import { presentTaken, takenStates } from './taken-address.js'
 export const exportConditions = {
   q: Type.Optional({
     ...searchText,
-    description: 'Only what has all of these words, as a search.',
+    description: 'Only entries with all these words, as in a search.',
   }),
   tags: Type.Optional(tagsParameter),
   state: Type.Optional(
     Type.String({
       pattern: `^(${takenStates.join('|')})(,(${takenStates.join('|')}))*$`,
-      description: `Only addresses in these states, with commas between them: ${takenStates.join(', ')}.`,
+      description: `Only addresses in these states, comma-separated: ${takenStates.join(', ')}.`,
       examples: ['reserved'],
     }),
   ),
   expires_before: Type.Optional({
     ...endingParameters.expires_before,
-    description: 'Only addresses that end before it.',
+    description: 'Only addresses that expire before this time.',
   }),
 }
 

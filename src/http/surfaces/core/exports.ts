@@ -41,28 +41,28 @@ const ExportQuery = Type.Object({
   entries: Type.Optional(
     Type.String({
       pattern: `^(${entryKinds.join('|')})(,(${entryKinds.join('|')}))*$`,
-      description: `Which kinds of things, with commas between them: ${entryKinds.join(', ')}. Default: all that the format can hold.`,
+      description: `What to export, comma-separated: ${entryKinds.join(', ')}. Default: everything the format supports.`,
       examples: ['network,address'],
     }),
   ),
   network: Type.Optional(
     Type.String({
       maxLength: 64,
-      description: 'A CIDR: only what lies in it. The network need not exist.',
+      description: 'Only entries within this CIDR. The network need not exist.',
       examples: ['10.0.0.0/8'],
     }),
   ),
   vrf: Type.Optional({
     ...vrfName,
-    description: 'Default: all; of formats that cannot tell VRFs apart: `default`.',
+    description: 'Default: all VRFs, or `default` for formats without VRFs.',
   }),
-  pool: Type.Optional({ ...poolName, description: 'Only this pool, and what it has given out.' }),
+  pool: Type.Optional({ ...poolName, description: 'Only this pool and its allocations.' }),
   ...exportConditions,
   domain: Type.Optional(
     Type.String({
       pattern: DOMAIN,
       description:
-        'Of host names that have none. A zone file is that of this domain, and leaves out other names.',
+        'Domain for unqualified host names. A zone file covers only names in this domain.',
       examples: ['example.com'],
     }),
   ),
@@ -75,7 +75,7 @@ const exportState = defineRoute({
   id: 'export',
   tag: 'Exports',
   summary: 'Export VRFs, networks, addresses, ranges, reservations and numbers',
-  description: `As they are while it is read. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
+  description: `Reads live data, not a snapshot. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
   permission: 'read',
   reads: true,
   query: ExportQuery,

@@ -33,7 +33,7 @@ export const AuditEntry = view<Change, ReturnType<typeof subjectOf>>('AuditEntry
   ],
   hostname: [stringOrNull, (_, about) => about.hostname],
   network_id: [
-    Type.String({ nullable: true, description: 'Where the subject is, or was.' }),
+    Type.String({ nullable: true, description: 'The network the subject is or was in.' }),
     (_, about) => about.network_id,
   ],
   user: [Type.String(), ({ origin }) => origin.actor],
@@ -45,14 +45,14 @@ const image = Type.Object({}, { nullable: true, additionalProperties: true })
 
 export const WatchEvent = view<Change>('WatchEvent', {
   revision: [Type.Integer(), ({ revision }) => revision],
-  n: [Type.Integer({ description: 'Counts the changes of one revision from 0.' }), ({ n }) => n],
+  n: [Type.Integer({ description: 'Position within the revision, from 0.' }), ({ n }) => n],
   time: [Type.String(), ({ timeMs }) => timestamp(timeMs)],
   action: [Type.String(), ({ action }) => actions[action].event],
   resource: [Type.String(), resourceOf],
   before: [image, change => presentImage(change, change.before)],
   after: [image, change => presentImage(change, change.after)],
   user: [Type.String(), ({ origin }) => origin.actor],
-  details: [Type.String({ description: 'What happened, in a sentence for people.' }), detailsOf],
+  details: [Type.String({ description: 'A readable description of the change.' }), detailsOf],
 })
 
 export function auditEntry(change: Change): string | null {

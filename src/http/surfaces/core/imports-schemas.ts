@@ -10,7 +10,7 @@ const optionalText = Type.String({ nullable: true })
 const result = Type.String({
   enum: [...results],
   description:
-    'add: it is new; change: something of what is there becomes another; same: nothing is to be done; left-out: it is not for us; refused: it cannot be.',
+    'add: new entry; change: updates an existing entry; same: nothing to do; left-out: skipped as not relevant; refused: cannot be imported.',
 })
 const use = Type.String({
   enum: [...meaningNames, 'field', 'none'],
@@ -19,31 +19,31 @@ const use = Type.String({
 
 const choices = {
   vrf: Type.Optional(
-    Type.String({ ...line(1, 100), description: 'For rows that name none; default: default.' }),
+    Type.String({ ...line(1, 100), description: 'VRF for rows without one; default: `default`.' }),
   ),
   encoding: Type.Optional(
-    Type.String({ enum: [...encodings], description: 'Where it was not found out rightly.' }),
+    Type.String({ enum: [...encodings], description: 'Overrides the detected encoding.' }),
   ),
   existing: Type.Optional(
     Type.String({
       enum: [...mergeModes],
       description:
-        'What is there already and differs. fill (default): only what is empty is taken from the file; overwrite: the file is right; keep: nothing is changed.',
+        "How to treat existing entries that differ. fill (default): fill in empty fields only; overwrite: use the file's values; keep: change nothing.",
     }),
   ),
   day_order: Type.Optional(
-    Type.String({ enum: [...dayOrders], description: 'Of days such as 5/4/2030.' }),
+    Type.String({ enum: [...dayOrders], description: 'How to read dates like 5/4/2030.' }),
   ),
   leases: Type.Optional(
     Type.Boolean({
-      description: 'Current leases of a DHCP server are taken, too, until they end.',
+      description: 'Also import active DHCP leases, with their expiry times.',
     }),
   ),
 }
 
 /** Query parameters for a file uploaded as the raw request body. */
 export const ImportQuery = Type.Object({
-  name: Type.Optional(Type.String({ ...line(1, 200), description: 'Of the file, for history.' })),
+  name: Type.Optional(Type.String({ ...line(1, 200), description: 'File name, for the history.' })),
   ...choices,
 })
 
@@ -52,7 +52,7 @@ export const ImportChoices = Type.Object(
   {
     ...choices,
     columns: Type.Optional(
-      Type.Record(Type.String(), use, { description: 'What columns mean, by their headers.' }),
+      Type.Record(Type.String(), use, { description: 'The meaning of each column, by header.' }),
     ),
     cells: Type.Optional(
       Type.Array(
@@ -65,7 +65,7 @@ export const ImportChoices = Type.Object(
           },
           strict,
         ),
-        { maxItems: 10_000, description: 'Cells that are put right.' },
+        { maxItems: 10_000, description: 'Corrections to cells.' },
       ),
     ),
   },
@@ -75,45 +75,45 @@ export const ImportChoices = Type.Object(
 const FieldChange = Type.Object({ field: Type.String(), from: optionalText, to: Type.String() })
 
 export const ImportRow = Type.Object({
-  row: Type.Integer({ description: 'As a spreadsheet or an editor counts, from 1 on.' }),
+  row: Type.Integer({ description: 'Row or line number, starting at 1.' }),
   sheet: optionalText,
   result,
   type: Type.String({ enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number'] }),
   value: Type.String({ examples: ['10.0.0.5'] }),
   reason: optionalText,
   changes: Type.Array(FieldChange, {
-    description: 'What becomes another; from null: it was empty.',
+    description: 'Changed fields; `from` is null if it was empty.',
   }),
   cells: Type.Array(Type.String(), {
     nullable: true,
-    description: 'In the order of the columns; null: it is no row of a table.',
+    description: 'In column order; null if the row is not from a table.',
   }),
 })
 
 export const Import = Type.Object({
   id: Type.String({ examples: ['5f0c1a2b3c4d'] }),
-  name: Type.String({ nullable: true, description: 'Of the file, as the client said it.' }),
-  kind: Type.String({ description: 'What the file was taken for.', examples: ['xlsx', 'netsh'] }),
-  encoding: Type.String({ nullable: true, description: 'null: of a workbook.' }),
-  notes: Type.Array(Type.String(), { description: 'What is to be known of the whole file.' }),
+  name: Type.String({ nullable: true, description: 'The file name given by the client.' }),
+  kind: Type.String({ description: 'The detected file format.', examples: ['xlsx', 'netsh'] }),
+  encoding: Type.String({ nullable: true, description: 'null for a workbook.' }),
+  notes: Type.Array(Type.String(), { description: 'Notes on the file as a whole.' }),
   columns: Type.Array(
     Type.Object({
       title: Type.String(),
-      use: Type.String({ nullable: true, description: 'null: nothing of ours; it is left out.' }),
+      use: Type.String({ nullable: true, description: 'null: not mapped to a field, so skipped.' }),
     }),
-    { description: 'Of its tables, up to 40.' },
+    { description: "The file's columns, up to 40." },
   ),
   state: Type.String({ enum: [...importStates.names] }),
   summary: Type.Object(Object.fromEntries(results.map(name => [name, counted])), {
-    description: 'How many rows have which result.',
+    description: 'Number of rows per result.',
   }),
-  steps: Type.Integer({ description: 'Changes that applying it makes.' }),
-  done: Type.Integer({ description: 'Of these, how many were taken.' }),
+  steps: Type.Integer({ description: 'Number of planned changes.' }),
+  done: Type.Integer({ description: 'Steps processed so far.' }),
   made: Type.Integer({
-    description: 'Things that it has made or changed, and that it may take back.',
+    description: 'Objects it created or changed, which an undo can revert.',
   }),
-  kept: Type.Integer({ description: 'Of these, what stayed as somebody had touched it since.' }),
-  actor: Type.String({ description: 'Who planned it, applied it or took it back.' }),
+  kept: Type.Integer({ description: 'Objects the undo kept because they had changed since.' }),
+  actor: Type.String({ description: 'Who planned, applied or undid it.' }),
   created_at: Type.String(),
-  ended_at: Type.String({ nullable: true, description: 'When it was applied or taken back.' }),
+  ended_at: Type.String({ nullable: true, description: 'When it was applied or undone.' }),
 })

@@ -44,8 +44,8 @@ const createImport = defineRoute({
   paths: ['/api/v1/imports'],
   id: 'createImport',
   tag,
-  summary: 'Read a file, and say of each row what an import would do',
-  description: `The body is the file as it is, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export of another IPAM, or what a DHCP or DNS server writes. Or a form (multipart/form-data) with \`file\` and, as JSON, \`choices\`: besides those of the query \`columns\` (header: meaning) and \`cells\` ([{sheet, row, column, text}]) that are put right. Addresses and networks stay as they are until the import is applied. The last ${IMPORTS_MAX} imports are kept.`,
+  summary: 'Upload a file and preview its import, row by row',
+  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). No address or network changes until the import is applied. The last ${IMPORTS_MAX} imports are kept.`,
   permission: 'update',
   file: true,
   example: 'IP address,Hostname\n10.0.0.50,printer-1\n',
@@ -66,7 +66,7 @@ const listImports = defineRoute({
   paths: ['/api/v1/imports'],
   id: 'listImports',
   tag,
-  summary: 'List your imports, the newest first',
+  summary: 'List your imports, newest first',
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'Your imports.', schema: listOf(Import) } },
@@ -84,7 +84,7 @@ const readImport = defineRoute({
   paths: ['/api/v1/imports/:id'],
   id: 'readImport',
   tag,
-  summary: 'Read an import, and how far it is',
+  summary: 'Read an import and its progress',
   permission: 'read',
   reads: true,
   tagged: false,
@@ -100,7 +100,7 @@ const listImportRows = defineRoute({
   paths: ['/api/v1/imports/:id/rows'],
   id: 'listImportRows',
   tag,
-  summary: 'List the rows of an import with what becomes of them',
+  summary: 'List the rows of an import and their results',
   permission: 'read',
   reads: true,
   query: Type.Object({
@@ -121,16 +121,16 @@ const listImportRows = defineRoute({
   },
 })
 
-const changes = { 202: { description: 'It is under way, or done already.', schema: Import } }
+const changes = { 202: { description: 'In progress, or already done.', schema: Import } }
 
 const applyImport = defineRoute({
   method: 'POST',
   paths: ['/api/v1/imports/:id/apply'],
   id: 'applyImport',
   tag,
-  summary: 'Do what an import has planned',
+  summary: 'Apply a planned import',
   description:
-    'Answers at once; read the import to see how far it is. It goes on whatever becomes of this node. Rows that are refused meanwhile say why.',
+    'Returns at once; read the import for progress. It continues even if this node fails. Rows refused along the way show the reason.',
   permission: 'update',
   answers: changes,
   handle: call => change(call, 'import.apply'),
@@ -141,9 +141,9 @@ const undoImport = defineRoute({
   paths: ['/api/v1/imports/:id/undo'],
   id: 'undoImport',
   tag,
-  summary: 'Take an import back',
+  summary: 'Undo an import',
   description:
-    'What it has made goes, and what it has changed is as it was before. What somebody has touched since stays, and its row says so.',
+    'Deletes what it created and reverts what it changed. Anything modified since is kept, and its row says so.',
   permission: 'update',
   answers: changes,
   handle: call => change(call, 'import.undo'),
@@ -154,11 +154,11 @@ const deleteImport = defineRoute({
   paths: ['/api/v1/imports/:id'],
   id: 'deleteImport',
   tag,
-  summary: 'Forget an import',
-  description: 'What it has made stays, and cannot be taken back as a whole any more.',
+  summary: "Delete an import's record",
+  description: 'The imported data is kept, but the import can no longer be undone.',
   permission: 'update',
   conditional: false,
-  answers: { 204: { description: 'It is forgotten.' } },
+  answers: { 204: { description: 'The record is deleted.' } },
   handle: async call => {
     await submit(call, { type: 'import.delete', uid: call.param('id') }, {})
     return { status: 204, body: null }

@@ -24,21 +24,25 @@ export const machineFields: ViewFields<{ readonly machine: Machine }> = {
   name: [
     Type.String({
       nullable: true,
-      description: 'Name of its machine. This and what follows: null when it has not answered.',
+      description:
+        'Machine name. This and the following fields are null if the node has not responded.',
     }),
     ({ machine }) => machine.facts?.name ?? null,
   ],
   heard_ms: [
-    Type.Integer({ nullable: true, description: 'Since the asked node last heard from it.' }),
+    Type.Integer({
+      nullable: true,
+      description: 'Time since the queried node last heard from it.',
+    }),
     ({ machine: { heardMs } }) => (heardMs === null ? null : Math.round(heardMs)),
   ],
   clock_offset_ms: [
-    Type.Integer({ nullable: true, description: 'Its clock less the median of all nodes.' }),
+    Type.Integer({ nullable: true, description: 'Clock offset from the median of all nodes.' }),
     ({ machine: { facts, medianMs } }) =>
       facts === undefined ? null : facts.clockAheadMs - medianMs,
   ],
   disk_used_bytes: [
-    Type.Integer({ nullable: true, description: 'Of the disk with its data.' }),
+    Type.Integer({ nullable: true, description: 'Space used on its data disk.' }),
     ({ machine }) => machine.facts?.diskUsedBytes ?? null,
   ],
   disk_total_bytes: [

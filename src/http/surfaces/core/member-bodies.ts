@@ -10,7 +10,10 @@ export const NewMember = Type.Object(
     node_id: Type.Integer(nodeId),
     addr: Type.String({ ...address, description: 'host:port of its Raft link.' }),
     api_addr: Type.Optional(
-      Type.String({ ...address, description: 'host:port of its HTTP surfaces; else it is asked.' }),
+      Type.String({
+        ...address,
+        description: 'host:port of its HTTP API; by default the node is asked for it.',
+      }),
     ),
   },
   { title: 'NewMember', ...strict },
@@ -18,14 +21,14 @@ export const NewMember = Type.Object(
 
 export const Replacement = Type.Object(
   {
-    old_node_id: Type.Integer({ ...nodeId, description: 'The member that goes.' }),
+    old_node_id: Type.Integer({ ...nodeId, description: 'The member to remove.' }),
     ...NewMember.properties,
   },
   { title: 'Replacement', ...strict },
 )
 
 export const KeepRequest = Type.Object(
-  { node_id: Type.Integer({ ...nodeId, description: 'The member that stays.' }) },
+  { node_id: Type.Integer({ ...nodeId, description: 'The member to keep.' }) },
   { title: 'Kept', ...strict },
 )
 
@@ -34,7 +37,7 @@ export const Transfer = Type.Object(
     node_id: Type.Optional(
       Type.Integer({
         ...nodeId,
-        description: 'The next leader; default: the voter with most of the log.',
+        description: 'The next leader; default: the most up-to-date voter.',
       }),
     ),
   },

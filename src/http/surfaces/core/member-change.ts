@@ -43,11 +43,11 @@ export const MemberChange = view<PendingChange>(
       ({ peer }) => peer?.match ?? null,
     ],
     of: [
-      Type.Integer({ nullable: true, description: 'Log entries in all.' }),
+      Type.Integer({ nullable: true, description: 'Total log entries.' }),
       ({ newcomer, leader }) => (newcomer === undefined ? null : (leader?.lastIndex ?? null)),
     ],
   },
-  { nullable: true, description: 'Under way now; null when there is none.' },
+  { nullable: true, description: 'The change in progress; null if none.' },
 )
 
 function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {

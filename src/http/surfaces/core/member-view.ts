@@ -65,14 +65,14 @@ const Member = view<NodeInfo>('Member', {
   replaces: [
     Type.Integer({
       nullable: true,
-      description: 'The node whose place it takes once it has caught up.',
+      description: 'The node it will replace once it has caught up.',
     }),
     ({ line }) => line?.replaces ?? null,
   ],
   program: [
     Type.String({
       nullable: true,
-      description: 'Version of its program, as the asked node met it; null when it has not.',
+      description: 'Its software version, as seen by the queried node; null if unknown.',
     }),
     ({ program }) => program?.program ?? null,
   ],
@@ -80,7 +80,7 @@ const Member = view<NodeInfo>('Member', {
     Type.Integer({
       nullable: true,
       description:
-        'Highest command version that this program knows. Newer commands are refused until all nodes know them.',
+        'Highest command version it supports. Newer commands are refused until all nodes support them.',
     }),
     ({ program }) => program?.commandVersion ?? null,
   ],
@@ -89,7 +89,7 @@ const Member = view<NodeInfo>('Member', {
       nullable: true,
       enum: ['forgot', 'another-history'],
       description:
-        'Why it takes no part: its disk was put back to an older copy, or it has entries that this cluster lacks. Null when nothing is known.',
+        'Why it is not participating: its disk was rolled back to an older copy, or it has entries this cluster lacks. Null if no problem is known.',
     }),
     ({ raft, nodeId }) => raft.conflicts?.get(nodeId) ?? null,
   ],

@@ -19,7 +19,7 @@ const HEARD_WITHIN_MS = 1_000
 
 const force = Type.Optional(
   Type.Boolean({
-    description: 'Even if no majority of reachable voters would be left.',
+    description: 'Proceed even if no majority of voters would be reachable.',
   }),
 )
 const notFound = { description: 'No such member.', schema: ErrorBody }
@@ -52,12 +52,12 @@ const removeNode = defineRoute({
   tag,
   summary: 'Remove a node',
   description:
-    'Answers when it is done. A leader hands over first. The id is never used again. For a node that is replacing another, this takes the replacement back. It waits (`held` in the status) while no majority would be reachable without the node, unless forced.',
+    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority is reachable without the node.',
   permission: 'admin',
   guarded: true,
   query: Type.Object({ force }),
   answers: {
-    204: { description: 'It is no member any more, and can be stopped.' },
+    204: { description: 'The node is removed and can be stopped.' },
     404: notFound,
     409: conflict,
   },
@@ -81,9 +81,9 @@ const replaceNode = defineRoute({
   paths: ['/api/v1/cluster/replace', '/cluster/replace'],
   id: 'replaceNode',
   tag,
-  summary: 'Replace a node by another',
+  summary: 'Replace a node',
   description:
-    'The new node becomes a learner and catches up; then one joint change makes it a voter and removes the old one. It may listen where that one did, whose disk was lost. The status shows how far it is.',
+    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. It may reuse the address of an old node whose disk was lost. The status shows progress.',
   permission: 'admin',
   guarded: true,
   body: Replacement,
@@ -111,14 +111,14 @@ const keepNode = defineRoute({
   paths: ['/api/v1/cluster/keep', '/cluster/keep'],
   id: 'keepNode',
   tag,
-  summary: 'Take back a removal or replacement',
+  summary: 'Cancel a removal or replacement',
   description:
     'Possible until the node is gone. In a replacement, the old node stays and the new one is removed.',
   permission: 'admin',
   guarded: true,
   body: KeepRequest,
   example: { node_id: 1 },
-  answers: { 204: { description: 'It stays.' }, 404: notFound, 409: conflict },
+  answers: { 204: { description: 'The node stays.' }, 404: notFound, 409: conflict },
   handle: async (call, { body }) => {
     requireCluster(call)
     const { headers } = await submit(call, { type: 'member.keep', nodeId: body.node_id }, body)
@@ -131,13 +131,13 @@ const transferLeadership = defineRoute({
   paths: ['/api/v1/cluster/transfer', '/cluster/transfer'],
   id: 'transferLeadership',
   tag,
-  summary: 'Hand leadership over',
+  summary: 'Transfer leadership',
   permission: 'admin',
   direct: true,
   body: Transfer,
   bodyOptional: true,
   example: { node_id: 1 },
-  answers: { 204: { description: 'That node leads.' }, 404: notFound, 409: conflict },
+  answers: { 204: { description: 'That node is the leader.' }, 404: notFound, 409: conflict },
   handle: async (call, { body }) => {
     requireCluster(call)
     const { raft } = call.app

@@ -30,12 +30,12 @@ const NetworkAddresses = Type.Object(
     taken: Type.Array(TakenAddress),
     next: Type.String({
       nullable: true,
-      description: 'The first address behind this stretch that is taken; null when there is none.',
+      description: 'The next used address after this range; null if there is none.',
     }),
     pages: Type.Array(Type.Integer(), {
       nullable: true,
       description:
-        'How many addresses are free in each 256 of the network, from its first on; null when it has more than 65,536.',
+        'Free addresses in each block of 256, from the start of the network; null for networks of over 65,536 addresses.',
     }),
   },
   { title: 'NetworkAddresses', ...strict },
@@ -47,13 +47,13 @@ export const networkAddresses = defineRoute({
   paths: ['/api/v1/networks/:id/addresses'],
   id: 'networkAddresses',
   tag: 'Networks',
-  summary: 'Who has the addresses in a part of a network',
-  description: 'Without free addresses and those of networks inside.',
+  summary: 'List the used addresses in part of a network',
+  description: 'Excludes free addresses and those in child networks.',
   permission: 'read',
   reads: true,
   query: Type.Object({
     from: Type.Optional(
-      Type.String({ maxLength: 64, description: 'First address; default: that of the network.' }),
+      Type.String({ maxLength: 64, description: "First address; default: the network's first." }),
     ),
     count: Type.Optional(
       Type.Integer({
@@ -63,7 +63,7 @@ export const networkAddresses = defineRoute({
       }),
     ),
   }),
-  answers: { 200: { description: 'What is taken, by address.', schema: NetworkAddresses } },
+  answers: { 200: { description: 'Used addresses, in order.', schema: NetworkAddresses } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const text = call.param('id')

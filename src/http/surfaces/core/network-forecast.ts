@@ -17,10 +17,14 @@ const ID_CHARS_MAX = 20
 const NetworkForecast = Type.Object(
   {
     network_id: networkId,
-    per_day: Type.Number({ nullable: true, description: 'Addresses; null: too little happened.' }),
+    per_day: Type.Number({
+      nullable: true,
+      description: 'Growth in addresses per day; null: too little data.',
+    }),
     days_left: Type.Integer({
       nullable: true,
-      description: 'Until no address is free; null: too little happened, or it does not fill up.',
+      description:
+        'Days until it is full; null if there is too little data or it is not filling up.',
     }),
   },
   { title: 'NetworkForecast', ...strict },
@@ -32,8 +36,8 @@ export const networkForecast = defineRoute({
   paths: ['/api/v1/networks/forecast'],
   id: 'networkForecast',
   tag: 'Networks',
-  summary: 'When networks are full',
-  description: 'From what was allocated and released in each of them in the last 90 days.',
+  summary: 'Forecast when networks will be full',
+  description: "Based on each network's allocations and releases in the last 90 days.",
   permission: 'read',
   reads: true,
   query: Type.Object({
@@ -41,10 +45,10 @@ export const networkForecast = defineRoute({
       minLength: 1,
       maxLength: IDS_MAX * ID_CHARS_MAX,
       pattern: `^[^,]+(?:,[^,]+){0,${IDS_MAX - 1}}$`,
-      description: `Ids of networks with commas between them, ${IDS_MAX} at most.`,
+      description: `Up to ${IDS_MAX} network ids, comma-separated.`,
     }),
   }),
-  answers: { 200: { description: 'In the order asked for.', schema: listOf(NetworkForecast) } },
+  answers: { 200: { description: 'In request order.', schema: listOf(NetworkForecast) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const shown: string[] = []

@@ -12,7 +12,7 @@ import * as views from './views.js'
 
 const tag = 'Networks'
 const refused =
-  "Refused, and nothing is done, when an address that somebody has would be nobody's afterwards, or lie on an edge that no host may use."
+  'Refused, with no changes, if an address in use would be left without a network or become an unusable first or last address.'
 
 type Target = { readonly id: number; readonly ifRevision: number | null }
 
@@ -26,12 +26,12 @@ const resizeNetwork = defineRoute({
   id: 'resizeNetwork',
   tag,
   summary: 'Make a network larger or smaller',
-  description: `To a CIDR around it or within it. Larger, it takes over what lies there in the network around it. ${refused}`,
+  description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range. ${refused}`,
   permission: 'update',
   conditional: true,
   example: { cidr: '10.0.0.0/23' },
   body: bodyOf('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
-  answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) =>
     changed(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
 })
@@ -42,7 +42,7 @@ const splitNetwork = defineRoute({
   id: 'splitNetwork',
   tag,
   summary: 'Split a network into equal parts',
-  description: `At most ${SPLIT_PARTS_MAX}. The first part keeps the id, and all have the facts of the whole. ${refused}`,
+  description: `At most ${SPLIT_PARTS_MAX} parts. The first keeps the id, and all inherit the network's attributes. ${refused}`,
   permission: 'update',
   conditional: true,
   example: { prefix_length: 24 },
@@ -65,7 +65,7 @@ const mergeNetworks = defineRoute({
   id: 'mergeNetworks',
   tag,
   summary: 'Merge networks into one',
-  description: `It becomes the smallest CIDR that contains all, and keeps its id and its facts; the others are gone. ${refused}`,
+  description: `This network grows to the smallest CIDR that covers them all, and keeps its id and attributes; the others are deleted. ${refused}`,
   permission: 'update',
   conditional: true,
   example: { with: ['net-2'] },
@@ -75,7 +75,7 @@ const mergeNetworks = defineRoute({
       maxItems: SPLIT_PARTS_MAX,
     }),
   }),
-  answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) => {
     const others = body.with.map(text => requireId('Network', text))
     return changed(call, body, target => ({ type: 'network.merge', ...target, others }))
@@ -89,12 +89,12 @@ const moveNetwork = defineRoute({
   tag,
   summary: 'Move a network to another VRF',
   description:
-    'With the networks and addresses in it. Refused when somebody has any of its range there.',
+    'Its child networks and addresses move too. Refused if any of its range is in use in the target VRF.',
   permission: 'update',
   conditional: true,
   example: { vrf: 'default' },
   body: bodyOf('Move', { vrf: Type.String({ ...line(1, 100), examples: ['guest'] }) }),
-  answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) =>
     changed(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
 })

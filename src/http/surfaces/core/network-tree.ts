@@ -26,15 +26,15 @@ const NetworkInTree = view<Network, Place>('NetworkInTree', {
   vlan_id: [Type.Optional(Type.Integer({ nullable: true })), ({ subnet }) => subnet?.vlanId],
   location: [Type.Optional(stringOrNull), ({ subnet }) => subnet?.location],
   hold_hours: [
-    Type.Optional(Type.Integer({ description: 'Where there are any.' })),
+    Type.Optional(Type.Integer({ description: 'Omitted if 0.' })),
     ({ holdHours }) => holdHours || undefined,
   ],
   used: [
-    Type.Integer({ description: 'Allocated addresses, without those of networks inside.' }),
+    Type.Integer({ description: 'Allocated addresses, excluding child networks.' }),
     (_, { figures }) => figures.allocated,
   ],
   reserved: [
-    Type.Integer({ description: 'Reserved, or kept back after a release.' }),
+    Type.Integer({ description: 'Reserved, or on hold after a release.' }),
     (_, { figures }) => figures.reserved,
   ],
   free: [Type.Integer(), (_, { figures }) => figures.available],
@@ -53,9 +53,9 @@ export const networkTree = defineRoute({
   paths: ['/api/v1/networks/tree'],
   id: 'networkTree',
   tag: 'Networks',
-  summary: 'All networks with their figures',
+  summary: 'List all networks with their usage',
   description:
-    'Of all VRFs unless one is named, by address, each network before those inside it: a page can draw the whole tree from one answer.',
+    'Covers all VRFs unless one is given. Sorted by address, parents before children, so one response is enough to draw the tree.',
   permission: 'read',
   reads: true,
   query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),

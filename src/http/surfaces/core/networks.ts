@@ -113,7 +113,7 @@ const updateNetwork = defineRoute({
   conditional: true,
   body: schemas.NetworkPatch,
   example: { gateway: '10.0.0.1', vlan_id: 10, location: 'Berlin' },
-  answers: { 200: { description: 'The network as it is now.', schema: views.Network.schema } },
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: async (call, { body }) => {
     const id = requireId('Network', call.param('id'))
     const command = changeCommand(id, await ifMatchNetwork(call), body)

@@ -97,7 +97,7 @@ const updatePool = defineRoute({
   conditional: true,
   body: schemas.NumberPoolPatch,
   example: { description: 'Offices' },
-  answers: { 200: { description: 'The pool as it is now.', schema: schemas.NumberPool.schema } },
+  answers: { 200: { description: 'The updated pool.', schema: schemas.NumberPool.schema } },
   handle: async (call, { body }) => {
     const name = poolNameOf(call, 'number')
     const ifRevision = ifMatchRevision(call)

@@ -44,14 +44,14 @@ export const NumberPool = view<Pool, Figures>('NumberPool', {
   description: [stringOrNull, ({ description }) => description],
   kind: [numberKind, ({ kind }) => kind],
   format_type: [
-    Type.Integer({ nullable: true, description: 'Of rt and rd.' }),
+    Type.Integer({ nullable: true, description: 'For rt and rd only.' }),
     ({ format }) => format,
   ],
   admin_value: [
     Type.String({
       nullable: true,
       description:
-        'Of rt and rd: ASN or IPv4 address; of vlan: the layer-2 domain that ids are unique in.',
+        'For rt and rd: an ASN or IPv4 address. For vlan: the layer-2 domain in which ids are unique.',
     }),
     ({ administrator }) => administrator,
   ],
@@ -71,7 +71,8 @@ export const NumberPool = view<Pool, Figures>('NumberPool', {
     Type.Optional(
       Type.String({
         nullable: true,
-        description: 'Only when pools are read: what would be handed out next; null: none is free.',
+        description:
+          'The next value to be allocated; null if none is free. Only returned by reads.',
       }),
     ),
     (pool, { next }) => (next == null ? next : formatNumber(pool, next)),
@@ -92,7 +93,7 @@ export const NumberClaim = view<Claim, Pool>('NumberClaim', {
   kind: [numberKind, (_, { kind }) => kind],
   description: [stringOrNull, ({ description }) => description],
   allocated_to: [stringOrNull, ({ owner }) => owner],
-  name: [Type.String({ nullable: true, description: 'Of a VLAN, say.' }), ({ name }) => name],
+  name: [Type.String({ nullable: true, description: 'E.g. a VLAN name.' }), ({ name }) => name],
   status: [Type.String({ enum: ['allocated', 'released'] }), ({ status }) => status],
   allocated_at: time(({ allocatedMs }) => allocatedMs),
   released_at: timeOrNull(({ releasedMs }) => releasedMs),
@@ -122,7 +123,11 @@ export const NewNumber = Type.Object(
     allocated_to: Type.Optional(holder),
     name: Type.Optional({ ...Type.String(line(1, 100)), nullable: true }),
   },
-  { title: 'NewNumber', description: 'That value, or the lowest free one.', ...strict },
+  {
+    title: 'NewNumber',
+    description: 'Allocates the given value, or the lowest free one.',
+    ...strict,
+  },
 )
 
 export const NumberRelease = Type.Object(

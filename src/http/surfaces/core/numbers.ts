@@ -17,7 +17,7 @@ const allocate = defineRoute({
   id: 'allocateNumber',
   tag: NUMBER_TAG,
   summary: 'Allocate a number',
-  description: 'That `value`, or the lowest free one. The body may be left out.',
+  description: 'The given `value`, or the lowest free one. The body is optional.',
   permission: 'allocate',
   body: schemas.NewNumber,
   bodyOptional: true,
@@ -58,12 +58,12 @@ const list = defineRoute({
   paths: [`${NUMBER_POOLS}/:name/allocations`],
   id: 'listNumbers',
   tag: NUMBER_TAG,
-  summary: 'List what a number pool has handed out',
+  summary: 'List the allocations of a number pool',
   permission: 'read',
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: {
-    200: { description: 'All current ones.', schema: listOf(schemas.NumberClaim.schema) },
+    200: { description: 'Current allocations.', schema: listOf(schemas.NumberClaim.schema) },
   },
   handle: async (call, { query }) => {
     await call.awaitRead()

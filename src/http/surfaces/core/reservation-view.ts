@@ -28,7 +28,7 @@ export const Reservation = view<Row>('Reservation', {
     ({ family, first }) => formatAddress(family, first),
   ],
   cidr: [
-    Type.String({ nullable: true, description: 'Of more than one address.' }),
+    Type.String({ nullable: true, description: 'null for a single address.' }),
     row => (isSingleAddress(row) ? null : formatCidr(row)),
   ],
   reason: [stringOrNull, ({ reason }) => reason],
@@ -49,7 +49,7 @@ export const ReserveStep = Type.Object(
     network_id: idText('net-123'),
     ip,
     reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
-    until: Type.Optional(endText('When it ends by itself; null = never.')),
+    until: Type.Optional(endText('When it expires; null = never.')),
   },
   {
     title: 'ReserveStep',

@@ -50,11 +50,15 @@ const createReservation = defineRoute({
   id: 'reserve',
   tag: 'Allocations',
   summary: 'Reserve an address or a CIDR',
-  description: 'Nobody else gets any of it. Where no network contains it, it waits for one.',
+  description: 'Nobody else can allocate from it. It can be reserved before its network exists.',
   permission: 'allocate',
   body: Type.Object(
     {
-      cidr: Type.String({ minLength: 1, maxLength: 64, description: 'Or a single address.' }),
+      cidr: Type.String({
+        minLength: 1,
+        maxLength: 64,
+        description: 'A CIDR or a single address.',
+      }),
       vrf: Type.Optional(vrfName),
       reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
       ttl_hours: Type.Optional(ttlHours),
@@ -88,7 +92,7 @@ const cancelReservation = defineRoute({
   id: 'unreserve',
   tag: 'Allocations',
   summary: 'Cancel a reservation',
-  description: "One's own; an admin may cancel anybody's.",
+  description: "Your own; admins can cancel anyone's.",
   permission: 'release',
   exampleId: 'reservation-1',
   answers: { 204: { description: 'Its addresses are free again.' } },

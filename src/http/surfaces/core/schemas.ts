@@ -23,8 +23,7 @@ import { Allocation } from './views.js'
 const holdHours = Type.Integer({
   minimum: 0,
   maximum: HOLD_HOURS_MAX,
-  description:
-    'Hours that a released or expired address is kept back before it is handed out again.',
+  description: 'Hours that a released or expired address stays on hold before it can be reused.',
 })
 const name = Type.String({
   ...line(1, NAME_CHARS_MAX),
@@ -34,10 +33,10 @@ const name = Type.String({
 })
 export const ErrorBody = Type.Object(
   {
-    error: Type.String({ description: 'A sentence for people.' }),
+    error: Type.String({ description: 'A readable message.' }),
     code: Type.Integer({ description: 'The HTTP status.' }),
     ...errorFields,
-    existing_id: Type.Optional(Type.String({ description: 'The entity that is there already.' })),
+    existing_id: Type.Optional(Type.String({ description: 'Id of the existing object.' })),
   },
   { title: 'Error', additionalProperties: true },
 )
@@ -70,7 +69,7 @@ export const NetworkPatch = Type.Object(
       Type.String({
         nullable: true,
         maxLength: 64,
-        description: 'An address of the network, which nobody else gets then.',
+        description: 'An address in the network; it is then excluded from allocation.',
       }),
     ),
     vlan_id: Type.Optional(vlanId),
@@ -86,10 +85,12 @@ export const NewAllocation = Type.Object(
       Type.Integer({
         minimum: 1,
         maximum: Number.MAX_SAFE_INTEGER,
-        description: 'How many addresses in a row; default 1.',
+        description: 'Number of consecutive addresses; default 1.',
       }),
     ),
-    ip: Type.Optional(Type.String({ minLength: 1, maxLength: 64, description: 'This address.' })),
+    ip: Type.Optional(
+      Type.String({ minLength: 1, maxLength: 64, description: 'A specific address.' }),
+    ),
     end_ip: Type.Optional(
       Type.String({
         minLength: 1,
@@ -131,21 +132,22 @@ export const Restoration = Type.Object(
   {
     title: 'Restoration',
     description:
-      'A new time to live from now, null = never expires; left out = the end that it had.',
+      'A new time to live from now; null = never expires; omitted = the previous expiry.',
     ...strict,
   },
 )
 
 const hold = Type.Literal(false, {
   description:
-    'The addresses are free at once, even where the network holds them back: for who made the allocation, within ten minutes and before anything else happened to it.',
+    "Free the addresses at once, skipping the network's hold time. Allowed only for the allocation's creator, within ten minutes and before any other change to it.",
 })
 
 export const Release = Type.Object(
   { revision: Type.Optional(revision), hold: Type.Optional(hold) },
   {
     title: 'Release',
-    description: 'With a revision, a late request cannot release what somebody else has by now.',
+    description:
+      'Give a revision so that a late request cannot release an address that was reassigned.',
     ...strict,
   },
 )
@@ -180,17 +182,17 @@ const Step = Type.Object(
 
 export const Bulk = Type.Object(
   { steps: Type.Array(Step, { minItems: 1, maxItems: BULK_STEPS_MAX }) },
-  { title: 'Bulk', description: 'All of it happens, in order, or none of it.', ...strict },
+  { title: 'Bulk', description: 'Steps run in order, all or nothing.', ...strict },
 )
 
 export const BulkResult = Type.Object(
   {
     allocations: Type.Array(Allocation.schema, {
-      description: 'One for each step that speaks of one, in order.',
+      description: 'One per step that affects an allocation, in order.',
     }),
     reservations: Type.Optional(
       Type.Array(Reservation.schema, {
-        description: 'One for each step that reserves or frees, in order; left out without any.',
+        description: 'One per step that makes or cancels a reservation, in order; omitted if none.',
       }),
     ),
   },

@@ -32,11 +32,11 @@ const Found = Type.Object(
     cidr: networkCidr,
     vrf: networkVrf,
     description: stringOrNull,
-    location: Type.Union([Type.String(), Type.Null()], { description: 'Of the network.' }),
-    free: Type.Optional(Type.Integer({ description: 'Of a network.' })),
-    ip: Type.Optional(Type.String({ description: 'Of an address, also a free one.' })),
+    location: Type.Union([Type.String(), Type.Null()], { description: "The network's location." }),
+    free: Type.Optional(Type.Integer({ description: 'Free addresses; networks only.' })),
+    ip: Type.Optional(Type.String({ description: 'For addresses only, used or free.' })),
     taken: Type.Optional(
-      Type.Union([TakenAddress, Type.Null()], { description: 'Who has it; null: it is free.' }),
+      Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
     ),
   },
   { title: 'SearchResult', ...strict },
@@ -50,7 +50,7 @@ const search = defineRoute({
   tag: 'Networks',
   summary: 'Find addresses and networks',
   description:
-    'Every word must be found, in any order: a part of an address, name, MAC (in any spelling), description, CIDR, VRF or tag. An address is also found as people copy it, with a scheme, port or path. An address that was asked for comes first, also when it is free; then addresses, those that begin so too, then networks; where there are too many, half of each.',
+    'Every word must match, in any order, part of an address, name, MAC (any notation), description, CIDR, VRF or tag. An address may be pasted with a scheme, port or path. An exact address match comes first, even if free; then other addresses, including those that start with the text; then networks. If there are too many, each kind gets half the limit.',
   permission: 'read',
   reads: true,
   query: Type.Object({
@@ -62,7 +62,7 @@ const search = defineRoute({
       Type.String({ maxLength: 30, description: 'Only addresses of the network with this id.' }),
     ),
   }),
-  answers: { 200: { description: 'The best first.', schema: listOf(Found) } },
+  answers: { 200: { description: 'Best match first.', schema: listOf(Found) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const limit = query.limit ?? LIMIT

@@ -28,7 +28,7 @@ const Session = Type.Object(
     open: Type.Boolean({
       description: 'Networks and addresses can be read and changed without signing in.',
     }),
-    local_only: Type.Boolean({ description: 'Only the machine itself can reach this node.' }),
+    local_only: Type.Boolean({ description: 'This node is reachable from localhost only.' }),
     mode: Type.String({ enum: ['cluster', 'standalone'] }),
     version: Type.String(),
   },
@@ -45,7 +45,7 @@ const readSession = defineRoute({
   paths: ['/api/v1/session'],
   id: 'session',
   tag,
-  summary: 'Who is signed in with this browser, and what is possible without',
+  summary: "Read this browser's session and what is allowed without sign-in",
   permission: 'open',
   answers: { 200: { description: 'The session.', schema: Session } },
   handle: async call => answer(call, (await sessionCaller(call))?.user ?? null),
@@ -58,7 +58,7 @@ const beginSession = defineRoute({
   tag,
   summary: 'Sign in with this browser',
   description:
-    'Sets a cookie that no script can read, sent to this server only. It is renewed while it is used, and ends an hour (`auth.access_ttl`) after that. Requests with the header `IPAM-Background` do not count as use.',
+    'Sets an HttpOnly cookie for this server only. It is renewed on use and expires after an hour (`auth.access_ttl`) of inactivity. Requests with the `IPAM-Background` header do not count as use.',
   permission: 'open',
   body: NewSession,
   example: { username: 'anna', password: 'correct horse battery staple' },

@@ -32,7 +32,7 @@ export const coreSurface: Surface = {
     {
       name: NUMBER_TAG,
       description:
-        'Numbers of every kind; those of kind rt and rd are the same that /api/v1/rtrd-pools shows, and `name`, `format_type`, `admin_value`, `range_start`, `range_end`, `value` and `allocated_to` mean the same here. `kind` is its `pool_type`. A number is handed out once in all pools of the same kind, format_type and admin_value.',
+        'Pools for all kinds of numbers. The rt and rd pools also appear at /api/v1/rtrd-pools, with the same `name`, `format_type`, `admin_value`, `range_start`, `range_end`, `value` and `allocated_to`; `kind` is called `pool_type` there. A number is unique across all pools with the same kind, format_type and admin_value.',
     },
   ],
   routes: [

@@ -39,7 +39,7 @@ const health = defineRoute({
   permission: 'open',
   answers: {
     200: { description: 'Ready.', schema: Health.schema },
-    503: { description: 'Not ready, as /readyz says.', schema: Health.schema },
+    503: { description: 'Not ready; see /readyz.', schema: Health.schema },
   },
   whileStarting: starting => {
     return { status: 503, body: Health.text({ ...starting, reason: `node: ${starting.why}` }) }

@@ -11,7 +11,7 @@ export const takenStates = ['used', 'block', 'conflict', 'reserved', 'held', 'ga
 export const TakenAddress = Type.Object(
   {
     ip: Type.String({ examples: ['10.0.0.10'] }),
-    end_ip: Type.String({ nullable: true, description: 'Last address of a run or block.' }),
+    end_ip: Type.String({ nullable: true, description: 'Last address of a range or block.' }),
     state: Type.String({
       enum: [...takenStates],
       description:

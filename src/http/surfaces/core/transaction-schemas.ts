@@ -21,7 +21,7 @@ const StepReference = Type.Object(
   { step: Type.Integer({ minimum: 0, maximum: BULK_STEPS_MAX - 1 }) },
   {
     title: 'StepReference',
-    description: 'What that earlier step made; counted from 0.',
+    description: 'The result of an earlier step, numbered from 0.',
     ...strict,
   },
 )
@@ -90,7 +90,7 @@ const optional = Object.fromEntries(
 
 const Step = Type.Object(optional, {
   title: 'TransactionStep',
-  description: 'Exactly one of them.',
+  description: 'Exactly one operation.',
   minProperties: 1,
   maxProperties: 1,
   ...strict,
@@ -100,7 +100,7 @@ export const Transaction = Type.Object(
   { steps: Type.Array(Step, { minItems: 1, maxItems: BULK_STEPS_MAX }) },
   {
     title: 'Transaction',
-    description: 'All of it happens, in order and at one revision, or none of it.',
+    description: 'Steps run in order at one revision, all or nothing.',
     ...strict,
   },
 )
@@ -110,7 +110,7 @@ const views = [Network, Allocation, IpPool, Block, NumberPool, NumberClaim, Rese
 export const TransactionResult = Type.Object(
   {
     results: Type.Array(Type.Union(views.map(({ schema }) => schema)), {
-      description: 'What each step made or released, as its own endpoint would answer.',
+      description: 'What each step created or released, as its own endpoint returns it.',
     }),
   },
   { title: 'TransactionResult', ...strict },

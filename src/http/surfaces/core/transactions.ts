@@ -19,9 +19,9 @@ const transact = defineRoute({
   paths: ['/api/v1/transactions'],
   id: 'transact',
   tag: 'Transactions',
-  summary: 'Create, allocate and release many things at once, all or none',
+  summary: 'Create, allocate and release in one atomic transaction',
   description:
-    'Each step has the body of its own endpoint. For a network, an allocation, a pool or the CIDR of a block, {"step": n} means what an earlier step made. If a step is refused, the answer has its status, and `step` says which one it was. The token needs the permissions of all steps: update to create, allocate, release.',
+    'Each step takes the same body as its own endpoint. In place of a network, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
   permission: 'read',
   body: Transaction,
   example: {

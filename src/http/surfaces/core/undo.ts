@@ -23,17 +23,17 @@ const undo = defineRoute({
   paths: ['/api/v1/changes/:revision/undo'],
   id: 'undoChanges',
   tag: 'Transactions',
-  summary: 'Take back what one request did',
+  summary: "Undo one request's changes",
   description:
-    'Allocations, reservations, numbers and edits, all of that revision or nothing. 409 `changed-since` when somebody has changed any of it since, `not-undoable` for changes of other kinds. A token must allow what it takes: release, allocate or update.',
+    "Undoes the revision's allocations, reservations, numbers and edits, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
   permission: 'read',
   body: Type.Object({}, { title: 'Undo', ...strict }),
   bodyOptional: true,
   example: {},
   answers: {
-    200: { description: 'One result for each step that it took.', schema: TransactionResult },
-    404: { description: 'Nothing is known of that revision.', schema: ErrorBody },
-    409: { description: 'It stays as it is.', schema: ErrorBody },
+    200: { description: 'One result per undo step.', schema: TransactionResult },
+    404: { description: 'Revision not found.', schema: ErrorBody },
+    409: { description: 'Nothing was undone.', schema: ErrorBody },
   },
   handle: async (call, { body }) => {
     const revision = revisionOf(call.param('revision'))

@@ -62,12 +62,12 @@ export const Network = view<NetworkRow, string>('Network', {
 export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', {
   network_id: [networkId, ({ id }) => spell.network(id)],
   total_ips: [
-    Type.Integer({ description: 'Usable addresses, child networks left out; exact.' }),
+    Type.Integer({ description: 'Exact number of usable addresses, excluding child networks.' }),
     (_, { total }) => total,
   ],
   allocated_ips: [Type.Integer(), (_, { allocated }) => allocated],
   reserved_ips: [
-    Type.Integer({ description: 'Reserved, or kept back after a release.' }),
+    Type.Integer({ description: 'Reserved, or on hold after a release.' }),
     (_, { reserved }) => reserved,
   ],
   available_ips: [Type.Integer(), (_, { available }) => available],
@@ -101,7 +101,7 @@ export const Allocation = view<AllocationRow>('Allocation', {
     ({ family, first }) => formatAddress(family, first),
   ],
   end_ip: [
-    Type.String({ nullable: true, description: 'Last address of a run or block.' }),
+    Type.String({ nullable: true, description: 'Last address of a range or block.' }),
     ({ family, first, last }) => (first === last ? null : formatAddress(family, last)),
   ],
   hostname: [stringOrNull, ({ hostname }) => hostname],
@@ -111,7 +111,7 @@ export const Allocation = view<AllocationRow>('Allocation', {
   expires_at: timeOrNull(({ expiresMs }) => expiresMs),
   released_at: timeOrNull(({ releasedMs }) => releasedMs),
   allocated_cidr: [
-    Type.String({ nullable: true, description: 'Of an aligned block.' }),
+    Type.String({ nullable: true, description: 'For aligned blocks only.' }),
     ({ family, first, prefixLength }) =>
       prefixLength === null ? null : formatCidr({ family, first, prefixLength }),
   ],
@@ -126,7 +126,7 @@ export const Allocation = view<AllocationRow>('Allocation', {
     Type.Optional(
       Type.Array(Type.String(), {
         description:
-          'Earlier MAC addresses, latest first. The address is in conflict until its current one is set once more.',
+          'Earlier MAC addresses, latest first. The address is in conflict until the current MAC is set again.',
       }),
     ),
     ({ details }) => (details?.formerMacs.length ? details.formerMacs : undefined),

@@ -45,7 +45,7 @@ const createVrf = defineRoute({
   id: 'createVrf',
   tag,
   summary: 'Create a VRF',
-  description: `There may be ${VRFS_MAX} of them.`,
+  description: `The limit is ${VRFS_MAX} VRFs.`,
   permission: 'update',
   body: schemas.NewVrf,
   example: { name: 'customer-a', description: 'Its ranges may overlap with others' },
@@ -93,7 +93,7 @@ const updateVrf = defineRoute({
   conditional: true,
   body: schemas.VrfPatch,
   example: { description: 'Customer A' },
-  answers: { 200: { description: 'The VRF as it is now.', schema: views.Vrf.schema } },
+  answers: { 200: { description: 'The updated VRF.', schema: views.Vrf.schema } },
   handle: async (call, { body }) => {
     const { result, headers } = await submit(
       call,

@@ -15,7 +15,7 @@ const WatchQuery = Type.Object({
       minimum: 0,
       maximum: Number.MAX_SAFE_INTEGER,
       description:
-        'First revision wanted, inclusive; from now on when left out; a future one waits.',
+        'First revision to send; default: from now on. For a future revision, the stream waits.',
     }),
   ),
   after: Type.Optional(
@@ -31,9 +31,9 @@ const watchRoute: Route = defineRoute({
   paths: ['/api/v1/watch'],
   id: 'watch',
   tag: 'Watch',
-  summary: 'Every change as it happens, in order, without gaps or doubles',
+  summary: 'Stream changes live, in order, without gaps or duplicates',
   description:
-    'Server-sent events: `id: revision.n`, `event: <action>`, `data:` a WatchEvent. With `Upgrade: websocket` the same JSON comes as one message a change.',
+    'Server-sent events: `id: revision.n`, `event: <action>`, `data:` a WatchEvent. With `Upgrade: websocket` the same JSON comes as one message per change.',
   permission: 'read',
   reads: true,
   query: WatchQuery,

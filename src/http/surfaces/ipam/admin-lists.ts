@@ -9,7 +9,7 @@ import { type PageAsked, Pagination, pageQuery, paginationOf, windowOf } from '.
 import { newestFirst, TopK } from './top-k.js'
 
 export const ownOrAll = Type.Object({
-  all: Type.Optional(Type.Boolean({ description: 'Those of everybody, by pages; for admins.' })),
+  all: Type.Optional(Type.Boolean({ description: 'List for all users, paginated; admins only.' })),
   ...pageQuery,
 })
 

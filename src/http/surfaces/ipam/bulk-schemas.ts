@@ -24,7 +24,7 @@ export const NewBulkTags = Type.Object(
       minItems: 1,
       maxItems: TAGGED_BY_JOB_MAX,
       uniqueItems: true,
-      description: `Up to ${TAGGED_AT_ONCE_MAX} are done at once, more become a job.`,
+      description: `Up to ${TAGGED_AT_ONCE_MAX} are processed immediately; more run as a job.`,
     }),
     operation: nameIn(tagOperations, { description: 'remove deletes by key, whatever the value.' }),
     tags: anyTagMap,
@@ -82,7 +82,7 @@ export const BulkJob = view<TagJob, Call>('BulkJob', {
   status: [Type.String({ enum: ['pending', 'processing', 'completed'] }), statusOf],
   progress: [JobProgress.schema, job => JobProgress.show(job)],
   results: [
-    Type.Optional(Type.Array(JobResult.schema, { description: 'Once it is completed.' })),
+    Type.Optional(Type.Array(JobResult.schema, { description: 'Present once the job completes.' })),
     ({ items, outcomes, completedMs }) =>
       completedMs === null
         ? undefined

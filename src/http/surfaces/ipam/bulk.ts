@@ -20,7 +20,7 @@ const bulkTags = defineRoute({
   id: 'bulkTags',
   tag,
   summary: 'Add, remove or replace tags of many regions or hosts',
-  description: 'Each resource by itself: a failure does not stop the others.',
+  description: 'Each is handled separately: a failure does not stop the others.',
   permission: 'update',
   body: schemas.NewBulkTags,
   example: uuid => ({
@@ -31,7 +31,7 @@ const bulkTags = defineRoute({
   }),
   answers: {
     200: { description: 'It is done.', schema: schemas.BulkTagged },
-    202: { description: 'A job goes on with it.', schema: schemas.BulkQueued },
+    202: { description: 'Running as a background job.', schema: schemas.BulkQueued },
   },
   handle: (call, { body }) => {
     const work = workOf(body)
@@ -48,12 +48,12 @@ const readJob = defineRoute({
   paths: at('/bulk/jobs/:id'),
   id: 'readBulkJob',
   tag,
-  summary: 'How far a job is',
-  description: "Your own, or as an admin anybody's; kept for 7 days after its end.",
+  summary: "Read a job's progress",
+  description: "Your own; admins can read anyone's. Kept for 7 days after it ends.",
   permission: 'read',
   reads: true,
   tagged: false,
-  answers: { 200: { description: 'The job as it is now.', schema: schemas.BulkJob.schema } },
+  answers: { 200: { description: "The job's current state.", schema: schemas.BulkJob.schema } },
   handle: async call => {
     const id = requireOwnId(call, 'Job')
     await call.awaitRead()

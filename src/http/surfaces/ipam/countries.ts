@@ -28,7 +28,7 @@ const listCountries = defineRoute({
   permission: 'read',
   reads: true,
   query: schemas.Listed,
-  answers: { 200: { description: 'All of them.', schema: schemas.Countries } },
+  answers: { 200: { description: 'All countries.', schema: schemas.Countries } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const continent = fold(query.continent ?? '')
@@ -49,7 +49,7 @@ const readCountry = defineRoute({
   id: 'ipamReadCountry',
   tag,
   summary: 'Read a country',
-  description: 'By its code or name. The ETag is for If-Match only: figures change without it.',
+  description: 'By code or name. The ETag is for If-Match only: it does not cover usage figures.',
   permission: 'read',
   exampleId: 'IS',
   reads: true,
@@ -70,11 +70,14 @@ const readUtilization = defineRoute({
   paths: at('/countries/:country/utilization'),
   id: 'ipamReadCountryUtilization',
   tag,
-  summary: 'How many of its regions a country has made',
+  summary: "How much of a country's region capacity is used",
   permission: 'read',
   reads: true,
   answers: {
-    200: { description: 'In total, and for each X.', schema: schemas.CountryUtilization.schema },
+    200: {
+      description: 'In total, and per X (second octet).',
+      schema: schemas.CountryUtilization.schema,
+    },
   },
   handle: async call => {
     await call.awaitRead()
@@ -119,12 +122,13 @@ const updateCountry = defineRoute({
   id: 'ipamUpdateCountry',
   tag,
   summary: 'Change a country',
-  description: 'Fields left out stay. Each region belongs to the country that has its X now.',
+  description:
+    'Omitted fields are unchanged. Each region belongs to the country whose range now includes its X octet.',
   permission: 'admin',
   conditional: true,
   body: schemas.CountryChange,
   example: { x_end: 230 },
-  answers: { 200: { description: 'The country as it is now.', schema: schemas.Country.schema } },
+  answers: { 200: { description: 'The updated country.', schema: schemas.Country.schema } },
   handle: async (call, { body }) => {
     const set: Command<'country.update'>['set'] = omitUndefined({
       name: body.country,

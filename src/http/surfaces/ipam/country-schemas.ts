@@ -31,7 +31,7 @@ const names: ViewFields<CountryRow, unknown> = {
   country: [countryName, country => country.name],
   continent: [continent, country => country.continent],
 }
-const capacity = Type.Integer({ description: 'Regions that its range has room for.' })
+const capacity = Type.Integer({ description: 'How many regions fit in its range.' })
 
 export const Country = view<CountryRow, RegionTotals>('IpamCountry', {
   resource_id: [
@@ -42,7 +42,7 @@ export const Country = view<CountryRow, RegionTotals>('IpamCountry', {
   x_start: [octet, country => country.xFirst],
   x_end: [octet, country => country.xLast],
   total_blocks: [
-    Type.Integer({ description: 'How many values of X it has, each with 256 regions.' }),
+    Type.Integer({ description: 'Number of X octet values; each holds 256 regions.' }),
     blocksOf,
   ],
   is_reserved: [Type.Boolean(), () => false],
@@ -50,7 +50,7 @@ export const Country = view<CountryRow, RegionTotals>('IpamCountry', {
   allocated_regions: [Type.Integer(), regionsOf],
   remaining_capacity: [Type.Integer(), freeOf],
   utilization_percentage: [
-    Type.Number({ description: 'Regions in percent of total_capacity.' }),
+    Type.Number({ description: 'Regions as a percentage of total_capacity.' }),
     utilizationOf,
   ],
 })
@@ -70,7 +70,7 @@ export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUti
   available: [Type.Integer(), freeOf],
   utilization_percent: [Type.Number(), utilizationOf],
   breakdown: [
-    Type.Array(CountryBlock.schema, { description: 'For each X.' }),
+    Type.Array(CountryBlock.schema, { description: 'Per X (second octet).' }),
     (country, totals) =>
       Array.from({ length: blocksOf(country) }, (_, at) =>
         CountryBlock.show(country.xFirst + at, totals),

@@ -23,7 +23,7 @@ const NAME_CHARS_MAX = 100
 
 const criteria = Type.Object(
   {},
-  { additionalProperties: true, description: 'Free for clients: stored and returned as it is.' },
+  { additionalProperties: true, description: 'Any client data; stored and returned unchanged.' },
 ) as TSchema
 const head: ViewFields<Filter, Call> = {
   filter_id: [
@@ -50,7 +50,7 @@ const createFilter = defineRoute({
   id: 'createFilter',
   tag,
   summary: 'Save a filter',
-  description: `Above ${SAVED_FILTERS_MAX} the oldest is deleted.`,
+  description: `Beyond ${SAVED_FILTERS_MAX} filters, the oldest is deleted.`,
   permission: 'read',
   body: NewFilter,
   example: { name: 'Production', criteria: { tags: { environment: 'production' } } },
@@ -68,12 +68,12 @@ const listFilters = defineRoute({
   paths,
   id: 'listFilters',
   tag,
-  summary: "List one's own filters, the newest first",
+  summary: 'List your filters, newest first',
   permission: 'read',
   reads: true,
   answers: {
     200: {
-      description: 'All of them.',
+      description: 'Your filters.',
       schema: Type.Object(
         { filters: Type.Array(SavedFilter.schema) },
         { title: 'SavedFilters', ...strict },

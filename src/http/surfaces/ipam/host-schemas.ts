@@ -20,7 +20,7 @@ import { tagMap } from './tag-map.js'
 
 export const hostname = Type.String({
   ...line(1, 253),
-  description: 'Of letters, digits and hyphens between dots; kept in small letters.',
+  description: 'Dot-separated labels of letters, digits and hyphens; stored in lowercase.',
   examples: ['db-server-01'],
 })
 
@@ -46,10 +46,10 @@ export const Listed = Type.Object({
     Type.String({ maxLength: 253, description: 'Part of the name; case is ignored.' }),
   ),
   device_type: Type.Optional(
-    Type.String({ minLength: 1, maxLength: 50, description: 'Exactly, whatever the case.' }),
+    Type.String({ minLength: 1, maxLength: 50, description: 'Exact match, ignoring case.' }),
   ),
   owner: Type.Optional(
-    Type.String({ minLength: 1, maxLength: 100, description: 'Exactly, whatever the case.' }),
+    Type.String({ minLength: 1, maxLength: 100, description: 'Exact match, ignoring case.' }),
   ),
   ...pageQuery,
 })
@@ -68,7 +68,7 @@ export const hostInputFields = {
       pattern: `^(?:${deviceTypes.map(inAnyCase).join('|')})?$`,
       [ERROR_CLAUSE]: `it must be one of ${deviceTypes.join(', ')}`,
       nullable: true,
-      description: 'VM, Container, Physical, Network, Storage or Other, whatever the case.',
+      description: 'VM, Container, Physical, Network, Storage or Other; case is ignored.',
       examples: ['VM'],
     }),
   ),
@@ -125,7 +125,7 @@ export const Lookup = Type.Object(
 export const LookupResult = Type.Object(
   {
     results: Type.Array(hostSchema),
-    not_found: Type.Array(Type.String(), { description: 'As they were asked for.' }),
+    not_found: Type.Array(Type.String(), { description: 'As given in the request.' }),
   },
   { title: 'IpamHostLookup', ...strict },
 )

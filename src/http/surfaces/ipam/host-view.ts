@@ -26,7 +26,7 @@ const HostView = view<Allocation, Place>('IpamHost', {
     ({ family, first }) => formatAddress(family, first),
   ],
   end_ip_address: [
-    Type.Optional(Type.String({ description: 'Of a run of addresses.' })),
+    Type.Optional(Type.String({ description: 'Last address of a range.' })),
     ({ family, first, last }) => (first === last ? undefined : formatAddress(family, last)),
   ],
   x_octet: [octet, host => octetsOf(host).x],

@@ -57,11 +57,11 @@ const listHosts = defineRoute({
   id: 'ipamListHosts',
   tag,
   summary: 'List hosts',
-  description: 'Newest first. All conditions must hold.',
+  description: 'Newest first. All filters must match.',
   permission: 'read',
   reads: true,
   query: schemas.Listed,
-  answers: { 200: { description: 'A page of them.', schema: schemas.HostPage } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.HostPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { region_id: regionId, status = 'Active' } = query
@@ -104,7 +104,7 @@ const previewNext = defineRoute({
   paths: at('/hosts/preview-next'),
   id: 'ipamPreviewNextHost',
   tag,
-  summary: 'Which address of a region a host would get next',
+  summary: 'Preview the next host address in a region',
   permission: 'read',
   reads: true,
   query: schemas.OfRegion,
@@ -137,7 +137,7 @@ const readByIp = defineRoute({
   paths: at('/hosts/by-ip/:ip_address'),
   id: 'ipamReadHostByIp',
   tag,
-  summary: 'Read the host that has an address',
+  summary: 'Look up a host by address',
   permission: 'read',
   exampleId: '10.5.23.1',
   reads: true,
@@ -158,7 +158,7 @@ const readHost = defineRoute({
   id: 'ipamReadHost',
   tag,
   summary: 'Read a host',
-  description: "The ETag is for If-Match only: the region's name and country change without it.",
+  description: "The ETag is for If-Match only: it does not cover the region's name and country.",
   permission: 'read',
   exampleId: uuid => uuid('host', 7),
   reads: true,
@@ -181,7 +181,7 @@ const lookup = defineRoute({
   example: { ip_addresses: ['10.5.23.1', '10.5.23.2'] },
   answers: {
     200: {
-      description: 'Those that exist, in the order of the request.',
+      description: 'The hosts found, in request order.',
       schema: schemas.LookupResult,
     },
   },
@@ -220,11 +220,11 @@ const listComments = defineRoute({
   id: 'ipamListHostComments',
   tag,
   summary: 'List comments on a host',
-  description: 'The newest first.',
+  description: 'Newest first.',
   permission: 'read',
   reads: true,
   query: Comments,
-  answers: { 200: { description: 'A page of it.', schema: CommentPage } },
+  answers: { 200: { description: 'A page of results.', schema: CommentPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { id: resourceId } = findHost(call, call.param('id'))

@@ -60,7 +60,7 @@ const createHosts = defineRoute({
   id: 'ipamCreateHosts',
   tag,
   summary: 'Create many hosts, all or none',
-  description: 'Takes the lowest free addresses of a region, not necessarily in a row.',
+  description: "Takes a region's lowest free addresses, which may not be consecutive.",
   permission: 'allocate',
   body: schemas.NewHosts,
   example: uuid => ({ region_id: uuid('region', 6), count: 3, hostname_prefix: 'worker' }),
@@ -101,12 +101,12 @@ const updateHost = defineRoute({
   tag,
   summary: 'Change a host, or release it',
   description:
-    'Fields left out stay; `tags` replaces all tags. The status Released releases the host, and must be the only change.',
+    'Omitted fields are unchanged; `tags` replaces all tags. The status Released releases the host, and must be the only change.',
   permission: 'update',
   conditional: true,
   body: schemas.HostChange,
   example: { device_type: 'VM', application: 'Shop' },
-  answers: { 200: { description: 'The host as it is now.', schema: hostSchema } },
+  answers: { 200: { description: 'The updated host.', schema: hostSchema } },
   handle: async (call, { body }) => {
     const id = requireId(call, 'host', call.param('id'))
     const ifRevision = ifMatchRevision(call)

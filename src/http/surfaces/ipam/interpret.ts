@@ -51,7 +51,7 @@ const interpret = defineRoute({
     strict,
   ),
   example: { ip_address: '10.5.23.100' },
-  answers: { 200: { description: 'Those that exist.', schema: Interpretation } },
+  answers: { 200: { description: 'The levels found.', schema: Interpretation } },
   handle: async (call, { body }) => {
     const address = addressOf('ip_address', body.ip_address)
     if (!isInTenSlashEight(address))

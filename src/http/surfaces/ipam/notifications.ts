@@ -41,14 +41,14 @@ const Notification = view<Row, Call>('Notification', {
   read_at: timeOrNull(({ readMs }) => readMs),
 })
 const Recent = view<Row, Call>(null, head)
-const unread_count = Type.Integer({ description: 'All of them, whatever is asked for.' })
+const unread_count = Type.Integer({ description: 'Total unread, ignoring filters.' })
 
 const listNotifications = defineRoute({
   method: 'GET',
   paths: at('/notifications'),
   id: 'listNotifications',
   tag,
-  summary: "List one's own notifications, the newest first",
+  summary: 'List your notifications, newest first',
   description: 'They are deleted after 90 days.',
   permission: 'read',
   reads: true,
@@ -59,7 +59,7 @@ const listNotifications = defineRoute({
   }),
   answers: {
     200: {
-      description: 'A page of them.',
+      description: 'A page of results.',
       schema: Type.Object(
         { notifications: Type.Array(Notification.schema), unread_count, pagination: Pagination },
         { title: 'Notifications', ...strict },
@@ -87,7 +87,7 @@ const readUnread = defineRoute({
   paths: at('/notifications/unread'),
   id: 'readUnread',
   tag,
-  summary: 'How many notifications are unread, and the newest of them',
+  summary: 'Count unread notifications and list the newest',
   permission: 'read',
   reads: true,
   answers: {

@@ -16,7 +16,7 @@ export const pageQuery = {
       minimum: 1,
       maximum: PAGE_SIZE_MAX,
       [ERROR_CLAUSE]: `it must be between 1 and ${PAGE_SIZE_MAX}`,
-      description: `Rows of a page; default ${PAGE_SIZE_DEFAULT}.`,
+      description: `Rows per page; default ${PAGE_SIZE_DEFAULT}.`,
     }),
   ),
 }

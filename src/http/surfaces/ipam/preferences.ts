@@ -41,7 +41,7 @@ const Preferences = Type.Object(
   { saved_filters: Type.Array(SavedFilter.schema), ...knownFields },
   {
     title: 'Preferences',
-    description: 'Further fields are as the client stored them.',
+    description: 'Other fields are returned as stored.',
     additionalProperties: true,
   },
 )
@@ -68,10 +68,10 @@ const readPreferences = defineRoute({
   paths,
   id: 'readPreferences',
   tag,
-  summary: "Read one's own preferences",
+  summary: 'Read your preferences',
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'All of them.', schema: Preferences } },
+  answers: { 200: { description: 'Your preferences.', schema: Preferences } },
   handle: async call => {
     await call.awaitRead()
     const { personal, rows } = call.app.store.reads
@@ -87,9 +87,9 @@ const changePreferences = defineRoute({
   paths,
   id: 'changePreferences',
   tag,
-  summary: "Change one's own preferences",
+  summary: 'Change your preferences',
   description:
-    'Objects are merged into objects at any depth; arrays and plain values replace; null takes away what was set. Further keys are kept as they are. At most 50 KB all in all.',
+    'Objects are merged recursively; arrays and plain values are replaced; null clears a setting. Other keys are stored as they are. At most 50 KB in total.',
   permission: 'read',
   body: PreferencesChange,
   example: { theme_preference: 'dark' },

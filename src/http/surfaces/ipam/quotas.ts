@@ -48,7 +48,7 @@ const Quotas = Type.Object(
         webhook_events: Type.Integer(),
         webhook_attempts: Type.Integer(),
       },
-      { title: 'QuotaLimits', description: 'Of one thing or request.', ...strict },
+      { title: 'QuotaLimits', description: 'Per object or request.', ...strict },
     ),
     rate_limits: Type.Array(
       Type.Object(
@@ -59,7 +59,7 @@ const Quotas = Type.Object(
         },
         { title: 'RateLimit', ...strict },
       ),
-      { description: 'As this node counts them; empty when limits are switched off.' },
+      { description: 'As enforced by this node; empty when limits are off.' },
     ),
   },
   { title: 'Quotas', ...strict },
@@ -73,7 +73,7 @@ const readQuotas = defineRoute({
   summary: 'Your quotas and how much is used',
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'As of now.', schema: Quotas } },
+  answers: { 200: { description: 'Current usage.', schema: Quotas } },
   handle: async call => {
     await call.awaitRead()
     const userId = callerIdOf(call)

@@ -31,7 +31,7 @@ export const Listed = Type.Object({
   country_code: Type.Optional(countryNamed),
   status: Type.Optional(regionStatus),
   owner: Type.Optional(
-    Type.String({ minLength: 1, maxLength: 100, description: 'Exactly, whatever the case.' }),
+    Type.String({ minLength: 1, maxLength: 100, description: 'Exact match, ignoring case.' }),
   ),
   region_name: Type.Optional(
     Type.String({ maxLength: 100, description: 'Part of the name; case is ignored.' }),
@@ -69,7 +69,7 @@ export const Retirement = Type.Object({
   reason,
   cascade: Type.Optional(
     Type.Boolean({
-      description: 'Delete its hosts and reservations too; without it 409 if there are any.',
+      description: 'Also delete its hosts and reservations; otherwise 409 if it has any.',
     }),
   ),
 })
@@ -105,7 +105,7 @@ export const RegionUtilization = Type.Object(
     cidr: Type.String(),
     capacity: Type.Integer(),
     allocated: Type.Integer({ description: 'Addresses in use.' }),
-    available: Type.Integer({ description: 'Addresses that a host may get.' }),
+    available: Type.Integer({ description: 'Addresses available to hosts.' }),
     host_count: Type.Integer(),
     utilization_percentage: percentUsed,
   },

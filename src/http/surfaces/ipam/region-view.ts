@@ -19,9 +19,9 @@ import { uuidOf } from './uuids.js'
 export const CAPACITY = 254
 
 export const regionStatus = nameIn(regionStatuses, {
-  description: 'Reserved: nothing is allocated in it, on any surface.',
+  description: 'Reserved: no API can allocate in it.',
 })
-export const percentUsed = Type.Number({ description: 'Addresses in use of 254, in percent.' })
+export const percentUsed = Type.Number({ description: 'Percentage of its 254 addresses in use.' })
 
 type RegionContext = {
   readonly call: Call

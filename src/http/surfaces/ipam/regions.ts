@@ -43,11 +43,11 @@ const listRegions = defineRoute({
   id: 'ipamListRegions',
   tag,
   summary: 'List regions',
-  description: 'Newest first. All conditions must hold.',
+  description: 'Newest first. All filters must match.',
   permission: 'read',
   reads: true,
   query: schemas.Listed,
-  answers: { 200: { description: 'A page of them.', schema: schemas.RegionPage } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.RegionPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { page, total } = await findRegions(call, query)
@@ -63,7 +63,7 @@ const createRegion = defineRoute({
   tag,
   summary: 'Create a region',
   description:
-    'In the lowest free range of a country (by name or code), or at `cidr` or both octets. An existing network becomes a region.',
+    'Uses the lowest free range of a country (name or code), or the range given by `cidr` or both octets. An existing network becomes a region.',
   permission: 'allocate',
   body: schemas.NewRegion,
   example: { cidr: '10.5.23.0/24', region_name: 'Production' },
@@ -143,7 +143,7 @@ const previewNext = defineRoute({
   paths: at('/regions/preview-next'),
   id: 'ipamPreviewNextRegion',
   tag,
-  summary: 'Which region a country would get next',
+  summary: "Preview a country's next region",
   permission: 'read',
   reads: true,
   query: schemas.OfCountry,
@@ -172,7 +172,7 @@ const readRegion = defineRoute({
   id: 'ipamReadRegion',
   tag,
   summary: 'Read a region',
-  description: 'The ETag is for If-Match only: figures change without it.',
+  description: 'The ETag is for If-Match only: it does not cover usage figures.',
   permission: 'read',
   exampleId: uuid => uuid('region', 6),
   reads: true,
@@ -218,12 +218,12 @@ const updateRegion = defineRoute({
   id: 'ipamUpdateRegion',
   tag,
   summary: 'Change a region',
-  description: 'Fields left out stay; `tags` replaces all tags.',
+  description: 'Omitted fields are unchanged; `tags` replaces all tags.',
   permission: 'update',
   conditional: true,
   body: schemas.RegionChange,
   example: { owner: 'Platform team' },
-  answers: { 200: { description: 'The region as it is now.', schema: regionSchema } },
+  answers: { 200: { description: 'The updated region.', schema: regionSchema } },
   handle: async (call, { body }) => {
     const set = {
       ...(body.region_name === undefined ? {} : { name: body.region_name }),
@@ -291,11 +291,11 @@ const listComments = defineRoute({
   id: 'ipamListRegionComments',
   tag,
   summary: 'List comments on a region',
-  description: 'The newest first.',
+  description: 'Newest first.',
   permission: 'read',
   reads: true,
   query: schemas.Comments,
-  answers: { 200: { description: 'A page of it.', schema: schemas.CommentPage } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.CommentPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { id: resourceId } = findRegion(call, call.param('id'))

@@ -36,7 +36,7 @@ export const Reservation = view<Row, Call>('IpamReservation', {
   expires_at: timeOrNull(({ expiresMs }) => expiresMs),
   created_at: time(({ createdMs }) => createdMs),
   created_by: [Type.String(), ({ holder }) => holder],
-  metadata: [Type.Object({}, { description: 'Nothing.' }), () => ({})],
+  metadata: [Type.Object({}, { description: 'Always empty.' }), () => ({})],
   resource_id: [
     Type.String({ nullable: true, description: 'What it was converted to.' }),
     (row, call) =>
@@ -55,7 +55,7 @@ export const ReservationPage = pageOf(Reservation.schema, 'IpamReservationPage')
 export const Listed = Type.Object({
   status: Type.Optional(status),
   resource_type: Type.Optional(resourceType),
-  all: Type.Optional(Type.Boolean({ description: 'Those of everybody; for admins.' })),
+  all: Type.Optional(Type.Boolean({ description: 'List for all users; admins only.' })),
   ...pageQuery,
 })
 
@@ -68,7 +68,7 @@ export const NewReservation = Type.Object(
       Type.Integer({
         ...between(0, 255),
         nullable: true,
-        description: 'Of a host, 1 to 254; of a region it says nothing.',
+        description: '1 to 254 for a host; ignored for a region.',
       }),
     ),
     reason: reasonOrNone,

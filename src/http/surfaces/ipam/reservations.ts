@@ -83,11 +83,11 @@ const listReservations = defineRoute({
   id: 'ipamListReservations',
   tag,
   summary: 'List your reservations',
-  description: 'Newest first. All conditions must hold.',
+  description: 'Newest first. All filters must match.',
   permission: 'read',
   reads: true,
   query: schemas.Listed,
-  answers: { 200: { description: 'A page of them.', schema: schemas.ReservationPage } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.ReservationPage } },
   handle: async (call, { query }) => {
     if (query.all === true) await demand(call, 'admin')
     await call.awaitRead()
@@ -109,7 +109,7 @@ const readReservation = defineRoute({
   id: 'ipamReadReservation',
   tag,
   summary: 'Read a reservation',
-  description: "Your own; admins also anybody's.",
+  description: "Your own; admins can read anyone's.",
   permission: 'read',
   reads: true,
   tagged: false,
@@ -130,14 +130,14 @@ const convertReservation = defineRoute({
   paths: at('/reservations/:id/convert'),
   id: 'ipamConvertReservation',
   tag,
-  summary: 'Make what is reserved',
+  summary: 'Convert a reservation to a region or host',
   description:
-    'A region needs `region_name`, an address `hostname`. An address needs a region around it; if that is reserved too, convert it first.',
+    'A region needs `region_name`, an address `hostname`. An address must be in a region; if that is also a reservation, convert it first.',
   permission: 'allocate',
   conditional: true,
   body: schemas.Conversion,
   example: { region_name: 'Staging' },
-  answers: { 201: { description: 'What was made.', schema: schemas.Converted } },
+  answers: { 201: { description: 'The new region or host.', schema: schemas.Converted } },
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
     await call.awaitNewest()
@@ -157,7 +157,7 @@ const deleteReservation = defineRoute({
   tag,
   summary: 'Cancel a reservation',
   description:
-    "Your own; admins also anybody's. One that has ended is hidden; what it was converted to stays.",
+    "Your own; admins can cancel anyone's. If it has already ended, it is hidden; anything created from it is kept.",
   permission: 'release',
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },

@@ -20,7 +20,7 @@ const NAME_CHARS_MAX = 100
 const name = Type.String(nameLine(NAME_CHARS_MAX))
 const threshold = Type.Number({
   ...between(0, 100),
-  description: 'Percent; two decimals count.',
+  description: 'Percent, to two decimals.',
 })
 const watched = nameIn(watchedTypes)
 /** Not an enum, which would need null as a value. */
@@ -29,14 +29,14 @@ const watchedOrNull = Type.Unsafe<NotificationRule['resourceType']>(
     pattern: '^(?:country|region)$',
     [ERROR_CLAUSE]: 'it must be country or region',
     nullable: true,
-    description: 'country or region; null or left out: of both kinds.',
+    description: 'country or region; null or omitted: both.',
   }),
 )
 const resourceIds = Type.Array(resourceId, { maxItems: RULE_RESOURCES_MAX, uniqueItems: true })
 const channelsTaken = Type.Array(nameIn(channels), {
   minItems: 1,
   uniqueItems: true,
-  description: 'in_app is the only one.',
+  description: 'Only in_app is supported.',
 })
 
 const narrowing = {
@@ -44,7 +44,7 @@ const narrowing = {
   resource_ids: Type.Optional({
     ...resourceIds,
     nullable: true,
-    description: 'null, empty or left out: all. They need resource_type.',
+    description: 'null, empty or omitted: all. Ids require resource_type.',
   } as typeof resourceIds),
 }
 

@@ -21,9 +21,9 @@ const createRule = defineRoute({
   paths,
   id: 'createRule',
   tag,
-  summary: 'Make a rule',
+  summary: 'Create a rule',
   description:
-    'One notification when a country or region reaches the threshold, and the next only after it was below.',
+    'Notifies once when a country or region reaches the threshold, and again only after usage has dropped below it.',
   permission: 'read',
   body: schemas.NewRule,
   example: {
@@ -44,10 +44,10 @@ const listRules = defineRoute({
   paths,
   id: 'listRules',
   tag,
-  summary: "List one's own rules, the newest first",
+  summary: 'List your rules, newest first',
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'All of them.', schema: schemas.Rules } },
+  answers: { 200: { description: 'Your rules.', schema: schemas.Rules } },
   handle: async call => {
     await call.awaitRead()
     const rules = call.app.store.reads.personal.rulesOf(callerIdOf(call))
@@ -62,7 +62,7 @@ const updateRule = defineRoute({
   id: 'updateRule',
   tag,
   summary: 'Change a rule',
-  description: 'Fields left out stay, conditions too.',
+  description: 'Omitted fields and conditions are unchanged.',
   permission: 'read',
   exampleId: uuid => uuid('rule', 1),
   body: schemas.RuleChange,

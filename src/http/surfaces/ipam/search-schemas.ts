@@ -22,14 +22,14 @@ export const AskedSearch = Type.Object({
   q: text('The beginning of an address, or a part of a host name or region name.'),
   ip_address: text('An address, or its beginning.', '10.5.23'),
   cidr: text('Hosts in this range, and regions that overlap it.', '10.5.0.0/16'),
-  ip_range: text('The same for first-last.', '10.5.23.1-10.5.23.50'),
+  ip_range: text('Like cidr, but written first-last.', '10.5.23.1-10.5.23.50'),
   hostname: text('Part of the host name; case is ignored. Finds no regions.', 'web'),
-  region_name: text('In the name of the region, or of that in which the host is.', 'production'),
+  region_name: text("Part of the region's name; for a host, its region's.", 'production'),
   tags: Type.Optional(
     Type.String({
       maxLength: TAGS_CHARS_MAX,
       description:
-        'JSON: `logic` (AND or OR) and `tags`, in which a key may stand more than once, or have a list. An empty value: whatever it is.',
+        'JSON with `logic` (AND or OR) and `tags`, where a key may repeat or have a list of values. An empty value matches any value.',
       examples: ['{"logic":"OR","tags":{"environment":["production","staging"]}}'],
     }),
   ),
@@ -37,13 +37,13 @@ export const AskedSearch = Type.Object({
   continent: text('Case is ignored.'),
   status: Type.Optional(
     nameIn(regionStatuses, {
-      description: 'Of the region, or of that in which the host is.',
+      description: "The region's status; for a host, its region's.",
     }),
   ),
-  owner: text('The whole text; case is ignored.'),
+  owner: text('Exact match, ignoring case.'),
   created_after: Type.Optional(momentText),
   created_before: Type.Optional(
-    Type.String({ ...momentText, description: 'A day (UTC) or a time, not included.' }),
+    Type.String({ ...momentText, description: 'A date (UTC) or time, exclusive.' }),
   ),
   resource_type: Type.Optional(Type.String({ enum: ['region', 'host'] })),
   sort_by: text(
@@ -59,7 +59,7 @@ const both = {
   region_id: Type.String(),
   country: stringOrNull,
   country_code: stringOrNull,
-  utilization: Type.Number({ description: 'Of the region.' }),
+  utilization: Type.Number({ description: "The region's utilization." }),
   relevance_score: Type.Number({ description: '1: exact match.' }),
 }
 
@@ -67,11 +67,9 @@ const Hit = Type.Object(
   {
     type: Type.String({ enum: ['region', 'host'] }),
     ...both,
-    cidr: Type.Optional(Type.String({ description: 'Of a region.' })),
-    status: Type.Optional(Type.String({ description: 'Of a region.' })),
-    host_id: Type.Optional(
-      Type.String({ description: 'Only of hosts, like the fields after it.' }),
-    ),
+    cidr: Type.Optional(Type.String({ description: 'Regions only.' })),
+    status: Type.Optional(Type.String({ description: 'Regions only.' })),
+    host_id: Type.Optional(Type.String({ description: 'Hosts only, like the fields after it.' })),
     ip_address: Type.Optional(Type.String()),
     hostname: Type.Optional(stringOrNull),
   },

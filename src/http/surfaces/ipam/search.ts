@@ -60,11 +60,11 @@ const search = defineRoute({
   tag: 'Search',
   summary: 'Search regions and hosts',
   description:
-    'All conditions must hold. Best matches first: equal, then beginning with, then containing the text; then regions before hosts, by address. Cached for five minutes while nothing is written.',
+    'All filters must match. Exact matches come first, then prefix, then substring matches; within each, regions before hosts, by address. Cached for five minutes or until the next write.',
   permission: 'read',
   reads: true,
   query: schemas.AskedSearch,
-  answers: { 200: { description: 'A page of them.', schema: schemas.SearchPage } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.SearchPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const body = await searches.answer(call, query, () => searchText(call, query))

@@ -35,7 +35,7 @@ export const NewShare = Type.Object(
 const shareFields: ViewFields<ShareRow, Call> = {
   share_id: [Type.String(), ({ id }, call) => uuidOf(call, 'share', id)],
   share_url: [
-    Type.String({ description: 'Everybody who has it can open it.' }),
+    Type.String({ description: 'Anyone with the link can open it.' }),
     ({ token }, call) => `${publicUrlOf(call)}${IPAM_PATH}/shares/${token}`,
   ],
   resource_type: [resourceType, share => share.resourceType],

@@ -29,7 +29,8 @@ const createShare = defineRoute({
   id: 'createShare',
   tag,
   summary: 'Make a public link to a country, region or host',
-  description: 'Everybody with the link may read, without sign-in, until it ends or is revoked.',
+  description:
+    'Anyone with the link can read it without signing in, until it expires or is revoked.',
   permission: 'read',
   body: schemas.NewShare,
   example: { resource_type: 'country', resource_id: 'US', expires_in_days: 7 },
@@ -63,12 +64,12 @@ const listShares = defineRoute({
   paths: at('/shares'),
   id: 'listShares',
   tag,
-  summary: "List one's own shares, the newest first",
-  description: 'Ended ones stay in the list for a while.',
+  summary: 'List your shares, newest first',
+  description: 'Inactive shares stay listed for a while.',
   permission: 'read',
   reads: true,
   query: ownOrAll,
-  answers: { 200: { description: 'All of them.', schema: schemas.Shares } },
+  answers: { 200: { description: 'Your shares.', schema: schemas.Shares } },
   handle: async (call, { query }) => {
     const { personal } = call.app.store.reads
     const { things, page } = await listOwnOrAll(call, query, id => personal.sharesOf(id))
@@ -90,11 +91,11 @@ const openShare = defineRoute({
   description: "By the share's token, without sign-in.",
   permission: 'open',
   answers: {
-    200: { description: 'The resource as it is now.', schema: schemas.SharedResource.schema },
+    200: { description: "The resource's current state.", schema: schemas.SharedResource.schema },
     400: { description: 'The path is not validly encoded.', schema: ErrorBody },
-    404: { description: 'There is no such link, or none any more.', schema: ErrorBody },
+    404: { description: 'The link is unknown or no longer valid.', schema: ErrorBody },
     429: { description: 'Too many requests from this address.', schema: ErrorBody },
-    503: { description: 'Not now.', schema: ErrorBody },
+    503: { description: 'Temporarily unavailable.', schema: ErrorBody },
   },
   handle: async call => {
     await call.awaitNewest()
@@ -114,7 +115,7 @@ const revokeShare = defineRoute({
   id: 'revokeShare',
   tag,
   summary: 'Revoke a share',
-  description: "Your own by id; admins also anybody's.",
+  description: "Your own, by id; admins can revoke anyone's.",
   permission: 'read',
   answers: { 204: { description: 'The link no longer works.' } },
   handle: async call => {

@@ -25,12 +25,12 @@ export const Dashboard = Type.Object(
         },
         { title: 'IpamTopCountry', ...strict },
       ),
-      { description: 'The five fullest of those that have regions.' },
+      { description: 'The five fullest countries that have regions.' },
     ),
     recent_activity_count: Type.Integer({
-      description: 'Regions and hosts made on the last seven days of UTC, today included.',
+      description: 'Regions and hosts created in the last seven days (UTC), including today.',
     }),
-    capacity_warnings: Type.Integer({ description: 'Regions of which 80 % or more is in use.' }),
+    capacity_warnings: Type.Integer({ description: 'Regions that are at least 80% full.' }),
     generated_at: Type.String(timestamp),
   },
   { title: 'IpamDashboard', ...strict },
@@ -38,7 +38,7 @@ export const Dashboard = Type.Object(
 
 const about = {
   resource_type: nameIn(resourceTypes),
-  resource_id: Type.String({ description: 'As it was asked for.' }),
+  resource_id: Type.String({ description: 'As given in the request.' }),
 }
 
 /** One schema for forecasts and for "not enough data". */
@@ -53,13 +53,13 @@ export const Forecast = Type.Object(
       Type.Number({ description: 'Share of all addresses that are in use.' }),
     ),
     daily_allocation_rate: Type.Optional(
-      Type.Number({ description: 'Growth in addresses a day.' }),
+      Type.Number({ description: 'Growth in addresses per day.' }),
     ),
     estimated_exhaustion_date: Type.Optional(Type.String(timestamp)),
     days_until_exhaustion: Type.Optional(
       Type.Integer({
         description:
-          'Absent, like the date, when usage does not grow or it takes more than a hundred years.',
+          'Omitted, like the date, if usage is not growing or filling up takes more than a hundred years.',
       }),
     ),
     confidence_level: Type.Optional(Type.String({ enum: ['high', 'medium', 'low'] })),
@@ -84,7 +84,7 @@ export const AskedTrends = Type.Object({
   resource_type: Type.Optional(
     nameIn(resourceTypes, {
       description:
-        'region: regions; host: hosts; country: both, where they are of a country. Without it both, wherever they are.',
+        'region: regions; host: hosts; country: both, but only those in a country. Default: both, anywhere.',
     }),
   ),
   country_code: Type.Optional(countryNamed),
@@ -101,7 +101,7 @@ export const Trends = Type.Object(
       ),
       {
         description:
-          'One for each day, week or month, by its first day; what lies outside the period is not counted.',
+          'One per day, week or month, labelled by its first day; days outside the period are not counted.',
       },
     ),
     summary: Type.Object(
@@ -110,7 +110,7 @@ export const Trends = Type.Object(
         total_releases: Type.Integer(),
         net_growth: Type.Integer(),
         average_daily_rate: Type.Number({
-          description: 'Allocations a day, first and last day included.',
+          description: 'Allocations per day, including the first and last day.',
         }),
         period_start: Type.String(timestamp),
         period_end: Type.String(timestamp),

@@ -40,10 +40,10 @@ const readDashboard = defineRoute({
   id: 'ipamReadDashboard',
   tag,
   summary: 'Utilization overall and by country',
-  description: 'Cached for five minutes while nothing is written.',
+  description: 'Cached for five minutes or until the next write.',
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'Figures over all data.', schema: schemas.Dashboard } },
+  answers: { 200: { description: 'Overall statistics.', schema: schemas.Dashboard } },
   handle: async call => {
     await call.awaitRead()
     const body = await dashboards.answer(call, 'dashboard', () => dashboardText(call))
@@ -58,12 +58,12 @@ const readForecast = defineRoute({
   tag,
   summary: 'Forecast when a country or region will be full',
   description:
-    'By least squares over the addresses in use on each of the last 90 days. Name a country by its code or name. There is no forecast for a host.',
+    'A least-squares fit of daily address usage over the last 90 days. Give a country by code or name. There is no forecast for a host.',
   permission: 'read',
   reads: true,
   answers: {
     200: {
-      description: 'The forecast, or that there is too little data.',
+      description: 'The forecast, or a note that there is too little data.',
       schema: schemas.Forecast,
     },
   },
@@ -171,7 +171,9 @@ const readTrends = defineRoute({
   permission: 'read',
   reads: true,
   query: schemas.AskedTrends,
-  answers: { 200: { description: 'Empty days, weeks and months too.', schema: schemas.Trends } },
+  answers: {
+    200: { description: 'Includes empty days, weeks and months.', schema: schemas.Trends },
+  },
   handle: async (call, { query }) => {
     const period = periodOf(query, Math.floor(call.app.nowMs() / DAY_MS))
     await call.awaitRead()

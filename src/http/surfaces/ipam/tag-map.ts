@@ -20,7 +20,7 @@ export const tagMap = Type.Unsafe<TagMap>(
         pattern: '^[\\p{L}\\p{N}_\\-. ]{0,500}$',
         [ERROR_CLAUSE]: "a tag's value must be at most 500 letters, digits, spaces and . - _",
       }),
-      description: 'Key and value; an empty value is a tag that is its key alone.',
+      description: 'Keys and values; an empty value makes a key-only tag.',
       examples: [{ environment: 'production', department: 'engineering' }],
     },
   ),

@@ -61,7 +61,7 @@ const webhookFields: ViewFields<ShownWebhook, Call> = {
   last_delivery: timeOrNull(({ lastDeliveryMs }) => lastDeliveryMs),
   failure_count: [
     Type.Integer({
-      description: 'Events in a row that failed for good; with 10 the webhook is switched off.',
+      description: 'Consecutive events that could not be delivered; at 10 the webhook is disabled.',
     }),
     ({ failures }) => failures,
   ],
@@ -78,7 +78,7 @@ export const MadeWebhook = Type.Object(
   {
     ...Webhook.schema.properties,
     secret_key: Type.String({
-      description: 'Key of the signatures, this text as it is; shown this once.',
+      description: 'The signing key; use this text as is. Shown only once.',
     }),
   },
   { title: 'MadeWebhook', ...strict },

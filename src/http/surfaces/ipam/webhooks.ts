@@ -25,9 +25,9 @@ const createWebhook = defineRoute({
   paths,
   id: 'createWebhook',
   tag,
-  summary: 'Have events sent to a URL',
+  summary: 'Create a webhook',
   description:
-    'Events from now on are sent at least once, signed with `secret_key`, which only this answer has.',
+    'New events are delivered at least once, signed with `secret_key`, which is shown only in this response.',
   permission: 'update',
   body: schemas.NewWebhook,
   example: {
@@ -60,7 +60,7 @@ const listWebhooks = defineRoute({
   paths,
   id: 'listWebhooks',
   tag,
-  summary: "List one's own webhooks, the newest first",
+  summary: 'List your webhooks, newest first',
   permission: 'read',
   reads: true,
   query: ownOrAll,
@@ -79,9 +79,9 @@ const updateWebhook = defineRoute({
   paths: one,
   id: 'updateWebhook',
   tag,
-  summary: 'Change a webhook, or switch it on again',
+  summary: 'Change or re-enable a webhook',
   description:
-    "Your own; admins also anybody's. Fields left out stay. Switched on again, it gets events from then on.",
+    "Your own; admins can change anyone's. Omitted fields are unchanged. Once re-enabled, it gets only new events.",
   permission: 'update',
   exampleId: uuid => uuid('webhook', 1),
   body: schemas.WebhookChange,
@@ -95,7 +95,7 @@ const updateWebhook = defineRoute({
       return schemas.Webhook.show(requireOwn(call, 'Webhook', webhook), call)
     },
   },
-  answers: { 200: { description: 'The webhook as it is now.', schema: schemas.Webhook.schema } },
+  answers: { 200: { description: 'The updated webhook.', schema: schemas.Webhook.schema } },
   handle: async (call, { body }) => {
     const id = requireOwnId(call, 'Webhook')
     if (body.webhook_url !== undefined) requireUrl(body.webhook_url)
@@ -116,7 +116,7 @@ const listDeliveries = defineRoute({
   paths: at('/webhooks/:id/deliveries'),
   id: 'listDeliveries',
   tag,
-  summary: 'Attempts to deliver to a webhook, latest first',
+  summary: "List a webhook's delivery attempts, latest first",
   permission: 'read',
   reads: true,
   query: Type.Object(pageQuery),
@@ -135,9 +135,9 @@ const testWebhook = defineRoute({
   paths: at('/webhooks/:id/test'),
   id: 'testWebhook',
   tag,
-  summary: 'Send a test to a webhook, and see what it answers',
+  summary: 'Send a test event to a webhook and see the response',
   description:
-    'At once, from this node, also while it is off: an event `test` with no data, signed as all are. It is not tried again and stands in no list of deliveries.',
+    'This node immediately sends a signed `test` event with no data, even if the webhook is disabled. It is not retried or listed under deliveries.',
   permission: 'update',
   answers: { 200: { description: 'The result.', schema: schemas.TriedWebhook.schema } },
   handle: async call => {
@@ -155,7 +155,7 @@ const deleteWebhook = defineRoute({
   id: 'deleteWebhook',
   tag,
   summary: 'Delete a webhook',
-  description: "Your own; admins also anybody's. Waiting events are dropped.",
+  description: "Your own; admins can delete anyone's. Queued events are dropped.",
   permission: 'update',
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

@@ -62,15 +62,16 @@ function routesOf(available: Available): readonly Route[] {
       ...base,
       method: 'POST',
       id: `${id}_create`,
-      summary: `Take the lowest free ${numbers.noun}`,
-      description: 'One for an object, one for each item of a list: all or none. 409: no room.',
+      summary: `Allocate the lowest free ${numbers.noun}`,
+      description:
+        'Send an object for one, or a list for several (all or nothing). 409: no space left.',
       permission: 'allocate',
       query: null,
       body: Type.Union([body, Type.Array(body)]),
       example,
       answers: {
         201: {
-          description: 'In the form of the body.',
+          description: 'An object or a list, like the request.',
           schema: Type.Union([shown, Type.Array(shown)]),
         },
       },

@@ -177,15 +177,18 @@ function routesOf(what: 'ips' | 'prefixes', list: Handle, create: Handle): reado
       ...base,
       method: 'POST',
       id: `${id}_create`,
-      summary: isIps ? 'Take the lowest free address' : 'Take the lowest free block of a length',
-      description: 'One for an object, one for each item of a list: all or none. 409: no room.',
+      summary: isIps
+        ? 'Allocate the lowest free address'
+        : 'Allocate the lowest free block of a given length',
+      description:
+        'Send an object for one, or a list for several (all or nothing). 409: no space left.',
       permission: isIps ? 'allocate' : 'update',
       query: null,
       body: Type.Union([taken, Type.Array(taken)]),
       example: isIps ? { dns_name: 'web-1.example.com' } : { prefix_length: 28 },
       answers: {
         201: {
-          description: 'In the form of the body.',
+          description: 'An object or a list, like the request.',
           schema: Type.Union([shown, Type.Array(shown)]),
         },
       },

@@ -30,7 +30,7 @@ export function notFound(noun: string): ApiError {
 /** A map of sentences, or a list of such maps. */
 export const ErrorBody = Type.Unsafe<object>({
   title: 'Error',
-  description: '`{"detail": "…"}`, `{"field": ["…"]}`, or a list of the latter for a list.',
+  description: '`{"detail": "…"}` or `{"field": ["…"]}`; for a bulk request, a list of the latter.',
 })
 
 export function envelope({ message, fields, clause }: ApiError): string {

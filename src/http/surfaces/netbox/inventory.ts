@@ -47,7 +47,7 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
       reads: true,
       query: Type.Object({ name: Type.Optional(Type.String()) }),
       body: null,
-      answers: { 200: { description: 'Nothing.', schema: page } },
+      answers: { 200: { description: 'Always empty.', schema: page } },
       handle: () => ({ status: 200, body: JSON.stringify(nothing) }),
     },
     {

@@ -59,7 +59,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     {
       ...operation('GET', 'list', `List ${nouns}`),
       description:
-        'A filter may be given several times; texts also with `__ic`, `__isw`, `__iew`, `__ie`, `__empty` and, for the opposite, `__n`, `__nic` …; numbers and times with `__gt`, `__gte`, `__lt`, `__lte`.',
+        'Filters can be repeated. Text filters take `__ic`, `__isw`, `__iew`, `__ie`, `__empty` and the negations `__n`, `__nic` …; numbers and times take `__gt`, `__gte`, `__lt`, `__lte`.',
       paths: [all],
       permission: 'read',
       reads: true,
@@ -88,7 +88,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       example,
       answers: {
         201: {
-          description: 'In the form of the body: one, or a list.',
+          description: 'An object or a list, like the request.',
           schema: oneOrList(schemas.shown),
         },
       },
@@ -120,7 +120,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       handle: writing(kind, remove, false),
     },
     {
-      ...operation('OPTIONS', 'options', `What fields of ${nouns} may be`),
+      ...operation('OPTIONS', 'options', `List field choices for ${nouns}`),
       paths: [all],
       permission: 'read',
       answers: {

@@ -29,14 +29,14 @@ export const prometheusRoutes: readonly Route[] = [
     id: 'plugins_prometheus_sd_ip_addresses_list',
     tag: 'Prometheus',
     summary: 'List addresses with a host name as targets for Prometheus',
-    description: `With the filters of addresses, as \`status=active\`; at most ${TARGETS_MAX}.`,
+    description: `Takes the address filters, e.g. \`status=active\`; at most ${TARGETS_MAX} targets.`,
     reader,
     permission: 'read',
     reads: true,
     query: describedQuery({}),
     body: null,
     bodyOptional: false,
-    answers: { 200: { description: 'All of them.', schema: Type.Array(target) } },
+    answers: { 200: { description: 'All targets.', schema: Type.Array(target) } },
     handle: async (call, { query }) => {
       const asked = readList(searchOf(query))
       await call.awaitRead()

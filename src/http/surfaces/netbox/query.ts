@@ -35,29 +35,27 @@ export type FieldSelection = {
 }
 
 const partParameters = {
-  brief: Type.Optional(Type.String({ description: 'The short form, whatever the value.' })),
-  fields: Type.Optional(Type.String({ description: 'Only these, with commas between them.' })),
-  omit: Type.Optional(Type.String({ description: 'All but these.' })),
+  brief: Type.Optional(Type.String({ description: 'Any value selects the brief form.' })),
+  fields: Type.Optional(Type.String({ description: 'Only these fields, comma-separated.' })),
+  omit: Type.Optional(Type.String({ description: 'Fields to omit.' })),
 }
 
 export const listParameters = {
   limit: Type.Optional(
     Type.Integer({
       minimum: 0,
-      description: `Default ${PAGE_LIMIT}; 0: as many as there may be, ${PAGE_LIMIT_MAX}.`,
+      description: `Default ${PAGE_LIMIT}; 0 means the maximum, ${PAGE_LIMIT_MAX}.`,
     }),
   ),
   offset: Type.Optional(Type.Integer({ minimum: 0 })),
-  after: Type.Optional(
-    Type.String({ description: 'As `next` has it: where the page before ended.' }),
-  ),
+  after: Type.Optional(Type.String({ description: 'Where the previous page ended, from `next`.' })),
   start: Type.Optional(
     Type.Integer({
       minimum: 0,
-      description: 'From this id on, in order of ids: pages stay right while others write.',
+      description: 'Start at this id, in id order; pages stay stable during concurrent writes.',
     }),
   ),
-  ordering: Type.Optional(Type.String({ description: 'As `name` or `-id`.' })),
+  ordering: Type.Optional(Type.String({ description: 'E.g. `name` or `-id`.' })),
   ...partParameters,
 }
 

@@ -7,7 +7,8 @@ import type { Surface } from '../../surface.js'
 import { contextOf } from './context.js'
 import { reader } from './query.js'
 
-const about = `For programs written against NetBox, unchanged: give them this server's address and a token of it.`
+const about =
+  "Existing NetBox clients work unchanged: give them this server's address and one of its tokens."
 
 /** The version of NetBox whose API this follows; programs compare it. */
 const NETBOX_VERSION = '4.6.5'
@@ -42,7 +43,7 @@ const root: Route = {
   id: 'api_root',
   summary: 'List the parts of this API',
   permission: 'open',
-  answers: { 200: { description: 'Their addresses.', schema: anything } },
+  answers: { 200: { description: 'Their URLs.', schema: anything } },
   handle: call => {
     const { api } = contextOf(call)
     const links = Object.fromEntries(parts.map(part => [part, `${api}/${part}/`]))
@@ -54,7 +55,7 @@ const status: Route = {
   ...base,
   paths: ['/api/status/'],
   id: 'status_retrieve',
-  summary: "Read the version of NetBox's API and that of this program",
+  summary: "Read the NetBox API version and this server's version",
   permission: 'open',
   answers: { 200: { description: 'Versions.', schema: anything } },
   handle: ({ app }) => {

@@ -24,18 +24,18 @@ const ShownAlert = view<Alert, Call>('Alert', {
     (alert, call) => alertMessage(alert, call.language),
   ],
   subnet_id: [Type.Integer(), ({ networkId }) => networkId],
-  network: [Type.String({ nullable: true, description: 'null: it is gone.' }), cidrOf],
+  network: [Type.String({ nullable: true, description: 'null if deleted.' }), cidrOf],
   ip_address: [
     Type.String({
       nullable: true,
-      description: 'Of expiry and conflict: one address, a run `first-last` or a block.',
+      description: 'For expiry and conflict alerts: an address, a range `first-last` or a block.',
     }),
     ({ allocationId, subject }) => (allocationId === null ? null : subject),
   ],
   value: [
     Type.Number({
       description:
-        'utilization: percent; expiry: days that are left, as of now; conflict: how many MAC addresses.',
+        'utilization: percent; expiry: days left from now; conflict: number of MAC addresses.',
     }),
     figureOf,
   ],
@@ -60,14 +60,14 @@ const listAlerts = defineRoute({
   paths: ['/api/reports/alerts'],
   id: 'listAlerts',
   tag: 'Reports',
-  summary: 'List alerts, the latest first',
-  description: 'Alerts are raised and resolved by themselves.',
+  summary: 'List alerts, latest first',
+  description: 'Alerts are raised and resolved automatically.',
   permission: 'read',
   reads: true,
   query: filters,
   answers: {
     200: {
-      description: 'A page of them.',
+      description: 'A page of results.',
       schema: Type.Object(
         { data: Type.Array(ShownAlert.schema), ...pageFields },
         { title: 'Alerts', ...strict },

@@ -24,7 +24,7 @@ const TIME = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/
 
 const values = Type.Object(
   {},
-  { additionalProperties: true, nullable: true, description: 'By the name of the field.' },
+  { additionalProperties: true, nullable: true, description: 'Keyed by field name.' },
 )
 
 export const AuditEntry = view<Change>('OfficeAuditEntry', {
@@ -37,7 +37,7 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
   action: [Type.String({ enum: [...actionWords] }), ({ action }) => actions[action].office],
   entity_type: [Type.String({ enum: [...entityWords] }), ({ entity }) => officeEntities[entity]],
   entity_id: [
-    Type.Union([Type.Integer(), Type.String()], { description: 'Of a reservation its UUID.' }),
+    Type.Union([Type.Integer(), Type.String()], { description: 'For a reservation, its UUID.' }),
     entityIdOf,
   ],
   old_values: [values, ({ before }) => presentImage(before)],
@@ -49,12 +49,12 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
   user_agent: [stringOrNull, ({ origin }) => origin.userAgent],
   created_at: time(({ timeMs }) => timeMs),
   revision: [
-    Type.Integer({ description: 'All changes of one request have the same one.' }),
+    Type.Integer({ description: 'Shared by all changes from one request.' }),
     ({ revision }) => revision,
   ],
   can_undo: [
     Type.Boolean({
-      description: 'Whether POST /api/v1/changes/{revision}/undo may take it back.',
+      description: 'Whether POST /api/v1/changes/{revision}/undo may revert it.',
     }),
     mayBeUndone,
   ],

@@ -19,26 +19,26 @@ const filters = Type.Object({
   action: Type.Optional(
     Type.String({
       maxLength: WORD_CHARS_MAX,
-      description: `One of ${actionWords.join(', ')}, in whatever case.`,
+      description: `One of ${actionWords.join(', ')}; case is ignored.`,
     }),
   ),
   entity_type: Type.Optional(
     Type.String({
       maxLength: WORD_CHARS_MAX,
-      description: `One of ${entityWords.join(', ')}; ip: reservations, too.`,
+      description: `One of ${entityWords.join(', ')}; ip includes reservations.`,
     }),
   ),
   network: Type.Optional(
     Type.String({
       maxLength: 64,
-      description: 'A CIDR: what became of addresses in it. The network need not exist.',
+      description: 'Only changes to addresses in this CIDR. The network need not exist.',
       examples: ['10.0.0.0/24'],
     }),
   ),
   vrf: Type.Optional(
     Type.String({
       maxLength: WORD_CHARS_MAX,
-      description: 'Where `network` is; default: default.',
+      description: 'The VRF of `network`; default: `default`.',
     }),
   ),
   start_date: Type.Optional(momentText),
@@ -51,13 +51,13 @@ const listAuditLogs = defineRoute({
   paths: ['/api/audit-logs'],
   id: 'listAuditLogs',
   tag: 'Audit log',
-  summary: 'Who did what, the latest first',
+  summary: 'Who did what, latest first',
   permission: 'update',
   reads: true,
   query: filters,
   answers: {
     200: {
-      description: 'A page of it.',
+      description: 'A page of results.',
       schema: Type.Object(
         { data: Type.Array(AuditEntry.schema), ...pageFields },
         { title: 'OfficeAuditLog', ...strict },

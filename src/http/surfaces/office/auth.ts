@@ -22,7 +22,10 @@ const login = defineRoute({
   permission: 'open',
   body: Credentials,
   example: { username: 'anna', password: 'correct horse battery staple' },
-  answers: { 200: { description: 'A token for an hour.', schema: SignedIn.schema }, 429: tooMany },
+  answers: {
+    200: { description: 'A token valid for an hour.', schema: SignedIn.schema },
+    429: tooMany,
+  },
   handle: async (call, { body }) => {
     const { user, token } = await signIn(call, body)
     return { status: 200, body: SignedIn.text(token, user), headers: noStoreHeaders }
@@ -35,7 +38,7 @@ const logout = defineRoute({
   id: 'logout',
   tag: AUTH_TAG,
   summary: 'Sign out: revoke the current token',
-  description: 'Also a permanent one. Other tokens of the same user stay.',
+  description: "Works for permanent tokens too. The user's other tokens stay valid.",
   permission: 'read',
   answers: { 200: { description: 'Revoked on all nodes.', schema: Message } },
   handle: async call => {
@@ -62,9 +65,9 @@ const refresh = defineRoute({
   id: 'refresh',
   tag: AUTH_TAG,
   summary: 'Renew an access token',
-  description: 'The current one stays valid until its end.',
+  description: 'The current token stays valid until it expires.',
   permission: 'read',
-  answers: { 200: { description: 'A token for an hour.', schema: AccessToken.schema } },
+  answers: { 200: { description: 'A token valid for an hour.', schema: AccessToken.schema } },
   handle: async call => {
     requireAccessToken(callerOf(call).principal.kind)
     await call.awaitNewest()

@@ -64,19 +64,19 @@ export const TagChange = Type.Object(
   { title: 'TagChange', minProperties: 1, ...strict },
 )
 
-export const entityType = nameIn(fieldEntities, { description: 'What the field describes.' })
+export const entityType = nameIn(fieldEntities, { description: 'The object type it applies to.' })
 const fieldName = Type.String({ ...line(1, NAME_CHARS_MAX), examples: ['department'] })
 const fieldType = nameIn(fieldTypes, {
   description: 'date: YYYY-MM-DD; select: one of field_options.',
 })
 const isRequired = Type.Boolean({
-  description: 'Required in later writes that have custom fields.',
+  description: 'Required in future writes that include custom fields.',
 })
 const fieldOptions = Type.Array(Type.String(line(1, NAME_CHARS_MAX)), {
   minItems: 1,
   maxItems: FIELD_OPTIONS_MAX,
   nullable: true,
-  description: 'Options of a select field, each once; null for other types.',
+  description: 'Unique options of a select field; null for other types.',
 })
 
 export const CustomField = view<CustomFieldRow>('CustomField', {
@@ -164,7 +164,7 @@ export const TriedMail = Type.Object(
   {
     error_message: Type.String({
       nullable: true,
-      description: 'Why it did not go out; null: the mail server has taken it.',
+      description: 'Why sending failed; null if the mail server accepted it.',
     }),
   },
   { title: 'TriedMail', ...strict },

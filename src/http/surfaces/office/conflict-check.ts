@@ -27,11 +27,11 @@ const Checked = Type.Object(
     hostname: stringOrNull,
     mac_address: stringOrNull,
     mac_addresses: Type.Optional(
-      Type.Array(Type.String(), { description: 'Of a conflict: all of them, the latest first.' }),
+      Type.Array(Type.String(), { description: 'For a conflict: all MACs, latest first.' }),
     ),
     reservation_id: Type.Integer({ nullable: true }),
     reserved_by: Type.String({ nullable: true, description: 'User name.' }),
-    is_gateway: Type.Boolean({ description: 'Of its subnet.' }),
+    is_gateway: Type.Boolean({ description: "Whether it is its subnet's gateway." }),
   },
   { title: 'CheckedIp', ...strict },
 )
@@ -41,7 +41,7 @@ const checkConflicts = defineRoute({
   paths: [`${IPS_PATH}/conflict-check`],
   id: 'checkIpConflicts',
   tag: IPS_TAG,
-  summary: 'See who has IP addresses, and which are in conflict',
+  summary: 'Check IP addresses for use and conflicts',
   permission: 'read',
   reads: true,
   body: Type.Object(
@@ -56,7 +56,7 @@ const checkConflicts = defineRoute({
   example: { ip_addresses: ['192.168.1.2', '192.168.1.50'] },
   answers: {
     200: {
-      description: 'All in the given order, and separately those in conflict.',
+      description: 'All results in request order, plus a list of the conflicts.',
       schema: Type.Object(
         { data: Type.Array(Checked), conflicts: Type.Array(Checked) },
         { title: 'CheckedIps', ...strict },

@@ -97,12 +97,12 @@ const updateCustomField = defineRoute({
   tag,
   summary: 'Change the definition of a custom field',
   description:
-    'Fields left out stay. Only the type select has options. Existing values stay as they are.',
+    'Omitted fields are unchanged. Only the type select has options. Existing values stay as they are.',
   permission: 'update',
   conditional: true,
   body: schemas.CustomFieldChange,
   example: { field_name: 'team' },
-  answers: { 200: { description: 'The field as it is now.', schema: schemas.CustomField.schema } },
+  answers: { 200: { description: 'The updated field.', schema: schemas.CustomField.schema } },
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
     const command = { type: 'custom-field.update', id, ifRevision, set: setOf(body) } as const
@@ -118,7 +118,7 @@ const deleteCustomField = defineRoute({
   id: 'deleteCustomField',
   tag,
   summary: 'Delete the definition of a custom field',
-  description: 'Values under its name stay.',
+  description: 'Existing values are kept.',
   permission: 'update',
   conditional: true,
   answers: { 200: { description: 'Deleted.', schema: Message } },

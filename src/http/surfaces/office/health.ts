@@ -22,7 +22,7 @@ const OfficeHealth = Type.Object(
           strict,
         ),
         redis: Type.Object(
-          { status: Type.String({ enum: ['disabled'], description: 'There is none here.' }) },
+          { status: Type.String({ enum: ['disabled'], description: 'Redis is not used.' }) },
           strict,
         ),
       },
@@ -34,7 +34,7 @@ const OfficeHealth = Type.Object(
         memory_usage: percent,
         cpu_usage: percent,
       },
-      { ...strict, description: 'Of the whole machine, in percent.' },
+      { ...strict, description: 'For the whole machine, in percent.' },
     ),
   },
   { title: 'OfficeHealth', ...strict },
@@ -52,7 +52,7 @@ const health = defineRoute({
   unlimited: true,
   answers: {
     200: { description: 'Ready.', schema: OfficeHealth },
-    503: { description: 'Not ready, as /readyz says.', schema: OfficeHealth },
+    503: { description: 'Not ready; see /readyz.', schema: OfficeHealth },
   },
   whileStarting: ({ why, version, timeMs, uptimeMs }) => ({
     status: 503,

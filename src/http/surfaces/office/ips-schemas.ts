@@ -45,7 +45,7 @@ export const IpAddress = Type.Object(
     hostname: stringOrNull,
     ...shownLines,
     assigned_to: stringOrNull,
-    description: Type.String({ nullable: true, description: 'Of a reservation its reason.' }),
+    description: Type.String({ nullable: true, description: 'For a reservation, its reason.' }),
     allocated_at: timestampOrNull,
     allocated_by: Type.Integer({ nullable: true, description: 'A user.' }),
     tags: Type.Array(Type.String()),
@@ -53,20 +53,22 @@ export const IpAddress = Type.Object(
     created_at: time,
     updated_at: time,
     end_ip_address: Type.Optional(
-      Type.String({ description: 'Last address of a run or block that is shown as one.' }),
+      Type.String({ description: 'Last address of a range or block shown as one entry.' }),
     ),
     former_mac_addresses: Type.Optional(
-      Type.Array(Type.String(), { description: 'Of a conflict, the latest first.' }),
+      Type.Array(Type.String(), { description: 'For a conflict; latest first.' }),
     ),
-    expires_at: Type.Optional(Type.String({ ...timestamp, description: 'Of a lease.' })),
+    expires_at: Type.Optional(
+      Type.String({ ...timestamp, description: 'When the lease expires.' }),
+    ),
     reserved_by: Type.Optional(Type.String({ description: 'User name.' })),
     reserved_until: Type.Optional(
       Type.String({
         ...timestamp,
-        description: 'Of a reservation that ends by itself, or a hold.',
+        description: 'When the reservation or hold expires, if it does.',
       }),
     ),
-    is_gateway: Type.Optional(Type.Boolean({ description: 'Of its subnet.' })),
+    is_gateway: Type.Optional(Type.Boolean({ description: "Whether it is its subnet's gateway." })),
   },
   { title: 'IpAddress', ...strict },
 )
@@ -97,7 +99,7 @@ export const listedInSubnet = {
   status: Type.Optional(status),
   search: Type.Optional(
     text(
-      'Words of address, hostname, MAC and description; of an address its beginning, or what stands behind a dot; of a MAC its beginning or end.',
+      'Words to find in address, hostname, MAC and description. An address matches from its start or after a dot, a MAC at its start or end.',
     ),
   ),
   sort: Type.Optional(sort),
@@ -112,7 +114,7 @@ export const Searched = Type.Object({
     Type.String({
       maxLength: LIST_CHARS_MAX,
       description:
-        'Where: any of ip_address, hostname, mac_address, description, separated by commas; default: all.',
+        'Fields to search, comma-separated: ip_address, hostname, mac_address, description; default: all.',
     }),
   ),
   subnet_id: Type.Optional(subnetId),

@@ -81,7 +81,7 @@ const reserveIp = defineRoute({
   body: schemas.IpReservation,
   bodyOptional: true,
   example: { reason: 'Printer' },
-  answers: { 200: { description: 'The address as it is now.', ...changed } },
+  answers: { 200: { description: 'The updated address.', ...changed } },
   handle: async (call, { body }) => {
     const ip = canonicalAddress(addressOf(call))
     const { reserved_until: until } = body
@@ -114,13 +114,13 @@ const releaseIp = defineRoute({
   tag,
   summary: 'Release an IP address',
   description:
-    "An allocation of this one address, or a reservation: one's own, or as an admin anybody's. One address of a run or block is not released alone.",
+    "Releases a single-address allocation, or your own reservation (admins: anyone's). An address in a range or block cannot be released on its own.",
   permission: 'release',
   conditional: true,
   body: schemas.IpRelease,
   bodyOptional: true,
   example: { reason: 'The printer is gone' },
-  answers: { 200: { description: 'The address as it is now.', ...changed } },
+  answers: { 200: { description: 'The updated address.', ...changed } },
   handle: async (call, { body }) => {
     const [address, ifRevision] = [addressOf(call), ifMatchRevision(call)]
     const { result, headers } = await release(call, address, ifRevision, body)

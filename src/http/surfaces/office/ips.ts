@@ -26,7 +26,7 @@ export const oneIp = `${IPS_PATH}/:ip_address`
 const writePage = jsonWriter(schemas.IpPage)
 const writeHistory = jsonWriter(schemas.IpHistory)
 
-const pageAnswer = { 200: { description: 'A page of them.', schema: schemas.IpPage } }
+const pageAnswer = { 200: { description: 'A page of results.', schema: schemas.IpPage } }
 
 const listIps = defineRoute({
   method: 'GET',
@@ -77,7 +77,7 @@ const searchIps = defineRoute({
   paths: [`${IPS_PATH}/search`],
   id: 'searchIps',
   tag: IPS_TAG,
-  summary: 'Search what takes up IP addresses',
+  summary: 'Search IP addresses in use',
   description: 'Case is ignored.',
   permission: 'read',
   limit: 'search',
@@ -166,11 +166,11 @@ const readIpHistory = defineRoute({
   tag: IPS_TAG,
   summary: 'Read the history of an IP address, newest first',
   description:
-    'Actions: allocate, update, renew, move, release, expire, free (no longer kept back), reserve, convert (a reservation to an allocation), gateway (of its subnet, which was made or changed). What changed stands in old_values and new_values.',
+    'Actions: allocate, update, renew, move, release, expire, free (hold ended), reserve, convert (reservation to allocation), gateway (its subnet was created or changed). old_values and new_values show what changed.',
   permission: 'read',
   reads: true,
   query: Type.Object(numberedPage),
-  answers: { 200: { description: 'A page of it.', schema: schemas.IpHistory } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.IpHistory } },
   handle: async (call, { query }) => {
     const address = addressOf(call)
     await call.awaitRead()

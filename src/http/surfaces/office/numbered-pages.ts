@@ -13,7 +13,7 @@ export const numberedPage = {
     Type.Integer({
       minimum: 1,
       maximum: SIZE_MAX,
-      description: `Rows of a page; default ${SIZE_DEFAULT}.`,
+      description: `Rows per page; default ${SIZE_DEFAULT}.`,
     }),
   ),
 }

@@ -40,12 +40,12 @@ const updateProfile = defineRoute({
   paths,
   id: 'updateProfile',
   tag,
-  summary: "Change one's own e-mail address or theme",
+  summary: 'Change your e-mail address or theme',
   permission: 'read',
   conditional: true,
   body: ProfileChange,
   example: { theme: 'dark' },
-  answers: { 200: { description: 'The user as he is now.', schema: Profile.schema } },
+  answers: { 200: { description: 'The updated user.', schema: Profile.schema } },
   handle: async (call, { body: set }) => {
     const { id } = callerOf(call).user
     const command = { type: 'user.update', id, ifRevision: ifMatchRevision(call), set } as const
@@ -58,9 +58,9 @@ const changePassword = defineRoute({
   paths: ['/api/auth/password'],
   id: 'changePassword',
   tag,
-  summary: "Change one's own password",
+  summary: 'Change your password',
   description:
-    'All earlier access tokens end, including the one in this request; the answer has a new one. Wrong old passwords count as failed logins.',
+    'Revokes all your access tokens, including the one sent, and returns a new one. A wrong old password counts as a failed login.',
   permission: 'read',
   body: PasswordChange,
   example: {

@@ -21,10 +21,10 @@ import type { DetailRow } from './reports-utilization.js'
 const NETWORK_CHARS_MAX = 43
 
 const count = Type.Integer({ minimum: 0 })
-const percent = Type.Number({ description: 'Allocated of total, two decimals.' })
+const percent = Type.Number({ description: 'Percent allocated, to two decimals.' })
 const network = Type.String({ ...line(1, NETWORK_CHARS_MAX), examples: ['192.168.1.0/24'] })
 
-const sumsNote = 'Addresses of IPv4 subnets. The number of subnets includes IPv6.'
+const sumsNote = 'Address counts cover IPv4 only; the subnet count includes IPv6.'
 
 export const Summary = view<Sums>(
   'Summary',
@@ -62,7 +62,7 @@ export const Dashboard = Type.Object(
     summary: Summary.schema,
     subnet_utilization: Type.Array(SubnetUtilization.schema, { description: 'The fullest ones.' }),
     recent_activities: Type.Array(Activity.schema, {
-      description: 'What happened to addresses, the latest first.',
+      description: 'Recent address changes, latest first.',
     }),
   },
   { title: 'Dashboard', ...strict },
@@ -95,7 +95,7 @@ export const Trend = Type.Object(
   { date: dayText, allocated: count, released: count },
   {
     title: 'Trend',
-    description: 'Allocations that began and ended on that day, each counted once.',
+    description: 'Allocations started and allocations ended that day, each counted once.',
     ...strict,
   },
 )
@@ -112,7 +112,10 @@ export const UtilizationReport = Type.Object(
 export const InventoryEntry = Type.Object(
   {
     ip_address: Type.String(),
-    end_ip_address: Type.String({ nullable: true, description: 'Of a run or a block.' }),
+    end_ip_address: Type.String({
+      nullable: true,
+      description: 'Last address of a range or block.',
+    }),
     subnet_id: Type.Integer(),
     subnet_network: network,
     status: Type.String({ enum: ['allocated', 'conflict', 'reserved'] }),
@@ -171,7 +174,7 @@ export const ReportExportRequest = Type.Object(
         { ...utilizationFilters, ...inventoryFilters },
         {
           title: 'ExportFilters',
-          description: 'start_date and end_date of utilization, status of inventory.',
+          description: 'start_date and end_date apply to utilization, status to inventory.',
           [FILTERS]: true,
           ...strict,
         },

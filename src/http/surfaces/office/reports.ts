@@ -17,10 +17,10 @@ const dashboard = defineRoute({
   paths: ['/api/reports/dashboard'],
   id: 'readDashboard',
   tag,
-  summary: 'How full everything is, and what happened last',
+  summary: 'Overall utilization and recent activity',
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'All of it.', schema: schemas.Dashboard } },
+  answers: { 200: { description: 'The dashboard.', schema: schemas.Dashboard } },
   handle: async call => {
     await call.awaitRead()
     return { status: 200, body: await dashboardText(call.app) }
@@ -34,7 +34,7 @@ const utilization = defineRoute({
   tag,
   summary: 'How full each subnet is, and how many allocations began and ended in a period',
   description:
-    'Subnets in the order of their addresses. CSV has all of them, PDF the first 10,000; in Chinese a CSV begins with a byte order mark.',
+    'Subnets in address order. CSV has all of them, PDF the first 10,000. A Chinese CSV begins with a byte order mark.',
   permission: 'read',
   reads: true,
   query: Type.Object({ ...schemas.utilizationFilters, format: schemas.formatAsked }),
@@ -53,9 +53,9 @@ const inventory = defineRoute({
   paths: ['/api/reports/inventory'],
   id: 'readInventoryReport',
   tag,
-  summary: 'List everything that has addresses',
+  summary: 'List all addresses in use',
   description:
-    'One entry for a run or a block; free addresses have none. Subnet by subnet, each as it is when it is read. CSV has all of it, PDF the first 10,000 entries.',
+    'A range or block is one entry; free addresses are omitted. Read subnet by subnet, not as a snapshot. CSV has all entries, PDF the first 10,000.',
   permission: 'read',
   reads: true,
   query: Type.Object({ ...schemas.inventoryFilters, format: schemas.formatAsked }),
@@ -74,7 +74,7 @@ const exportReport = defineRoute({
   paths: ['/api/reports/export'],
   id: 'exportReport',
   tag,
-  summary: 'A report as a file to be saved',
+  summary: 'Download a report as a file',
   permission: 'update',
   limit: 'export',
   body: schemas.ReportExportRequest,

@@ -174,7 +174,7 @@ export function parseTokenId(text: string): number | null {
 
 const tokenFields: ViewFields<ApiToken, unknown> = {
   token_id: [Type.String({ examples: ['pt_1'] }), ({ id }) => tokenId(id)],
-  hint: [Type.String({ description: 'How the token begins.' }), ({ hint }) => hint],
+  hint: [Type.String({ description: 'The start of the token.' }), ({ hint }) => hint],
   description: [stringOrNull, ({ description }) => description],
   expires_at: timeOrNull(({ expiresMs }) => expiresMs),
   ip_restrictions: [Type.Array(Type.String()), ({ addresses }) => addresses],
@@ -188,10 +188,10 @@ const tokenFields: ViewFields<ApiToken, unknown> = {
 export const PermanentToken = view<ApiToken>('PermanentToken', tokenFields)
 
 export const MadePermanentToken = view<ApiToken, string>('MadePermanentToken', {
-  token: [Type.String({ description: 'Shown this once.' }), (_, token) => token],
+  token: [Type.String({ description: 'Shown only once.' }), (_, token) => token],
   ...tokenFields,
 })
 
 export const TokenOwner = Type.Object({
-  user_id: Type.Optional({ ...userId, description: "Another user's, for admins." }),
+  user_id: Type.Optional({ ...userId, description: "Another user's id; admins only." }),
 })

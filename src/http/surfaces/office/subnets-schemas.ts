@@ -28,7 +28,7 @@ const network = Type.String({
 const gateway = Type.String({
   maxLength: ADDRESS_CHARS_MAX,
   nullable: true,
-  description: 'An address of the subnet, which nobody else gets then.',
+  description: 'An address in the subnet; it is then excluded from allocation.',
   examples: ['192.168.1.1'],
 })
 
@@ -41,15 +41,15 @@ export const Subnet = view<Network, NetworkStatistics>('Subnet', {
   vlan_id: [Type.Integer({ nullable: true }), ({ subnet }) => subnet?.vlanId ?? null],
   location: [stringOrNull, ({ subnet }) => subnet?.location ?? null],
   total_ips: [
-    Type.Integer({ description: 'Usable addresses, subnets inside it left out; exact.' }),
+    Type.Integer({ description: 'Exact number of usable addresses, excluding child subnets.' }),
     (_, { total }) => total,
   ],
   allocated_ips: [
-    Type.Integer({ description: 'The gateway is one of them.' }),
+    Type.Integer({ description: 'Includes the gateway.' }),
     (_, { allocated }) => allocated,
   ],
   reserved_ips: [
-    Type.Integer({ description: 'Reserved, or kept back after a release.' }),
+    Type.Integer({ description: 'Reserved, or on hold after a release.' }),
     (_, { reserved }) => reserved,
   ],
   available_ips: [Type.Integer(), (_, { available }) => available],
@@ -111,7 +111,8 @@ export const Listed = Type.Object({
   search: Type.Optional(
     Type.String({
       maxLength: TEXT_CHARS_MAX,
-      description: 'Each word must be in the description, location or tags, or begin the network.',
+      description:
+        'Each word must appear in the description, location or tags, or match the start of the CIDR.',
     }),
   ),
   vlan_id: Type.Optional(Type.Integer({ minimum: 1, maximum: 4094 })),
@@ -135,7 +136,7 @@ export const SubnetToValidate = Type.Object(
 
 export const Verdict = Type.Object(
   {
-    is_valid: Type.Boolean({ description: 'Whether a subnet can be made of it.' }),
+    is_valid: Type.Boolean({ description: 'Whether the subnet can be created.' }),
     message: Type.String(),
     overlapping_subnets: Type.Array(
       Type.Object(
@@ -144,7 +145,7 @@ export const Verdict = Type.Object(
           network: Type.String(),
           relation: Type.String({
             enum: ['same', 'contains', 'inside'],
-            description: 'contains: it contains the network asked about; inside: the reverse.',
+            description: 'contains: it contains the requested network; inside: it lies within it.',
           }),
         },
         { title: 'OverlappingSubnet', ...strict },

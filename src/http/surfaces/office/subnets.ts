@@ -39,11 +39,11 @@ const listSubnets = defineRoute({
   id: 'listSubnets',
   tag,
   summary: 'List subnets',
-  description: 'In the order of their addresses, a subnet before those inside it.',
+  description: 'In address order, parents before children.',
   permission: 'read',
   reads: true,
   query: schemas.Listed,
-  answers: { 200: { description: 'A page of them.', schema: schemas.SubnetPage } },
+  answers: { 200: { description: 'A page of results.', schema: schemas.SubnetPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { page, total } = await findSubnets(call, query)
@@ -64,7 +64,7 @@ const createSubnet = defineRoute({
   tag,
   summary: 'Create a subnet',
   description:
-    'An existing network that is no subnet yet becomes one, with the description given here.',
+    'If the network exists but is not yet a subnet, it becomes one, with this description.',
   permission: 'update',
   body: schemas.NewSubnet,
   example: { network: '192.168.1.0/24', gateway: '192.168.1.1', vlan_id: 100, location: 'HQ' },
@@ -97,7 +97,7 @@ const readSubnet = defineRoute({
   id: 'readSubnet',
   tag,
   summary: 'Read a subnet',
-  description: 'The ETag is for If-Match only: figures change without it.',
+  description: 'The ETag is for If-Match only: it does not cover usage figures.',
   permission: 'read',
   exampleId: '5',
   reads: true,
@@ -115,12 +115,12 @@ const updateSubnet = defineRoute({
   id: 'updateSubnet',
   tag,
   summary: 'Change a subnet',
-  description: 'What is left out stays.',
+  description: 'Omitted fields are unchanged.',
   permission: 'update',
   conditional: true,
   body: schemas.SubnetChange,
   example: { description: 'Ground floor' },
-  answers: { 200: { description: 'The subnet as it is now.', schema: schemas.Subnet.schema } },
+  answers: { 200: { description: 'The updated subnet.', schema: schemas.Subnet.schema } },
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, noSuchSubnet), ifMatchRevision(call)]
     const set = setOf(body)
@@ -156,7 +156,7 @@ const deleteSubnet = defineRoute({
   id: 'deleteSubnet',
   tag,
   summary: 'Delete a subnet that has neither allocations nor reservations',
-  description: 'Subnets inside it move up.',
+  description: 'Child subnets move up a level.',
   permission: 'update',
   conditional: true,
   answers: { 200: { description: 'Deleted.', schema: Message } },
@@ -174,11 +174,11 @@ const listSubnetIps = defineRoute({
   id: 'listSubnetIps',
   tag,
   summary: 'List the IP addresses of a subnet',
-  description: 'As GET /api/ips does with its subnet_id.',
+  description: 'Same as GET /api/ips with subnet_id.',
   permission: 'read',
   reads: true,
   query: Type.Object(listedInSubnet),
-  answers: { 200: { description: 'A page of them.', schema: IpPage } },
+  answers: { 200: { description: 'A page of results.', schema: IpPage } },
   handle: async (call, { query }) => {
     const id = idOf(call, noSuchSubnet)
     await call.awaitRead()

@@ -22,7 +22,7 @@ const readConfig = defineRoute({
   permission: 'admin',
   reads: true,
   tagged: true,
-  answers: { 200: { description: 'All of them.', schema: SystemConfig.schema } },
+  answers: { 200: { description: 'All settings.', schema: SystemConfig.schema } },
   handle: async call => {
     await call.awaitRead()
     const settings = call.app.store.reads.catalogue().settings()
@@ -36,12 +36,12 @@ const updateConfig = defineRoute({
   id: 'updateSystemConfig',
   tag,
   summary: 'Change settings of the system',
-  description: `Fields left out stay; null sets the default. The masked smtp_password ${PASSWORD_MASK} changes nothing.`,
+  description: `Omitted fields are unchanged; null sets the default. The masked smtp_password ${PASSWORD_MASK} changes nothing.`,
   permission: 'admin',
   conditional: true,
   body: SystemConfigChange,
   example: { backup_retention_days: 30 },
-  answers: { 200: { description: 'All settings as they are now.', schema: SystemConfig.schema } },
+  answers: { 200: { description: 'All settings, after the change.', schema: SystemConfig.schema } },
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
     const set = sealed(setOf(body), call)
@@ -56,8 +56,8 @@ const testMail = defineRoute({
   paths: ['/api/system/config/test'],
   id: 'testMail',
   tag,
-  summary: 'Send a test mail to where alerts go',
-  description: 'At once, from this node, by the settings as they are. It is not tried again.',
+  summary: 'Send a test mail to the alert recipients',
+  description: 'Sent immediately from this node with the current settings; not retried.',
   permission: 'admin',
   answers: { 200: { description: 'The result.', schema: TriedMail } },
   handle: async call => {

@@ -46,7 +46,7 @@ const createTag = defineRoute({
   id: 'createTag',
   tag,
   summary: 'Add a tag to the catalogue',
-  description: 'Whether it is in use or not. Case matters.',
+  description: 'It may already be in use. Case-sensitive.',
   permission: 'update',
   body: schemas.NewTag,
   example: { name: 'production', color: '#2a7f3f' },
@@ -86,12 +86,12 @@ const updateTag = defineRoute({
   tag,
   summary: 'Change a tag of the catalogue',
   description:
-    "Fields left out stay. A new name renames the catalogue's entry, not the tags in use.",
+    "Omitted fields are unchanged. A new name renames the catalogue's entry, not the tags in use.",
   permission: 'update',
   conditional: true,
   body: schemas.TagChange,
   example: { description: 'Serves customers' },
-  answers: { 200: { description: 'The tag as it is now.', schema: schemas.Tag } },
+  answers: { 200: { description: 'The updated tag.', schema: schemas.Tag } },
   handle: async (call, { body: set }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
     const decided = await submit(call, { type: 'tag.update', id, ifRevision, set }, set)

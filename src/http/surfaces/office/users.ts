@@ -32,7 +32,7 @@ const listUsers = defineRoute({
   reads: true,
   answers: {
     200: {
-      description: 'All of them.',
+      description: 'All users.',
       schema: Type.Object(
         { data: Type.Array(schemas.User.schema) },
         { title: 'Users', additionalProperties: false },
@@ -94,12 +94,12 @@ const updateUser = defineRoute({
   tag,
   summary: 'Change a user',
   description:
-    "Fields left out stay. A new password or is_active: false ends all of the user's access tokens at once; is_active: true also unlocks.",
+    "Omitted fields are unchanged. A new password or is_active: false revokes all the user's access tokens at once; is_active: true also unlocks the account.",
   permission: 'admin',
   conditional: true,
   body: schemas.UserChange,
   example: { email: 'anna.smith@example.com' },
-  answers: { 200: { description: 'The user as he is now.', schema: schemas.User.schema } },
+  answers: { 200: { description: 'The updated user.', schema: schemas.User.schema } },
   handle: async (call, { body }) => {
     const id = userIdOf(call)
     if (body.is_active === false) refuseSelf(call, id)
@@ -123,7 +123,7 @@ const updateRole = defineRoute({
   conditional: true,
   body: schemas.RoleChange,
   example: { role: 'manager' },
-  answers: { 200: { description: 'The user as he is now.', schema: schemas.User.schema } },
+  answers: { 200: { description: 'The updated user.', schema: schemas.User.schema } },
   handle: (call, { body }) => {
     return change(call, { id: userIdOf(call), set: body }, body)
   },
@@ -134,7 +134,7 @@ const deleteUser = defineRoute({
   paths: one,
   id: 'deleteUser',
   tag,
-  summary: 'Delete a user and all tokens of his',
+  summary: 'Delete a user and their tokens',
   permission: 'admin',
   conditional: true,
   answers: {
@@ -160,7 +160,7 @@ const readPermissions = defineRoute({
   summary: 'What a user may do',
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'By role.', schema: schemas.Permissions } },
+  answers: { 200: { description: 'The permissions of their role.', schema: schemas.Permissions } },
   handle: async call => {
     const { id, username, role } = await readAsAdminOrSelf(call)
     const functions = Object.entries(officePermissions).map(([name, permission]) => [

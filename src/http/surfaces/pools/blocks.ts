@@ -86,7 +86,7 @@ const list = defineRoute({
   permission: 'read',
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
-  answers: { 200: { description: 'All current ones.', schema: schemas.BlockList } },
+  answers: { 200: { description: 'Current allocations.', schema: schemas.BlockList } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const network = findIpPool(call)

@@ -96,7 +96,7 @@ const updateIpPool = defineRoute({
     if (figures === null) throw poolNotFound('ip', call.param('name'))
     return { pool: schemas.IpPool.text(network, figures), allocations: blocksOf(call, network) }
   }),
-  answers: { 200: { description: 'The pool as it is now.', schema: schemas.IpPool.schema } },
+  answers: { 200: { description: 'The updated pool.', schema: schemas.IpPool.schema } },
   handle: async (call, { body }) => {
     const { description, strategy } = body
     const { result, headers } = await submit(

@@ -35,12 +35,12 @@ export const ADDRESSES_LISTED_MAX = 1024
 
 export const strategy = nameIn(strategies, {
   description:
-    'Which free block is handed out. first (default): the lowest; last: the highest; best: of the smallest free space that fits; least_recently_released: the one that has been free for longest; sparse (IPv6): in the middle of the largest free space, so that each block has room to grow.',
+    'Which free block is allocated. first (default): the lowest; last: the highest; best: from the smallest gap that fits; least_recently_released: the one free for longest; sparse (IPv6): from the middle of the largest gap, so that each block has room to grow.',
 })
 
 const ipPoolType = Type.String({ enum: ['ipv4', 'ipv6'] })
 const nullForIpv6 = Type.String({ nullable: true, description: 'Null for IPv6.' })
-const exactCount = Type.Integer({ description: 'Exact, also beyond 2^53.' })
+const exactCount = Type.Integer({ description: 'Exact, even above 2^53.' })
 const cidrText = Type.String({ minLength: 1, maxLength: 64, examples: ['10.100.0.0/24'] })
 
 /** The network must have a pool. */
@@ -61,7 +61,7 @@ export const IpPool = view<Network, PoolFigures>(
     broadcast_address: [nullForIpv6, broadcastAddress],
     total_addresses: [exactCount, (_, { total }) => total],
     usable_addresses: [
-      Type.Integer({ description: 'All of them: first and last are handed out.' }),
+      Type.Integer({ description: 'All addresses, including the first and last.' }),
       (_, { total }) => total,
     ],
     allocated_count: [
@@ -72,7 +72,7 @@ export const IpPool = view<Network, PoolFigures>(
     created_at: time(network => facetOf(network).createdMs),
     strategy: [Type.Optional(strategy), strategyIfNotFirst],
   },
-  { description: '`strategy` is there only when it is not `first`.' },
+  { description: '`strategy` is omitted when it is `first`.' },
 )
 
 function strategyIfNotFirst(network: Network): PlacementStrategy | undefined {
@@ -93,7 +93,7 @@ export const Block = view<Allocation, Network>(
     broadcast_address: [nullForIpv6, block => broadcastAddress(blockCidr(block))],
     ip_addresses: [
       Type.Array(Type.String(), {
-        description: `Every address of a block of at most ${ADDRESSES_LISTED_MAX}.`,
+        description: `Every address, if the block has at most ${ADDRESSES_LISTED_MAX}.`,
       }),
       block => (isListed(block) ? addresses(block) : []),
     ],
@@ -120,7 +120,7 @@ export const Block = view<Allocation, Network>(
       ({ expiresMs }) => (expiresMs === null ? undefined : timeText(expiresMs)),
     ],
   },
-  { description: '`expires_at` is there only when it expires.' },
+  { description: '`expires_at` is omitted if it never expires.' },
 )
 
 export function blockCidr({ id, family, first, prefixLength, blockId }: Allocation): Cidr {
@@ -159,7 +159,7 @@ export const IpPoolDetail = Type.Object(
   {
     title: 'IpPoolDetail',
     description:
-      'All current allocations. While others write, the counts of a long list are a moment older than it.',
+      'All current allocations. During concurrent writes, the counts may lag slightly behind a long list.',
     ...strict,
   },
 )

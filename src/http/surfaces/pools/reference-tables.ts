@@ -1,7 +1,7 @@
 // The pools surface's reference tables, as the documentation shows them.
 
 const names =
-  'A name stands in paths percent-encoded (`/` as `%2F`). Pools hand out and count every address of their range, the first and the last included.'
+  'Percent-encode names in paths (`/` as `%2F`). Pools allocate and count every address in their range, including the first and last.'
 
 export const ipReference = `${names}
 

@@ -110,7 +110,7 @@ const updateRtrdPool = defineRoute({
     if (figures === null) throw poolNotFound('number', pool.name)
     return { pool: schemas.RtrdPool.text(pool, figures), allocations: valuesOf(call, pool) }
   }),
-  answers: { 200: { description: 'The pool as it is now.', schema: schemas.RtrdPool.schema } },
+  answers: { 200: { description: 'The updated pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {
     const name = await rtrdNameToWrite(call)
     const ifRevision = ifMatchRevision(call)

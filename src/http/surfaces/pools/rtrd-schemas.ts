@@ -64,7 +64,7 @@ export const RtrdPoolDetail = Type.Object(
   {
     title: 'RtrdPoolDetail',
     description:
-      'All current allocations. While others write, the counts of a long list are a moment older than it.',
+      'All current allocations. During concurrent writes, the counts may lag slightly behind a long list.',
     ...strict,
   },
 )

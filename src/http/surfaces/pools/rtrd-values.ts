@@ -64,7 +64,7 @@ const list = defineRoute({
   permission: 'read',
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
-  answers: { 200: { description: 'All current ones.', schema: schemas.RtrdValueList } },
+  answers: { 200: { description: 'Current allocations.', schema: schemas.RtrdValueList } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const pool = findRtrdPool(call)

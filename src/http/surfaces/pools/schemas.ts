@@ -4,9 +4,9 @@ import { errorFields, strict } from '../../answer/schema-parts.js'
 
 export const ErrorBody = Type.Object(
   {
-    detail: Type.String({ description: 'A sentence for people.' }),
+    detail: Type.String({ description: 'A readable message.' }),
     ...errorFields,
-    existing_id: Type.Optional(Type.Integer({ description: 'The pool that is there already.' })),
+    existing_id: Type.Optional(Type.Integer({ description: 'The existing pool.' })),
   },
   { title: 'PoolsError', additionalProperties: true },
 )

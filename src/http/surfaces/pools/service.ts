@@ -30,11 +30,11 @@ const root = defineRoute({
   paths: ['/'],
   id: 'service',
   tag,
-  summary: 'What runs here; browsers are sent to the console',
+  summary: 'Identify the service; browsers go to the console',
   permission: 'open',
   answers: {
     200: { description: 'Ready.', schema: Service },
-    302: { description: 'A browser: to the console.' },
+    302: { description: 'Redirects browsers to the console.' },
     503: { description: 'Not ready.', schema: Service, type: 'text/html' },
   },
   whileStarting: ({ why, version }) => ({
@@ -79,7 +79,7 @@ const health = defineRoute({
   permission: 'open',
   answers: {
     200: { description: 'Ready.', schema: DatabaseHealth },
-    503: { description: 'Not ready, as /readyz says.', schema: DatabaseHealth },
+    503: { description: 'Not ready; see /readyz.', schema: DatabaseHealth },
   },
   whileStarting: ({ why }) => {
     const { status, ...more } = healthOf(`node: ${why}`)
