@@ -13,7 +13,7 @@ data_dir: ./ipam-data
 # File with the secret that all nodes share, at least 16 characters; needed with more than one node.
 secret_file: /etc/ipam/cluster.secret
 
-# First members: node_id, raft_addr, api_addr. Read only when the cluster begins.
+# Initial members: node_id, raft_addr, api_addr. Read only when the cluster first forms.
 nodes:
   - { node_id: 1, raft_addr: "node1.example.com:5001", api_addr: "node1.example.com:8080" }
   - { node_id: 2, raft_addr: "node2.example.com:5001", api_addr: "node2.example.com:8080" }
@@ -22,7 +22,7 @@ nodes:
 # HTTP addresses, HOST:PORT. Default: api_addr of the node, else 127.0.0.1:8080.
 # listen: ["0.0.0.0:8080"]
 
-# Address for the other nodes. Default: raft_addr of the node.
+# Address to listen on for other nodes. Default: raft_addr of the node.
 # peer_listen: ["0.0.0.0:5001"]
 
 # Start empty and wait to be added to a cluster.
@@ -31,13 +31,13 @@ join: false
 auth:
   # required: /api/v1 needs a token. open: it does not. To listen beyond loopback, set it. Default: open on loopback.
   core: required
-  # File with the first password of admin, if IPAM_ADMIN_PASSWORD is not set. Default: made up and printed once.
+  # File with the first password of admin, if IPAM_ADMIN_PASSWORD is not set. Default: generated and printed once.
   # admin_password_file: /etc/ipam/admin.password
   # How long a login lasts.
   access_ttl: 1h
-  # How long one key signs logins; they last until their end all the same.
+  # How often the login signing key is replaced; existing logins stay valid until they expire.
   key_rotation: 30d
-  # Failed logins a minute for one name from one address, over all nodes; beyond it 429.
+  # Failed logins allowed per minute for one user name from one address, across all nodes; further attempts get 429.
   login_attempts: 5
   # Failed logins in a row that lock an account.
   lock_after: 10
@@ -54,15 +54,15 @@ raft:
   # Without a leader for this long, or up to twice as long, a node starts an election. Keep it at eight heartbeats or
   # more.
   election: 400ms
-  # Writes that wait for a majority; beyond it new ones get 503.
+  # Maximum size of writes waiting for a majority; above it, new writes get 503.
   uncommitted_bytes_max: 64MiB
-  # The log is cut when it has this many entries more than needed, or 32 MiB.
+  # The log is compacted once this many entries, or 32 MiB, can be dropped.
   compact_entries: 50000
   # Entries kept for slow followers; beyond 32 MiB, a third of the log.
   tail_entries: 10000
   # How large the log, which is in memory, may grow while a follower receives a snapshot.
   log_bytes_max: 256MiB
-  # A slower write to the log makes the node hand leadership over and fail /readyz until the disk answers.
+  # If a log write takes longer than this, the node hands over leadership and fails /readyz until the disk responds.
   disk_stall: 1s
 
 store:
@@ -70,14 +70,14 @@ store:
   cache_bytes: 16MiB
 
 http:
-  # Longest request body; beyond it 413.
+  # Maximum size of a request body; larger ones get 413.
   body_bytes_max: 1MiB
   # Open connections; further ones are closed at once.
   connections_max: 20000
   # Watch streams; further ones get 503.
   watchers_max: 1000
-  # How long a stopping node still answers while /readyz says 503: longer than your load balancer needs to notice.
-  # Default: 500ms; 0ms for a single node.
+  # How long a stopping node still answers while /readyz says 503. Set it longer than your load balancer needs to
+  # notice. Default: 500ms; 0ms for a single node.
   # drain: 500ms
   # Sites whose pages may use the API, as https://ipam.example.com. *: all; with auth.core: open, any page may then
   # change everything.
@@ -92,9 +92,10 @@ http:
   #   cert: /etc/ipam/server.pem
   #   # Its key.
   #   key: /etc/ipam/server.key
-  #   # PEM authority of the certificates that clients must then show.
+  #   # CA certificate (PEM). If set, clients must present a certificate signed by it.
   #   client_ca: /etc/ipam/clients-ca.pem
-  # Addresses and CIDRs of proxies whose X-Forwarded-For is believed. Name none that others can send from.
+  # Addresses and CIDRs of proxies whose X-Forwarded-For is trusted. Do not list addresses that anyone else can send
+  # from.
   # trusted_proxies: ["10.0.0.5"]
 
 limits:
@@ -102,13 +103,13 @@ limits:
   enabled: true
   # Requests to /api. Further ones wait up to a second, then get 429.
   api_per_second: 10
-  # Searches among them.
+  # Search requests to /api; they also count toward api_per_second.
   search_per_second: 5
-  # Exports among them.
+  # Export requests to /api; they also count toward api_per_second.
   export_per_minute: 2
-  # Requests to /ipam; beyond it 429.
+  # Requests to /ipam; further ones get 429.
   ipam_per_minute: 100
-  # Dashboards among them.
+  # Dashboard requests to /ipam; they also count toward ipam_per_minute.
   ipam_dashboard_per_minute: 20
   # New reservations.
   reservations_per_hour: 100
@@ -124,8 +125,8 @@ limits:
   queries_per_hour: 500
 
 reports:
-  # Font file (TTF, OTF, TTC) that PDF reports prefer for everything but Latin. Default: fonts of the program, then the
-  # system.
+  # Font file (TTF, OTF, TTC) that PDF reports prefer for everything but Latin. Default: bundled fonts, then system
+  # fonts.
   # font: /usr/share/fonts/truetype/wqy/wqy-microhei.ttc
 
 state:
@@ -148,13 +149,13 @@ notifications:
 webhooks:
   # Addresses and CIDRs that webhooks must not reach, beside link-local, metadata, multicast and broadcast ones.
   # deny: ["10.9.0.0/16"]
-  # Exceptions from those always refused.
+  # Addresses and CIDRs that webhooks may reach despite the built-in blocklist.
   # allow: ["169.254.10.0/24"]
   # How long one attempt may take, name lookup included.
   timeout: 10s
   # Wait before the second attempt; twice that before the last.
   retry_wait: 2s
-  # Attempts at the same time, over all webhooks.
+  # Maximum concurrent delivery attempts across all webhooks.
   concurrency: 32
   # Attempts an hour for one webhook; further events wait.
   per_hour: 1000
@@ -162,13 +163,13 @@ webhooks:
 history:
   # How long history is kept: audit log, history of addresses, watch.
   retention: 365d
-  # Changes kept at most; the oldest go first.
+  # Maximum number of changes kept; the oldest are deleted first.
   rows_max: 50000000
 
 idempotency:
   # How long the answer to an Idempotency-Key is kept.
   retention: 24h
-  # Such answers kept at most.
+  # Maximum number of Idempotency-Key responses kept.
   keys_max: 1000000
 
 # tls:
@@ -176,5 +177,5 @@ idempotency:
 #   peer_cert: /etc/ipam/peer.pem
 #   # Its key.
 #   peer_key: /etc/ipam/peer.key
-#   # PEM authority of the other nodes' certificates.
+#   # CA certificate (PEM) that signed the other nodes' certificates.
 #   peer_ca: /etc/ipam/peers-ca.pem

@@ -6,7 +6,7 @@ WORKDIR /src
 COPY . .
 RUN npm pack --loglevel=error \
  && npm install --global --prefix=/opt/ipam --allow-scripts=better-sqlite3 --no-audit --no-fund ./ipam-*.tgz \
- # Sources and what the compiler left: only the machine code is needed.
+ # Remove sources and intermediate build files: only the binary is needed.
  && cd /opt/ipam/lib/node_modules/ipam/node_modules/better-sqlite3 \
  && rm -rf deps src build/deps build/Release/obj* build/Release/*.a
 
@@ -15,11 +15,11 @@ COPY --from=build /opt/ipam /opt/ipam
 RUN ln -s /opt/ipam/bin/ipam /usr/local/bin/ipam && install -d -o 1000 -g 1000 -m 700 /data
 # The user `node`. By number, so that Kubernetes can see that it is not root.
 USER 1000:1000
-# Variables come before options in a file.
+# Environment variables override the configuration file.
 ENV IPAM_DATA_DIR=/data IPAM_LISTEN=0.0.0.0:8080 IPAM_AUTH_CORE=required
 VOLUME /data
 EXPOSE 8080 5001
-# Whether the process answers. Whether it should be given requests is /readyz, for the balancer.
+# Checks only that the process responds. Load balancers should use /readyz to decide whether to send it requests.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s \
     CMD ["node", "-e", "fetch('http://127.0.0.1:8080/livez').then(a => process.exit(a.ok ? 0 : 1), () => process.exit(1))"]
 ENTRYPOINT ["ipam"]

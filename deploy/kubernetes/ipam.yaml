@@ -16,7 +16,7 @@ data:
       - { node_id: 1, raft_addr: "ipam-0.ipam-nodes:5001", api_addr: "ipam-0.ipam-nodes:8080" }
       - { node_id: 2, raft_addr: "ipam-1.ipam-nodes:5001", api_addr: "ipam-1.ipam-nodes:8080" }
       - { node_id: 3, raft_addr: "ipam-2.ipam-nodes:5001", api_addr: "ipam-2.ipam-nodes:8080" }
-  # What each pod is. One whose volume is lost comes back under a new id: docs/deploy.md
+  # Arguments for each pod. A pod that loses its volume must rejoin under a new id: docs/deploy.md
   ipam-0: --node 1
   ipam-1: --node 2
   ipam-2: --node 3
@@ -30,7 +30,7 @@ spec:
   ports:
     - { name: http, port: 80, targetPort: http }
 ---
-# Names for the nodes, also before they are ready: they must find one another to become it.
+# DNS names for the nodes, published before they are ready: they must find each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -59,7 +59,7 @@ metadata:
 spec:
   replicas: 3
   serviceName: ipam-nodes
-  # A cluster begins when all its nodes have met. Updates still go one by one, each when the one before is ready.
+  # A cluster forms once all its nodes have connected. Updates still go one pod at a time, each after the previous one is ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: ipam }
@@ -96,7 +96,7 @@ spec:
             # Not the volume itself, which may have a lost+found.
             - { name: IPAM_DATA_DIR, value: /data/ipam }
             - { name: IPAM_PEER_LISTEN, value: "0.0.0.0:5001" }
-            # Until every machine has heard that this pod takes no more requests.
+            # Allows time for every machine to learn that this pod no longer takes requests.
             - { name: IPAM_HTTP_DRAIN, value: 5s }
           ports:
             - { name: http, containerPort: 8080 }

@@ -1,4 +1,4 @@
-# severity page: clients are refused, or the next fault would be one too many. ticket: within days.
+# Severity page: clients are being refused, or one more failure would cause an outage. Severity ticket: fix within days.
 groups:
   - name: ipam
     rules:
@@ -66,7 +66,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: Clocks of the nodes are wrong; do all of them have a time server?
-      # A node forgets when it starts; Prometheus does not.
+      # A restart resets this metric on the node, so look back through Prometheus's history.
       - alert: IpamNoBackup
         expr: time() - max by (job) (max_over_time(http_backup_sent_timestamp_seconds{job="ipam"}[2d])) > 26 * 3600
         for: 1h

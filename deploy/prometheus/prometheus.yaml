@@ -1,5 +1,5 @@
 # The three nodes of `npm run cluster`: prometheus --config.file=deploy/prometheus/prometheus.yaml
-# In a configuration of your own, take the job over under this name: the alerts ask for it.
+# If you copy this job into your own configuration, keep its name: the alerts depend on it.
 global:
   scrape_interval: 15s
 rule_files: [alerts.yaml]

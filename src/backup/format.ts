@@ -76,14 +76,14 @@ export function decodeHeader(line: Buffer): BackupHeader {
   if (!beginsAsBackup(line)) {
     throw new BackupDamagedError(
       'no-backup',
-      'This is no backup of ipam: it does not begin with the line that every backup begins with.',
+      'This is not an ipam backup: it does not start with a backup header line.',
     )
   }
   if (value === null) throw headerDamaged(line)
   if (format !== BACKUP_FORMAT) {
     throw new BackupDamagedError(
       'format-unknown',
-      `This backup has format ${format}, and this program knows format ${BACKUP_FORMAT}: take the program that wrote it, or a newer one.`,
+      `This backup has format ${format}, and this program knows format ${BACKUP_FORMAT}: use the program that wrote it, or a newer one.`,
     )
   }
   const { cluster_id: clusterId, cluster_uuid: clusterUuid, index, term } = value

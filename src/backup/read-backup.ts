@@ -126,7 +126,7 @@ export class BackupReader {
       const last = Math.min(first + CHUNK_BYTES, stateEnd) - 1
       throw new BackupDamagedError(
         'damaged',
-        `The backup is damaged between bytes ${first} and ${last}: the SHA-256 of that piece of the state is not the one that was written.`,
+        `The backup is damaged between bytes ${first} and ${last}: the SHA-256 of that part of the state does not match.`,
       )
     }
     assert(this.#whole.digest('hex') === header.stateSha256, 'equal pieces make an equal whole')

@@ -66,8 +66,8 @@ export function clientOptions(command: Command): Command {
       (value: string, before: string[] = []) => [...before, ...addresses(value)],
     )
     .option('--token <token>', 'API token (IPAM_API_TOKEN)')
-    .option('--profile <name>', 'one that ipam login made (IPAM_PROFILE)')
-    .option('--ca <file>', 'certificates that the server may be signed by (IPAM_CA)')
+    .option('--profile <name>', 'profile saved by ipam login (IPAM_PROFILE)')
+    .option('--ca <file>', 'CA certificates to verify the server with (IPAM_CA)')
     .addOption(new Option('-o, --output <format>', 'how to print the answer').choices(FORMATS))
     .option('--json', 'the same as -o json')
     .optionsGroup('Options:')
@@ -77,7 +77,7 @@ export function clientOptions(command: Command): Command {
 export function listOptions(command: Command): Command {
   return clientOptions(command).option(
     '--sort <fields>',
-    'such as hostname or -allocated_at,ip; - is from the last to the first',
+    'such as hostname or -allocated_at,ip; a leading - sorts in descending order',
   )
 }
 

@@ -53,8 +53,7 @@ const networks: readonly CommandEntry[] = [
   },
   {
     name: 'export',
-    description:
-      'write what is here into a file, for a spreadsheet, NetBox, a DHCP or a DNS server',
+    description: 'export data to a file, for a spreadsheet, NetBox, a DHCP or a DNS server',
     load: async on => (await import('./commands/export.js')).exportCommand(on),
   },
   {
@@ -92,7 +91,7 @@ const people: readonly CommandEntry[] = [
   },
   {
     name: 'profile',
-    description: 'what ipam login has kept: list it, or use another one',
+    description: 'list or switch the profiles saved by ipam login',
     load: async on => (await import('./commands/login.js')).profileCommand(on),
   },
   {
@@ -121,7 +120,7 @@ function operations(localOfCluster: readonly CommandEntry['load'][]): readonly C
     },
     {
       name: 'backup',
-      description: 'save the whole state in one file, while everything goes on',
+      description: 'save the whole state to one file while the cluster keeps running',
       load: async on => (await import('./commands/backup.js')).backupCommand(on),
     },
     {

@@ -51,7 +51,7 @@ export const leaderOptions = [
     key: 'webhooks.allow',
     type: 'ranges',
     default: null,
-    help: 'Exceptions from those always refused',
+    help: 'Addresses and CIDRs that webhooks may reach despite the built-in blocklist',
   },
   {
     key: 'webhooks.timeout',
@@ -75,7 +75,7 @@ export const leaderOptions = [
     default: 32,
     min: 1,
     max: 1000,
-    help: 'Attempts at the same time, over all webhooks',
+    help: 'Maximum concurrent delivery attempts across all webhooks',
   },
   {
     key: 'webhooks.per_hour',
@@ -97,7 +97,7 @@ export const leaderOptions = [
     type: 'integer',
     default: 50_000_000,
     min: 1000,
-    help: 'Changes kept at most; the oldest go first',
+    help: 'Maximum number of changes kept; the oldest are deleted first',
   },
   {
     key: 'idempotency.retention',
@@ -111,6 +111,6 @@ export const leaderOptions = [
     type: 'integer',
     default: 1_000_000,
     min: 1000,
-    help: 'Such answers kept at most',
+    help: 'Maximum number of Idempotency-Key responses kept',
   },
 ] as const satisfies readonly OptionSpec[]

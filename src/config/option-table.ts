@@ -62,7 +62,7 @@ export const optionTable = [
     key: 'nodes',
     type: 'nodes',
     default: null,
-    help: 'First members: node_id, raft_addr, api_addr. Read only when the cluster begins',
+    help: 'Initial members: node_id, raft_addr, api_addr. Read only when the cluster first forms',
   },
   {
     key: 'listen',
@@ -76,7 +76,7 @@ export const optionTable = [
     type: 'addresses',
     default: null,
     unset: 'raft_addr of the node',
-    help: 'Address for the other nodes',
+    help: 'Address to listen on for other nodes',
   },
   {
     key: 'join',
@@ -96,7 +96,7 @@ export const optionTable = [
     key: 'auth.admin_password_file',
     type: 'text',
     default: null,
-    unset: 'made up and printed once',
+    unset: 'generated and printed once',
     help: 'File with the first password of admin, if IPAM_ADMIN_PASSWORD is not set',
   },
   {
@@ -112,7 +112,7 @@ export const optionTable = [
     type: 'duration',
     default: '30d',
     min: DAY,
-    help: 'How long one key signs logins; they last until their end all the same',
+    help: 'How often the login signing key is replaced; existing logins stay valid until they expire',
   },
   {
     key: 'auth.login_attempts',
@@ -120,7 +120,7 @@ export const optionTable = [
     default: 5,
     min: 1,
     max: 1000,
-    help: 'Failed logins a minute for one name from one address, over all nodes; beyond it 429',
+    help: 'Failed logins allowed per minute for one user name from one address, across all nodes; further attempts get 429',
   },
   {
     key: 'auth.lock_after',
@@ -166,14 +166,14 @@ export const optionTable = [
     type: 'bytes',
     default: '64MiB',
     min: 65_536,
-    help: 'Writes that wait for a majority; beyond it new ones get 503',
+    help: 'Maximum size of writes waiting for a majority; above it, new writes get 503',
   },
   {
     key: 'raft.compact_entries',
     type: 'integer',
     default: 50_000,
     min: 100,
-    help: 'The log is cut when it has this many entries more than needed, or 32 MiB',
+    help: 'The log is compacted once this many entries, or 32 MiB, can be dropped',
   },
   {
     key: 'raft.tail_entries',
@@ -195,7 +195,7 @@ export const optionTable = [
     default: '1s',
     min: 100,
     max: 600_000,
-    help: 'A slower write to the log makes the node hand leadership over and fail /readyz until the disk answers',
+    help: 'If a log write takes longer than this, the node hands over leadership and fails /readyz until the disk responds',
   },
   {
     key: 'store.cache_bytes',
@@ -209,7 +209,7 @@ export const optionTable = [
     type: 'bytes',
     default: '1MiB',
     min: 1024,
-    help: 'Longest request body; beyond it 413',
+    help: 'Maximum size of a request body; larger ones get 413',
   },
   {
     key: 'http.connections_max',
@@ -232,7 +232,7 @@ export const optionTable = [
     unset: '500ms; 0ms for a single node',
     min: 0,
     max: 60_000,
-    help: 'How long a stopping node still answers while /readyz says 503: longer than your load balancer needs to notice',
+    help: 'How long a stopping node still answers while /readyz says 503. Set it longer than your load balancer needs to notice',
   },
   {
     key: 'http.cors_origins',
@@ -264,13 +264,13 @@ export const optionTable = [
     key: 'http.tls.client_ca',
     type: 'text',
     default: null,
-    help: 'PEM authority of the certificates that clients must then show',
+    help: 'CA certificate (PEM). If set, clients must present a certificate signed by it',
   },
   {
     key: 'http.trusted_proxies',
     type: 'ranges',
     default: null,
-    help: 'Addresses and CIDRs of proxies whose X-Forwarded-For is believed. Name none that others can send from',
+    help: 'Addresses and CIDRs of proxies whose X-Forwarded-For is trusted. Do not list addresses that anyone else can send from',
   },
   {
     key: 'limits.enabled',
@@ -292,7 +292,7 @@ export const optionTable = [
     default: 5,
     min: 1,
     max: 1_000_000,
-    help: 'Searches among them',
+    help: 'Search requests to /api; they also count toward api_per_second',
   },
   {
     key: 'limits.export_per_minute',
@@ -300,7 +300,7 @@ export const optionTable = [
     default: 2,
     min: 1,
     max: 1_000_000,
-    help: 'Exports among them',
+    help: 'Export requests to /api; they also count toward api_per_second',
   },
   {
     key: 'limits.ipam_per_minute',
@@ -308,7 +308,7 @@ export const optionTable = [
     default: 100,
     min: 1,
     max: 1_000_000,
-    help: 'Requests to /ipam; beyond it 429',
+    help: 'Requests to /ipam; further ones get 429',
   },
   {
     key: 'limits.ipam_dashboard_per_minute',
@@ -316,7 +316,7 @@ export const optionTable = [
     default: 20,
     min: 1,
     max: 1_000_000,
-    help: 'Dashboards among them',
+    help: 'Dashboard requests to /ipam; they also count toward ipam_per_minute',
   },
   {
     key: 'limits.reservations_per_hour',
@@ -370,7 +370,7 @@ export const optionTable = [
     key: 'reports.font',
     type: 'text',
     default: null,
-    unset: 'fonts of the program, then the system',
+    unset: 'bundled fonts, then system fonts',
     help: 'Font file (TTF, OTF, TTC) that PDF reports prefer for everything but Latin',
   },
   ...leaderOptions,
@@ -385,7 +385,7 @@ export const optionTable = [
     key: 'tls.peer_ca',
     type: 'text',
     default: null,
-    help: "PEM authority of the other nodes' certificates",
+    help: "CA certificate (PEM) that signed the other nodes' certificates",
   },
 ] as const satisfies readonly OptionSpec[]
 

@@ -51,7 +51,7 @@ function newPlan(): Plan {
   return { reviewAtMs: 0, allEndingsAtMs: 0, forgetAtMs: 0, endingsSeenToMs: null }
 }
 
-const warning = 'a review of alerts was given up and is tried again'
+const warning = 'checking for alerts failed; will retry'
 
 export class AlertJob {
   readonly #options: AlertJobOptions

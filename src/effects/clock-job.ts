@@ -108,7 +108,7 @@ export class ClockJob {
     this.#busy = true
     this.#cancel()
     const { clock, log } = this.#dependencies
-    await attempt(() => this.#poll(), log, 'the care for the time was given up and is tried again')
+    await attempt(() => this.#poll(), log, 'checking the cluster time failed; will retry')
     this.#busy = false
     // Resolve even after a failure: a wrong date is no reason to refuse all requests.
     if (this.#lead !== null) this.#begun.resolve()
@@ -149,7 +149,7 @@ export class ClockJob {
       { standstillMs: Math.round(byMs), ended },
       ended === 0
         ? `${off}; no lease or reservation ended meanwhile`
-        : `${off}. ${endsOf(ended)} ended meanwhile, released ${when} (now: ipam clock count; not at all: ipam clock keep)`,
+        : `${off}. ${endsOf(ended)} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep)`,
     )
   }
 
@@ -174,7 +174,7 @@ export class ClockJob {
       const clockTime = new Date(timeMs() + differenceMs).toISOString().replace(/\.\d+/, '')
       log.warn(
         { differenceMs: Math.round(differenceMs) },
-        `the clocks say ${clockTime}, ${roughDuration(differenceMs)} ${differenceMs > 0 ? 'ahead of' : 'behind'} this cluster; it follows if that lasts ${roughDuration(this.#options.steadyMs)}, and leases keep the time they have left`,
+        `the clocks say ${clockTime}, ${roughDuration(differenceMs)} ${differenceMs > 0 ? 'ahead of' : 'behind'} this cluster; cluster time will follow them if that lasts ${roughDuration(this.#options.steadyMs)}, and leases keep the time they have left`,
       )
     }
     return nowMs - lead.seen.sinceMs >= this.#options.steadyMs
@@ -205,7 +205,7 @@ export class ClockJob {
     lead.moved = null
     log.warn(
       { byMs, moved: count },
-      `time was set ${byMs > 0 ? 'forward' : 'back'} by ${roughDuration(byMs)} to follow the clocks, and ${endsOf(count)} with it. If the clocks are wrong, set them right: all moves back`,
+      `time was set ${byMs > 0 ? 'forward' : 'back'} by ${roughDuration(byMs)} to follow the clocks, and ${endsOf(count)} moved with it. If the clocks are wrong, correct them and everything moves back`,
     )
   }
 
@@ -227,9 +227,9 @@ export class ClockJob {
         const { byMs, how } = command
         const what =
           how === 'standstill'
-            ? `all nodes were off for ${roughDuration(byMs)}, and what ended meanwhile waits`
+            ? `all nodes were off for ${roughDuration(byMs)}, and what expired meanwhile will not be released`
             : `time stays ${roughDuration(byMs)} ${byMs > 0 ? 'behind' : 'ahead of'} the clocks`
-        const message = `${what} until every member runs this program: ipam cluster status shows which does not`
+        const message = `${what} until every member runs this version: ipam cluster status shows which does not`
         this.#dependencies.log.warn({ byMs }, message)
       }
       throw error

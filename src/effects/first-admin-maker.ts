@@ -68,7 +68,7 @@ export class FirstAdminMaker {
     this.#proposal = null
     if (state.userNamed(USERNAME)?.passwordHash !== hash) return
     const { log, print } = this.#dependencies
-    log.info({ username: USERNAME }, 'the first admin was made')
+    log.info({ username: USERNAME }, 'the first admin was created')
     if (secret !== null) print(firstPasswordText(secret))
   }
 
@@ -97,7 +97,7 @@ export class FirstAdminMaker {
 function firstPasswordText(secret: string): string {
   return [
     `ipam: sign in as ${USERNAME} with the password ${secret}`,
-    '      It is shown this once and kept nowhere. Sign in and set one of your own.',
+    '      It is shown only once and is not stored. Sign in and set one of your own.',
     '',
   ].join('\n')
 }

@@ -53,7 +53,7 @@ type Chore = {
 
 const TIDY_ROWS_MAX = 250
 const LOST_KEY =
-  'the cluster secret does not open the key that signed logins; a new one was made, and everybody signs in anew'
+  'the cluster secret cannot decrypt the login signing key; a new key was created, and everyone must sign in again'
 
 export class IdentityJob {
   readonly #options: IdentityJobOptions
@@ -100,7 +100,7 @@ export class IdentityJob {
     this.#busy = true
     this.#needsRecheck = false
     this.#cancel()
-    const warning = 'a job of identity was given up and is tried again'
+    const warning = 'a sign-in maintenance job failed; will retry'
     await attempt(() => this.#doWhatIsDue(), this.#dependencies.log, warning)
     this.#busy = false
     if (!this.#closed) this.#cancel = this.#schedule()

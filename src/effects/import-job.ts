@@ -18,7 +18,7 @@ export type ImportJobDependencies = Omit<LeaderWorkDependencies, 'effectsOff'> &
   readonly underWay: (limit: number) => readonly Import[]
 }
 
-const warning = 'an import was interrupted and goes on at the next check'
+const warning = 'an import was interrupted and will resume at the next check'
 /** Maximum number of imports served round-robin. */
 const IMPORTS_MAX = 8
 /**

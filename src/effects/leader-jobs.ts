@@ -132,7 +132,7 @@ export class LeaderJobs {
       } catch (error) {
         log.warn(
           { job: name, error: String(error) },
-          'a job of the leader was given up and is tried again later',
+          'a background job on the leader failed; will retry later',
         )
       }
       if (!this.#closed) this.#repeat(name, everyMs, job)

@@ -57,7 +57,7 @@ export type MailJobDependencies = {
 type Sent = { readonly id: number; readonly number: number }
 
 const UNUSABLE_PASSWORD =
-  'the mail password was sealed with another cluster secret; mail waits until smtp_password is set again'
+  'the mail password was encrypted with a different cluster secret; mail waits until smtp_password is set again'
 
 export class MailJob {
   readonly #options: MailJobOptions
@@ -80,7 +80,7 @@ export class MailJob {
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
       work: () => this.#sendPending(),
-      warning: 'mail about alerts was given up and is tried again',
+      warning: 'sending alert mail failed; will retry',
     })
   }
 
@@ -146,7 +146,7 @@ export class MailJob {
     this.#unrecorded = { id: alert.id, number: alert.mails }
     this.#backoff.taken(alert)
     this.#logOnce('', () =>
-      this.#dependencies.log.info(routeLogFields(route), 'the mail server takes mail again'),
+      this.#dependencies.log.info(routeLogFields(route), 'the mail server is accepting mail again'),
     )
   }
 
@@ -165,14 +165,14 @@ export class MailJob {
     if (kind === 'refused') {
       const isNew = this.#backoff.refused(alert, clock.monotonicMs())
       const fields = { ...routeLogFields(route), alert: alert.id, ...why }
-      if (isNew) log.warn(fields, 'the mail server refuses a mail; it is tried again now and then')
+      if (isNew) log.warn(fields, 'the mail server rejected a message; will retry periodically')
       return
     }
     this.#backoff.serverFailed(clock.monotonicMs())
     this.#logOnce(`${why.code} ${why.responseCode}`, () =>
       log.warn(
         { ...routeLogFields(route), ...why },
-        'the mail server takes no mail; it is tried again',
+        'cannot send mail through the mail server; will retry',
       ),
     )
   }

@@ -63,7 +63,7 @@ export function openMailer(server: MailServer, { needsTls, onClear }: PasswordPo
   }
 }
 
-const NEEDS_TLS = 'it offers no TLS, and alerts.smtp_tls lets no password go out without'
+const NEEDS_TLS = 'it offers no TLS, and alerts.smtp_tls forbids sending the password unencrypted'
 
 /** Whether the server was reached but TLS could not be negotiated. */
 function isWithoutTls(error: unknown): boolean {

@@ -101,7 +101,7 @@ export class MemberJob {
       if (step !== null) await this.#take(step)
     } catch (error) {
       const fields = { error: String(error) }
-      this.#dependencies.log.warn(fields, 'a change of members did not succeed and is tried again')
+      this.#dependencies.log.warn(fields, 'a membership change failed; will retry')
     }
     if (!this.#closed) this.#cancel = this.#schedule()
   }
@@ -158,7 +158,7 @@ export class MemberJob {
       case 'forget':
         return this.#submit({ type: 'member.forget', nodeId: step.nodeId })
       case 'change': {
-        log.info({ changes: step.changes }, 'the members of the cluster change')
+        log.info({ changes: step.changes }, 'changing the cluster membership')
         const change = { transition: 'auto', changes: step.changes, context: noContext } as const
         return raft.changeMembership(change, clock.monotonicMs() + STEP_TIMEOUT_MS)
       }
@@ -167,7 +167,7 @@ export class MemberJob {
       case 'transfer': {
         const [target] = step.to.slice(this.#transfersTried % step.to.length)
         this.#transfersTried += 1
-        log.info({ target }, 'this node is to leave, and hands leadership over first')
+        log.info({ target }, 'this node is being removed and is handing over leadership first')
         if (target !== undefined) raft.transferLeadership(target)
         // Give the transfer time to complete before trying again.
         await new Promise<void>(resolve => clock.after(TRANSFER_MS, resolve))
@@ -179,14 +179,18 @@ export class MemberJob {
     const key = `${nodeId}: ${reason}`
     if (key === this.#lastLoggedHold) return
     this.#lastLoggedHold = key
-    this.#dependencies.log.warn({ nodeId, reason }, 'a removal is held; it can be taken back')
+    this.#dependencies.log.warn(
+      { nodeId, reason },
+      'removing a node is on hold; the removal can be cancelled',
+    )
   }
 
   async #submit(command: MemberCommand): Promise<void> {
     const { gateway, log } = this.#dependencies
     const context = { origin, idempotency: null, timeoutMs: STEP_TIMEOUT_MS }
     const outcome = await gateway.submit(command, context)
-    if (!outcome.ok) log.warn({ command, refusal: outcome.refusal }, 'the address book refused')
+    if (!outcome.ok)
+      log.warn({ command, refusal: outcome.refusal }, 'an update to the member list was refused')
   }
 }
 

@@ -19,7 +19,7 @@ export type RuleJobDependencies = Required<LeaderWorkDependencies> & {
   readonly hasUser: (id: number) => boolean
 }
 
-const warning = 'a review of notification rules was given up and is tried again'
+const warning = 'checking notification rules failed; will retry'
 
 export class RuleJob {
   readonly #dependencies: RuleJobDependencies

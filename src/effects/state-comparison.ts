@@ -169,8 +169,8 @@ export class StateComparison {
     log.error(
       { index, hashes, diverged },
       diverged.length > 0
-        ? 'states differ at one index: those that differ from the majority stop serving; replace them (ipam cluster replace)'
-        : 'states differ at one index, and no majority agrees: stop the nodes one by one, ipam check each, and replace what is not sound',
+        ? 'states differ at one index: nodes that differ from the majority stop serving; replace them (ipam cluster replace)'
+        : 'states differ at one index, and no majority agrees: stop the nodes one by one, run ipam check on each, and replace those that fail it',
     )
   }
 
@@ -187,7 +187,10 @@ export class StateComparison {
 }
 
 /** Nodes whose state differs from that of a majority of the voters with the same schema. */
-function divergedFrom(groups: ReadonlyMap<string, readonly number[]>, voters: readonly number[]): number[] {
+function divergedFrom(
+  groups: ReadonlyMap<string, readonly number[]>,
+  voters: readonly number[],
+): number[] {
   // A learner does not count: it may have copied its state from the very node that is wrong.
   const majority = [...groups].find(
     ([, group]) => group.filter(nodeId => voters.includes(nodeId)).length > voters.length / 2,

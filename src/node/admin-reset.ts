@@ -32,7 +32,10 @@ export function watchForReset(directory: string, dependencies: AdminResetDepende
       if (isWritten(path)) await reset(path, dependencies)
     } catch (error) {
       const reason = (error as Error).message
-      log.error({ path, reason }, "the admin's password was not set; put the file there again")
+      log.error(
+        { path, reason },
+        "the admin's password was not set; create the file again to retry",
+      )
     }
     if (!closed) schedule()
   }
@@ -67,7 +70,7 @@ async function reset(path: string, dependencies: AdminResetDependencies): Promis
   const fields = { username: FIRST_ADMIN_NAME, path }
   log.warn(
     fields,
-    "the admin's password was set from the data directory; whoever was signed in as admin is no more",
+    "the admin's password was set from the data directory; anyone signed in as admin was signed out",
   )
 }
 

@@ -67,7 +67,7 @@ export class CertificateFiles {
       read = readCertificates(this.#paths)
       const nowMs = this.#clock.wallMs()
       if (read.endsMs <= nowMs && this.#current.endsMs > nowMs)
-        throw new Error(`the certificate ended at ${new Date(read.endsMs).toISOString()}`)
+        throw new Error(`the certificate expired at ${new Date(read.endsMs).toISOString()}`)
     } catch (error) {
       this.#refuse((error as Error).message)
       return
@@ -108,8 +108,8 @@ export class CertificateFiles {
     if (finding === this.#warnedOf) return
     this.#warnedOf = finding
     const fields = { file: this.#paths.cert, ends: ends(this.#current) }
-    if (finding === 'end') this.#log.error(fields, 'certificate has ended: it will be refused')
-    else if (finding !== null) this.#log.warn(fields, 'certificate ends soon')
+    if (finding === 'end') this.#log.error(fields, 'certificate has expired: it will be refused')
+    else if (finding !== null) this.#log.warn(fields, 'certificate expires soon')
   }
 
   #fingerprint(): string {

@@ -38,7 +38,7 @@ export function comparisonMetrics(
   const mismatches = addCounter(
     registry,
     'ipam_state_hash_mismatches_total',
-    'Comparisons in which states differed at one entry, known here',
+    'State comparisons known to this node in which nodes differed at the same entry',
   )
   addGauge(
     registry,

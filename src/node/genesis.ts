@@ -42,7 +42,7 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
       if (cluster === null)
         log.warn(
           { error: String(error) },
-          'the cluster is not founded yet; the next leader tries again',
+          'the cluster could not be initialized yet; the next leader will retry',
         )
     } finally {
       busy = false

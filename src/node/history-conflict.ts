@@ -64,7 +64,7 @@ export function describeConflict(conflict: HistoryConflict, replace: string): st
     const { applied, leaderId } = conflict
     return `this node has committed entries (up to ${applied}) that the leader, node ${leaderId}, lacks: the cluster was started from older disks. Keep this directory. If the cluster is right, replace this node: ${replace}. If this node is right, stop all others and make it the cluster: ipam cluster recover`
   }
-  return `this node ${describeForgotten(conflict)}: its disk was put back to an older copy, or lost writes. Replace it: ${replace}`
+  return `this node ${describeForgotten(conflict)}: its disk was rolled back to an older copy, or lost writes. Replace it: ${replace}`
 }
 
 function describeForgotten({
@@ -76,11 +76,11 @@ function describeForgotten({
     case 'applied':
     case 'acknowledged':
       return lastIndex < forgot.index
-        ? `had ${forgot.what} entry ${forgot.index} and now ends at ${lastIndex}`
-        : `had ${forgot.what} another entry ${forgot.index} than it has now`
+        ? `had ${forgot.what} entry ${forgot.index} but its log now ends at ${lastIndex}`
+        : `had ${forgot.what} a different entry ${forgot.index} than it has now`
     case 'term':
       return `had been in term ${forgot.term} and now is in term ${term}`
     case 'start':
-      return `had started ${forgot.start} times and now counts fewer`
+      return `had started ${forgot.start} times but now has fewer starts on record`
   }
 }

@@ -38,14 +38,14 @@ export function startJobs(opened: Opened, member: RunningMember): Promise<void> 
   const { closing } = opened
   closing.add('cluster identity', bindDirectory(opened))
   const clockJob = startClockJob(opened, member)
-  closing.add('care for the time', () => clockJob.close())
+  closing.add('clock job', () => clockJob.close())
   const jobs = startLeaderJobs(opened, member, clockJob)
   closing.add('jobs of the leader', () => jobs.close())
   const importJob = startImportJob(opened, member)
   closing.add('imports', () => importJob.close())
   const identityJob = startIdentityJob(opened, member)
   closing.add('keys and the first admin', () => identityJob.close())
-  closing.add('word of a lost password', startWatchForReset(opened, member))
+  closing.add('admin password reset watcher', startWatchForReset(opened, member))
   const alertJob = startAlertJob(opened, member)
   closing.add('review of alerts', () => alertJob.close())
   const mailJob = startMailJob(opened, member)
@@ -55,8 +55,8 @@ export function startJobs(opened: Opened, member: RunningMember): Promise<void> 
   const webhookJob = startWebhookJob(opened, member)
   closing.add('deliveries of webhooks', () => webhookJob.close())
   const memberJob = startMemberJob(opened, member)
-  closing.add('care for the members', () => memberJob.close())
-  closing.add('word of removal', watchRemoval(opened, member))
+  closing.add('membership job', () => memberJob.close())
+  closing.add('removal watcher', watchRemoval(opened, member))
   return clockJob.begun
 }
 
@@ -313,7 +313,7 @@ function watchRemoval(
     const reason = joining.removed()
     if (reason === null || handled) return
     handled = true
-    log.warn({ reason }, 'this node is no member any more; it can be stopped and its data deleted')
+    log.warn({ reason }, 'this node is no longer a member; it can be stopped and its data deleted')
     gateway.setAvailability('removed')
     driver.retire()
   }

@@ -194,7 +194,7 @@ export function rejectOnFinalRefusal(beginning: ClusterBootstrap): Promise<never
 /** @throws if the operator aborts the wait */
 export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Promise<T> {
   const aborted = new Promise<never>((_, reject) => {
-    const stop = (): void => reject(new Error('stopped before the cluster had begun'))
+    const stop = (): void => reject(new Error('stopped before the cluster had formed'))
     if (abort.aborted) stop()
     else abort.addEventListener('abort', stop, { once: true })
   })

@@ -22,63 +22,63 @@ export function raftMetrics(registry: Registry): RaftMetrics {
   const write = addHistogram(
     registry,
     'raft_log_write_seconds',
-    'One batch to the log, fsync included',
+    'Time to write one batch to the log, including fsync',
     secondsBuckets,
   )
   const writeEntries = addHistogram(
     registry,
     'raft_log_write_entries',
-    'Entries in one batch',
+    'Entries per batch written to the log',
     entriesBuckets,
   )
   const apply = addHistogram(
     registry,
     'raft_apply_seconds',
-    'One transaction of applied entries',
+    'Time to apply one transaction of entries',
     secondsBuckets,
   )
   const applyEntries = addHistogram(
     registry,
     'raft_apply_entries',
-    'Entries in one transaction',
+    'Entries applied per transaction',
     entriesBuckets,
   )
   const elections = addCounter(
     registry,
     'raft_elections_total',
-    'Leaders of a new term that became known here',
+    'New terms in which this node learned of a leader',
   )
   const stalls = addHistogram(
     registry,
     'raft_loop_stall_seconds',
-    'Time the process stood still',
+    'Duration of event loop stalls',
     secondsBuckets,
   )
   const snapshotSent = addHistogram(
     registry,
     'raft_snapshot_sent_seconds',
-    'From the announcement of a snapshot until a follower had installed it',
+    'Time from announcing a snapshot until the follower has installed it',
     snapshotSecondsBuckets,
   )
   const snapshotsFailed = addCounter(
     registry,
     'raft_snapshots_failed_total',
-    'Snapshots for followers that were not sent to their end',
+    'Snapshot transfers to followers that did not complete',
   )
   const snapshotsInstalled = addCounter(
     registry,
     'raft_snapshots_installed_total',
-    'Snapshots that replaced the state here',
+    'Snapshots installed on this node',
   )
   const diskStalls = addCounter(
     registry,
     'raft_disk_stalls_total',
-    'Calls to the log that lasted longer than raft.disk_stall',
+    'Log operations that took longer than raft.disk_stall',
   )
   const conflicts = addCounter(
     registry,
     'ipam_history_conflicts_total',
-    'Nodes found here with another history than this one, or this one found to have forgotten what it had said',
+    'Times this node found a node with a conflicting history, or was found to have lost data it had acknowledged',
   )
   return {
     historyConflictsTotal: () => conflicts.inc(),
@@ -99,12 +99,12 @@ export function mailMetrics(registry: Registry): MailJobDependencies['metrics'] 
   const sent = addCounter(
     registry,
     'ipam_mails_sent_total',
-    'Mails about alerts that a mail server took from this node',
+    'Alert mails from this node that a mail server accepted',
   )
   const failed = addCounter(
     registry,
     'ipam_mails_failed_total',
-    'Attempts of this node to send one that came to nothing',
+    'Failed attempts by this node to send an alert mail',
   )
   return { sent: () => sent.inc(), failed: () => failed.inc() }
 }
@@ -113,15 +113,19 @@ export function webhookMetrics(registry: Registry): WebhookJobDependencies['metr
   const seconds = addHistogram(
     registry,
     'ipam_webhook_attempt_seconds',
-    'One attempt to deliver an event to a webhook, from the name to the end of the answer',
+    'Duration of one webhook delivery attempt, from DNS lookup to the end of the response',
     secondsBuckets,
   )
   const delivered = addCounter(
     registry,
     'ipam_webhook_delivered_total',
-    'Attempts of this node to deliver an event to a webhook that were answered with 2xx',
+    'Webhook delivery attempts by this node that got a 2xx response',
   )
-  const failed = addCounter(registry, 'ipam_webhook_failed_total', 'Those that were not')
+  const failed = addCounter(
+    registry,
+    'ipam_webhook_failed_total',
+    'Webhook delivery attempts by this node that did not get a 2xx response',
+  )
   return {
     ended: (result, tookSeconds) => {
       seconds.observe(tookSeconds)
@@ -135,7 +139,7 @@ export function addWebhookGauge(registry: Registry, inFlight: () => number): voi
   addGauge(
     registry,
     'ipam_webhook_attempts_in_flight',
-    'Attempts to deliver events to webhooks that are under way on this node',
+    'Webhook delivery attempts in progress on this node',
     inFlight,
   )
 }
@@ -163,40 +167,43 @@ export function addNodeGauges(
   addGauge(
     registry,
     'raft_log_wait_seconds',
-    'How long the call to the log under way has lasted; 0 when there is none',
+    'How long the current log operation has been running; 0 when there is none',
     () => raft.status().diskWaitMs / 1000,
   )
-  addGauge(registry, 'raft_disk_stalled', '1 while that is longer than raft.disk_stall', () =>
-    raft.status().diskStalled ? 1 : 0,
+  addGauge(
+    registry,
+    'raft_disk_stalled',
+    '1 while the current log operation has run longer than raft.disk_stall',
+    () => (raft.status().diskStalled ? 1 : 0),
   )
   addGauge(
     registry,
     'raft_clock_skew_seconds',
-    'Widest difference of the voters clocks, on the leader',
+    "On the leader: largest difference between the voters' clocks",
     () => (raft.status().clockSkewMs ?? 0) / 1000,
   )
   addGauge(
     registry,
     'ipam_clock_difference_seconds',
-    'The voters clocks less the time of the cluster, on the leader',
+    "On the leader: how far the voters' clocks are ahead of cluster time",
     () => (raft.status().clocksAheadMs ?? 0) / 1000,
   )
   addGauge(
     registry,
     'ipam_standstill_waiting_seconds',
-    'How long all nodes were off, while what ended meanwhile waits',
+    'How long all nodes were down, while leases and reservations that expired in that time await release',
     () => (store.reads.cluster()?.time?.waitingMs ?? 0) / 1000,
   )
   addGauge(
     registry,
     'ipam_effects_off',
-    '1 while leases do not end and history is not pruned, as after a restore',
+    '1 while leases do not expire and history is not pruned, as after a restore',
     () => (store.reads.cluster()?.effects === 'off' ? 1 : 0),
   )
   addGauge(
     registry,
     'ipam_mails_waiting',
-    `Mails about alerts that no server has taken yet, counted up to ${MAILS_COUNTED_MAX}`,
+    `Alert mails that no mail server has accepted yet, counted up to ${MAILS_COUNTED_MAX}`,
     () => store.reads.alertsToMail(MAILS_COUNTED_MAX).length,
   )
   for (const [name, what] of [
@@ -214,5 +221,5 @@ export function addNodeGauges(
       },
     )
   }
-  addGauge(registry, 'gateway_pending_commands', 'Commands whose outcome is awaited', pendingCount)
+  addGauge(registry, 'gateway_pending_commands', 'Commands waiting for a result', pendingCount)
 }

@@ -196,7 +196,7 @@ function founded(store: NodeState['store']): Promise<void> {
 /** @throws the node's failure, if that comes first */
 async function unlessFailed<T>(wait: Promise<T>, failed: Promise<Error>): Promise<T> {
   const broken = failed.then(cause => {
-    const message = `this node has stopped before its cluster was founded: ${cause.message}`
+    const message = `this node stopped before its cluster was initialized: ${cause.message}`
     throw new Error(message, { cause })
   })
   return Promise.race([wait, broken])

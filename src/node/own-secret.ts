@@ -14,7 +14,7 @@ export async function readOwnSecret(directory: string): Promise<string | null> {
   const secret = (await readFile(path, 'utf8')).trim()
   if (secret !== '') return secret
   throw new Error(
-    `${path} is empty: put back the secret of this node, or delete the file to have a new one made. What the old one sealed (the mail password and the secrets of webhooks) must be set again then.`,
+    `${path} is empty: put back the secret of this node, or delete the file to generate a new one. With a new secret, the mail password and webhook secrets, which the old one encrypted, must be set again.`,
   )
 }
 

@@ -55,11 +55,12 @@ function addProgress(registry: Registry, { raft }: PeerMetricsParts): void {
   )
   gauge(
     'raft_peer_inflight_bytes',
-    'On the leader: bytes of these appends',
+    'On the leader: bytes of unanswered appends to the peer',
     ({ inflightBytes }) => inflightBytes,
   )
   const name = 'raft_peer_state'
-  const help = 'On the leader: 1 for how the peer gets entries: probe, replicate or snapshot'
+  const help =
+    "On the leader: 1 for the peer's current replication mode: probe, replicate or snapshot"
   addLabelledGauge(registry, { name, help, labels: ['peer', 'state'] }, () => {
     const { nodeId, progress } = raft.status()
     return progress
@@ -79,7 +80,7 @@ function addLinks(registry: Registry, { traffic, clock }: PeerMetricsParts): voi
   const counter = (name: string, help: string, value: (peer: PeerLinkTraffic) => number) =>
     addLabelledCounter(registry, { name, help, labels: ['peer'] }, read(value))
   counter('peer_frames_sent_total', 'Frames sent to the peer', ({ framesSent }) => framesSent)
-  counter('peer_bytes_sent_total', 'Bytes of these frames', ({ bytesSent }) => bytesSent)
+  counter('peer_bytes_sent_total', 'Bytes of frames sent to the peer', ({ bytesSent }) => bytesSent)
   counter(
     'peer_frames_received_total',
     'Frames that came from the peer',
@@ -87,16 +88,16 @@ function addLinks(registry: Registry, { traffic, clock }: PeerMetricsParts): voi
   )
   counter(
     'peer_bytes_received_total',
-    'Bytes of these frames',
+    'Bytes of frames received from the peer',
     ({ bytesReceived }) => bytesReceived,
   )
   addLabelledGauge(
     registry,
-    { name: 'peer_connected', help: '1 while the link to the peer stands', labels: ['peer'] },
+    { name: 'peer_connected', help: '1 while the link to the peer is up', labels: ['peer'] },
     read(({ connected }) => (connected ? 1 : 0)),
   )
   const name = 'peer_last_contact_seconds'
-  const help = 'Since the last sign of life of the peer; no series before the first'
+  const help = 'Time since the peer was last heard from; absent until first contact'
   addLabelledGauge(registry, { name, help, labels: ['peer'] }, () =>
     traffic().flatMap(({ nodeId, heardMs }) =>
       heardMs === null ? [] : [labelled(nodeId, (clock.monotonicMs() - heardMs) / 1000)],
@@ -115,15 +116,15 @@ function addSnapshots(registry: Registry, { raft }: PeerMetricsParts): void {
   sending('raft_snapshot_sending_bytes', 'Bytes of the snapshot that the peer has', 'bytes')
   sending(
     'raft_snapshot_sending_size_bytes',
-    'Size of that snapshot; 0 while it is taken',
+    'Size of the snapshot being sent to the peer; 0 while it is being created',
     'bytesTotal',
   )
   receiving(
     'raft_snapshot_receiving_bytes',
-    'Bytes of the incoming snapshot that are here; 0 when there is none',
+    'Bytes of the incoming snapshot received so far; 0 when there is none',
     'bytes',
   )
-  receiving('raft_snapshot_receiving_size_bytes', 'Size of that snapshot', 'bytesTotal')
+  receiving('raft_snapshot_receiving_size_bytes', 'Size of the incoming snapshot', 'bytesTotal')
 }
 
 function labelled(peer: number, value: number): Labelled {

@@ -77,8 +77,8 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
 /** Explains why rolled-back disks prevent an election, and what to do. Returns null if that is not the cause. */
 function noLeaderAdvice({ nodeId, missing, conflicts }: RaftStatus): string | null {
   if (missing !== null)
-    return `entry ${missing.index} of term ${missing.term} was committed, and no node that is here has it. Start the one that has; if it is lost: ipam cluster recover`
+    return `entry ${missing.index} of term ${missing.term} was committed, and no reachable node has it. Start the node that has it; if it is lost: ipam cluster recover`
   const nodes = [...(conflicts?.keys() ?? [])].sort((left, right) => left - right)
   if (nodes.length === 0 || nodes.includes(nodeId)) return null
-  return `disks were put back to older copies, and this node does not go together with ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')} any more. Start the nodes that are off; if that makes no majority: ipam cluster recover on the node with the newest data`
+  return `disks were rolled back to older copies, and this node now conflicts with ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}. Start the nodes that are off; if there is still no majority: ipam cluster recover on the node with the newest data`
 }

@@ -105,7 +105,7 @@ async function applyWholeLog(
 ): Promise<number> {
   const { dataUuid } = identity
   const { membership, cluster } = standing
-  if (membership === null) throw new Error(`${directory} holds a state that never began.`)
+  if (membership === null) throw new Error(`${directory} holds a state that was never initialized.`)
   const { store: level, loaded } = await LevelLogStore.open(join(directory, 'raft'), { dataUuid })
   try {
     const options = { directory, cachePagesBytes: CACHE_BYTES, initialMembership: membership }

@@ -33,7 +33,7 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
   ]
   if (!unfinished && damage.length > 0)
     throw new Error(
-      `Node ${identity.nodeId} is not sound, so nothing is made of it: ${damage[0]} Recover another node, or restore a backup.`,
+      `Node ${identity.nodeId} is damaged and cannot be recovered: ${damage[0]} Recover another node, or restore a backup.`,
     )
   const { applied, cluster } = standing
   const sound = log.state === 'sound' ? log : null

@@ -83,5 +83,5 @@ async function clear(directory: string): Promise<void> {
 
 function notSound({ findings }: CheckReport): string {
   const first = findings.slice(0, 3).map(({ area, message }) => `${area}: ${message}`)
-  return `The state in the backup is not sound, and nothing was restored: ${first.join(' ')}`
+  return `The state in the backup is damaged, and nothing was restored: ${first.join(' ')}`
 }

@@ -14,7 +14,7 @@ import { passwordNeedsTls } from './mail-password.js'
 import type { Opened } from './opened.js'
 
 const PASSWORD_IN_CLEAR =
-  'the mail server offers no TLS: its password went out unencrypted; with alerts.smtp_tls: required it never does'
+  'the mail server offers no TLS: its password was sent unencrypted; set alerts.smtp_tls: required to prevent this'
 
 export function mailerFactory({ config, state, log }: Opened): (server: MailServer) => Mailer {
   return server =>

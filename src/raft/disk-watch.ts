@@ -49,7 +49,7 @@ export class DiskWatch {
     if (!this.#stalled) return
     this.#stalled = false
     guard(() => core.setDiskStalled(false))
-    log.info({ waitedMs }, 'the disk of the log answers again')
+    log.info({ waitedMs }, 'the log disk is responding again')
   }
 
   /** Called in each turn, before the core gets the tick. */
@@ -61,6 +61,6 @@ export class DiskWatch {
     this.#stalled = true
     core.setDiskStalled(true)
     metrics.diskStallsTotal?.()
-    log.warn({ waitedMs: this.waitMs }, 'the disk of the log does not answer')
+    log.warn({ waitedMs: this.waitMs }, 'the log disk is not responding')
   }
 }

@@ -286,7 +286,10 @@ export class RaftDriver implements Raft {
 
   #fail(error: Error): void {
     const { log, onFatal } = this.#dependencies
-    log.error({ err: error }, 'this node acknowledges nothing any more: it cannot go on')
+    log.error(
+      { err: error },
+      'fatal error: this node cannot continue and has stopped acknowledging entries',
+    )
     this.#rejectAll(new RaftError('stopped', 'this node stopped after a fatal error'))
     onFatal(error)
   }

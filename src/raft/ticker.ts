@@ -58,7 +58,7 @@ export class Ticker {
    */
   #wakeFromStall(stallMs: number): void {
     const { clock, log, metrics, onTicks } = this.#dependencies
-    log.warn({ stallMs: Math.round(stallMs) }, 'this process stood still')
+    log.warn({ stallMs: Math.round(stallMs) }, 'this process stalled')
     metrics.loopStallSeconds?.(stallMs / 1000)
     clock.soon(() => {
       if (this.#cancel !== null) onTicks(this.#options.stallTicksMax)

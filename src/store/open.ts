@@ -44,7 +44,7 @@ function connect(path: string, options: SqliteDatabase.Options): Database {
     const { code, message } = error as NodeJS.ErrnoException
     if (code !== 'ERR_DLOPEN_FAILED' && !message.includes('locate the bindings file')) throw error
     throw new Error(
-      `SQLite is not compiled for Node ${process.version}. In a clone, run npm run build; an installed ipam, install again: ` +
+      `SQLite is not compiled for Node ${process.version}. In a clone, run npm run build; if ipam is installed, reinstall it: ` +
         'npm install -g --allow-scripts=better-sqlite3 …',
       { cause: error },
     )

@@ -214,7 +214,7 @@ t.test('a cluster without a leader for a while is no news; a refusal is', async 
   t.strictSame(world.logged, [])
   world.gateway.failure = new Error('broken')
   await world.run(REVIEW_MS)
-  t.match(world.logged, [{ level: 'warn', message: /given up and is tried again/ }])
+  t.match(world.logged, [{ level: 'warn', message: /checking for alerts failed; will retry/ }])
   world.gateway.failure = null
   await world.run(REVIEW_MS)
   t.equal(world.alerts().length, 1)

@@ -41,7 +41,7 @@ async function amongOlder(reading: { differenceMs: number; standstillMs: number 
   return { clock, job, asked, warnings }
 }
 
-const isGate = (message: string) => message.includes('until every member runs this program')
+const isGate = (message: string) => message.includes('until every member runs this version')
 
 t.test('clocks that time cannot follow yet are told once, and tried again', async t => {
   const { clock, asked, warnings } = await amongOlder({
@@ -66,7 +66,7 @@ t.test('what ended in a standstill waits an hour though the state does not know 
   t.ok(job.holdsEnds)
   t.match(asked[0], { type: 'clock.set', how: 'standstill', byMs: 10 * HOUR_MS })
   t.match(warnings.filter(isGate), [
-    /^all nodes were off for 10 h, and what ended meanwhile waits /,
+    /^all nodes were off for 10 h, and what expired meanwhile will not be released /,
   ])
   await clock.run(20_000)
   t.notOk(job.holdsEnds)

@@ -151,8 +151,8 @@ t.test('a made-up password is printed once, and never logged', async t => {
   await node.lead()
   await node.clock.run(10 * LOOK_MS)
   t.equal(node.printed.length, 1)
-  t.match(node.printed[0], /sign in as admin with the password made-up-1\n.*shown this once/)
-  t.match(node.logged, [{ level: 'info', message: 'the first admin was made' }])
+  t.match(node.printed[0], /sign in as admin with the password made-up-1\n.*shown only once/)
+  t.match(node.logged, [{ level: 'info', message: 'the first admin was created' }])
   t.notMatch(JSON.stringify(node.logged), /made-up|hash/)
 })
 
@@ -302,7 +302,7 @@ t.test('a key that the secret does not open is replaced once, and that is told',
   await clock.run(5 * LOOK_MS)
   t.equal(gateway.submitsAsked.length, 1)
   t.match(gateway.store.reads.identities().signingKeys().at(-1), { secret: SEALED })
-  t.match(node.logged.slice(1), [{ level: 'warn', message: /does not open.*sign.* in anew/ }])
+  t.match(node.logged.slice(1), [{ level: 'warn', message: /cannot decrypt.*sign in again/ }])
 })
 
 t.test(

@@ -263,7 +263,7 @@ t.test('a job that fails is tried again at its next time', async t => {
   leader.gateway.failure = new Error('no leader')
   await leader.run(leaderJobsDefaults.pruneEveryMs)
   t.equal(leader.warnings.length, 1)
-  t.match(leader.warnings[0], /tried again/)
+  t.match(leader.warnings[0], /will retry/)
   leader.gateway.failure = null
   await leader.run(leaderJobsDefaults.pruneEveryMs)
   t.equal(leader.gateway.rows.changeCount(), 991)

@@ -198,7 +198,7 @@ t.test('a server that fails is asked again, less and less often, and told of onc
     'for ever',
   )
   t.match(world.logged, [
-    { level: 'warn', message: /takes no mail/, fields: { code: 'ESOCKET', host: '127.0.0.1' } },
+    { level: 'warn', message: /cannot send mail/, fields: { code: 'ESOCKET', host: '127.0.0.1' } },
   ])
   world.answer = () => greylisted
   await world.run(5 * MINUTE_MS)
@@ -206,7 +206,7 @@ t.test('a server that fails is asked again, less and less often, and told of onc
   world.answer = () => null
   await world.run(5 * MINUTE_MS)
   t.strictSame(world.sentTo, [1, 2, 3])
-  t.match(world.logged[2], { level: 'info', message: /takes mail again/ })
+  t.match(world.logged[2], { level: 'info', message: /accepting mail again/ })
   t.equal(world.logged.length, 3)
   t.equal(world.counts.failed, world.tried.length - 3)
 })
@@ -255,7 +255,9 @@ t.test('a mail that is refused for good does not keep the others', async t => {
     gaps,
     [1, 2, 4, 8, 16, 32, 64].map(minutes => minutes * MINUTE_MS),
   )
-  t.match(world.logged, [{ message: /refuses a mail/, fields: { alert: 2, responseCode: 554 } }])
+  t.match(world.logged, [
+    { message: /rejected a message/, fields: { alert: 2, responseCode: 554 } },
+  ])
   world.answer = () => null
   await world.run(2 * HOUR_MS + 10 * MINUTE_MS)
   t.strictSame(world.recorded, [1, 2, 3, 4, 5])

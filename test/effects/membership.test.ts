@@ -226,7 +226,9 @@ t.test('a voter that dies after a removal was wished for holds it, until it is b
   await cluster.outcome(leader.submit(remove(goes.nodeId)))
   await cluster.clock.run(5_000)
   t.same(leader.driver.status().membership.voters, [1, 2, 3], 'nothing is done')
-  const said = leader.record.lines.filter(({ message }) => message.startsWith('a removal is held'))
+  const said = leader.record.lines.filter(({ message }) =>
+    message.startsWith('removing a node is on hold'),
+  )
   t.equal(said.length, 1, 'and it is said, once')
   t.match(said[0]?.fields, { nodeId: goes.nodeId, reason: /no majority/ })
   await cluster.outcome(leader.submit({ type: 'member.keep', nodeId: goes.nodeId }))

@@ -253,7 +253,7 @@ t.test('without a leader it is tried again without a word; a bug is logged', asy
   t.strictSame(world.warnings, [])
   world.failure = new Error('a bug')
   await world.look()
-  t.match(world.warnings, [/tried again/])
+  t.match(world.warnings, [/will retry/])
   world.failure = null
   await world.look()
   t.strictSame(world.said, ['1 region 10'])

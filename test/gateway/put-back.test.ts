@@ -100,7 +100,7 @@ t.test('where no majority is left, who has everything says what to do', async t 
   t.match(faults(), [], 'an election may last a while')
   await cluster.clock.run(10_000)
   const ids = cluster.followersOf(third).map(({ nodeId }) => nodeId)
-  const said = `^no leader: disks were put back .* nodes ${ids.join(', ')} any more.*ipam cluster recover`
+  const said = `^no leader: disks were rolled back .* nodes ${ids.join(', ')}[.] Start.*ipam cluster recover`
   t.match(faults(), [new RegExp(said)])
 })
 

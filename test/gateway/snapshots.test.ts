@@ -203,7 +203,7 @@ t.test('a follower without room says so, is asked less and less often, and goes 
   await cluster.clock.run(60_000)
   const tries = (node: GatewayNode, message: string) =>
     node.record.lines.filter(line => line.message === message)
-  const refused = tries(leader, 'a snapshot could not be sent; it is tried again')
+  const refused = tries(leader, 'a snapshot could not be sent; will retry')
   t.ok(refused.length >= 5 && refused.length <= 15, `${refused.length} tries in a minute`)
   t.match(refused.at(-1)?.fields, { peer: away.nodeId, reason: /no room/, retryMs: 10_000 })
   const lines = tries(away, 'a snapshot did not arrive')

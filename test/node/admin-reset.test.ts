@@ -103,6 +103,6 @@ t.test('without a leader it is not set later by surprise', async t => {
   await clock.run(LOOK_MS)
   gateway.failure = null
   await clock.run(10 * LOOK_MS)
-  t.match(logged, [{ message: /put the file there again/ }])
+  t.match(logged, [{ message: /create the file again/ }])
   t.equal(admin()?.passwordHash, 'lost')
 })

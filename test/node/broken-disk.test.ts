@@ -86,12 +86,12 @@ t.test('a node that waits for its cluster ends when it cannot write its vote', a
   )) as Error
   t.match(
     error.message,
-    /stopped before its cluster was founded: Writing identity.json in .*: EISDIR/,
+    /stopped before its cluster was initialized: Writing identity.json in .*: EISDIR/,
   )
   const again = openNode(first, surroundings(stop))
   await t.rejects(again, /identity\.json|EISDIR/, 'its directory is free again, and still broken')
   stop.abort()
-  await t.rejects(other, /stopped before the cluster had begun/)
+  await t.rejects(other, /stopped before the cluster had formed/)
 })
 
 t.test('a node in service ends when its state can no longer be made durable', async t => {

@@ -66,7 +66,7 @@ t.test('what cannot be used changes nothing, and the log says why, once', async 
         writeFileSync(p.cert, ended.cert)
         writeFileSync(p.key, ended.key)
       },
-      /the certificate ended at 20/,
+      /the certificate expired at 20/,
     ],
   ] as const satisfies readonly (readonly [
     string,
@@ -85,7 +85,7 @@ t.test('what cannot be used changes nothing, and the log says why, once', async 
 })
 
 t.test('a certificate that ends soon or has ended is told', async t => {
-  t.match(watched(t, Date.now() + HOUR_MS).said, [{ level: 'warn', message: /ends soon/ }])
-  t.match(watched(t, Date.now() - HOUR_MS).said, [{ level: 'error', message: /has ended/ }])
+  t.match(watched(t, Date.now() + HOUR_MS).said, [{ level: 'warn', message: /expires soon/ }])
+  t.match(watched(t, Date.now() - HOUR_MS).said, [{ level: 'error', message: /has expired/ }])
   t.same(watched(t, Date.now() + 1000 * HOUR_MS).said, [])
 })

@@ -165,7 +165,7 @@ t.test('what is not whole, sound and alone leaves nothing', async t => {
   const { state } = await checkBackup(edited)
   t.match(state, { ok: false, findings: [{ area: 'chain', message: /Change 10\.0/ }] })
   await t.rejects(restoreDirectory({ file: edited, directory: empty, nodeId: 1 }), {
-    message: /not sound, and nothing was restored: chain: Change 10\.0/,
+    message: /is damaged, and nothing was restored: chain: Change 10\.0/,
   })
   t.same(readdirSync(empty), ['lost+found'])
 })

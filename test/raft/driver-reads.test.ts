@@ -72,7 +72,7 @@ t.test('a leader stopped for ten seconds serves no stale read when it wakes', as
   const texts = await read(cluster, old, 5_000)
   t.same(texts, ['old', 'new'])
   t.equal(old.counts.stalls, 1)
-  t.ok(old.logged('this process stood still'))
+  t.ok(old.logged('this process stalled'))
 })
 
 t.test('a read begun before a stop is answered from no older state than its beginning', async t => {

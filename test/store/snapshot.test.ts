@@ -214,7 +214,7 @@ t.test('the same bytes under another mark begin anew, and are refused', async t 
     const other = await behind.receive({ ...header, mark })
     t.equal(other.received, 0, 'what was received is not taken for what it is not')
     await other.write(await source.read(0, header.bytes))
-    await t.rejects(other.finish(), /holds another state/)
+    await t.rejects(other.finish(), /holds a different state/)
     await behind.install((await carry(source, behind)).mark)
     t.equal(behind.appliedIndex(), header.mark.index)
   }
@@ -234,7 +234,7 @@ t.test('what is not the announced snapshot of this program is refused', async t 
   flipped[5000] = (flipped[5000] ?? 0) ^ 1
   await t.rejects(send(header, flipped), /damaged: its SHA-256/)
   const mark = { ...header.mark, index: header.mark.index + 1 }
-  await t.rejects(send({ ...header, mark }, bytes), /holds another state/)
+  await t.rejects(send({ ...header, mark }, bytes), /holds a different state/)
   await t.rejects(send(header, Buffer.concat([bytes, bytes])), /longer than was announced/)
   const { sha256, foreign } = foreignDatabase(t)
   const said = { ...header, bytes: foreign.length, sha256 }

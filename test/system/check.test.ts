@@ -69,7 +69,7 @@ const damages: readonly {
   {
     name: 'the identity',
     damage: directory => flip(join(directory, 'identity.json'), bytes => bytes.length >> 1),
-    says: /its identity\.json is not as it was written/,
+    says: /its identity\.json is damaged/,
   },
   {
     name: 'the middle of the log',

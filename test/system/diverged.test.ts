@@ -53,7 +53,7 @@ t.test('a state that differs from the others is found, and taken out of service'
     status: 503,
     body: { reason: 'diverged', error: /ask another node/ },
   })
-  t.match(logOf(leader), /those that differ from the majority stop serving/)
+  t.match(logOf(leader), /nodes that differ from the majority stop serving/)
   t.ok((await metric(leader.url, 'ipam_state_hash_mismatches_total')) >= 1)
   for (const { url } of daemons.filter(daemon => daemon !== bad)) {
     t.equal((await call(url, '/readyz')).status, 200)

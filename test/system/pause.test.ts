@@ -47,7 +47,7 @@ t.test('a leader that slept gives no stale read, steps down and catches up', asy
   const after = await statusOf(sleeper.url)
   t.equal(after.role, 'follower', 'it has stepped down')
   t.ok(after.term > before.term, 'in a newer term')
-  t.match(logOf(sleeper), /this process stood still/, 'and says that it stood still')
+  t.match(logOf(sleeper), /this process stalled/, 'and says that it stood still')
   const reports = await writers.stop()
   t.same(
     reports.flatMap(report => report.failures),

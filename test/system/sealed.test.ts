@@ -116,7 +116,7 @@ t.test('after the secret was changed everybody signs in anew, on every node', as
     t.ok(await signIn(url, ADMIN))
   }
   t.match(await callAs(token, first, CONFIG), { body: { smtp_password: '********' } })
-  t.match(daemons.map(logOf).join('\n'), /does not open the key that signed logins/)
+  t.match(daemons.map(logOf).join('\n'), /cannot decrypt the login signing key/)
   for (const daemon of daemons) await daemon.end('SIGTERM')
   const sealer = new Sealer(changed, systemRandom)
   for (const daemon of daemons) {

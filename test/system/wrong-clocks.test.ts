@@ -108,7 +108,7 @@ t.test('what ended while the node was off is released when somebody says so', as
   await until('it is known', async () =>
     off.test((await runIpam('clock', '--server', daemon.url)).text),
   )
-  t.match(logOf(daemon), /all nodes were off for 10 h\. 1 lease or reservation ended meanwhile/)
+  t.match(logOf(daemon), /all nodes were off for 10 h\. 1 lease or reservation expired meanwhile/)
   t.equal(await statusOf(daemon, short), 'allocated')
   t.match(await runIpam('clock', 'count', '--server', daemon.url), { code: 0 })
   await ends(daemon, short)

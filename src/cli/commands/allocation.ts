@@ -36,14 +36,14 @@ function rangeOf(allocation: AllocationAnswer): string {
 export function allocateCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('allocate'))
     .requiredOption('-n, --network <id>', 'network to take from: its id or its CIDR')
-    .option('--vrf <name>', 'in which the CIDR is looked up')
-    .option('-k, --count <n>', 'so many addresses in a row', wholeNumber)
+    .option('--vrf <name>', 'VRF to look up the CIDR in')
+    .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
     .option('--ip <address>', 'this address, or a range such as 10.0.0.10-20')
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
     .option('-H, --hostname <name>')
     .option('-d, --description <text>')
     .option('-t, --tags <a,b>', 'comma-separated', words)
-    .option('-T, --ttl-hours <n>', 'release it by itself after so many hours', positiveNumber)
+    .option('-T, --ttl-hours <n>', 'release it automatically after this many hours', positiveNumber)
   type Options = { network: string; vrf?: string; ip?: string } & Record<string, unknown>
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, surroundings)
@@ -77,8 +77,8 @@ function endsOf(text: string | undefined): { readonly ip?: string; readonly end_
 export function releaseCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('release'))
     .argument('<id-or-ip>', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30')
-    .option('-n, --network <id>', 'id or CIDR: where to look the address up')
-    .option('--vrf <name>', 'where to look the address up')
+    .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
+    .option('--vrf <name>', 'VRF to look up the address in')
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
   type Options = { network?: string; vrf?: string; revision?: number }
   return command.action(async (name: string, options: Options) => {
@@ -107,15 +107,18 @@ type ListOptions = {
 
 export function listCommand(surroundings: ProcessIo): Command {
   const command = listOptions(new Command('list'))
-    .option('-n, --network <id>', 'only of this network: its id or its CIDR')
-    .option('--vrf <name>', 'only of this VRF')
-    .option('--ip <address>', 'only what has this address, a run or block around it included')
+    .option('-n, --network <id>', 'only in this network: its id or its CIDR')
+    .option('--vrf <name>', 'only in this VRF')
+    .option(
+      '--ip <address>',
+      'only allocations that contain this address, including runs and blocks',
+    )
     .option('--hostname <text>', 'only with this text in their host name')
     .option('--tag <tag>', 'only with this tag')
     .addOption(
       new Option(
         '--status <status>',
-        'only with this status; other than allocated implies --all',
+        'only with this status; any status but allocated implies --all',
       ).choices(['allocated', 'released', 'expired']),
     )
     .addOption(
@@ -128,7 +131,7 @@ export function listCommand(surroundings: ProcessIo): Command {
     .addOption(
       new Option(
         '--expires-before <time>',
-        'only leases that end before it, such as 2030-01-31',
+        'only leases that expire before this time, such as 2030-01-31',
       ).conflicts(['ip', 'all']),
     )
     .option('-a, --all', 'also released and expired ones')

@@ -16,11 +16,11 @@ const PROGRESS_MS = 500
 
 export function backupCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('backup'))
-    .argument('<file>', 'where to; - is standard output')
-    .option('--force', 'replace a file that is there')
+    .argument('<file>', 'file to write; - for standard output')
+    .option('--force', 'overwrite an existing file')
     .option(
       '--level <level>',
-      'linearizable: all that was answered before; none: as this node is',
+      'linearizable: include every acknowledged write; none: whatever this node has now',
       'linearizable',
     )
   return command.action(async (file: string, options: BackupOptions) => {

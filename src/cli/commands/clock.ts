@@ -6,9 +6,9 @@ import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'
 
 const HELP = `
-  status  the time, and what waits
-  count   release now what ended while all nodes were off
-  keep    give everything that was leased or reserved before that time back`
+  status  show the cluster time and what is waiting to be released
+  count   release now what expired while all nodes were off
+  keep    extend leases and reservations made before the outage by its length`
 
 export function clockCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('clock'))

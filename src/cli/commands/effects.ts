@@ -7,7 +7,7 @@ type EffectsAnswer = { readonly enabled: boolean }
 
 export function effectsCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('effects')).addArgument(
-    new Argument('[state]', 'left out: shows whether they are on').choices(['on', 'off']),
+    new Argument('[state]', 'omit to show whether effects are on').choices(['on', 'off']),
   )
   return command.action(async (state: 'on' | 'off' | undefined) => {
     const { client, output } = contextOf(command, surroundings)

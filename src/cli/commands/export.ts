@@ -44,22 +44,22 @@ export function exportCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('export'))
     .argument('[file]', 'where to; default: standard output')
     .addOption(
-      new Option('--format <name>', 'default: by the name of the file, else csv').choices(
+      new Option('--format <name>', 'default: taken from the file name, otherwise csv').choices(
         exportFormats,
       ),
     )
     .option('--entries <kinds>', 'such as network,address (default: all that the format can hold)')
-    .option('--network <id|cidr>', 'only what lies in it')
-    .option('--vrf <name>', 'only of this VRF')
-    .option('--search <words>', 'only what has all of these words')
-    .option('--tags <a,b>', 'only what has one of these tags')
+    .option('--network <id|cidr>', 'only entries in this network')
+    .option('--vrf <name>', 'only in this VRF')
+    .option('--search <words>', 'only entries with all of these words')
+    .option('--tags <a,b>', 'only entries with one of these tags')
     .option('--state <states>', 'only addresses that are used, conflict, block or reserved')
-    .option('--expires-before <time>', 'only addresses that end before it')
+    .option('--expires-before <time>', 'only addresses that expire before this time')
     .option('--pool <name>', 'only the numbers of this pool')
-    .option('--domain <name>', 'of a zone file, and of host names without one')
-    .option('--force', 'replace a file that is there')
-    .option('--watch <directory>', 'keep a file there true while the cluster works')
-    .option('--run <command>', 'with --watch: after each new version of the file')
+    .option('--domain <name>', 'domain for a zone file, and for host names without one')
+    .option('--force', 'overwrite an existing file')
+    .option('--watch <directory>', 'keep a file in this directory up to date as the data changes')
+    .option('--run <command>', 'with --watch: command to run after each update of the file')
   return command.action(async (file: string | undefined, flags: Options) => {
     const { client } = contextOf(command, surroundings)
     const options = await byCidr(client, flags)

@@ -70,18 +70,18 @@ const columns: readonly Column<Row>[] = [
 
 export function importCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('import'))
-    .argument('[file]', 'CSV, XLSX, XLS, or what another program has written')
+    .argument('[file]', 'CSV, XLSX, XLS, or a file written by another program')
     .option(
       '--from-netbox <url>',
-      'read a running NetBox instead of a file; --token is for it then, and ours that of ipam login or IPAM_API_TOKEN',
+      'read a running NetBox instead of a file; --token is then the NetBox token, and the ipam token comes from ipam login or IPAM_API_TOKEN',
     )
     .option('--dry-run', 'only show what would be done')
     .option('-y, --yes', 'import without asking')
-    .option('--vrf <name>', 'for rows that name none (default: default)')
+    .option('--vrf <name>', 'VRF for rows that do not name one (default: default)')
     .addOption(
       new Option(
         '--existing <how>',
-        'where something is there and differs: fill what is empty (default), overwrite it, keep it',
+        'if an entry exists and differs: fill its empty fields (default), overwrite it, or keep it',
       ).choices(['fill', 'overwrite', 'keep']),
     )
     .option(
@@ -90,15 +90,15 @@ export function importCommand(surroundings: ProcessIo): Command {
       (one: string, others: readonly string[]) => [...others, one],
       [],
     )
-    .option('--leases', 'take current leases of a DHCP server, too')
+    .option('--leases', "also import a DHCP server's current leases")
     .addOption(
-      new Option('--day-order <order>', 'of days such as 5/4/2030').choices([
+      new Option('--day-order <order>', 'how to read dates such as 5/4/2030').choices([
         'day-first',
         'month-first',
       ]),
     )
     .option('--encoding <name>', 'such as windows-1252, if it was guessed wrong')
-    .option('--undo <id>', 'take back what the import of that id has done')
+    .option('--undo <id>', 'undo the import with this id')
   return command.action(async (file: string | undefined, options: Options) => {
     const { fromNetbox: url, token = null } = options
     if (url !== undefined) command.setOptionValue('token', undefined)

@@ -25,9 +25,9 @@ type LoginOptions = { readonly user?: string; readonly days: number; readonly wi
 
 export function loginCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('login'))
-    .argument('[profile]', `name to keep it under (default: ${DEFAULT_NAME})`)
+    .argument('[profile]', `name to save the profile under (default: ${DEFAULT_NAME})`)
     .option('-u, --user <name>', 'who signs in; asked for when not given')
-    .option('--days <n>', 'the token that is made ends after so many days', wholeNumber, DAYS)
+    .option('--days <n>', 'the new token expires after this many days', wholeNumber, DAYS)
   return command.action(async (profile: string | undefined, options: LoginOptions) => {
     const { environment, stderr } = surroundings
     const name = profile ?? environment.IPAM_PROFILE ?? DEFAULT_NAME
@@ -135,7 +135,9 @@ const columns: readonly Column<ProfileRow>[] = [
 
 export function profileCommand(surroundings: ProcessIo): Command {
   const { environment, stderr } = surroundings
-  const list = clientOptions(new Command('list')).description('list what ipam login has kept')
+  const list = clientOptions(new Command('list')).description(
+    'list the profiles saved by ipam login',
+  )
   list.action(async () => {
     const { output } = contextOf(list, surroundings)
     const rows = rowsOf(readProfiles(environment, stderr))

@@ -20,30 +20,32 @@ export function memberCommands(surroundings: ProcessIo): Command[] {
     .description('add a node, started with --join, and wait until it votes')
     .argument('<id>', 'its node id, never used before', wholeNumber)
     .argument('<address>', 'host:port of its peer link')
-    .option('--api-address <host:port>', 'where it answers HTTP; it is asked when not given')
+    .option('--api-address <host:port>', 'its HTTP address (default: ask the node)')
   add.action((id: number, address: string, options: AddressOption) =>
     run(add, addition(id, address, options)),
   )
   const remove = memberCommand('remove')
     .description('remove a node for good; a leader hands over first')
     .argument('<id>', 'its node id', wholeNumber)
-    .option('--force', 'also when no majority of voters would be heard from afterwards')
+    .option('--force', 'even if a majority of the remaining voters is not reachable')
   remove.action((id: number, options: { force?: boolean }) => run(remove, removal(id, options)))
   const replace = memberCommand('replace')
-    .description('replace a node by one started with --join, in one step once that has caught up')
-    .argument('<old-id>', 'the member that goes', wholeNumber)
+    .description(
+      'replace a node with one started with --join, in one step once the new node has caught up',
+    )
+    .argument('<old-id>', 'the member to replace', wholeNumber)
     .argument('<new-id>', 'node id of the new one, never used before', wholeNumber)
     .argument('<address>', 'host:port of its peer link; may be that of the old one')
-    .option('--api-address <host:port>', 'where it answers HTTP; it is asked when not given')
+    .option('--api-address <host:port>', 'its HTTP address (default: ask the node)')
   replace.action((oldId: number, id: number, address: string, options: AddressOption) =>
     run(replace, replacement(oldId, id, addition(id, address, options))),
   )
   const transfer = memberCommand('transfer')
-    .description('hand leadership to a node, or to the voter that has most of the log')
-    .argument('[id]', 'the node that is to lead', wholeNumber)
+    .description('hand leadership to a node, or to the voter with the most complete log')
+    .argument('[id]', 'the new leader', wholeNumber)
   transfer.action((id: number | undefined) => run(transfer, transferTo(id)))
   const keep = memberCommand('keep')
-    .description('take a removal or a replacement back, as long as the node is still there')
+    .description('cancel a removal or replacement while the node is still a member')
     .argument('<id>', 'the node that stays', wholeNumber)
   keep.action((id: number) => run(keep, keeping(id)))
   return [add, remove, replace, keep, transfer]
@@ -51,8 +53,12 @@ export function memberCommands(surroundings: ProcessIo): Command[] {
 
 function memberCommand(name: string): Command {
   return clientOptions(new Command(name))
-    .option('--no-wait', 'end as soon as the change is under way')
-    .option('--timeout <seconds>', 'end with code 4 when it is not done by then', positiveNumber)
+    .option('--no-wait', 'return as soon as the change has started')
+    .option(
+      '--timeout <seconds>',
+      'exit with code 4 if the change is not done in time',
+      positiveNumber,
+    )
 }
 
 type AddressOption = { readonly apiAddress?: string }

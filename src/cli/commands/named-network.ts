@@ -7,7 +7,7 @@ export const PATH = '/api/v1/networks'
 export function namedNetwork(command: Command): Command {
   return command
     .argument('<id|cidr>', 'such as net-1 or 10.0.0.0/24')
-    .option('--vrf <name>', 'in which the CIDR is looked up')
+    .option('--vrf <name>', 'VRF to look up the CIDR in')
 }
 
 export async function pathOf(client: Parameters<typeof networkId>[0], name: string, vrf?: string) {

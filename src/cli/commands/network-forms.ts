@@ -21,7 +21,7 @@ export function formCommands(surroundings: ProcessIo): Command[] {
 function resizeCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('resize')))
     .description('make a network larger or smaller; its addresses stay')
-    .argument('<cidr>', 'around it or within it, such as 10.0.0.0/23')
+    .argument('<cidr>', 'new CIDR, containing the old one or inside it, such as 10.0.0.0/23')
   return command.action(async (name: string, cidr: string, { vrf }: Where) => {
     const { client, output } = contextOf(command, surroundings)
     const path = `${await pathOf(client, name, vrf)}/resize`
@@ -33,7 +33,7 @@ function resizeCommand(surroundings: ProcessIo): Command {
 function splitCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('split')))
     .description('split a network into equal parts; its addresses stay')
-    .argument('<prefix-length>', 'of each part', wholeNumber)
+    .argument('<prefix-length>', 'prefix length of each part', wholeNumber)
   return command.action(async (name: string, prefixLength: number, { vrf }: Where) => {
     const { client, output } = contextOf(command, surroundings)
     const path = `${await pathOf(client, name, vrf)}/split`
@@ -58,7 +58,7 @@ function mergeCommand(surroundings: ProcessIo): Command {
 
 function moveCommand(surroundings: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('move')))
-    .description('move a network to another VRF, with all that lies in it')
+    .description('move a network to another VRF, with everything in it')
     .argument('<to>', 'name of the VRF')
   return command.action(async (name: string, to: string, { vrf }: Where) => {
     const { client, output } = contextOf(command, surroundings)

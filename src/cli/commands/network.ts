@@ -46,8 +46,8 @@ function addCommand(surroundings: ProcessIo): Command {
     .argument('[cidr]', 'such as 10.0.0.0/16 or 2001:db8::/48')
     .option('-d, --description <text>')
     .option('-t, --tags <a,b>', 'comma-separated', words)
-    .option('--vrf <name>', 'address space (default: default); with --parent, where that is')
-    .option('--hold-hours <n>', 'keep a released address back for so long', wholeNumber)
+    .option('--vrf <name>', "address space (default: default); with --parent, the parent's VRF")
+    .option('--hold-hours <n>', 'do not reuse a released address for this many hours', wholeNumber)
     .option('--parent <id|cidr>', 'take the next free child of this network …')
     .option('--prefix-length <n>', '… of this prefix length', wholeNumber)
   type Options = { parent?: string; vrf?: string } & Record<string, unknown>

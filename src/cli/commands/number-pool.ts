@@ -76,7 +76,7 @@ const numbers: NumberFamily = {
     ...inCommon.itemColumns.slice(1),
   ],
   allocation: command => {
-    command.option('--name <text>', 'that a VLAN has, say')
+    command.option('--name <text>', 'a name for the number, such as the VLAN name')
     return args => ({ name: (args.at(-2) as { name?: string }).name })
   },
   creation: command => {
@@ -106,8 +106,8 @@ export function numberCommand(surroundings: ProcessIo): Command {
 
 function addRange(command: Command): void {
   command
-    .argument('<first>', 'number of the range', wholeNumber)
-    .argument('<last>', 'number of the range', wholeNumber)
+    .argument('<first>', 'first number of the range', wholeNumber)
+    .argument('<last>', 'last number of the range', wholeNumber)
     .option('-d, --description <text>')
 }
 

@@ -82,7 +82,7 @@ function addList<Pool extends object, Item extends object>(
   surroundings: ProcessIo,
 ): void {
   const { path, items } = family
-  command.argument('[name]', `of the pool whose ${items} are listed`)
+  command.argument('[name]', `name of the pool whose ${items} are listed`)
   command.action(async (name: string | undefined) => {
     const { client, output } = contextOf(command, surroundings)
     if (name === undefined) {
@@ -145,5 +145,5 @@ function pathOf({ path }: { readonly path: string }, name: string): string {
 }
 
 function nameArgument(): Argument {
-  return new Argument('<name>', 'of the pool')
+  return new Argument('<name>', 'name of the pool')
 }

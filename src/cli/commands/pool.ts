@@ -29,7 +29,7 @@ const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
   valueOf: block => block.allocated_cidr,
   creation: command => {
     command
-      .argument('<cidr>', 'such as 10.100.0.0/16; a network that is there already becomes a pool')
+      .argument('<cidr>', 'such as 10.100.0.0/16; an existing network becomes a pool')
       .option('-d, --description <text>')
       .addOption(
         new Option('--strategy <name>', 'which free block is handed out next').choices(STRATEGIES),
@@ -47,7 +47,11 @@ const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
   allocation: command => {
     command
       .argument('<prefix-length>', 'such as 30', wholeNumber)
-      .option('-T, --ttl-hours <n>', 'release it by itself after so many hours', positiveNumber)
+      .option(
+        '-T, --ttl-hours <n>',
+        'release it automatically after this many hours',
+        positiveNumber,
+      )
     return ([prefixLength, options]) => ({
       prefix_length: prefixLength,
       ttl_hours: (options as { ttlHours?: number }).ttlHours,

@@ -38,7 +38,7 @@ function addCommand(surroundings: ProcessIo): Command {
     .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
     .option('--vrf <name>')
     .option('--reason <text>')
-    .option('-T, --ttl-hours <n>', 'it ends by itself after so many hours', positiveNumber)
+    .option('-T, --ttl-hours <n>', 'expire after this many hours', positiveNumber)
   type Options = { vrf?: string; reason?: string; ttlHours?: number }
   return command.action(async (cidr: string, { vrf, reason, ttlHours }: Options) => {
     const { client, output } = contextOf(command, surroundings)

@@ -28,10 +28,10 @@ export function tokenCommand(surroundings: ProcessIo): Command {
 
 function createCommand(surroundings: ProcessIo): Command {
   const command = withUser(new Command('create'))
-    .description('make a token; it is shown this once')
+    .description('create a token; it is shown only once')
     .option('-d, --description <text>')
-    .option('--days <n>', 'it ends by itself after so many days', wholeNumber)
-    .option('--from <cidr,cidr>', 'only for requests from there', words)
+    .option('--days <n>', 'expire after this many days', wholeNumber)
+    .option('--from <cidr,cidr>', 'accept the token only from these CIDRs', words)
   type Options = { description?: string; days?: number; from?: string[] }
   return command.action(async ({ description, days, from }: Options) => {
     const { client, output } = await signedIn(command, surroundings)
@@ -54,7 +54,7 @@ function withHint(error: unknown): never {
 }
 
 function listCommand(surroundings: ProcessIo): Command {
-  const command = withUser(new Command('list')).description("list one's own tokens")
+  const command = withUser(new Command('list')).description('list your own tokens')
   return command.action(async () => {
     const { client, output } = await signedIn(command, surroundings)
     const answer = await client.call<{ data: TokenAnswer[] }>({ method: 'GET', path: PATH })
@@ -65,7 +65,7 @@ function listCommand(surroundings: ProcessIo): Command {
 
 function revokeCommand(surroundings: ProcessIo): Command {
   const command = withUser(new Command('revoke'))
-    .description('end a token at once')
+    .description('revoke a token immediately')
     .argument('<id>', 'as ipam token list shows it')
   return command.action(async (id: string) => {
     const { client, output } = await signedIn(command, surroundings)

@@ -17,7 +17,7 @@ const columns: readonly Column<UserAnswer>[] = [
   { title: 'LAST LOGIN', value: user => user.last_login, spare: true },
 ]
 
-const nameArgument = () => new Argument('<name>', 'of the user')
+const nameArgument = () => new Argument('<name>', 'name of the user')
 
 export function userCommand(surroundings: ProcessIo): Command {
   return new Command('user')
@@ -65,7 +65,7 @@ function listCommand(surroundings: ProcessIo): Command {
 
 function passwdCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('passwd'))
-    .description('set a new password; sign-ins with the old one end')
+    .description('set a new password and end sessions that used the old one')
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, surroundings)
@@ -106,7 +106,7 @@ function activityCommand(
 
 function deleteCommand(surroundings: ProcessIo): Command {
   const command = clientOptions(new Command('delete'))
-    .description('delete a user and all tokens of his')
+    .description('delete a user and all their tokens')
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, surroundings)

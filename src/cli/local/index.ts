@@ -14,7 +14,7 @@ export const localCommands: readonly CommandEntry[] = [
   },
   {
     name: 'restore',
-    description: 'make a backup the first member of a new cluster, in an empty directory',
+    description: 'restore a backup into an empty directory, as the first member of a new cluster',
     load: async on => (await import('./restore.js')).restoreCommand(on),
   },
 ]

@@ -15,9 +15,9 @@ export function recoverCommand({ stdout }: ProcessIo): Command {
   return new Command('recover')
     .description('make a stopped node a cluster of its own, when the majority is lost for ever')
     .requiredOption('--data-dir <dir>', 'where its log and state are kept')
-    .option('--dry-run', 'only say what it has, to compare the nodes that are left')
-    .option('--yes', 'do it; what only the others had is lost')
-    .option('--json', 'print what it has as JSON')
+    .option('--dry-run', 'only show what data this node has, to compare the surviving nodes')
+    .option('--yes', 'recover; changes that only the other nodes had are lost')
+    .option('--json', 'print the report as JSON')
     .action(async (options: RecoverOptions) => {
       const { dataDir } = options
       if (!existsSync(dataDir))

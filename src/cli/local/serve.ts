@@ -32,13 +32,13 @@ const SAME_PRESS_MS = 1_000
 export function serveCommand(surroundings: ProcessIo): Command {
   return new Command('serve')
     .option('--config <file>', 'cluster.yaml, the same on every node (IPAM_CONFIG)')
-    .option('--node <id>', 'which of its nodes this is (IPAM_NODE)')
+    .option('--node <id>', 'id of this node in the configuration (IPAM_NODE)')
     .option('--data-dir <dir>', 'where log and state are kept')
     .option('--listen <host:port...>', 'HTTP addresses')
     .option('--port <port>', 'short for --listen 127.0.0.1:PORT (PORT)')
-    .option('--peer-listen <host:port...>', 'addresses for the other nodes')
+    .option('--peer-listen <host:port...>', 'addresses to listen on for other nodes')
     .option('--join', 'start empty and wait to be added')
-    .option('--check', 'validate, print the effective configuration, and end')
+    .option('--check', 'validate, print the effective configuration, and exit')
     .action((options: ServeOptions) => serve(options, surroundings))
 }
 

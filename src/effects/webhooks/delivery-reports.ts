@@ -82,7 +82,7 @@ export class DeliveryReports {
   /** Retries the same command until it succeeds. This is safe because the ledger skips duplicates. */
   async #send(reports: readonly Report[]): Promise<void> {
     const { log } = this.#dependencies
-    const warning = 'deliveries of webhooks were not recorded; it is tried again'
+    const warning = 'recording webhook deliveries failed; will retry'
     while (!this.#closed) {
       try {
         return await this.#submit(reports)
@@ -104,7 +104,10 @@ export class DeliveryReports {
       return
     }
     const { webhookId } = only
-    log.warn({ webhookId, refusal: outcome.refusal }, 'a delivery is not recorded: it is refused')
+    log.warn(
+      { webhookId, refusal: outcome.refusal },
+      'a webhook delivery was not recorded: the cluster refused the record',
+    )
     refused(only)
   }
 

@@ -97,6 +97,6 @@ function containsCidr(outer: Cidr, inner: Cidr): boolean {
 function cidrOf(text: string): Cidr {
   const whole = text.includes(':') ? '128' : '32'
   const cidr = parseCidr(text.includes('/') ? text : `${text}/${whole}`)
-  if ('reason' in cidr) throw new Error(`${text} is no range of addresses: ${cidr.reason}`)
+  if ('reason' in cidr) throw new Error(`${text} is not an address range: ${cidr.reason}`)
   return cidr
 }

@@ -83,7 +83,7 @@ export type WebhookReadsOfJob = WebhookQueueReads & {
   }
 }
 
-const ROUND_FAILED_WARNING = 'deliveries of webhooks were given up and are gone on with'
+const ROUND_FAILED_WARNING = 'processing webhook deliveries failed; will retry'
 const HOUR_MS = 3_600_000
 /** Pause for a webhook that has used up its hourly quota. */
 const QUOTA_WAIT_MS = 10_000

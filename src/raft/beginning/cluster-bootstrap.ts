@@ -168,17 +168,21 @@ export class ClusterBootstrap {
       case 'member':
         log.info(
           { members: state.members.map(member => member.nodeId) },
-          'member of a cluster that has begun',
+          'this node is a member of an established cluster',
         )
         this.#begun.resolve(state.members)
         return
       case 'waiting':
-        log.warn({ reason: state.reason }, 'waiting, this node is no member')
+        log.warn({ reason: state.reason }, 'waiting: this node is not a member')
         return
       case 'gathering':
         if (state.problems.length === 0)
-          log.info({ missing: state.missing }, 'gathering the nodes of a new cluster')
-        else log.warn({ problems: state.problems }, 'the nodes cannot begin a cluster as they are')
+          log.info({ missing: state.missing }, 'waiting for the nodes of a new cluster')
+        else
+          log.warn(
+            { problems: state.problems },
+            'the nodes cannot form a cluster until these problems are fixed',
+          )
     }
   }
 }

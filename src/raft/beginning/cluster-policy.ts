@@ -50,7 +50,7 @@ export function judgePeer(
   if (peer.commandVersion < needed)
     return refuse(
       'program-too-old',
-      `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster has come to version ${needed}; start node ${nodeId} with a newer program`,
+      `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster is at version ${needed}; start node ${nodeId} with a newer program`,
     )
   const members = addressBook.members() ?? begun
   const known = members.find(member => member.nodeId === nodeId)
@@ -62,6 +62,6 @@ export function judgePeer(
   if (peer.beginning !== null && sameMembers(peer.beginning, begun)) return null
   return refuse(
     'unknown-node',
-    `node ${nodeId} is no member of the cluster; add it first: ipam cluster add ${nodeId} ADDRESS`,
+    `node ${nodeId} is not a member of the cluster; add it first: ipam cluster add ${nodeId} ADDRESS`,
   )
 }

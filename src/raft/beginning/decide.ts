@@ -93,7 +93,7 @@ function heedExistingCluster(own: OwnData, met: readonly KnownPeer[]): Decision 
     const agreed = lists.every(list => list !== null && sameMembers(list, members))
     if (agreed) return { type: 'record', members }
     return waiting(
-      'the peers are of different clusters; correct the addresses of this node’s peers',
+      'the peers belong to different clusters; correct the addresses of this node’s peers',
     )
   }
   const foreign = met.find(({ peer }) => peer.beginning !== null || !peer.logEmpty)

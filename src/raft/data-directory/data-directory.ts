@@ -189,12 +189,12 @@ export async function readIdentity(directory: string): Promise<Identity | null> 
     const names = await readdir(directory)
     const data = names.filter(name => !namesWithoutData.has(name) && !name.startsWith('.'))
     if (data.length === 0) return null
-    const detail = `it holds ${data.join(', ')} but no ${identityFile}, so whose votes these are is unknown. ${rejoinRemedy}`
+    const detail = `it holds ${data.join(', ')} but no ${identityFile}, so there is no telling which node's votes these are. ${rejoinRemedy}`
     throw new DataDirectoryError('identity-missing', directory, detail)
   }
   const identity = decodeIdentity(text)
   if (identity === null) {
-    const detail = `its ${identityFile} is not as it was written. ${rejoinRemedy}`
+    const detail = `its ${identityFile} is damaged. ${rejoinRemedy}`
     throw new DataDirectoryError('identity-damaged', directory, detail)
   }
   if (identity === 'unknown-format') {

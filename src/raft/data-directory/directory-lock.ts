@@ -49,7 +49,7 @@ export class DirectoryLock {
       const reason = cause instanceof Error ? cause.message : String(error)
       throw new Error(
         DAMAGED.test(reason)
-          ? `The folder ${folder} is damaged (${reason}). It holds nothing of worth: delete it.`
+          ? `The folder ${folder} is damaged (${reason}). It holds nothing important: delete it.`
           : `The data directory ${directory} cannot be locked: ${reason}.`,
         { cause: error },
       )

@@ -48,7 +48,7 @@ export function verifyLogAtStartup(marks: StartupState): 'sound' | 'finish-insta
     identity.clusterUuid !== null &&
     clusterUuid !== identity.clusterUuid
   ) {
-    const detail = `its state is of cluster ${clusterUuid}, and the directory of cluster ${identity.clusterUuid}.`
+    const detail = `its state belongs to cluster ${clusterUuid}, but the directory belongs to cluster ${identity.clusterUuid}.`
     throw new RefusalToVote('another-cluster', detail)
   }
   checkVote(loaded, identity)
@@ -80,7 +80,7 @@ function checkLogCoversApplied(
 ): 'sound' | 'finish-install' {
   const { compacted, entries } = loaded
   if (compacted.index > applied.index) {
-    const detail = `its log begins at ${compacted.index + 1}, but its state ends at ${applied.index}: what lies between is in neither.`
+    const detail = `its log begins at ${compacted.index + 1}, but its state ends at ${applied.index}: the entries in between are missing.`
     throw new RefusalToVote('hole-below-log', detail)
   }
   const lastIndex = compacted.index + entries.length

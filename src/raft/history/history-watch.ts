@@ -112,7 +112,8 @@ export class HistoryWatch {
   onFrame(from: NodeId, frame: Uint8Array): boolean {
     if (!isReport(frame)) return false
     const report = decodeReport(frame)
-    if (report === null) this.#dependencies.log.warn({ from }, 'unreadable report of a history')
+    if (report === null)
+      this.#dependencies.log.warn({ from }, 'unreadable history report from a peer')
     else this.#onReport(from, report)
     return true
   }
@@ -181,7 +182,7 @@ export class HistoryWatch {
   #logRolledBackPeer(from: NodeId): void {
     if (this.#seen.get(from) === 'forgot') return
     this.#seen.set(from, 'forgot')
-    const message = `node ${from} has stopped: its disk was put back to an older copy, or lost writes. It must be replaced`
+    const message = `node ${from} has stopped: its disk was rolled back to an older copy, or lost writes. It must be replaced`
     this.#dependencies.log.error({ peer: from }, message)
   }
 
@@ -199,7 +200,7 @@ export class HistoryWatch {
     else if (leaderId === 0 && peer.isStranger)
       log.warn(
         fields,
-        `the histories of nodes ${nodeId} and ${from} differ from entry ${Math.min(applied, index)} on or before, and no leader has a majority: start the other nodes; if none is elected, stop all and make the one with the newest data the cluster: ipam cluster recover`,
+        `the histories of nodes ${nodeId} and ${from} differ from entry ${Math.min(applied, index)} or earlier, and no leader has a majority: start the other nodes; if none is elected, stop all and make the one with the newest data the cluster: ipam cluster recover`,
       )
     else return
     peer.wasNamed = true

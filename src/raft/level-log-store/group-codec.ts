@@ -101,7 +101,7 @@ export function decodeGroup(first: Index, value: Uint8Array): Group {
       throw new EntryFormatError(`The checksum of entry ${index} does not match.`)
     }
     if (entry.index !== index) {
-      throw new EntryFormatError(`Entry ${entry.index} stands where ${index} belongs.`)
+      throw new EntryFormatError(`Entry ${entry.index} was found where ${index} was expected.`)
     }
     entries.push(entry)
     crcs.push(crc)

@@ -324,6 +324,8 @@ async function writeFirstHead(directory: string, database: LogDatabase, head: He
     await database.put(headKey, encodeHead(head), { sync: true })
     await syncDirectory(directory)
   } catch (error) {
-    throw new LogStoreFailedError(`The Raft log in ${directory} cannot be begun.`, { cause: error })
+    throw new LogStoreFailedError(`The Raft log in ${directory} cannot be created.`, {
+      cause: error,
+    })
   }
 }

@@ -190,7 +190,7 @@ function decode(directory: string, first: Index, value: Uint8Array): Group {
     return decodeGroup(first, value)
   } catch (error) {
     if (!(error instanceof EntryFormatError)) throw error
-    const detail = `The group of entries that begins at ${first} is not as it was written. ${error.message}`
+    const detail = `The group of entries that begins at ${first} is corrupt. ${error.message}`
     throw new LogDamagedError('group-damaged', directory, first, detail, { cause: error })
   }
 }

@@ -35,7 +35,9 @@ export class Installs {
     schedule()
     if (answer === undefined) throw new Error('this node is stopping')
     if (answer === 'ignored') {
-      throw new Error('its sender leads no more, or this node is no member in it')
+      throw new Error(
+        'the sender is no longer the leader, or the snapshot does not list this node as a member',
+      )
     }
     if (answer === 'installing') await this.#delivered?.promise
   }

@@ -25,7 +25,7 @@ export async function sendSnapshot(
     }
     const answer = await nextAnswer(stream)
     if (answer.type !== 'received' || answer.bytes <= answered || answer.bytes > sent) {
-      throw new Error('the follower answered what was not asked')
+      throw new Error('the follower sent an unexpected response')
     }
     answered = answer.bytes
     onAnswered(answered)

@@ -106,7 +106,7 @@ export class SnapshotCoordinator {
     let held = this.#catchingUp.least(progress, tailStart)
     for (const { index } of this.#traffic.held()) held = Math.min(held ?? index, index)
     if (held === null || core.logBytes <= this.#options.logBytesMax) return held
-    this.#traffic.stopAll('the log has grown too large to wait for it')
+    this.#traffic.stopAll('the log has grown too large to wait for the transfer')
     this.#catchingUp.clear()
     return null
   }
@@ -117,7 +117,7 @@ export class SnapshotCoordinator {
 
   /** Aborts all sends when this node is no longer leader. */
   follow(): void {
-    this.#traffic.stopAll('this node leads no more')
+    this.#traffic.stopAll('this node is no longer the leader')
     this.#catchingUp.clear()
   }
 

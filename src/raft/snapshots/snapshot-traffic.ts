@@ -70,7 +70,7 @@ export class SnapshotTraffic {
     const { to } = message
     if (this.#isClosed) return
     // Abort any transfer started by an earlier message. The core asks again once it has ended.
-    this.stop(to, 'it was announced anew')
+    this.stop(to, 'a new snapshot transfer was requested')
     const { clock, onReported } = this.#dependencies
     const isTooEarly = this.#retries.isTooEarly(to, clock.monotonicMs())
     if (isTooEarly || this.#sending.has(to) || this.#sending.size >= SENDS_MAX) {
@@ -122,7 +122,7 @@ export class SnapshotTraffic {
       metrics.snapshotsFailedTotal?.()
       const reason = sending.stopped ?? String(error)
       const retryMs = sending.stopped === null ? this.#retries.failed(to, clock.monotonicMs()) : 0
-      log.warn({ peer: to, reason, retryMs }, 'a snapshot could not be sent; it is tried again')
+      log.warn({ peer: to, reason, retryMs }, 'a snapshot could not be sent; will retry')
     }
     this.#sending.delete(to)
     if (!this.#isClosed) onReported(to, result)

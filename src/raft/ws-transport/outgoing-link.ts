@@ -217,7 +217,7 @@ export class OutgoingLink {
     if (item === null || bytes > limits.frameBytesMax - ITEM_OVERHEAD_BYTES) {
       counters.itemsDropped += 1
       if (item !== null)
-        log.error({ peer: this.address.nodeId, bytes }, 'larger than a frame, dropped')
+        log.error({ peer: this.address.nodeId, bytes }, 'dropped a message too large for a frame')
       return
     }
     if (this.#itemBytes + bytes > limits.frameBytesMax - ITEM_OVERHEAD_BYTES) this.#flush()

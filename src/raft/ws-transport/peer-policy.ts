@@ -45,7 +45,7 @@ export function judgeCluster(self: NodeIdentity, peer: NodeIdentity): Refusal | 
   if (peer.clusterId !== self.clusterId)
     return refuse(
       'wrong-cluster',
-      `node ${peer.nodeId} is of cluster ${peer.clusterId} and node ${self.nodeId} of cluster ${self.clusterId}`,
+      `node ${peer.nodeId} belongs to cluster ${peer.clusterId} and node ${self.nodeId} to cluster ${self.clusterId}`,
     )
   if (peer.clusterUuid !== null && self.clusterUuid !== null)
     if (peer.clusterUuid !== self.clusterUuid)

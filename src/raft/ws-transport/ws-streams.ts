@@ -88,7 +88,7 @@ class WsStream implements PeerStream {
   #onMessage(data: Buffer, isBinary: boolean): void {
     if (this.#broken !== null) return
     if (!isBinary || this.#frames.length >= WAITING_FRAMES_MAX) {
-      this.#break(new Error('the peer sent what it may not'))
+      this.#break(new Error('the peer sent a text frame or too many frames'))
       this.#socket.terminate()
       return
     }

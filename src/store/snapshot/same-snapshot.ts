@@ -8,7 +8,7 @@ import { readState } from '../tables/state-row.js'
 /** Reads the mark from the snapshot itself, as the source database may have moved on. @throws a readable error */
 export function readMark(db: Database): SnapshotMark {
   const schema = schemaOf(db)
-  if (schema === 0) throw new Error(`${db.name} is no state of ipam.`)
+  if (schema === 0) throw new Error(`${db.name} is not an ipam state database.`)
   assert(schema <= SCHEMA_VERSION, 'a newer schema was refused')
   const {
     appliedIndex: index,
@@ -17,7 +17,7 @@ export function readMark(db: Database): SnapshotMark {
     membership,
   } = readState(db)
   if (membership === null || index === 0)
-    throw new Error(`${db.name} holds a state that never began.`)
+    throw new Error(`${db.name} holds a state that was never initialized.`)
   return { index, term, timeMs, membership }
 }
 
@@ -39,7 +39,7 @@ export function isSameHeader(one: SnapshotHeader, other: SnapshotHeader): boolea
 /** @throws a readable error */
 export function assertSameMark(found: SnapshotMark, said: SnapshotMark): void {
   if (isSameMark(found, said)) return
-  throw new Error('The snapshot holds another state than the one that was announced.')
+  throw new Error('The snapshot holds a different state from the one that was announced.')
 }
 
 function isSameMark(one: SnapshotMark, other: SnapshotMark): boolean {

@@ -109,5 +109,5 @@ t.test('what is refused by itself is allowed only to whoever names it', async t 
 })
 
 t.test('what cannot be a range is an error', async t => {
-  t.throws(() => new TargetPolicy({ deny: ['example.com'], allow: [] }), /no range of addresses/)
+  t.throws(() => new TargetPolicy({ deny: ['example.com'], allow: [] }), /not an address range/)
 })

@@ -70,5 +70,5 @@ t.test('a read that fails when an attempt has ended is told of, and gone on from
   await world.clock.run(20 * SECOND_MS)
   t.strictSame(world.revisionsOf(one), revisions)
   t.strictSame(world.revisionsOf(other), revisions)
-  t.match(world.warnings[0], /given up/)
+  t.match(world.warnings[0], /processing webhook deliveries failed/)
 })

@@ -44,7 +44,7 @@ t.test('a node restored from last night stops before it votes or acknowledges', 
       t.same(other.state.texts, ['a', 'b', 'c', 'd'])
       t.same(other.driver.status().conflicts, new Map([[node.nodeId, 'forgot']]))
       const named = other.lines.filter(({ message }) =>
-        message.startsWith(`node ${node.nodeId} has stopped: its disk was put back`),
+        message.startsWith(`node ${node.nodeId} has stopped: its disk was rolled back`),
       )
       t.equal(named.length, 1, 'the others say why it is silent, once')
     }

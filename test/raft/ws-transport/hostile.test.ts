@@ -159,7 +159,10 @@ t.test('another cluster: refused on both sides with its reason', async t => {
   await until(() => one.refused.length > 0 && two.refused.length > 0)
   t.match(one.refused[0], { by: 'them', peer: { nodeId: 2 }, refusal: { code: 'wrong-cluster' } })
   t.match(two.refused[0], { by: 'us', peer: { nodeId: 1 }, refusal: { code: 'wrong-cluster' } })
-  t.match(two.refused[0]?.refusal.message, /node 1 is of cluster 100 and node 2 of cluster 200/)
+  t.match(
+    two.refused[0]?.refusal.message,
+    /node 1 belongs to cluster 100 and node 2 to cluster 200/,
+  )
 })
 
 t.test('the address of another node: whoever answers is not taken for it', async t => {
