@@ -84,4 +84,4 @@ groups:
         for: 30m
         labels: { severity: ticket }
         annotations:
-          summary: The mail server takes no mail about alerts; the leader's log says why
+          summary: The mail server does not accept alert mails; the leader's log says why

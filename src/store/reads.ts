@@ -311,8 +311,11 @@ export type DayCount = {
   readonly networkId: number
   /** Days since 1970-01-01. */
   readonly day: number
+  /** These count allocations, whatever their size. */
   readonly allocated: number
   readonly released: number
+  readonly addressesAllocated: number
+  readonly addressesReleased: number
 }
 
 /** `relevance` ranks exact `hostname` matches, then prefix matches, then substrings; ties go by address. */

@@ -120,4 +120,4 @@ tests:
         alertname: IpamMailsWait
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: The mail server takes no mail about alerts; the leader's log says why }
+            exp_annotations: { summary: The mail server does not accept alert mails; the leader's log says why }

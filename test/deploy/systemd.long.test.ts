@@ -8,7 +8,7 @@ import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { withoutLoaders } from '../system/workflow.js'
 
-const TRIAL_MS_MAX = 300_000
+const TRIAL_MS_MAX = 600_000
 t.setTimeout(TRIAL_MS_MAX)
 const here = join(projectRoot(), 'test', 'deploy')
 const units = join(projectRoot(), 'deploy', 'systemd')

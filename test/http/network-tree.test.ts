@@ -91,6 +91,16 @@ t.test('a network says when it is full, if it goes on filling as it did', async 
   t.equal((await h.call('GET', '/api/v1/networks/forecast?ids=net-9')).status, 404)
 })
 
+t.test('the forecast counts every address of a range', async t => {
+  const h = await begun(t)
+  await make(h, '/api/v1/networks', { cidr: '10.0.0.0/24' })
+  for (let day = 0; day < 10; day++) {
+    await make(h, '/api/v1/allocations', { network_id: 'net-1', count: 2 })
+    h.gateway.timeMs += 86_400_000
+  }
+  t.match((await h.call('GET', '/api/v1/networks/forecast?ids=net-1')).json, [{ days_left: 122 }])
+})
+
 t.test('gateway, VLAN and place can be said of any network', async t => {
   const h = await begun(t)
   await make(h, '/api/v1/networks', { cidr: '10.0.0.0/24', description: 'Web', hold_hours: 2 })

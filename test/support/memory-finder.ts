@@ -8,6 +8,7 @@ import {
   formatAddress,
   parseAddress,
 } from '../../src/ledger/index.js'
+import { addressesOf } from '../../src/store/finder/region-day-table.js'
 import type {
   AddressOrder,
   AddressQuery,
@@ -69,10 +70,8 @@ export class MemoryFinder implements Finder {
     signal: AbortSignal,
   ): Promise<readonly DayCount[]> {
     this.#ask(signal)
-    const counts = new Map<
-      string,
-      { networkId: number; day: number; allocated: number; released: number }
-    >()
+    const counts = new Map<string, DayCount>()
+    const none = { allocated: 0, released: 0, addressesAllocated: 0, addressesReleased: 0 }
     for (const change of this.reads.rows.changes()) {
       const field = countedAs(change)
       const networkId = Number((change.after ?? change.before)?.network_id)
@@ -80,8 +79,10 @@ export class MemoryFinder implements Finder {
       if (field === null || day < query.fromDay || day > query.toDay) continue
       if (query.networkId !== null && networkId !== query.networkId) continue
       const key = `${day} ${networkId}`
-      const count = counts.get(key) ?? { networkId, day, allocated: 0, released: 0 }
-      counts.set(key, { ...count, [field]: count[field] + 1 })
+      const count = counts.get(key) ?? { networkId, day, ...none }
+      const sum = field === 'allocated' ? 'addressesAllocated' : 'addressesReleased'
+      const size = addressesOf(change.after ?? {})
+      counts.set(key, { ...count, [field]: count[field] + 1, [sum]: count[sum] + size })
     }
     return [...counts.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)
   }

@@ -4,7 +4,7 @@ import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { positionOf } from '../tables/change-line.js'
 import { addressPlace, type OccupantRows, type Place } from './occupant-rows.js'
-import { RegionDayTable } from './region-day-table.js'
+import { addressesOf, RegionDayTable } from './region-day-table.js'
 
 const DAY_MS = 86_400_000
 
@@ -15,7 +15,7 @@ export class ChangeTable {
   readonly #insertName: Statement<[string]>
   readonly #code: Statement<[string], number>
   readonly #codes = new Map<string, number>()
-  readonly #count: Statement<[number, number, number, number, number]>
+  readonly #count: Statement<number[]>
   readonly #prune: readonly Statement<[number, number]>[]
   readonly #pruneDays: Statement<[number]>
   readonly #oldestMs: Statement<[], number>
@@ -32,8 +32,10 @@ export class ChangeTable {
       number
     >
     this.#count = db.prepare(
-      `INSERT INTO days VALUES (?, ?, ?, ?, ?) ON CONFLICT DO UPDATE
-       SET allocated = allocated + excluded.allocated, released = released + excluded.released`,
+      `INSERT INTO days VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE
+       SET allocated = allocated + excluded.allocated, released = released + excluded.released,
+         addresses_allocated = addresses_allocated + excluded.addresses_allocated,
+         addresses_released = addresses_released + excluded.addresses_released`,
     )
     this.#prune = ['audit', 'places'].map(table =>
       db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT ?`),
@@ -94,7 +96,9 @@ export class ChangeTable {
     if (!began && action !== 'allocation.released' && action !== 'allocation.expired') return
     const day = Math.floor(timeMs / DAY_MS)
     const [network, vrf] = [after.network_id as number, after.vrf_id as number]
-    this.#count.run(day, network, vrf, began ? 1 : 0, began ? 0 : 1)
+    const addresses = addressesOf(after)
+    if (began) this.#count.run(day, network, vrf, 1, 0, addresses, 0)
+    else this.#count.run(day, network, vrf, 0, 1, 0, addresses)
   }
 }
 

@@ -4,7 +4,8 @@ import type { DayCount } from '../reads.js'
 import type { DayQuery } from './messages.js'
 import { DEFAULT_VRF } from './occupant.js'
 
-const COLUMNS = 'network_id AS networkId, day, allocated, released'
+const COLUMNS = `network_id AS networkId, day, allocated, released,
+  addresses_allocated AS addressesAllocated, addresses_released AS addressesReleased`
 
 export class DaySearch {
   readonly #all: Statement<[number, number], DayCount>

@@ -3,7 +3,7 @@ import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
 /** Bump whenever the file format changes. Files with another version are deleted. */
-const FINDER_VERSION = 5
+const FINDER_VERSION = 6
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -121,6 +121,9 @@ CREATE TABLE days (
   vrf_id INTEGER NOT NULL,
   allocated INTEGER NOT NULL,
   released INTEGER NOT NULL,
+  -- REAL, because an IPv6 block can have more than 2^63 addresses.
+  addresses_allocated REAL NOT NULL,
+  addresses_released REAL NOT NULL,
   PRIMARY KEY (day, network_id)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX days_by_network ON days (network_id, day);

@@ -85,7 +85,8 @@ function ofHost({ action, regionId, before, after }: Change): Counted | null {
   return { regionId, x: Number(x), counts }
 }
 
-function addressesOf({ ip, end_ip }: Image): number {
-  const [first, last] = [parseAddress(String(ip)), parseAddress(String(end_ip ?? ip))]
+export function addressesOf({ ip, end_ip }: Image): number {
+  if (end_ip == null) return 1
+  const [first, last] = [parseAddress(String(ip)), parseAddress(String(end_ip))]
   return first === null || last === null ? 0 : Number(last.value - first.value) + 1
 }

@@ -215,9 +215,17 @@ function daysOf(changes: readonly Change[]): DayCount[] {
     if (!began && !['allocation.released', 'allocation.expired'].includes(action)) continue
     const day = Math.floor(timeMs / DAY_MS)
     const networkId = Number(after?.network_id)
-    const old = days.get(`${day} ${networkId}`) ?? { networkId, day, allocated: 0, released: 0 }
-    const [allocated, released] = [old.allocated + Number(began), old.released + Number(!began)]
-    days.set(`${day} ${networkId}`, { networkId, day, allocated, released })
+    const numberOf = (ip: unknown) => parseAddress(String(ip))?.value ?? 0n
+    const size = Number(numberOf(after?.end_ip ?? after?.ip) - numberOf(after?.ip)) + 1
+    const old = days.get(`${day} ${networkId}`)
+    days.set(`${day} ${networkId}`, {
+      networkId,
+      day,
+      allocated: (old?.allocated ?? 0) + Number(began),
+      released: (old?.released ?? 0) + Number(!began),
+      addressesAllocated: (old?.addressesAllocated ?? 0) + (began ? size : 0),
+      addressesReleased: (old?.addressesReleased ?? 0) + (began ? 0 : size),
+    })
   }
   return [...days.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)
 }

@@ -73,11 +73,6 @@ async function forecastFor(call: Call, text: string) {
   }
 }
 
-function seriesDay({ day, allocated, released }: DayCount) {
-  return {
-    day,
-    hostsAllocated: allocated,
-    addressesAllocated: allocated,
-    addressesReleased: released,
-  }
+function seriesDay({ day, allocated, addressesAllocated, addressesReleased }: DayCount) {
+  return { day, hostsAllocated: allocated, addressesAllocated, addressesReleased }
 }
