@@ -42,6 +42,11 @@ const networks: readonly CommandEntry[] = [
     load: async on => (await import('./commands/allocation.js')).listCommand(on),
   },
   {
+    name: 'search',
+    description: 'find addresses and networks',
+    load: async on => (await import('./commands/search.js')).searchCommand(on),
+  },
+  {
     name: 'reservation',
     description: 'addresses and CIDRs that are kept for later',
     load: async on => (await import('./commands/reservation.js')).reservationCommand(on),

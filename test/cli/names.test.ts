@@ -129,3 +129,12 @@ t.test('leases that end soon, of one network or of all', async t => {
   t.same(await listed('--expires-before', '2999-01-01', '-n', '10.2.0.0/24'), ['10.2.0.1'])
   t.match(await on('list', '--conflict'), { code: 0, out: /No allocations/ })
 })
+
+t.test('search finds addresses and networks', async t => {
+  const on = await begun(t)
+  await on('network', 'add', '10.1.0.0/24', '-d', 'web servers')
+  await on('allocate', '-n', 'net-1', '-H', 'web-1')
+  t.match((await on('search', 'web')).out, /10\.1\.0\.1 +used .*web-1.*\n10\.1\.0\.0\/24 +network/)
+  t.match((await on('search', '10.1.0.9')).out, /10\.1\.0\.9 +free/)
+  t.match(await on('search', 'web', 'mail'), { code: 0, out: 'Nothing found.\n' })
+})

@@ -117,3 +117,15 @@ t.test('a file may arrive slowly; one of 2 GB is refused before it is sent', asy
   slow.sending.end('-1.7')
   t.equal(await slow.status, 422, 'it was read to its end')
 })
+
+t.test('an export is still read after somebody added a title and moved its columns', async t => {
+  const { get } = await imported(t, [
+    'Our addresses,,,',
+    'VRF, Entry, Network, Hold hours',
+    'default, Network, 10.0.0.0/24, 5',
+    '   ',
+  ])
+  t.match(await get('networks'), [{ cidr: '10.0.0.0/24', hold_hours: 5 }])
+  const other = await imported(t, ['Entry,VRF,IP', '1,lab,10.0.0.7'])
+  t.match(await other.get('allocations'), [{ ip: '10.0.0.7' }], 'a running number is no export')
+})

@@ -13,9 +13,26 @@ import { parseJson } from './json.js'
 /** Reads a field of one record. @returns null if it is empty */
 type Get = (field: string) => string | null
 
+/** People edit an export before they import it: they add titles, move columns and capitalize headers. */
+const TITLE_ROWS_MAX = 20
+const ENTRY_KIND = /^(vrf|network|address|range|block|region|reservation|pool|number)$/
+
 export function isOwnTable(lines: readonly SheetRow[]): boolean {
-  const names = lines[0]?.cells.map(plain) ?? []
-  return names[0] === 'entry' && (names.includes('vrf') || names.includes('pool'))
+  return headerIndex(lines) >= 0
+}
+
+function headerIndex(lines: readonly SheetRow[]): number {
+  return lines.slice(0, TITLE_ROWS_MAX + 1).findIndex(({ cells }, at) => {
+    const names = cells.map(keyword)
+    if (!names.includes('vrf') && !names.includes('pool')) return false
+    if (at === 0 && cells[0] === 'entry') return true
+    // In somebody's own table, a column "Entry" holds a running number.
+    return ENTRY_KIND.test(keyword(lines[at + 1]?.cells[names.indexOf('entry')]))
+  })
+}
+
+function keyword(cell: Cell | undefined): string {
+  return (plain(cell) ?? '').trim().toLowerCase().replaceAll(' ', '_')
 }
 
 export function readOwnTables(sheets: readonly Sheet[], rows: Rows): void {
@@ -32,13 +49,18 @@ export const ownTable: TableFormat = {
 }
 
 function readLines(
-  [head, ...lines]: readonly SheetRow[],
+  lines: readonly SheetRow[],
   rows: Rows,
   textOf: (cell: Cell | undefined) => string | null,
 ): void {
-  const columns = new Map(head?.cells.map((cell, at) => [plain(cell), at]))
-  for (const { row, cells } of lines)
-    readEntry(row, field => textOf(cells[columns.get(field) ?? -1]), rows)
+  const headerAt = headerIndex(lines)
+  const header = lines[headerAt]?.cells ?? []
+  const columns = new Map(header.map((cell, at) => [keyword(cell), at]))
+  // Spaces belong to a value, unless the header shows that the whole table is padded.
+  const isPadded = header.some(cell => plain(cell)?.startsWith(' '))
+  const valueIn = isPadded ? (cell?: Cell) => textOf(cell)?.trim() || null : textOf
+  for (const { row, cells } of lines.slice(headerAt + 1))
+    readEntry(row, field => valueIn(cells[columns.get(field) ?? -1]), rows)
 }
 
 export const ownJson: TextFormat = {
@@ -72,8 +94,8 @@ function unescaped(cell: Cell | undefined): string | null {
 }
 
 function readEntry(row: number, get: Get, rows: Rows): void {
-  const entry = get('entry')
-  if (entry === null) return
+  const entry = keyword(get('entry'))
+  if (entry === '') return
   try {
     const item = itemOf(entry, get)
     const endMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null

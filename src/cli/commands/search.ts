@@ -1,0 +1,45 @@
+// ipam search: finds addresses and networks, as the console's search does.
+import { Command } from 'commander'
+import { contextOf, listOptions, type ProcessIo } from '../context.js'
+import { type Column, showList } from '../output.js'
+
+/** The most that the server returns. */
+const LIMIT = 100
+
+type Match = {
+  readonly cidr: string
+  readonly vrf: string
+  readonly description: string | null
+  /** Absent for a network. */
+  readonly ip?: string
+  readonly taken?: {
+    readonly state: string
+    readonly hostname: string | null
+    readonly description: string | null
+  } | null
+}
+
+const columns: readonly Column<Match>[] = [
+  { title: 'FOUND', value: row => row.ip ?? row.cidr },
+  { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : 'network') },
+  { title: 'VRF', value: row => row.vrf, spare: true },
+  { title: 'HOSTNAME', value: row => row.taken?.hostname ?? null, text: true },
+  {
+    title: 'DESCRIPTION',
+    value: row => (row.ip ? row.taken : row)?.description ?? null,
+    text: true,
+  },
+]
+
+export function searchCommand(io: ProcessIo): Command {
+  const command = listOptions(new Command('search')).argument(
+    '<words...>',
+    `parts of an address, name, MAC, description or tag; shows the best ${LIMIT} matches`,
+  )
+  return command.action(async (words: string[]) => {
+    const { client, output } = contextOf(command, io)
+    const query = { q: words.join(' '), limit: LIMIT }
+    const rows = await client.call<Match[]>({ method: 'GET', path: '/api/v1/search', query })
+    await showList(output, { answer: rows, rows, columns, none: 'Nothing found.' })
+  })
+}
