@@ -8,10 +8,16 @@ import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from '.
 
 /** The first is around the network of the roamers; none is around that of the others. */
 const REGIONS = ['10.1.0.0/24', '10.1.1.0/24', '10.1.2.0/24'] as const
+/** Reserved before its region exists, so that the region has to adopt it. */
+const INSIDE_LAST_REGION = '10.1.2.16/28'
 /** With as many nobody asks for the next one of a country. */
 const REGIONS_MAX = 4
 const RESERVED_MS_MAX = 3_000
 const plain = { description: null, tags: [] }
+
+function newRegion(name: string, place: Command<'region.create'>['place']): Command {
+  return { type: 'region.create', place, region: { ...plain, name, owner: null } }
+}
 
 export class Ipam {
   readonly #world: World
@@ -29,6 +35,10 @@ export class Ipam {
   }
 
   #command(dice: number, key: string): Command | null {
+    const isWaiting = activeReservations(this.#world).some(
+      ({ networkId, prefixLength }) => networkId === null && prefixLength === 28,
+    )
+    if (isWaiting && dice < 0.7) return newRegion(key, { cidr: REGIONS[2] })
     if (dice < 0.35) return this.#reserve(key)
     if (dice < 0.5) return this.#create(key)
     if (dice < 0.58) return this.#update(key)
@@ -67,7 +77,7 @@ export class Ipam {
     const network = pick(otherNetworks(this.#world))
     const cidr =
       dice < 0.4
-        ? pick(REGIONS.slice(1))
+        ? pick([...REGIONS.slice(1), INSIDE_LAST_REGION, INSIDE_LAST_REGION])
         : dice < 0.7 && range !== undefined
           ? `${addressIn(this.#world, range)}/32`
           : network && `${addressIn(this.#world, network)}/${random() < 0.5 ? 29 : 30}`
@@ -79,7 +89,7 @@ export class Ipam {
     const { random, pick } = this.#world
     const isNext = random() < 0.4 && this.#regions().length < REGIONS_MAX
     const place = isNext ? { country: 'US' } : { cidr: pick(REGIONS) ?? REGIONS[0] }
-    return { type: 'region.create', place, region: { ...plain, name, owner: null } }
+    return newRegion(name, place)
   }
 
   #update(key: string): Command | null {

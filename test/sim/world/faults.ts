@@ -16,6 +16,7 @@ const CLOCK_OFF_MS = 10_000
 const HOUR_MS = 3_600_000
 /** Of the frames of snapshots, the largest part that is meddled with. */
 const MEDDLED_MAX = 0.3
+const MISANNOUNCED_RATE = 0.4
 
 export class Faults {
   /** By kind: how often each struck. */
@@ -68,6 +69,7 @@ export class Faults {
       if (node.alive && this.#brokenDisks.has(node)) this.#stop(node, 'crash')
       node.diskMs = 1
       node.streamFaults.rate = 0
+      node.streamFaults.offerRate = 0
       // Else a frame that was lost is waited for half a minute, as sometimes it shall be.
       if (node.alive && random() < 0.8) node.streams?.breakAll()
     }
@@ -141,6 +143,7 @@ export class Faults {
         return sendForeignCommand(node, leader)
       case 'meddle-with-streams':
         node.streamFaults.rate = random() * MEDDLED_MAX
+        for (const each of this.#world.nodes) each.streamFaults.offerRate = MISANNOUNCED_RATE
         return true
       case 'install-crash-note':
       case 'install-crash-state':

@@ -26,6 +26,8 @@ const packr = new Packr({ useRecords: false })
 export class StreamFaults {
   /** Of all frames, the part that is meddled with. */
   rate = 0
+  /** The same for offers, which are too few to be hit at that rate. */
+  offerRate = 0
   readonly #random: () => number
   readonly #onMeddle: (what: Meddling) => void
   readonly #breakStreams: () => void
@@ -46,7 +48,8 @@ export class StreamFaults {
     const held = this.#heldBack
     this.#heldBack = null
     if (typeOf(frame) === OFFER) this.#isSpared = false
-    const strikes = !this.#isSpared && this.#random() < this.rate
+    const rate = typeOf(frame) === OFFER ? this.offerRate : this.rate
+    const strikes = !this.#isSpared && this.#random() < rate
     const frames = strikes ? this.#changed(frame) : [frame]
     if (typeOf(frame) === CHUNK && this.#random() < 0.3) this.#earlier = frame
     return held === null ? frames : [...frames, held]
