@@ -12,6 +12,8 @@ import {
 import { until } from '../system/until.js'
 import { noBrowser, World } from './world.js'
 
+/** However slow the machine is. */
+const PRESSED_MIN = 4
 const SLOW_MS = 120_000
 /** test/http/api-examples.test.ts sends them all; API_PAGE_SECONDS=3000 also presses them all. */
 const SECONDS_MAX = Number(process.env.API_PAGE_SECONDS ?? 60)
@@ -36,7 +38,7 @@ t.test('every example of the API page works as it stands', { skip: noBrowser }, 
   let pressed = 0
   const endMs = performance.now() + SECONDS_MAX * 1000
   for (const [at, example] of examples.entries()) {
-    if (performance.now() > endMs) break
+    if (pressed >= PRESSED_MIN && performance.now() > endMs) break
     pressed += 1
     const { operationId } = example.operation
     if (example.group !== examples[at - 1]?.group) {
@@ -53,7 +55,7 @@ t.test('every example of the API page works as it stands', { skip: noBrowser }, 
     if (!/^2\d\d/.test(answer)) failed.push(`${operationId}: ${answer}`)
   }
   t.comment(`${pressed - failed.length} of ${pressed} succeed, of ${examples.length}`)
-  t.ok(pressed > 3)
+  t.ok(pressed >= PRESSED_MIN)
   t.same(failed, [])
 })
 

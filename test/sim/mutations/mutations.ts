@@ -28,7 +28,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
-    foundAt: 1,
+    foundAt: 2,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -148,7 +148,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'install-without-verifying-the-mark',
-    foundAt: 33,
+    foundAt: 39,
     module: 'src/store/snapshot/same-snapshot',
     edits: [
       { find: 'if (isSameMark(found, said)) return', replace: 'if (found.index > 0) return' },
@@ -167,7 +167,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 2,
+    foundAt: 5,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
@@ -184,7 +184,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 6,
+    foundAt: 12,
     module: 'src/ledger/rules/members',
     edits: [
       {
@@ -225,7 +225,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'convert-and-keep-the-reservation',
-    foundAt: 1,
+    foundAt: 10,
     module: 'src/ledger/rules/reservation-life',
     edits: [
       {
