@@ -62,7 +62,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await phone.getByLabel('File', { exact: true }).setInputFiles({
       ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(plan) },
     })
-    await phone.getByText('Columns').tap()
+    await phone.getByText('Columns', { exact: true }).tap()
     await phone.getByLabel('What Raum Nr means').selectOption('Location')
     await phone.getByLabel('What is here already').selectOption('Take what the file says')
     await phone.getByRole('heading', { name: /^3 of 4 rows/ }).waitFor()
