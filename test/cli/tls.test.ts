@@ -53,7 +53,9 @@ t.test('a server is trusted by its CA, and the wrong scheme is named', async t =
 
 t.test('a node with TLS links to itself with https', async t => {
   const made = newAuthority('an authority')()
-  const { url: server } = await startHarness(t, { tls: { cert: made.cert, key: made.key, ca: null } })
+  const { url: server } = await startHarness(t, {
+    tls: { cert: made.cert, key: made.key, ca: null },
+  })
   const client = new Client({ servers: [server], token: null, ca: made.ca, timeoutMs: 60_000 })
   t.match(await client.call({ method: 'GET', path: '/api/' }), { ipam: `${server}/api/ipam/` })
 })
