@@ -33,14 +33,14 @@ export function Begin(): ReactNode {
         </>
       )}
       <h2>{t('takeOut')}</h2>
-      <div className="bar">
+      <div className="bar export-links">
         {['xlsx', 'csv', 'json'].map(format => (
           <a key={format} className="word-button" href={exportUrl({ format })} download>
             {t('everythingAs', { format: format.toUpperCase() })}
           </a>
         ))}
       </div>
-      <div className="bar" style={{ flexWrap: 'wrap' }}>
+      <div className="bar export-links">
         {Object.entries(programs).map(([format, program]) => (
           <a key={format} className="word-button" href={exportUrl({ format })} download>
             {program}
