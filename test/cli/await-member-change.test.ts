@@ -152,3 +152,12 @@ t.test('what holds a removal is told, and it can be taken back', async t => {
   })
   t.match(await cluster(harness.url, 'keep', '3'), { code: 1, err: /Node 3 is not leaving/ })
 })
+
+t.test('a removed node that Raft still lists does not look like one that stays', async t => {
+  const harness = await begun(t)
+  await cluster(harness.url, 'remove', '3', '--force', '--no-wait')
+  harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
+  t.equal(harness.gateway.ledger.cluster()?.members.length, 2)
+  const { json } = await harness.call('GET', '/api/v1/cluster/status')
+  t.match(json.members, [{ leaving: false }, { leaving: false }, { node_id: 3, leaving: true }])
+})

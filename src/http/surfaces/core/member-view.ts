@@ -17,8 +17,10 @@ export type Cluster = {
 
 /** Gathers a node's details from Raft, the address book, the leader and the node itself. */
 function lookUp({ app, raft, leader, machines }: Cluster, nodeId: number) {
-  const book = app.store.reads.cluster()?.members ?? []
+  const { members: book = [], removed = [] } = app.store.reads.cluster() ?? {}
   return {
+    // Raft's status is read before the leader is asked, so it may list a node that has been removed since.
+    isRemoved: removed.includes(nodeId),
     nodeId,
     raft,
     leader,
@@ -60,7 +62,7 @@ const Member = view<NodeInfo>('Member', {
   ],
   leaving: [
     Type.Boolean({ description: 'It is being removed or replaced.' }),
-    ({ line }) => line?.leaving === true,
+    ({ line, isRemoved }) => isRemoved || line?.leaving === true,
   ],
   replaces: [
     Type.Integer({
