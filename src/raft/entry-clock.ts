@@ -48,6 +48,19 @@ export class EntryClock {
     return known[Math.floor((known.length - 1) / 2)] ?? null
   }
 
+  /** How far the upper median is ahead of the lower one: 0 if an odd number of clocks is known. */
+  tieMs(membership: Membership): number {
+    const known = this.#known(votersOf(membership))
+    const middle = (known.length - 1) / 2
+    return (known[Math.ceil(middle)] ?? 0) - (known[Math.floor(middle)] ?? 0)
+  }
+
+  /** Whether the clock of every voter is known. */
+  knowsAll(membership: Membership): boolean {
+    const voters = votersOf(membership)
+    return this.#known(voters).length === voters.size
+  }
+
   /** Difference between the fastest and slowest known clock of a voter. */
   skewMs(membership: Membership): number {
     const known = this.#known(votersOf(membership))

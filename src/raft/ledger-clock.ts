@@ -24,6 +24,9 @@ const PAUSE_MIN_MS = 5 * SECOND_MS
 /** The socket backlog is assumed to have drained after this long. */
 const DRAINED_MS = 10 * SECOND_MS
 
+/** At a start with clocks that disagree, the leader waits this long for a voter that can break the tie. */
+const TIE_WAIT_MS = 10 * SECOND_MS
+
 /** What the leader knows about time. */
 export type ClockReading = {
   /** The voters' clocks minus the cluster's time; null while a majority of them is unknown or not set. */
@@ -50,6 +53,8 @@ export class LedgerClock {
   /** The last entry was read from disk, so its age is unknown. */
   #isFromDisk = true
   #lead: { readonly isStart: boolean; readonly standstillMs: number } | null = null
+  /** When this node, as leader, began to wait for another voter's clock. */
+  #tiedSinceMs: number | null = null
   #checkedMs: number
   #followedMs: number
   /** Until `untilMs`, incoming messages may be up to `ageMaxMs` old. */
@@ -75,6 +80,7 @@ export class LedgerClock {
       if (this.#lead === null) this.#begin(index)
     } else {
       this.#lead = null
+      this.#tiedSinceMs = null
       if (index !== this.#lastIndex) {
         const atMs = this.#elapsed.nowMs()
         this.#anchor = { stampMs: timeMs + this.#ageMs(timeMs, atMs), atMs }
@@ -158,6 +164,7 @@ export class LedgerClock {
   #begin(lastIndex: number): void {
     const { stateMachine } = this.#dependencies
     const isNew = this.#anchor.stampMs === 0
+    if ((isNew || this.#isFromDisk) && this.#awaitsTieBreak()) return
     if (isNew) this.#anchor = { stampMs: this.#clocksMs(), atMs: this.#elapsed.nowMs() }
     const isStart = this.#isFromDisk && !isNew
     if (isStart && stateMachine.time !== undefined && stateMachine.applied.index < lastIndex) return
@@ -165,6 +172,21 @@ export class LedgerClock {
     this.#advance(standstillMs)
     this.#isFromDisk = false
     this.#lead = { isStart, standstillMs: standstillMs > CLOCK_STEP_MS ? standstillMs : 0 }
+  }
+
+  /** Nodes start one after another, so the first leader often knows two clocks of three. One of them may be wrong. */
+  #awaitsTieBreak(): boolean {
+    if (this.#tieMs() === 0 || this.#dependencies.entryClock.knowsAll(this.#membership))
+      return false
+    const nowMs = this.#elapsed.nowMs()
+    this.#tiedSinceMs ??= nowMs
+    return nowMs - this.#tiedSinceMs < TIE_WAIT_MS
+  }
+
+  /** The gap between two equally large groups of clocks; 0 if a majority of the known ones roughly agrees. */
+  #tieMs(): number {
+    const tieMs = this.#dependencies.entryClock.tieMs(this.#membership)
+    return tieMs > CLOCK_STEP_MS ? tieMs : 0
   }
 
   /** Cluster downtime according to the voters' clocks; 0 if they are unknown or implausible. */
@@ -185,7 +207,9 @@ export class LedgerClock {
     const { entryClock } = this.#dependencies
     const clocksMs = entryClock.majorityMs(this.#membership)
     if (clocksMs === null || clocksMs < CLOCK_IS_SET_MS) return null
-    return clocksMs - this.#stampMs() - this.#addedMs
+    const lowerMs = clocksMs - this.#stampMs() - this.#addedMs
+    // In a tie the cluster's own time has the deciding vote: it stays while it lies between the two groups.
+    return Math.max(lowerMs, Math.min(0, lowerMs + this.#tieMs()))
   }
 
   #clocksMs(): number {

@@ -65,6 +65,51 @@ t.test('one clock hours off, even the leader, does not move the time of entries'
     }
 })
 
+t.test('a new cluster whose first two clocks disagree waits for the third', async t => {
+  const cluster = new RaftCluster()
+  cluster.node(1).wallOffsetMs = -7 * HOUR_MS
+  for (const nodeId of [1, 2]) await cluster.node(nodeId).start()
+  const first = await cluster.leader()
+  await cluster.clock.run(3_000)
+  t.equal(first.propose('too early'), 'not-leader')
+  await cluster.node(3).start()
+  await cluster.clock.run(3_000)
+  t.equal(first.propose('first'), 'accepted')
+  await cluster.applied('first')
+  const timeMs = first.state.commands.at(-1)?.timeMs ?? 0
+  t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000, 'dated by the right clocks')
+})
+
+t.test('if the third node stays away, the cluster begins with the slower clock', async t => {
+  const cluster = new RaftCluster()
+  cluster.node(1).wallOffsetMs = 5 * HOUR_MS
+  const two = [cluster.node(1), cluster.node(2)]
+  for (const node of two) await node.start()
+  const leader = await cluster.leader()
+  await cluster.clock.run(11_000)
+  t.equal(leader.propose('first'), 'accepted')
+  await cluster.applied('first', two)
+  const timeMs = leader.state.commands.at(-1)?.timeMs ?? 0
+  t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000)
+})
+
+t.test('with one node down, one wrong clock of the other two is not followed', async t => {
+  for (const offsetMs of [5 * HOUR_MS, -5 * HOUR_MS]) {
+    const cluster = await new RaftCluster().start()
+    const old = await cluster.leader()
+    old.propose('before')
+    await cluster.applied('before')
+    const { term } = old.driver.status()
+    old.crash()
+    await cluster.clock.run(5_000)
+    const leader = await cluster.leader(term)
+    leader.process.wallOffsetMs = offsetMs
+    await cluster.clock.run(2_000)
+    const differenceMs = leader.driver.clockReading()?.differenceMs
+    t.ok(Math.abs(differenceMs ?? HOUR_MS) < 1_000, `a clock off by ${offsetMs} ms`)
+  }
+})
+
 t.test('a leader that is hours fast and alone may not carry its clock into the log', async t => {
   const cluster = new RaftCluster()
   for (const node of cluster.nodes) if (node.nodeId === 3) node.wallOffsetMs = 9 * HOUR_MS
@@ -75,8 +120,9 @@ t.test('a leader that is hours fast and alone may not carry its clock into the l
     first.driver.transferLeadership(3)
     await cluster.clock.runUntil(() => three.driver.status().role === 'leader')
   }
-  // Before any heartbeat of its own was answered: what it knows of the others came with their votes.
-  t.equal(three.propose('at once'), 'accepted')
+  // At the first moment it takes a command.
+  for (let ms = 0; ms < 1_000 && three.propose('at once') !== 'accepted'; ms++)
+    await cluster.clock.run(1)
   await cluster.applied('at once')
   const timeMs = three.state.commands.at(-1)?.timeMs ?? 0
   t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000)
