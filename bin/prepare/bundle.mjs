@@ -1,8 +1,8 @@
 // Bundles the program and its dependencies into a few files in dist/program, with launchers in dist/bin. Unbundled (a
 // thousand files), a node takes twice as long to start and uses 15 MB more memory.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { join } from 'node:path'
+import { basename, dirname, join, relative, sep } from 'node:path'
 import { translator } from './packages.mjs'
 import { root } from './steps.mjs'
 
@@ -103,6 +103,16 @@ export async function bundle() {
   writeFileSync(join(bin, 'package.json'), '{ "type": "commonjs" }\n')
   writeFileSync(join(bin, 'cluster.js'), "import('../program/cluster.js')\n")
   writeFileSync(join(target, 'LICENSES.txt'), licences(files('inputs')))
+  redirectWorkersOfTests()
+}
+
+/** Tests start hundreds of threads. They get the bundled ones, which users run too and which load ten times faster. */
+function redirectWorkersOfTests() {
+  for (const source of threads('src')) {
+    const built = join(root, 'dist', source.replace(/\.ts$/, '.js'))
+    const bundled = relative(dirname(built), join(target, basename(built))).replaceAll(sep, '/')
+    if (existsSync(built)) writeFileSync(built, `import '${bundled}'\n`)
+  }
 }
 
 /** Finds the worker entry points (`*-worker.ts`). */

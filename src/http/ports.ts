@@ -46,7 +46,7 @@ export type RaftStatusView = {
   readonly leaderHeardMs: number | null
   readonly leaderCommit: number
   /** By node id. `forgot`: its disk lost writes or was rolled back. `another-history`: its log has diverged. */
-  readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'>
+  readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'> | undefined
 }
 
 export type RaftView = {

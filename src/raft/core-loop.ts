@@ -17,6 +17,7 @@ import type {
 import { DiskWatch } from './disk-watch.js'
 import type { RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
 import { EntryClock } from './entry-clock.js'
+import type { SeenConflicts } from './history/history-watch.js'
 import { LeaderContact } from './leader-contact.js'
 import { LedgerClock } from './ledger-clock.js'
 import { LogWriter } from './log-writer.js'
@@ -221,19 +222,33 @@ export class CoreLoop {
     return this.#snapshots?.underWay() ?? null
   }
 
-  status(): RaftStatus {
-    const diskWaitMs = this.#diskWatch.waitMs
-    const core = { ...this.#coreStatus(), diskWaitMs, diskStalled: this.diskStalled }
-    if (core.role === 'leader' && this.#running) {
-      const clockSkewMs = this.#entryClock.skewMs(core.membership)
-      const clocksAheadMs = this.ledgerClock.reading()?.differenceMs ?? null
-      const clocks = { clockSkewMs, clocksAheadMs }
-      return { ...core, leaderHeardMs: 0, leaderCommit: core.commit, ...clocks }
-    }
-    const leaderHeardMs = this.contact.ageMs(this.#dependencies.clock.monotonicMs())
-    const status = { ...core, leaderHeardMs, leaderCommit: this.contact.commit }
+  /** Written field by field: Node 20 copies an object with `...` many times slower, and this is called often. */
+  status(conflicts: SeenConflicts | undefined): RaftStatus {
+    const core = this.#coreStatus()
     // A stopped loop reports no leader, whatever the core's last state was.
-    return this.#running ? status : { ...status, role: 'follower', leaderId: 0 }
+    const role = this.#running ? core.role : 'follower'
+    const leads = role === 'leader'
+    return {
+      nodeId: core.nodeId,
+      role,
+      term: core.term,
+      vote: core.vote,
+      leaderId: this.#running ? core.leaderId : 0,
+      commit: core.commit,
+      applied: core.applied,
+      lastIndex: core.lastIndex,
+      firstIndex: core.firstIndex,
+      missing: core.missing,
+      membership: core.membership,
+      progress: core.progress,
+      diskWaitMs: this.#diskWatch.waitMs,
+      diskStalled: this.diskStalled,
+      leaderHeardMs: leads ? 0 : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),
+      leaderCommit: leads ? core.commit : this.contact.commit,
+      clockSkewMs: leads ? this.#entryClock.skewMs(core.membership) : undefined,
+      clocksAheadMs: leads ? (this.ledgerClock.reading()?.differenceMs ?? null) : undefined,
+      conflicts,
+    }
   }
 
   onMessages(from: NodeId, messages: readonly Message[]): void {

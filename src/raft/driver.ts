@@ -39,15 +39,15 @@ export type RaftStatus = RaftNodeStatus & {
   /** Highest commit index heard from the leader; on the leader, its own commit index. */
   readonly leaderCommit: Index
   /** Difference between the fastest and slowest known clock of a voter; only on the leader. */
-  readonly clockSkewMs?: number
+  readonly clockSkewMs?: number | undefined
   /** The voters' clocks minus the cluster's time; null while fewer than a majority are known. Only on the leader. */
-  readonly clocksAheadMs?: number | null
+  readonly clocksAheadMs?: number | null | undefined
   /** Duration of the current call to the log store; 0 when there is none. */
   readonly diskWaitMs: number
   /** The current log store call has exceeded `diskStallMs`. */
   readonly diskStalled: boolean
   /** Nodes, possibly including this one, whose disk was rolled back or whose history differs. */
-  readonly conflicts?: SeenConflicts
+  readonly conflicts?: SeenConflicts | undefined
 }
 
 /** What the gateway sees of Raft. Implemented by RaftDriver. */

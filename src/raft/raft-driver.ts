@@ -180,8 +180,7 @@ export class RaftDriver implements Raft {
 
   /** As of the last turn of the loop. */
   status(): RaftStatus {
-    const status = this.#loop.status()
-    return this.#history === null ? status : { ...status, conflicts: this.#history.seen }
+    return this.#loop.status(this.#history?.seen)
   }
 
   snapshotsUnderWay(): SnapshotsUnderWay {

@@ -12,12 +12,21 @@ const MIGRATION_CACHE_BYTES = 16 << 20
 export async function openState(options: OpenStoreOptions): Promise<Database> {
   const { directory, cachePagesBytes: cacheBytes, image } = options
   if (directory !== IN_MEMORY) return openStateFile(directory, cacheBytes)
-  const db =
-    image === undefined
-      ? openDatabase(IN_MEMORY, { mode: 'create', cacheBytes })
-      : openImage(image, cacheBytes)
+  const db = openImage(image ?? emptyImage(), cacheBytes)
   migrate(db)
   return db
+}
+
+let empty: Uint8Array | null = null
+
+/** Made once: the simulator opens thousands of states, and running all migrations takes longer than most of them live. */
+function emptyImage(): Uint8Array {
+  if (empty !== null) return empty
+  const db = openDatabase(IN_MEMORY, { mode: 'create', cacheBytes: MIGRATION_CACHE_BYTES })
+  migrate(db)
+  empty = db.serialize()
+  db.close()
+  return empty
 }
 
 async function openStateFile(directory: string, cacheBytes: number): Promise<Database> {

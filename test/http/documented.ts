@@ -7,26 +7,32 @@ export class Documented {
 
   readonly #ajv: Ajv2020
   readonly #validators = new Map<string, ValidateFunction>()
+  readonly #matchers = new Map<string, RegExp>()
 
-  /** Servers of one process give the same document. */
-  static by(text: string): Documented {
+  /** Servers with the same `options` give the same document, so it is fetched and compiled once in a process. */
+  static async at(url: string, options = ''): Promise<Documented> {
+    const key = `${new URL(url).pathname} ${options}`
     const documented =
-      Documented.#known.get(text) ?? new Documented(JSON.parse(text) as OpenApiDocument)
-    Documented.#known.set(text, documented)
+      Documented.#known.get(key) ??
+      new Documented((await (await fetch(url)).json()) as OpenApiDocument)
+    Documented.#known.set(key, documented)
     return documented
   }
 
   private constructor(readonly document: OpenApiDocument) {
     // Whether its schemas are schemas is another test's subject.
-    this.#ajv = new Ajv2020({ strict: false, allErrors: true, validateSchema: false })
+    const code = { optimize: false }
+    this.#ajv = new Ajv2020({ strict: false, allErrors: true, validateSchema: false, code })
+    for (const pattern of Object.keys(document.paths))
+      this.#matchers.set(pattern, new RegExp(`^${pattern.replace(/\{\w+\}/g, '[^/]+')}$`))
     this.#ajv.addSchema({ ...document, $id: 'api' })
   }
 
   operation(method: string, path: string): { operation: OpenApiOperation; pointer: string } | null {
-    for (const [pattern, operations] of Object.entries(this.document.paths)) {
-      const source = pattern.replace(/\{\w+\}/g, '[^/]+')
-      const operation = operations[method.toLowerCase()]
-      if (operation !== undefined && new RegExp(`^${source}$`).test(path.split('?', 1)[0] ?? ''))
+    const [bare = ''] = path.split('?', 1)
+    for (const [pattern, matcher] of this.#matchers) {
+      const operation = this.document.paths[pattern]?.[method.toLowerCase()]
+      if (operation !== undefined && matcher.test(bare))
         return { operation, pointer: `/paths/${escapePointer(pattern)}/${method.toLowerCase()}` }
     }
     return null

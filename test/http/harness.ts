@@ -74,6 +74,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   verifications = 0
   /** Every answer of `call` is held against it. */
   documented: Documented | null = null
+  /** The options that the document depends on. */
+  #documentOptions = ''
   #onStatus: (status: { leaderId: number }) => void = () => undefined
 
   constructor(...[gateway]: Gateway extends FakeGateway ? [FakeGateway?] : [Gateway]) {
@@ -95,6 +97,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
       { argon2: this.#argon2(), timer: { after: afterTimeout }, random: systemRandom },
     )
     this.hasher = hasher
+    this.#documentOptions = JSON.stringify([options.auth, options.publicUrl])
     this.server = createHttpServer(
       {
         ...defaultHttpOptions,
@@ -177,8 +180,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     })
     // `fetch` does not trust a test's certificate, so such a test brings its own client.
     if (this.url.startsWith('https:')) return this
-    const document = await fetch(`${this.url}/openapi.json`)
-    this.documented = Documented.by(await document.text())
+    this.documented = await Documented.at(`${this.url}/openapi.json`, this.#documentOptions)
     return this
   }
 

@@ -47,7 +47,6 @@ export async function startNetBox(
   const harness = new Harness(gateway)
   const office = await startOffice(t, { auth: 'required', ...options }, harness)
   const { token } = await office.permanentToken(await office.token(role))
-  const schema = await fetch(`${office.h.url}/api/schema/?format=json`)
-  office.h.documented = Documented.by(await schema.text())
+  office.h.documented = await Documented.at(`${office.h.url}/api/schema/?format=json`)
   return new NetBox(office, token)
 }

@@ -116,16 +116,16 @@ export class ModelSpace {
     const inside = this.children(network).map(rangeOf)
     const claims = this.claims(network.id, range)
     const reserved = this.reserved(network.id)
-    const covers = (address: bigint) => (other: Range) =>
-      other.first <= address && address <= other.last
+    const reservedRanges = reserved.map(networkRange)
     const cells: Cell[] = []
     for (let address = range.first; address <= range.last; address += 1n) {
-      if (inside.some(covers(address))) continue
-      const claim = claims.find(covers(address)) ?? null
-      const kept = reserved.filter(one => covers(address)(networkRange(one)))
+      const covers = (other: Range) => other.first <= address && address <= other.last
+      if (inside.some(covers)) continue
+      const claim = claims.find(covers) ?? null
+      const kept = reserved.filter((_, at) => covers(reservedRanges[at] as Range))
       cells.push({
         address,
-        usable: covers(address)(usable),
+        usable: covers(usable),
         claim,
         reservation: kept.at(-1) ?? null,
         covering: kept.find(one => !isSingleAddress(one)) ?? null,

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 
 /** Long by nature: real processes that are killed, simulated years, documents worked through. */
 const LONG = /^(acceptance|sim|system)\/|\.long$/
-const FILES_PER_PROCESS_MAX = 12
+const FILES_PER_PROCESS_MAX = 24
 
 export type Choice = {
   readonly quick: boolean
@@ -43,7 +43,9 @@ export function groupFiles(files: readonly string[]): string[][] {
     const room = nameOf(file).split('/')[0] ?? ''
     rooms.set(room, [...(rooms.get(room) ?? []), file])
   }
-  return [...alone, ...[...rooms.values()].flatMap(inEqualParts)]
+  // Small groups last, so that no processor waits long for the other at the end.
+  const shared = [...rooms.values()].flatMap(inEqualParts).sort((a, b) => b.length - a.length)
+  return [...alone, ...shared]
 }
 
 function inEqualParts(files: readonly string[]): string[][] {

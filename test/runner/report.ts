@@ -66,7 +66,7 @@ export class Report {
   }
 
   private writeCosts(): void {
-    this.write('\nprocessor seconds by file\n')
+    this.write('\nseconds by file\n')
     for (const { file, ms } of this.costs.sort((a, b) => b.ms - a.ms)) {
       this.write(`${(ms / 1000).toFixed(2).padStart(8)}  ${file}\n`)
     }

@@ -30,13 +30,12 @@ for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
 
 t.setTimeout(0) // Each file has a limit, not all together.
 for (const file of files) {
-  const before = process.cpuUsage()
+  const startedMs = performance.now()
   await t.test(file, { timeout: FILE_MS_MAX }, async t => {
     current.test = t
     await import(pathToFileURL(resolve(file)).href)
   })
-  const { user, system } = process.cpuUsage(before)
-  t.comment(`processor time: ${Math.round((user + system) / 1000)} ms, ${file}`)
+  t.comment(`took: ${Math.round(performance.now() - startedMs)} ms, ${file}`)
 }
 
 // Does not keep the process alive, so it fires only if a test left something open that does.

@@ -7,18 +7,20 @@ const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
 /** A test file is given up after 20 minutes (run-files.ts), and says so, unless it is in a loop without end. */
 const SILENT_MS_MAX = 1_500_000
 const STDERR_CHARACTERS_MAX = 4000
+/** A larger young heap saves a tenth of the time that tests take. */
+const NODE_FLAGS = ['--enable-source-maps', '--min-semi-space-size=32', '--max-semi-space-size=64']
 
 export type Listener = {
   /** Each assertion, when it is known. */
   readonly onResult: (result: Result) => void
   readonly onFileEnd: () => void
-  /** Processor time a file took, without that of processes it started. */
+  /** How long a file took. */
   readonly onCost: (file: string, ms: number) => void
 }
 
 /** @returns what went wrong with the process itself, apart from failed assertions; null if nothing. */
 export function runProcess(files: readonly string[], listener: Listener): Promise<string | null> {
-  const child = spawn(process.execPath, ['--enable-source-maps', program, ...files], {
+  const child = spawn(process.execPath, [...NODE_FLAGS, program, ...files], {
     stdio: ['ignore', 'pipe', 'pipe'],
     // A group of its own, so that whatever its tests have started can be ended with it.
     detached: true,
@@ -37,7 +39,7 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
     listener.onFileEnd()
   })
   parser.on('comment', (comment: string) => {
-    const [, ms, file] = /^# processor time: (\d+) ms, (.*)/.exec(comment) ?? []
+    const [, ms, file] = /^# took: (\d+) ms, (.*)/.exec(comment) ?? []
     if (file) listener.onCost(file, Number(ms))
   })
 

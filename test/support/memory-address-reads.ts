@@ -174,9 +174,9 @@ export class MemoryAddressReads implements AddressReads {
 
   /** In tree order, as the memory has no other. */
   #networks(vrfId: number): readonly Network[] {
-    return this.rows
-      .image()
-      .networks.filter(network => network.vrfId === vrfId)
+    return this.rows.networks
+      .all()
+      .filter(network => network.vrfId === vrfId)
       .sort(inTreeOrder)
   }
 

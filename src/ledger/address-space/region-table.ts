@@ -36,10 +36,11 @@ export class RegionTable {
 
   /** In address order. Regions may be added or removed during iteration. */
   *all(): Generator<NetworkNode> {
-    for (let at = 0; at < OCTET_VALUES * OCTET_VALUES; at += 1) {
-      const node = this.at(at >>> 8, at & 0xff)
-      if (node !== null) yield node
-    }
+    for (let x = 0; x < OCTET_VALUES; x += 1)
+      for (let y = 0; y < OCTET_VALUES && this.rows[x] !== null; y += 1) {
+        const node = this.at(x, y)
+        if (node !== null) yield node
+      }
   }
 
   /** Indexed by Y, with null where there is no region. Empty if the X has no regions. */

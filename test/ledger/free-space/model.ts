@@ -66,12 +66,14 @@ export class FreeSpaceModel {
 
   intervals(): Range[] {
     const found: Range[] = []
-    for (const [i, free] of this.#free.entries()) {
-      const address = this.range.first + BigInt(i)
-      const open = found.at(-1)
-      if (!free) continue
-      if (open !== undefined && open.last + 1n === address) open.last = address
-      else found.push({ first: address, last: address })
+    for (let from = this.#free.indexOf(true); from !== -1; ) {
+      const taken = this.#free.indexOf(false, from)
+      const end = taken === -1 ? this.#free.length : taken
+      found.push({
+        first: this.range.first + BigInt(from),
+        last: this.range.first + BigInt(end - 1),
+      })
+      from = this.#free.indexOf(true, end)
     }
     return found
   }

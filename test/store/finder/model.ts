@@ -193,8 +193,10 @@ function comparing({ order, descending }: AddressQuery): (a: Known, b: Known) =>
     }
   }
   const sign = descending ? -1 : 1
+  const made = new Map<Known, ReturnType<typeof keys>>()
+  const keysOnce = (each: Known) => made.get(each) ?? made.set(each, keys(each)).get(each) ?? []
   return (a, b) => {
-    const [left, right] = [keys(a), keys(b)]
+    const [left, right] = [keysOnce(a), keysOnce(b)]
     const at = left.findIndex((value, index) => value !== right[index])
     if (at === -1) return 0
     return (left[at] as bigint) < (right[at] as bigint) ? -sign : sign
