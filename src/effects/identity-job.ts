@@ -124,8 +124,10 @@ export class IdentityJob {
     this.#firstAdmin.tell(known)
     if (!raft.isLeader() || !this.#chores.some(({ isDue }) => isDue(known))) return
     await gateway.read({
-      ...{ level: 'linearizable', freshnessMs: null },
-      ...{ minRevision: 0, timeoutMs: STEP_TIMEOUT_MS },
+      level: 'linearizable',
+      freshnessMs: null,
+      minRevision: 0,
+      timeoutMs: STEP_TIMEOUT_MS,
     })
     for (const chore of this.#chores) {
       const now = state()
@@ -153,7 +155,9 @@ export class IdentityJob {
     const { keepMs } = this.#options
     const key = keys.make()
     await submitStep(gateway, {
-      ...{ type: 'signing-key.rotate', ...key, keepMs },
+      type: 'signing-key.rotate',
+      ...key,
+      keepMs,
       onlyFirst: newest === undefined,
     })
     if (newest !== undefined && !keys.canOpen(newest)) log.warn({ keyId: key.id }, LOST_KEY)

@@ -34,8 +34,10 @@ export class LeaderGracePeriod {
     if (lead === null || clock.monotonicMs() < lead.sinceMs + this.#settleMs) return false
     if (lead.hasRead) return true
     await gateway.read({
-      ...{ level: 'linearizable', freshnessMs: null },
-      ...{ minRevision: 0, timeoutMs: STEP_TIMEOUT_MS },
+      level: 'linearizable',
+      freshnessMs: null,
+      minRevision: 0,
+      timeoutMs: STEP_TIMEOUT_MS,
     })
     lead.hasRead = true
     return true

@@ -154,8 +154,10 @@ export class MailJob {
     const { clusterUuid, entryTimeMs } = this.#dependencies
     const { locale } = this.#options
     return composeMail(alert, {
-      ...{ settings, locale },
-      ...{ clusterUuid: clusterUuid(), nowMs: entryTimeMs() },
+      settings,
+      locale,
+      clusterUuid: clusterUuid(),
+      nowMs: entryTimeMs(),
     })
   }
 

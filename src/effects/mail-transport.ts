@@ -75,8 +75,10 @@ function messageOf({ dateMs, from, to, ...rest }: Mail, signal: AbortSignal): Se
   return {
     ...rest,
     // Objects, so that an address is not parsed as a list.
-    ...{ from: { name: '', address: from }, to: { name: '', address: to } },
-    ...{ date: new Date(dateMs), signal },
+    from: { name: '', address: from },
+    to: { name: '', address: to },
+    date: new Date(dateMs),
+    signal,
   }
 }
 
@@ -107,14 +109,22 @@ async function openTransport(
   const { createTransport } = await import('nodemailer')
   const secure = port === IMPLICIT_TLS_PORT
   return createTransport({
-    ...{ host, port, secure, requireTLS, pool: true, maxConnections: 1, idleTimeout: IDLE_MS },
+    host,
+    port,
+    secure,
+    requireTLS,
+    pool: true,
+    maxConnections: 1,
+    idleTimeout: IDLE_MS,
     // The job does its own retries, since it knows what was recorded.
     maxRequeues: 0,
     ...(user === null ? {} : { auth: { user, pass: password ?? '' } }),
     // Without a password, opportunistic TLS with any certificate still stops passive eavesdropping (RFC 7435). With a
     // password, the server's certificate must be verified.
     tls: { rejectUnauthorized: secure || user !== null },
-    ...{ connectionTimeout: TIMEOUT_MS, greetingTimeout: TIMEOUT_MS },
-    ...{ dnsTimeout: TIMEOUT_MS, socketTimeout: TIMEOUT_MS },
+    connectionTimeout: TIMEOUT_MS,
+    greetingTimeout: TIMEOUT_MS,
+    dnsTimeout: TIMEOUT_MS,
+    socketTimeout: TIMEOUT_MS,
   })
 }

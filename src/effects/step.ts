@@ -5,7 +5,8 @@ import type { Command, Origin, Outcome } from '../ledger/index.js'
 export const STEP_TIMEOUT_MS = 10_000
 export const systemOrigin: Origin = { actor: 'system', clientAddress: null, userAgent: null }
 export const stepContext: SubmitContext = {
-  ...{ origin: systemOrigin, idempotency: null },
+  origin: systemOrigin,
+  idempotency: null,
   timeoutMs: STEP_TIMEOUT_MS,
 }
 

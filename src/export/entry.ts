@@ -4,16 +4,30 @@
 const details = ['title', 'tags', 'custom_fields'] as const
 const range = ['vrf', 'network', 'address', 'last_address'] as const
 const holder = [
-  ...(['hostname', 'mac', 'owner', 'device_type', 'location', 'expires_at'] as const),
-  ...(['description', 'tags', 'custom_fields'] as const),
+  'hostname',
+  'mac',
+  'owner',
+  'device_type',
+  'location',
+  'expires_at',
+  'description',
+  'tags',
+  'custom_fields',
 ] as const
 
 /** The fields of each kind of entry. */
 export const fieldsOf = {
   vrf: ['vrf', 'description', ...details],
   network: [
-    ...(['vrf', 'network', 'gateway', 'vlan', 'location', 'hold_hours'] as const),
-    ...(['description', 'tags', 'custom_fields'] as const),
+    'vrf',
+    'network',
+    'gateway',
+    'vlan',
+    'location',
+    'hold_hours',
+    'description',
+    'tags',
+    'custom_fields',
   ],
   /** Extra data for a network that is a region, in which hosts are placed by country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
@@ -24,8 +38,17 @@ export const fieldsOf = {
   reservation: [...range, 'owner', 'expires_at', 'description'],
   /** A number pool or, if `kind` is `ip`, a network that allocates blocks. */
   pool: [
-    ...(['vrf', 'network', 'pool', 'kind', 'strategy', 'administrator', 'format'] as const),
-    ...(['number', 'last_number', 'description', ...details] as const),
+    'vrf',
+    'network',
+    'pool',
+    'kind',
+    'strategy',
+    'administrator',
+    'format',
+    'number',
+    'last_number',
+    'description',
+    ...details,
   ],
   number: ['pool', 'kind', 'number', 'name', 'owner', 'description', ...details],
 } as const
@@ -49,10 +72,28 @@ export function columnsOf(kinds: readonly EntryKind[]): readonly EntryField[] {
 const order: readonly EntryField[] = [
   ...range,
   'block',
-  ...(['hostname', 'mac', 'owner', 'device_type', 'gateway', 'vlan', 'location'] as const),
-  ...(['hold_hours', 'expires_at', 'pool', 'kind', 'strategy', 'administrator'] as const),
-  ...(['format', 'number', 'last_number', 'name', 'title', 'status'] as const),
-  ...(['description', 'tags', 'custom_fields'] as const),
+  'hostname',
+  'mac',
+  'owner',
+  'device_type',
+  'gateway',
+  'vlan',
+  'location',
+  'hold_hours',
+  'expires_at',
+  'pool',
+  'kind',
+  'strategy',
+  'administrator',
+  'format',
+  'number',
+  'last_number',
+  'name',
+  'title',
+  'status',
+  'description',
+  'tags',
+  'custom_fields',
 ]
 
 export function textOf(entry: Entry, field: EntryField): string | null {

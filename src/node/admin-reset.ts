@@ -60,8 +60,10 @@ async function reset(path: string, dependencies: AdminResetDependencies): Promis
   const password = takePassword(path)
   const passwordHash = await hash(password)
   await gateway.read({
-    ...{ level: 'linearizable', freshnessMs: null },
-    ...{ minRevision: 0, timeoutMs: TIMEOUT_MS },
+    level: 'linearizable',
+    freshnessMs: null,
+    minRevision: 0,
+    timeoutMs: TIMEOUT_MS,
   })
   const command = resetCommand(identities(), passwordHash)
   const context = { origin, idempotency: null, timeoutMs: TIMEOUT_MS }

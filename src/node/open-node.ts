@@ -62,7 +62,10 @@ export async function openNode(config: Config, surroundings: NodeEnvironment): P
     const http = createHttpServer(options, {
       node: { nodeId: config.nodeId, mode: modeOf(config) },
       waitsFor: () => describeWait(joining.beginning, isRead),
-      ...{ log, clock: systemClock, registry, version: programVersion },
+      log,
+      clock: systemClock,
+      registry,
+      version: programVersion,
     })
     certificates.http?.onChange(() => http.renewCertificate())
     const [address] = await http.listen()

@@ -28,7 +28,11 @@ export function startMember(opened: Opened): RunningMember {
   // The software versions of this node and of every peer seen since startup.
   const heard = () => joining.heard()
   const conflicts = historyConflicts({
-    ...{ heard, store, directory, log, fail },
+    heard,
+    store,
+    directory,
+    log,
+    fail,
     gateway: () => gateway,
   })
   // Frames arrive only after the driver starts, by which time `comparison` and `gateway` exist.
@@ -49,8 +53,14 @@ export function startMember(opened: Opened): RunningMember {
   driver.start()
   const { clusterId } = config
   const founding = {
-    ...{ clusterId, members: () => members, versionLimit: () => versionLimitOf(opened, driver) },
-    ...{ raft: driver, store, gateway, clock: systemClock, log },
+    clusterId,
+    members: () => members,
+    versionLimit: () => versionLimitOf(opened, driver),
+    raft: driver,
+    store,
+    gateway,
+    clock: systemClock,
+    log,
   }
   closing.add('genesis', proposeGenesis(founding))
   return member

@@ -86,8 +86,13 @@ function capacityData(capacity: CapacityPayload, context: PayloadContext): objec
   const { regionId, cidr, x, utilization, severity, message } = capacity
   const uuid = uuidIn(context.idSpace, 'region', regionId)
   return {
-    ...{ resource_type: 'region', resource_id: uuid },
-    ...{ region_id: uuid, cidr, country_code: context.countryOfX(x) },
-    ...{ utilization, severity, message },
+    resource_type: 'region',
+    resource_id: uuid,
+    region_id: uuid,
+    cidr,
+    country_code: context.countryOfX(x),
+    utilization,
+    severity,
+    message,
   }
 }

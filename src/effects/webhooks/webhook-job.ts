@@ -45,8 +45,12 @@ export type WebhookJobOptions = {
 }
 
 export const webhookJobDefaults = {
-  ...{ everyMs: 50, syncMs: 1_000, settleMs: 2_000 },
-  ...{ gatherMs: 20, recordAgainMs: 250, stopMs: 2_000 },
+  everyMs: 50,
+  syncMs: 1_000,
+  settleMs: 2_000,
+  gatherMs: 20,
+  recordAgainMs: 250,
+  stopMs: 2_000,
 } as const
 
 export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret'> & {
@@ -234,7 +238,9 @@ export class WebhookJob {
     const { openSecret, openTransport, clock } = this.#dependencies
     const reads = () => this.#dependencies.reads
     return {
-      ...{ openSecret, clock, transport: openTransport() },
+      openSecret,
+      clock,
+      transport: openTransport(),
       changeAt: position => reads().webhooks.changeAt(position),
       attemptsOf: (id, limit) => reads().webhooks.attemptPage(id, { skip: 0, limit }).rows,
       context: {

@@ -102,7 +102,11 @@ export async function sendDelivery(
       : { statusCode: null, error: prepared.error }
   const { statusCode, error } = answer
   return {
-    ...{ position, event: prepared.event, attempt, statusCode, error },
+    position,
+    event: prepared.event,
+    attempt,
+    statusCode,
+    error,
     responseMs: statusCode === null ? null : Math.round(clock.monotonicMs() - startMs),
     retryMs: error === null || attempt === ATTEMPTS_MAX ? 0 : waitMs(retryMs, attempt),
   }
