@@ -9,11 +9,11 @@ import { CommandError, exitCodes } from './errors.js'
 export type MemberChange = {
   readonly request: ApiRequest
   /** Whether a node's status shows that the change was accepted. */
-  readonly isTaken: (status: ClusterStatusAnswer) => boolean
+  readonly isAccepted: (status: ClusterStatusAnswer) => boolean
   /** A short progress message, or null when done. */
   readonly progress: (status: ClusterStatusAnswer) => string | null
   /** The node being removed. The change is complete once that node reports its own removal. */
-  readonly goes: number | null
+  readonly removedNodeId: number | null
 }
 
 export type WaitOptions = {
@@ -21,7 +21,7 @@ export type WaitOptions = {
   readonly wait: boolean
   /** null = no timeout. */
   readonly timeoutMs: number | null
-  readonly onProgress: (clause: string) => void
+  readonly onProgress: (message: string) => void
 }
 
 /** The wait timed out; an accepted change continues in the cluster. */
@@ -34,10 +34,14 @@ export class UnfinishedError extends CommandError {
 
 const POLL_MS = 500
 /** Short, as the request only has to record the change; progress is polled from the status. */
-const ASK_SECONDS = 2
+const REQUEST_TIMEOUT_SECONDS = 2
 /** After this long without a response, try another node. */
-const ANSWER_MS = 5_000
-const STATUS = { method: 'GET', path: '/api/v1/cluster/status', timeoutMs: ANSWER_MS } as const
+const RESPONSE_TIMEOUT_MS = 5_000
+const STATUS = {
+  method: 'GET',
+  path: '/api/v1/cluster/status',
+  timeoutMs: RESPONSE_TIMEOUT_MS,
+} as const
 
 /** @throws RefusedError; UnreachableError when no server ever answered; UnfinishedError when the time is up */
 export async function awaitMemberChange(
@@ -47,17 +51,19 @@ export async function awaitMemberChange(
 ): Promise<void> {
   const { timeoutMs, onProgress } = options
   const watch = new ChangeWatch(client, change, options.wait)
-  const endMs = timeoutMs === null ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
-  for (let lastClause = ''; ; ) {
-    const clause = await watch.step()
-    if (clause === null) return
-    if (clause !== lastClause) onProgress(clause)
-    lastClause = clause
-    const leftMs = endMs - performance.now()
+  const deadlineMs = timeoutMs === null ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
+  for (let lastMessage = ''; ; ) {
+    const message = await watch.step()
+    if (message === null) return
+    if (message !== lastMessage) onProgress(message)
+    lastMessage = message
+    const leftMs = deadlineMs - performance.now()
     if (leftMs <= 0) {
       const seconds = (timeoutMs ?? 0) / 1000
-      const tail = watch.taken ? 'it goes on all the same: ipam cluster status' : 'nobody took it'
-      throw new UnfinishedError(`not done after ${seconds} s (${clause}); ${tail}`)
+      const advice = watch.isAccepted
+        ? 'it goes on all the same: ipam cluster status'
+        : 'nobody took it'
+      throw new UnfinishedError(`not done after ${seconds} s (${message}); ${advice}`)
     }
     await sleep(Math.min(POLL_MS, leftMs))
   }
@@ -68,10 +74,10 @@ class ChangeWatch {
   readonly #change: MemberChange
   readonly #wait: boolean
   readonly #request: ApiRequest
-  taken = false
+  isAccepted = false
   /** An earlier request may have arrived, although its answer was lost. */
-  #asked = false
-  #answered = false
+  #mayHaveArrived = false
+  #hasResponse = false
   /** Revision of the change; the status of a node that has not reached it is ignored. */
   #revision = 0
 
@@ -80,55 +86,60 @@ class ChangeWatch {
     this.#change = change
     this.#wait = wait
     // Retries reuse the key, so the change is applied once and gets the same response.
-    const timeouts = { timeoutMs: ANSWER_MS, requestTimeoutSeconds: ASK_SECONDS }
+    const timeouts = {
+      timeoutMs: RESPONSE_TIMEOUT_MS,
+      requestTimeoutSeconds: REQUEST_TIMEOUT_SECONDS,
+    }
     this.#request = { ...change.request, ...timeouts, idempotencyKey: randomUUID() }
   }
 
   /** @returns a short progress message, or null when done */
   async step(): Promise<string | null> {
     try {
-      const problem = this.taken ? null : await this.#ask()
-      if (this.taken && !this.#wait) return null
-      return this.#judge(await this.#client.call<ClusterStatusAnswer>(STATUS), problem)
+      const problem = this.isAccepted ? null : await this.#sendRequest()
+      if (this.isAccepted && !this.#wait) return null
+      return this.#progressOf(await this.#client.call<ClusterStatusAnswer>(STATUS), problem)
     } catch (error) {
-      const clause = this.#describeOrRethrow(error)
-      this.#client.turn()
-      return clause
+      const message = this.#describeOrRethrow(error)
+      this.#client.rotateServer()
+      return message
     }
   }
 
-  async #ask(): Promise<string | null> {
+  async #sendRequest(): Promise<string | null> {
     try {
-      const { revision } = await this.#client.callAt(this.#request)
-      this.#answered = true
-      this.#take(revision)
+      const { revision } = await this.#client.callWithHeaders(this.#request)
+      this.#hasResponse = true
+      this.#markAccepted(revision)
       return null
     } catch (error) {
-      if (error instanceof RefusedError && error.status < 500 && this.#asked) {
+      if (error instanceof RefusedError && error.status < 500 && this.#mayHaveArrived) {
         // An earlier request whose answer was lost may be the reason for the refusal.
         const status = await this.#client.call<ClusterStatusAnswer>(STATUS)
-        if (!this.#change.isTaken(status)) throw error
-        this.#take(status.applied_index)
+        if (!this.#change.isAccepted(status)) throw error
+        this.#markAccepted(status.applied_index)
         return null
       }
       const problem = this.#describeOrRethrow(error)
-      this.#asked = true
+      this.#mayHaveArrived = true
       return problem
     }
   }
 
-  #judge(status: ClusterStatusAnswer, problem: string | null): string | null {
+  #progressOf(status: ClusterStatusAnswer, problem: string | null): string | null {
     const { node_id, applied_index, removed } = status
-    this.#answered = true
-    if (removed === true && node_id === this.#change.goes) return null
+    this.#hasResponse = true
+    if (removed === true && node_id === this.#change.removedNodeId) return null
     if (removed === true) {
-      const clause = `node ${node_id} was removed from the cluster and knows nothing of it`
-      if (!this.#client.turn()) throw new RefusedError(410, `${clause}; name another --server`)
-      return clause
+      const message = `node ${node_id} was removed from the cluster and knows nothing of it`
+      if (!this.#client.rotateServer())
+        throw new RefusedError(410, `${message}; name another --server`)
+      return message
     }
-    if (!this.taken && this.#asked && this.#change.isTaken(status)) this.#take(applied_index)
-    if (!this.taken) {
-      this.#client.turn()
+    if (!this.isAccepted && this.#mayHaveArrived && this.#change.isAccepted(status))
+      this.#markAccepted(applied_index)
+    if (!this.isAccepted) {
+      this.#client.rotateServer()
       return problem ?? 'no node has taken it yet'
     }
     if (!this.#wait) return null
@@ -136,17 +147,17 @@ class ChangeWatch {
     return `node ${node_id} has not heard of it yet`
   }
 
-  #take(revision: number): void {
-    this.taken = true
+  #markAccepted(revision: number): void {
+    this.isAccepted = true
     this.#revision = Math.max(this.#revision, revision)
   }
 
   /** Returns the message of a transient error, so that the caller can retry; rethrows any other error. */
   #describeOrRethrow(error: unknown): string {
     if (error instanceof RefusedError) {
-      this.#answered = true
+      this.#hasResponse = true
       if (error.status < 500) throw error
-    } else if (!(error instanceof UnreachableError) || !this.#answered) throw error
+    } else if (!(error instanceof UnreachableError) || !this.#hasResponse) throw error
     return (error as Error).message
   }
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, RefusedError, type Stream, UnreachableError } from './client.js'
 import { escapeControls } from './plain-text.js'
 
-type Image = { readonly [field: string]: unknown }
+type Snapshot = { readonly [field: string]: unknown }
 
 export type WatchEvent = {
   readonly revision: number
@@ -14,8 +14,8 @@ export type WatchEvent = {
   readonly user: string
   /** `Allocated 10.0.0.5 to web-1`; servers before 1.1 leave it out. */
   readonly details?: string
-  readonly before: Image | null
-  readonly after: Image | null
+  readonly before: Snapshot | null
+  readonly after: Snapshot | null
 }
 
 /** The server's reason for ending the stream. */
@@ -29,7 +29,7 @@ type ServerEvent = {
 
 const RECONNECT_MS = 1000
 /** Servers send a heartbeat every few seconds, so a connection idle for this long is dead. */
-const SILENCE_MS = 60_000
+const IDLE_TIMEOUT_MS = 60_000
 
 /** Streams every change from a given position. */
 export class ChangeStream {
@@ -49,23 +49,24 @@ export class ChangeStream {
     this.#position = from === undefined ? {} : { from }
   }
 
-  /** Runs forever. @param onLost called before each reconnect @throws RefusedError if retrying is pointless */
-  async follow(onLost: () => void): Promise<never> {
+  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError if retrying is pointless */
+  async follow(onDisconnect: () => void): Promise<never> {
     for (;;) {
-      await this.#run()
-      onLost()
+      await this.#readStream()
+      onDisconnect()
       await sleep(RECONNECT_MS)
     }
   }
 
-  async #run(): Promise<void> {
-    const silence = new AbortController()
-    const timer = setTimeout(() => silence.abort(), SILENCE_MS)
+  async #readStream(): Promise<void> {
+    const idleAbort = new AbortController()
+    const timer = setTimeout(() => idleAbort.abort(), IDLE_TIMEOUT_MS)
     try {
       const request = { method: 'GET', path: '/api/v1/watch', query: this.#position } as const
-      const stream = await this.#client.open(request, silence.signal)
-      this.#begin(stream)
-      for await (const event of eventsOf(stream, () => timer.refresh())) await this.#take(event)
+      const stream = await this.#client.open(request, idleAbort.signal)
+      this.#onConnected(stream)
+      for await (const event of eventsOf(stream, () => timer.refresh()))
+        await this.#handleEvent(event)
     } catch (error) {
       const canRetry = error instanceof UnreachableError || isTransient(error)
       if (!this.#wasConnected || !canRetry) throw error
@@ -75,14 +76,14 @@ export class ChangeStream {
   }
 
   /** Records the starting revision, so that a disconnect before the first event loses no changes. */
-  #begin(stream: Stream): void {
+  #onConnected(stream: Stream): void {
     this.#wasConnected = true
     const revision = stream.header('ipam-revision')
     if (Object.keys(this.#position).length === 0 && revision !== null)
       this.#position = { from: Number(revision) + 1 }
   }
 
-  async #take({ id, type, data }: ServerEvent): Promise<void> {
+  async #handleEvent({ id, type, data }: ServerEvent): Promise<void> {
     if (id !== null) this.#position = { after: id }
     if (data === '') return
     if (type !== 'end') return this.#onEvent(JSON.parse(data) as WatchEvent)
@@ -100,9 +101,9 @@ function isTransient(error: unknown): boolean {
 async function* eventsOf({ body }: Stream, onData: () => void): AsyncIterable<ServerEvent> {
   const decoder = new TextDecoder()
   let text = ''
-  for await (const piece of body) {
+  for await (const chunk of body) {
     onData()
-    text += decoder.decode(piece, { stream: true })
+    text += decoder.decode(chunk, { stream: true })
     const blocks = text.split('\n\n')
     text = blocks.pop() ?? ''
     for (const block of blocks) yield eventOf(block.split('\n'))

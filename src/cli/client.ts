@@ -68,32 +68,32 @@ export class Client {
   }
 
   /** A client for the same servers with a different token. */
-  with(token: string | null): Client {
+  withToken(token: string | null): Client {
     return new Client({ ...this.#options, servers: this.#servers, token })
   }
 
   /** Rotates to the next server. @returns false if there is only one */
-  turn(): boolean {
+  rotateServer(): boolean {
     this.#servers.push(...this.#servers.splice(0, 1))
     return this.#servers.length > 1
   }
 
   /** @returns the parsed body; undefined for 204. @throws RefusedError, UnreachableError */
   async call<Answer>(request: ApiRequest): Promise<Answer> {
-    return (await this.callAt<Answer>(request)).answer
+    return (await this.callWithHeaders<Answer>(request)).answer
   }
 
   /** Like `call`, but also returns the IPAM-Revision and Link headers. */
-  async callAt<Answer>(
+  async callWithHeaders<Answer>(
     request: ApiRequest,
   ): Promise<{ answer: Answer; revision: number; link: string }> {
     const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs
     const response = await this.#send(request, () => AbortSignal.timeout(timeoutMs))
     const text = await textOf(response)
-    if (response.status >= 300) throw refusal(request, response.status, text)
+    if (response.status >= 300) throw refusedError(request, response.status, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
     return {
-      answer: (text === '' ? undefined : await parseExactly(text)) as Answer,
+      answer: (text === '' ? undefined : await parseLossless(text)) as Answer,
       revision,
       link: String(response.headers.link ?? ''),
     }
@@ -107,7 +107,7 @@ export class Client {
         ...filters,
         ...Object.fromEntries(new URLSearchParams(next)),
       }
-      const { answer, link } = await this.callAt<Row[]>({ method: 'GET', path, query })
+      const { answer, link } = await this.callWithHeaders<Row[]>({ method: 'GET', path, query })
       rows.push(...answer)
       next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
     }
@@ -117,9 +117,9 @@ export class Client {
   /** Returns the response as a stream. @throws RefusedError, UnreachableError */
   async open(request: ApiRequest, signal: AbortSignal): Promise<Stream> {
     const response = await this.#send(request, () => signal)
-    if (response.status >= 300) throw refusal(request, response.status, await textOf(response))
+    if (response.status >= 300) throw refusedError(request, response.status, await textOf(response))
     const header = (name: string) => response.headers[name]?.toString() ?? null
-    return { header, body: piecesOf(response) }
+    return { header, body: chunksOf(response) }
   }
 
   /** @param signalOf called for each server, so that one that hangs does not use up the time of the others */
@@ -160,7 +160,7 @@ export class Client {
 /** Detects integers that JSON.parse would round. A false match inside a string only costs time. */
 const LONG_INTEGER = /[:[,]\s*-?\d{16}/
 
-async function parseExactly(text: string): Promise<unknown> {
+async function parseLossless(text: string): Promise<unknown> {
   if (!LONG_INTEGER.test(text)) return JSON.parse(text)
   const { parse } = await import('lossless-json')
   return parse(text, undefined, { parseNumber: exactNumber })
@@ -173,12 +173,12 @@ function exactNumber(text: string): number | bigint {
 
 /** @throws UnreachableError if the response is cut short */
 async function textOf(response: HttpAnswer): Promise<string> {
-  const pieces: Uint8Array[] = []
-  for await (const piece of piecesOf(response)) pieces.push(piece)
-  return Buffer.concat(pieces).toString()
+  const chunks: Uint8Array[] = []
+  for await (const chunk of chunksOf(response)) chunks.push(chunk)
+  return Buffer.concat(chunks).toString()
 }
 
-async function* piecesOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
+async function* chunksOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
   try {
     yield* body
   } catch (error) {
@@ -197,7 +197,7 @@ function urlOf(server: string, { path, query }: ApiRequest): URL {
 
 const LOGIN_PATH = '/api/auth/login'
 
-function refusal({ path }: ApiRequest, status: number, text: string): RefusedError {
+function refusedError({ path }: ApiRequest, status: number, text: string): RefusedError {
   let message = text.trim()
   try {
     message = messageOf(JSON.parse(text)) ?? message

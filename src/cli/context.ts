@@ -63,7 +63,7 @@ export function clientOptions(command: Command): Command {
     .option(
       '--server <url>',
       `address of the cluster; several, repeated or with commas, are tried in order (IPAM_SERVER; default ${DEFAULT_SERVER})`,
-      (value: string, before: string[] = []) => [...before, ...addresses(value)],
+      (value: string, previous: string[] = []) => [...previous, ...splitServers(value)],
     )
     .option('--token <token>', 'API token (IPAM_API_TOKEN)')
     .option('--profile <name>', 'profile saved by ipam login (IPAM_PROFILE)')
@@ -85,20 +85,16 @@ export function listOptions(command: Command): Command {
  * @param profile overrides the profile selected by the options or environment; null = none
  * @throws UsageError, CommandError
  */
-export function contextOf(
-  command: Command,
-  surroundings: ProcessIo,
-  profile?: Profile | null,
-): Context {
-  const { environment, stdout, isTerminal } = surroundings
+export function contextOf(command: Command, io: ProcessIo, profile?: Profile | null): Context {
+  const { environment, stdout, isTerminal } = io
   const flags = command.optsWithGlobals<ClientFlags>()
   const { servers, token, ca } = connectionOf(
     flags,
     environment,
-    profile === undefined ? profileFor(flags, surroundings) : profile,
+    profile === undefined ? profileFor(flags, io) : profile,
   )
   const client = new Client({ servers, token, timeoutMs: TIMEOUT_MS, ca: readCa(ca) })
-  const columns = surroundings.columns ?? null
+  const columns = io.columns ?? null
   const output: Output = {
     format: flags.json === true ? 'json' : (flags.output ?? 'table'),
     write: stdout,
@@ -110,23 +106,23 @@ export function contextOf(
 }
 
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {
-  const named = flags.profile ?? environment.IPAM_PROFILE ?? null
+  const profileName = flags.profile ?? environment.IPAM_PROFILE ?? null
   // Flags name both server and token, so the profile is not needed.
-  if (named === null && flags.server !== undefined && flags.token !== undefined) return null
-  return pickProfile(readProfiles(environment, stderr), named)
+  if (profileName === null && flags.server !== undefined && flags.token !== undefined) return null
+  return pickProfile(readProfiles(environment, stderr), profileName)
 }
 
 /** Flags win over variables, and variables over the profile. A profile's token is only sent to its own servers. */
 function connectionOf(flags: ClientFlags, environment: Environment, profile: Profile | null) {
   // A profile named by a flag wins over variables, too.
   const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_CA } = flags.profile === undefined ? environment : {}
-  const given = flags.server ?? addresses(IPAM_SERVER ?? '')
+  const given = flags.server ?? splitServers(IPAM_SERVER ?? '')
   const servers = given.length > 0 ? given.map(withScheme) : profile?.servers
-  const own = servers !== undefined && isOf(profile, servers) ? profile : null
+  const matchingProfile = servers !== undefined && coversServers(profile, servers) ? profile : null
   return {
     servers: servers ?? [DEFAULT_SERVER],
-    token: flags.token ?? (IPAM_API_TOKEN || (own?.token ?? null)),
-    ca: absolute(flags.ca ?? (IPAM_CA || (own?.ca ?? null))),
+    token: flags.token ?? (IPAM_API_TOKEN || (matchingProfile?.token ?? null)),
+    ca: absolute(flags.ca ?? (IPAM_CA || (matchingProfile?.ca ?? null))),
   }
 }
 
@@ -135,7 +131,7 @@ function absolute(path: string | null): string | null {
   return path === null ? null : resolve(path)
 }
 
-function isOf(profile: Profile | null, servers: readonly string[]): boolean {
+function coversServers(profile: Profile | null, servers: readonly string[]): boolean {
   return profile !== null && servers.every(server => profile.servers.includes(server))
 }
 
@@ -149,7 +145,7 @@ export function readCa(file: string | null): string | null {
   }
 }
 
-function addresses(text: string): string[] {
+function splitServers(text: string): string[] {
   return text.split(/[\s,]+/).filter(Boolean)
 }
 

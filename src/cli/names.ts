@@ -18,12 +18,12 @@ export async function networkId(client: Client, name: string, vrf?: string): Pro
     throw new RefusedError(404, `there is no network ${text}${where}; see ipam network list`)
   }
   if (others.length === 0) return network.id
-  const places = found.map(({ id, vrf: name }) => `${id} in VRF ${name}`).join(', ')
-  throw new RefusedError(409, `there are several networks ${text}: ${places}; say its id or --vrf`)
+  const matches = found.map(({ id, vrf: name }) => `${id} in VRF ${name}`).join(', ')
+  throw new RefusedError(409, `there are several networks ${text}: ${matches}; say its id or --vrf`)
 }
 
 /** @returns the options with a network id replaced by that network's CIDR and VRF */
-export async function byCidr<Options extends Place>(
+export async function resolveNetworkOption<Options extends Scope>(
   client: Client,
   options: Options,
 ): Promise<Options> {
@@ -34,50 +34,50 @@ export async function byCidr<Options extends Place>(
   return { ...options, network: cidr, vrf }
 }
 
-type Named = {
+type AddressSpec = {
   readonly ip: string
   readonly end: string | undefined
   readonly length: string | undefined
 }
 
-export type Place = { readonly network?: string | undefined; readonly vrf?: string | undefined }
+export type Scope = { readonly network?: string | undefined; readonly vrf?: string | undefined }
 
 /**
  * The id of a live allocation.
  * @param name its id, its first address, or its range or block as `ipam list` shows it
  * @throws RefusedError when there is none, when several VRFs have one, and when the address is only a part of it
  */
-export async function allocationId(client: Client, name: string, place: Place): Promise<string> {
+export async function allocationId(client: Client, name: string, scope: Scope): Promise<string> {
   const text = name.trim()
   if (/^alloc-\d+$/.test(text)) return text
   const [, ip = text, end, length] = /^([^-/]+)(?:-([^-/]+)|\/(\d+))?$/.exec(text) ?? []
-  const network = place.network && (await networkId(client, place.network, place.vrf))
+  const network = scope.network && (await networkId(client, scope.network, scope.vrf))
   const found = await client.call<AllocationAnswer[]>({
     method: 'GET',
     path: '/api/v1/allocations',
-    query: { ip, vrf: place.vrf, network_id: network },
+    query: { ip, vrf: scope.vrf, network_id: network },
   })
   const [allocation, ...others] = found
   if (allocation === undefined)
     throw new RefusedError(404, `no live allocation begins at ${text}; see ipam list`)
-  if (others.length > 0) throw new RefusedError(409, await severalPlaces(client, text, found))
-  if (!isNamedBy(allocation, { ip, end, length }))
-    throw new RefusedError(409, partOf(text, allocation))
+  if (others.length > 0) throw new RefusedError(409, await ambiguousMessage(client, text, found))
+  if (!matchesSpec(allocation, { ip, end, length }))
+    throw new RefusedError(409, partialMatchMessage(text, allocation))
   return allocation.id
 }
 
-function isNamedBy({ ip, end_ip, allocated_cidr }: AllocationAnswer, named: Named): boolean {
+function matchesSpec({ ip, end_ip, allocated_cidr }: AllocationAnswer, spec: AddressSpec): boolean {
   const last = end_ip ?? ip
-  if (named.length !== undefined) {
-    if (end_ip === null) return named.length === (ip.includes(':') ? '128' : '32')
-    return allocated_cidr?.endsWith(`/${named.length}`) === true
+  if (spec.length !== undefined) {
+    if (end_ip === null) return spec.length === (ip.includes(':') ? '128' : '32')
+    return allocated_cidr?.endsWith(`/${spec.length}`) === true
   }
-  if (!isSameAddress(named.ip, ip)) return false
-  return named.end === undefined || isSameAddress(named.end, last)
+  if (!isSameAddress(spec.ip, ip)) return false
+  return spec.end === undefined || isSameAddress(spec.end, last)
 }
 
-function isSameAddress(one: string, other: string): boolean {
-  return normalized(one) === normalized(other)
+function isSameAddress(left: string, right: string): boolean {
+  return normalized(left) === normalized(right)
 }
 
 /** Normalizes IPv6 using the URL parser. The server has already rejected invalid addresses. */
@@ -87,21 +87,21 @@ function normalized(address: string): string {
     : address
 }
 
-function partOf(text: string, { id, ip, end_ip }: AllocationAnswer): string {
+function partialMatchMessage(text: string, { id, ip, end_ip }: AllocationAnswer): string {
   return `${text} is a part of ${id}, ${ip}-${end_ip}, which is released as a whole: name ${id} or ${ip}`
 }
 
-async function severalPlaces(
+async function ambiguousMessage(
   client: Client,
   text: string,
   found: readonly AllocationAnswer[],
 ): Promise<string> {
-  const places = await Promise.all(
+  const matches = await Promise.all(
     found.map(async ({ id, network_id, hostname }) => {
       const path = `/api/v1/networks/${network_id}`
       const { cidr, vrf } = await client.call<NetworkAnswer>({ method: 'GET', path })
       return `${id}${hostname ? ` (${hostname})` : ''} in ${cidr} of VRF ${vrf}`
     }),
   )
-  return `${text} is live in several VRFs: ${places.join(', ')}; say its id or --vrf`
+  return `${text} is live in several VRFs: ${matches.join(', ')}; say its id or --vrf`
 }

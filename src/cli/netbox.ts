@@ -19,15 +19,15 @@ const ENDPOINTS = [
   'ipam/asns',
 ] as const
 /** NetBox's default maximum page size. */
-const PAGE = 1000
+const PAGE_ROWS = 1000
 const PAGE_TIMEOUT_MS = 60_000
 /** Maximum number of times to back up in one list because rows were deleted. */
 const STEPS_BACK_MAX = 1000
 /** Every NetBox version has this endpoint; older ones lack some of the others. */
 const REQUIRED_ENDPOINT = 'ipam/prefixes'
-const REASON_MAX = 200
+const REASON_CHARS_MAX = 200
 /** Fields that are of no use to the import or to someone reading the file. */
-const noise = /^(?:id|url|display|display_url|created|last_updated|_depth|.*_count)$/
+const IGNORED_FIELDS = /^(?:id|url|display|display_url|created|last_updated|_depth|.*_count)$/
 
 type Page = { readonly count: number; readonly results: readonly { readonly id: number }[] }
 
@@ -38,7 +38,7 @@ export async function readNetBox(
 ): Promise<{ readonly name: string; readonly bytes: Uint8Array }> {
   const lists: { [endpoint: string]: readonly unknown[] } = {}
   for (const endpoint of ENDPOINTS) lists[endpoint] = await readList(netbox, endpoint, onProgress)
-  return { name: base(netbox.url).host, bytes: Buffer.from(JSON.stringify({ netbox: lists })) }
+  return { name: baseUrl(netbox.url).host, bytes: Buffer.from(JSON.stringify({ netbox: lists })) }
 }
 
 /**
@@ -50,19 +50,19 @@ async function readList(
   endpoint: string,
   onProgress: (text: string) => void,
 ): Promise<readonly unknown[]> {
-  const found = new Map<number, unknown>()
+  const rowsById = new Map<number, unknown>()
   let [offset, overlap, stepsBack] = [0, 0, 0]
   while (stepsBack <= STEPS_BACK_MAX) {
-    const { count, results } = await pageOf(netbox, endpoint, offset)
+    const { count, results } = await fetchPage(netbox, endpoint, offset)
     const [first] = results
-    if (offset > 0 && overlap > 0 && (first === undefined || !found.has(first.id))) {
-      offset = Math.max(0, offset - PAGE / 2)
+    if (offset > 0 && overlap > 0 && (first === undefined || !rowsById.has(first.id))) {
+      offset = Math.max(0, offset - PAGE_ROWS / 2)
       stepsBack += 1
       continue
     }
-    for (const row of results) found.set(row.id, tidied(row))
+    for (const row of results) rowsById.set(row.id, stripFields(row))
     onProgress(`${endpoint}: ${offset + results.length} of ${count}`)
-    if (first === undefined || offset + results.length >= count) return [...found.values()]
+    if (first === undefined || offset + results.length >= count) return [...rowsById.values()]
     overlap = results.length > 1 ? 1 : 0
     offset += results.length - overlap
   }
@@ -72,9 +72,13 @@ async function readList(
   )
 }
 
-async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: number): Promise<Page> {
-  const path = `api/${endpoint}/?limit=${PAGE}&offset=${offset}&ordering=id`
-  const address = new URL(path, base(url))
+async function fetchPage(
+  { url, token, ca }: NetBox,
+  endpoint: string,
+  offset: number,
+): Promise<Page> {
+  const path = `api/${endpoint}/?limit=${PAGE_ROWS}&offset=${offset}&ordering=id`
+  const address = new URL(path, baseUrl(url))
   // The `nbt_` tokens of NetBox 4.5 use the Bearer scheme.
   const scheme = token?.startsWith('nbt_') ? 'Bearer' : 'Token'
   const headers = {
@@ -88,7 +92,7 @@ async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: numb
     signal: AbortSignal.timeout(PAGE_TIMEOUT_MS),
     ca,
   }
-  const { status, text } = await answerOf(address, request)
+  const { status, text } = await fetchText(address, request)
   if (status === 404 && endpoint === REQUIRED_ENDPOINT)
     throw new CommandError(
       `${url} is no NetBox: ${address.pathname} is not there (404)`,
@@ -97,7 +101,7 @@ async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: numb
   if (status === 404 && offset === 0) return { count: 0, results: [] }
   if (status !== 200)
     throw new CommandError(
-      `${address.origin} refused ${endpoint}: ${reasonIn(text)} (${status})`,
+      `${address.origin} refused ${endpoint}: ${errorDetail(text)} (${status})`,
       exitCodes.refused,
     )
   try {
@@ -109,17 +113,17 @@ async function pageOf({ url, token, ca }: NetBox, endpoint: string, offset: numb
   throw new CommandError(`${url} is no NetBox: /${path} is no list`, exitCodes.refused)
 }
 
-function reasonIn(text: string): string {
+function errorDetail(text: string): string {
   try {
     const { detail } = JSON.parse(text) as { readonly detail?: string }
     if (detail !== undefined) return detail
   } catch {
     // Not JSON: probably a proxy's error page.
   }
-  return text.slice(0, REASON_MAX)
+  return text.slice(0, REASON_CHARS_MAX)
 }
 
-async function answerOf(address: URL, request: Parameters<typeof send>[1]) {
+async function fetchText(address: URL, request: Parameters<typeof send>[1]) {
   try {
     const { status, body } = await send(address, request)
     const chunks: Buffer[] = []
@@ -133,29 +137,37 @@ async function answerOf(address: URL, request: Parameters<typeof send>[1]) {
   }
 }
 
-function base(url: string): URL {
-  const whole = /^https?:\/\//.test(url) ? url : `https://${url}`
-  if (!URL.canParse(whole)) throw new UsageError(`${url} is no address`)
+function baseUrl(url: string): URL {
+  const withScheme = /^https?:\/\//.test(url) ? url : `https://${url}`
+  if (!URL.canParse(withScheme)) throw new UsageError(`${url} is no address`)
   // Accept the URL with or without a trailing /api.
-  return new URL(`${whole.replace(/\/+$/, '').replace(/\/api$/, '')}/`)
+  return new URL(`${withScheme.replace(/\/+$/, '').replace(/\/api$/, '')}/`)
 }
 
 /** Strips empty and redundant fields, because import files have a size limit. */
-function tidied(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(tidied)
+function stripFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(stripFields)
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    nonEmptyEntries(value).flatMap(([name, one]) => {
-      if (noise.test(name)) return []
+    nonEmptyEntries(value).flatMap(([name, fieldValue]) => {
+      if (IGNORED_FIELDS.test(name)) return []
       return [
-        [name, name === 'custom_fields' ? Object.fromEntries(nonEmptyEntries(one)) : tidied(one)],
+        [
+          name,
+          name === 'custom_fields'
+            ? Object.fromEntries(nonEmptyEntries(fieldValue))
+            : stripFields(fieldValue),
+        ],
       ]
     }),
   )
 }
 
-function nonEmptyEntries(thing: object): [name: string, value: object][] {
-  return Object.entries(thing).filter(
-    ([, one]) => one !== null && one !== '' && !(Array.isArray(one) && one.length === 0),
+function nonEmptyEntries(record: object): [name: string, value: object][] {
+  return Object.entries(record).filter(
+    ([, fieldValue]) =>
+      fieldValue !== null &&
+      fieldValue !== '' &&
+      !(Array.isArray(fieldValue) && fieldValue.length === 0),
   )
 }

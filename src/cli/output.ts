@@ -13,7 +13,7 @@ export type Column<Row> = {
   /** Long text, cut first in a narrow terminal. */
   readonly text?: boolean
   /** Dropped if the terminal is too narrow, rightmost first. */
-  readonly spare?: boolean
+  readonly optional?: boolean
   readonly colour?: (row: Row) => keyof Paint | null
 }
 
@@ -27,13 +27,13 @@ export type Output = {
   readonly paint: Paint
 }
 
-/** Prints a response in the requested format, using `human` for the human-readable ones. */
+/** Prints a response in the requested format, using `formatText` for the human-readable ones. */
 export async function show<Answer>(
   output: Output,
   answer: Answer,
-  human: (answer: Answer) => string,
+  formatText: (answer: Answer) => string,
 ): Promise<void> {
-  if (isForPeople(output)) output.write(`${human(answer)}\n`)
+  if (isHumanReadable(output)) output.write(`${formatText(answer)}\n`)
   else output.write(await machineText(output.format, answer, [answer as object]))
 }
 
@@ -41,28 +41,30 @@ export type List<Answer, Row> = {
   readonly answer: Answer
   readonly rows: readonly Row[]
   /** The response field that holds the rows; absent if the response is a bare array. */
-  readonly within?: string
+  readonly rowsField?: string
   readonly columns: readonly Column<Row>[]
   /** Printed instead of an empty table. */
-  readonly none: string
+  readonly emptyText: string
 }
 
 /** Prints a list in the requested format and order. */
 export async function showList<Answer, Row extends object>(
   output: Output,
-  { answer, rows, within, columns, none }: List<Answer, Row>,
+  { answer, rows, rowsField, columns, emptyText }: List<Answer, Row>,
 ): Promise<void> {
   const { format, sort } = output
   const sorted = sort === null ? rows : (await import('./sorting.js')).sortRows(rows, sort, columns)
-  if (isForPeople(output)) {
+  if (isHumanReadable(output)) {
     const shown = columns.filter(column => !column.wide || format === 'wide')
     const text =
-      rows.length === 0 ? none : await (await import('./table.js')).table(shown, sorted, output)
+      rows.length === 0
+        ? emptyText
+        : await (await import('./table.js')).table(shown, sorted, output)
     output.write(`${text}\n`)
     return
   }
-  const whole = within === undefined ? sorted : { ...answer, [within]: sorted }
-  output.write(await machineText(format, whole, sorted))
+  const sortedAnswer = rowsField === undefined ? sorted : { ...answer, [rowsField]: sorted }
+  output.write(await machineText(format, sortedAnswer, sorted))
 }
 
 /** One `name: value` line per field. */
@@ -79,14 +81,16 @@ export function formatCell(value: unknown): string {
   if (value === null || value === undefined || value === '') return '-'
   if (Array.isArray(value))
     return value.length === 0 ? '-' : escapeControls(value.map(String).join(','))
-  return typeof value === 'object' ? JSON.stringify(value, exactly) : escapeControls(String(value))
+  return typeof value === 'object'
+    ? JSON.stringify(value, bigintReplacer)
+    : escapeControls(String(value))
 }
 
-export function isForPeople({ format }: Pick<Output, 'format'>): boolean {
+export function isHumanReadable({ format }: Pick<Output, 'format'>): boolean {
   return format === 'table' || format === 'wide'
 }
 
-function exactly(_key: string, value: unknown): unknown {
+function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? value.toString() : value
 }
 

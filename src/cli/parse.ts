@@ -12,7 +12,7 @@ export function positiveNumber(text: string): number {
   return value
 }
 
-export function words(text: string): string[] {
+export function commaSeparated(text: string): string[] {
   return text
     .split(',')
     .map(word => word.trim())

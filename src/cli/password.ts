@@ -6,14 +6,14 @@ import type { ProcessIo } from './context.js'
 import { InterruptedError } from './errors.js'
 
 /** @param question `Password for anna` @throws when there is nothing to read; InterruptedError */
-export async function readPassword(surroundings: ProcessIo, question: string): Promise<string> {
-  const [password = ''] = await ask(surroundings, [question])
+export async function readPassword(io: ProcessIo, question: string): Promise<string> {
+  const [password = ''] = await ask(io, [question])
   return password
 }
 
 /** Prompts twice on a terminal, as the input is hidden. @throws if the two differ; otherwise as `readPassword` */
-export async function readNewPassword(surroundings: ProcessIo, question: string): Promise<string> {
-  const [first = '', second = first] = await ask(surroundings, [question, 'The same again'])
+export async function readNewPassword(io: ProcessIo, question: string): Promise<string> {
+  const [first = '', second = first] = await ask(io, [question, 'The same again'])
   if (first === second) return first
   throw new Error('the two passwords differ; nothing was changed')
 }
@@ -46,30 +46,35 @@ async function ask(
 ): Promise<string[]> {
   const given = environment.IPAM_PASSWORD
   if (given !== undefined && given !== '') return [given]
-  const answers = process.stdin.isTTY ? await typed(questions, stderr) : [await piped()]
+  const answers = process.stdin.isTTY
+    ? await readFromTerminal(questions, stderr)
+    : [await readFromPipe()]
   if (answers[0] !== '') return answers
   throw new Error('a password is needed: type it, pipe it in, or set IPAM_PASSWORD')
 }
 
 /** One reader for all questions: with several, pasted lines would get lost. */
-function typed(questions: readonly string[], show: (text: string) => void): Promise<string[]> {
-  const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() })
+function readFromTerminal(
+  questions: readonly string[],
+  show: (text: string) => void,
+): Promise<string[]> {
+  const discard = new Writable({ write: (_chunk, _encoding, done) => done() })
   const lines = createInterface({
     input: process.stdin,
     // readline echoes input to its output, so discard that.
-    output: nowhere,
+    output: discard,
     terminal: true,
     historySize: 0,
   })
   const answers: string[] = []
   return new Promise((resolve, reject) => {
-    const next = () => show(`${questions[answers.length]}: `)
+    const promptNext = () => show(`${questions[answers.length]}: `)
     lines.on('line', line => {
       if (answers.length === questions.length) return
       answers.push(line)
       show('\n')
       // An empty password is refused anyway.
-      if (answers.length < questions.length && line !== '') return next()
+      if (answers.length < questions.length && line !== '') return promptNext()
       resolve(answers)
       lines.close()
     })
@@ -80,11 +85,11 @@ function typed(questions: readonly string[], show: (text: string) => void): Prom
     })
     // Ctrl-D.
     lines.once('close', () => resolve(['']))
-    next()
+    promptNext()
   })
 }
 
-function piped(): Promise<string> {
+function readFromPipe(): Promise<string> {
   const lines = createInterface({ input: process.stdin })
   return new Promise(resolve => {
     lines.once('line', line => {

@@ -20,8 +20,8 @@ export type Profiles = {
   readonly profiles: { readonly [name: string]: Profile }
 }
 
-const NONE: Profiles = { current: null, profiles: {} }
-const OTHERS = 0o077
+const NO_PROFILES: Profiles = { current: null, profiles: {} }
+const MODE_GROUP_AND_OTHERS = 0o077
 
 /** Follows the XDG Base Directory Specification; null if there is no home directory. */
 export function profilesPath({ XDG_CONFIG_HOME, HOME }: Environment): string | null {
@@ -32,18 +32,18 @@ export function profilesPath({ XDG_CONFIG_HOME, HOME }: Environment): string | n
 /** @param warn called if other users can read the tokens @throws CommandError if the file is corrupt */
 export function readProfiles(environment: Environment, warn: (text: string) => void): Profiles {
   const path = profilesPath(environment)
-  if (path === null) return NONE
+  if (path === null) return NO_PROFILES
   let text: string
   try {
     text = readFileSync(path, 'utf8')
-    if ((statSync(path).mode & OTHERS) !== 0)
+    if ((statSync(path).mode & MODE_GROUP_AND_OTHERS) !== 0)
       warn(`warning: others can read the tokens in ${path}: chmod 600 ${path}\n`)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return NONE
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return NO_PROFILES
     throw new CommandError(`the profiles cannot be read: ${(error as Error).message}`, 1)
   }
   try {
-    return profilesOf(JSON.parse(text))
+    return validateProfiles(JSON.parse(text))
   } catch {
     const advice = 'mend it, or delete it and sign in again'
     throw new CommandError(`${path} is damaged: ${advice}`, exitCodes.refused)
@@ -54,11 +54,11 @@ export function writeProfiles(environment: Environment, profiles: Profiles): str
   const path = profilesPath(environment)
   if (path === null) throw new CommandError('there is no HOME to keep a profile in', 1)
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
-  const part = `${path}.${process.pid}`
-  writeFileSync(part, `${JSON.stringify(profiles, null, 2)}\n`, { mode: 0o600 })
+  const temporaryPath = `${path}.${process.pid}`
+  writeFileSync(temporaryPath, `${JSON.stringify(profiles, null, 2)}\n`, { mode: 0o600 })
   // The umask may have cleared some permission bits.
-  chmodSync(part, 0o600)
-  renameSync(part, path)
+  chmodSync(temporaryPath, 0o600)
+  renameSync(temporaryPath, path)
   return path
 }
 
@@ -72,7 +72,7 @@ export function pickProfile({ current, profiles }: Profiles, name: string | null
   throw new UsageError(`there is no profile ${name}; there is ${known}`)
 }
 
-function profilesOf(value: Profiles): Profiles {
+function validateProfiles(value: Profiles): Profiles {
   for (const { servers, token } of Object.values(value.profiles)) {
     if (!Array.isArray(servers) || typeof token !== 'string') throw new Error('not a profile')
   }

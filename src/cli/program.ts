@@ -10,189 +10,196 @@ import { paintFor } from './terminal.js'
 export type CommandEntry = {
   readonly name: string
   readonly description: string
-  readonly load: (surroundings: ProcessIo) => Promise<Command>
+  readonly load: (io: ProcessIo) => Promise<Command>
   /** Left out of the help, as only scripts use it. */
   readonly hidden?: true
 }
 
 export type Program = {
-  readonly surroundings: ProcessIo
+  readonly io: ProcessIo
   readonly entries: readonly CommandEntry[]
 }
 
-const networks: readonly CommandEntry[] = [
+const networkCommands: readonly CommandEntry[] = [
   {
     name: 'network',
     description: 'networks: CIDRs from which addresses are allocated',
-    load: async on => (await import('./commands/network.js')).networkCommand(on),
+    load: async io => (await import('./commands/network.js')).networkCommand(io),
   },
   {
     name: 'allocate',
     description: 'allocate the next free address, a run of them, a block, or a certain address',
-    load: async on => (await import('./commands/allocation.js')).allocateCommand(on),
+    load: async io => (await import('./commands/allocation.js')).allocateCommand(io),
   },
   {
     name: 'release',
     description: 'release an allocation, by its id or by its address',
-    load: async on => (await import('./commands/allocation.js')).releaseCommand(on),
+    load: async io => (await import('./commands/allocation.js')).releaseCommand(io),
   },
   {
     name: 'list',
     description: 'list allocations',
-    load: async on => (await import('./commands/allocation.js')).listCommand(on),
+    load: async io => (await import('./commands/allocation.js')).listCommand(io),
   },
   {
     name: 'search',
     description: 'find addresses and networks',
-    load: async on => (await import('./commands/search.js')).searchCommand(on),
+    load: async io => (await import('./commands/search.js')).searchCommand(io),
   },
   {
     name: 'reservation',
     description: 'addresses and CIDRs that are kept for later',
-    load: async on => (await import('./commands/reservation.js')).reservationCommand(on),
+    load: async io => (await import('./commands/reservation.js')).reservationCommand(io),
   },
   {
     name: 'import',
     description: 'import a spreadsheet, or a file of another IPAM, a DHCP or a DNS server',
-    load: async on => (await import('./commands/import.js')).importCommand(on),
+    load: async io => (await import('./commands/import.js')).importCommand(io),
   },
   {
     name: 'export',
     description: 'export data to a file, for a spreadsheet, NetBox, a DHCP or a DNS server',
-    load: async on => (await import('./commands/export.js')).exportCommand(on),
+    load: async io => (await import('./commands/export.js')).exportCommand(io),
   },
   {
     name: 'pool',
     description: 'pools of addresses: they hand out aligned blocks',
-    load: async on => (await import('./commands/pool.js')).poolCommand(on),
+    load: async io => (await import('./commands/pool.js')).poolCommand(io),
   },
   {
     name: 'rtrd',
     description: 'pools of route targets or route distinguishers',
-    load: async on => (await import('./commands/number-pool.js')).routeCommand(on),
+    load: async io => (await import('./commands/number-pool.js')).routeCommand(io),
   },
   {
     name: 'number',
     description: 'pools of VLAN ids or AS numbers',
-    load: async on => (await import('./commands/number-pool.js')).numberCommand(on),
+    load: async io => (await import('./commands/number-pool.js')).numberCommand(io),
   },
   {
     name: 'watch',
     description: 'print every change as it happens',
-    load: async on => (await import('./commands/watch.js')).watchCommand(on),
+    load: async io => (await import('./commands/watch.js')).watchCommand(io),
   },
 ]
 
-const people: readonly CommandEntry[] = [
+const accountCommands: readonly CommandEntry[] = [
   {
     name: 'login',
     description: 'sign in, and keep server and token for later calls',
-    load: async on => (await import('./commands/login.js')).loginCommand(on),
+    load: async io => (await import('./commands/login.js')).loginCommand(io),
   },
   {
     name: 'logout',
     description: 'revoke the token of a profile, and forget it',
-    load: async on => (await import('./commands/login.js')).logoutCommand(on),
+    load: async io => (await import('./commands/login.js')).logoutCommand(io),
   },
   {
     name: 'profile',
     description: 'list or switch the profiles saved by ipam login',
-    load: async on => (await import('./commands/login.js')).profileCommand(on),
+    load: async io => (await import('./commands/login.js')).profileCommand(io),
   },
   {
     name: 'user',
     description: 'users: who may do what',
-    load: async on => (await import('./commands/user.js')).userCommand(on),
+    load: async io => (await import('./commands/user.js')).userCommand(io),
   },
   {
     name: 'token',
     description: 'permanent API tokens, given to programs instead of a password',
-    load: async on => (await import('./commands/token.js')).tokenCommand(on),
+    load: async io => (await import('./commands/token.js')).tokenCommand(io),
   },
 ]
 
-/** @param localOfCluster commands under `cluster` that open a node on this machine */
-function operations(localOfCluster: readonly CommandEntry['load'][]): readonly CommandEntry[] {
+/** @param localClusterCommands commands under `cluster` that open a node on this machine */
+function operatorCommands(
+  localClusterCommands: readonly CommandEntry['load'][],
+): readonly CommandEntry[] {
   return [
     {
       name: 'cluster',
       description: 'the nodes of the cluster',
-      load: async on => {
-        const cluster = (await import('./commands/cluster.js')).clusterCommand(on)
-        for (const load of localOfCluster) cluster.addCommand(await load(on))
+      load: async io => {
+        const cluster = (await import('./commands/cluster.js')).clusterCommand(io)
+        for (const load of localClusterCommands) cluster.addCommand(await load(io))
         return cluster
       },
     },
     {
       name: 'backup',
       description: 'save the whole state to one file while the cluster keeps running',
-      load: async on => (await import('./commands/backup.js')).backupCommand(on),
+      load: async io => (await import('./commands/backup.js')).backupCommand(io),
     },
     {
       name: 'effects',
       description: 'whether leases end and history is pruned; off after a restore',
-      load: async on => (await import('./commands/effects.js')).effectsCommand(on),
+      load: async io => (await import('./commands/effects.js')).effectsCommand(io),
     },
     {
       name: 'clock',
       description: "the cluster's time, and leases that ended while all nodes were off",
-      load: async on => (await import('./commands/clock.js')).clockCommand(on),
+      load: async io => (await import('./commands/clock.js')).clockCommand(io),
     },
     {
       name: 'version',
       description: 'version of this program and of the server',
-      load: async on => (await import('./commands/version.js')).versionCommand(on),
+      load: async io => (await import('./commands/version.js')).versionCommand(io),
     },
   ]
 }
 
 /**
  * @param local commands that open a node on this machine (serve, check); injected, as only cli/local may load one
- * @param localOfCluster local subcommands of `cluster`
+ * @param localClusterCommands local subcommands of `cluster`
  */
 export function createProgram(
-  surroundings: ProcessIo,
+  io: ProcessIo,
   local: readonly CommandEntry[],
-  localOfCluster: readonly CommandEntry['load'][] = [],
+  localClusterCommands: readonly CommandEntry['load'][] = [],
 ): Program {
-  const entries = [...local, ...networks, ...people, ...operations(localOfCluster)]
+  const entries = [
+    ...local,
+    ...networkCommands,
+    ...accountCommands,
+    ...operatorCommands(localClusterCommands),
+  ]
   const completion: CommandEntry = {
     name: 'completion',
     description: 'print a completion script for bash, zsh or fish',
-    load: async on => {
+    load: async () => {
       const { completionCommand } = await import('./commands/completion.js')
-      return completionCommand(on, () => commandTree({ surroundings, entries }, entries))
+      return completionCommand(io, () => commandTree({ io, entries }, entries))
     },
   }
   const names: CommandEntry = {
     name: '__names',
     description: 'what completion scripts ask for',
-    load: async on => (await import('./commands/known-names.js')).namesCommand(on),
+    load: async io => (await import('./commands/known-names.js')).namesCommand(io),
     hidden: true,
   }
-  return { surroundings, entries: [...entries, completion, names] }
+  return { io, entries: [...entries, completion, names] }
 }
 
 /** Runs one command line. @returns the exit code; never throws. */
 export async function runProgram(
   program: Program,
   args: readonly string[],
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): Promise<number> {
   try {
-    const wanted = wantedEntries(program, args)
-    const root = await commandTree(program, wanted)
-    configure(root, surroundings)
+    const invoked = invokedEntries(program, args)
+    const root = await commandTree(program, invoked)
+    configure(root, io)
     await root.parseAsync(args, { from: 'user' })
     return exitCodes.done
   } catch (error) {
-    return codeOf(error, surroundings)
+    return reportError(error, io)
   }
 }
 
 /** Builds the command tree. Only `loaded` entries get their options and subcommands; the rest are stubs. */
 async function commandTree(
-  { surroundings, entries }: Program,
+  { io, entries }: Program,
   loaded: readonly CommandEntry[],
 ): Promise<Command> {
   const root = new Command('ipam')
@@ -205,9 +212,7 @@ async function commandTree(
   // The shared options are also accepted before the command name.
   clientOptions(root)
   for (const entry of entries) {
-    const command = loaded.includes(entry)
-      ? await entry.load(surroundings)
-      : new Command(entry.name)
+    const command = loaded.includes(entry) ? await entry.load(io) : new Command(entry.name)
     const { hidden = false } = entry
     root.addCommand(command.description(entry.description), { hidden })
   }
@@ -233,11 +238,11 @@ function helpCommand(root: Command): Command {
 const HELP_TEXT_CHARS_MIN = 16
 
 /** The command being invoked, or the one `help` was asked about. */
-function wantedEntries({ entries }: Program, args: readonly string[]): CommandEntry[] {
+function invokedEntries({ entries }: Program, args: readonly string[]): CommandEntry[] {
   const operands: string[] = []
-  for (let at = 0; at < args.length; at++) {
-    const word = args[at] ?? ''
-    if (VALUE_FLAGS.includes(word)) at++
+  for (let index = 0; index < args.length; index++) {
+    const word = args[index] ?? ''
+    if (VALUE_FLAGS.includes(word)) index++
     else if (!word.startsWith('-')) operands.push(word)
   }
   const [first, second] = operands
@@ -245,7 +250,7 @@ function wantedEntries({ entries }: Program, args: readonly string[]): CommandEn
   return entries.filter(entry => entry.name === name)
 }
 
-function codeOf(error: unknown, { stderr, isTerminal, environment }: ProcessIo): number {
+function reportError(error: unknown, { stderr, isTerminal, environment }: ProcessIo): number {
   if (error instanceof CommanderError)
     return error.exitCode === 0 ? exitCodes.done : exitCodes.usage
   if (error instanceof InterruptedError) return exitCodes.interrupted
@@ -262,6 +267,6 @@ function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })
   // Help shows groups in the order of their first options.
   const isShared = ({ helpGroupHeading }: Option) => Number(helpGroupHeading === SHARED_GROUP)
-  ;(command.options as Option[]).sort((one, other) => isShared(one) - isShared(other))
+  ;(command.options as Option[]).sort((left, right) => isShared(left) - isShared(right))
   for (const child of command.commands) configure(child, output)
 }

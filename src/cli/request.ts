@@ -21,21 +21,21 @@ const METHOD_PRESERVING_REDIRECTS = new Set([307, 308])
 
 /** Follows redirects, dropping the Authorization header if the origin changes. */
 export async function send(url: URL, request: HttpRequest): Promise<HttpAnswer> {
-  let at = url
+  let target = url
   let headers = request.headers
-  for (let left = REDIRECTS_MAX; ; left--) {
-    const answer = await sendOnce(at, { ...request, headers })
+  for (let redirectsLeft = REDIRECTS_MAX; ; redirectsLeft--) {
+    const answer = await sendOnce(target, { ...request, headers })
     const { location } = answer.headers
     const isFollowed = request.method === 'GET' || METHOD_PRESERVING_REDIRECTS.has(answer.status)
     const isRedirection = answer.status >= 300 && answer.status < 400 && location !== undefined
-    if (!isRedirection || !isFollowed || left === 0) return answer
+    if (!isRedirection || !isFollowed || redirectsLeft === 0) return answer
     answer.body.resume()
-    const next = new URL(location, at)
-    if (next.origin !== at.origin) {
+    const next = new URL(location, target)
+    if (next.origin !== target.origin) {
       const { authorization: _secret, ...others } = headers
       headers = others
     }
-    at = next
+    target = next
   }
 }
 
@@ -73,25 +73,29 @@ export function causeOf(error: unknown, server = ''): string {
   if (code.startsWith('HPE_')) return 'what answers is not HTTP: try https://'
   if (code === 'ECONNRESET' && server.startsWith('http:'))
     return 'it closed the connection; if it speaks TLS, try https://'
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return wrongName(error as WrongNameError)
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return describeHostnameMismatch(error as HostnameMismatchError)
   if (code === 'CERT_HAS_EXPIRED') return 'its certificate has expired, and must be renewed there'
   if (code === 'CERT_NOT_YET_VALID')
     return "its certificate is not valid yet; or this machine's clock is behind"
-  if (isAboutCertificate(code)) return `its certificate is not trusted, ${code}: --ca names its CA`
+  if (isCertificateError(code)) return `its certificate is not trusted, ${code}: --ca names its CA`
   return code === '' ? message : code
 }
 
 /** Fields of Node's ERR_TLS_CERT_ALTNAME_INVALID error. */
-type WrongNameError = {
+type HostnameMismatchError = {
   readonly host: string
   readonly cert: { readonly subjectaltname?: string; readonly subject: { readonly CN?: string } }
 }
 
-function wrongName({ host, cert: { subjectaltname, subject } }: WrongNameError): string {
+function describeHostnameMismatch({
+  host,
+  cert: { subjectaltname, subject },
+}: HostnameMismatchError): string {
   const names = subjectaltname?.replaceAll(/(?:DNS|IP Address):/g, '') ?? subject.CN ?? 'nobody'
   return `its certificate is for ${names}, not for ${host}: ask for it by that name`
 }
 
-function isAboutCertificate(code: string): boolean {
+function isCertificateError(code: string): boolean {
   return /^(CERT_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_(GET_ISSUER|VERIFY))/.test(code)
 }

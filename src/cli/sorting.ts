@@ -3,13 +3,13 @@
 import { UsageError } from './errors.js'
 import type { Column } from './output.js'
 
-/** @param by response fields or column titles, e.g. `hostname` or `-allocated_at,ip` @throws UsageError */
+/** @param sortSpec response fields or column titles, e.g. `hostname` or `-allocated_at,ip` @throws UsageError */
 export function sortRows<Row extends object>(
   rows: readonly Row[],
-  by: string,
+  sortSpec: string,
   columns: readonly Column<Row>[],
 ): readonly Row[] {
-  const keys = by.split(',').map(word => keyOf(word.trim(), rows, columns))
+  const keys = sortSpec.split(',').map(word => keyOf(word.trim(), rows, columns))
   return [...rows].sort((left, right) => {
     for (const { read, sign } of keys) {
       const order = compare(read(left), read(right), sign)
@@ -43,8 +43,8 @@ function compare(left: unknown, right: unknown, sign: number): number {
   const [a, b] = [left, right].map(value => (value === '' || value == null ? null : value))
   if (a === null || b === null) return a === b ? 0 : a === null ? 1 : -1
   if (isNumber(a) && isNumber(b)) return a < b ? -sign : a > b ? sign : 0
-  const [one, other] = [sortable(String(a)), sortable(String(b))]
-  return one < other ? -sign : one > other ? sign : 0
+  const [leftKey, rightKey] = [naturalSortKey(String(a)), naturalSortKey(String(b))]
+  return leftKey < rightKey ? -sign : leftKey > rightKey ? sign : 0
 }
 
 function isNumber(value: unknown): value is number | bigint {
@@ -52,7 +52,7 @@ function isNumber(value: unknown): value is number | bigint {
 }
 
 /** A sort key that orders addresses, and numbers within names (`net-9`, `net-10`), numerically. */
-function sortable(text: string): string {
+function naturalSortKey(text: string): string {
   if (/^[\da-f:.]*:[\da-f:.]*(\/|-|$)/i.test(text)) return ipv6Key(text)
   return text.toLowerCase().replace(/\d+/g, digits => digits.padStart(15, '0'))
 }

@@ -10,42 +10,43 @@ const NOT_ASCII = /[^\p{ASCII}]/u
 /** Measures and truncates text by display width. */
 type Measure = {
   readonly width: (text: string) => number
-  readonly cut: (text: string, width: number) => string
+  readonly truncate: (text: string, width: number) => string
 }
 
 const ascii: Measure = {
   width: text => text.length,
-  cut: (text, width) => (text.length <= width ? text : `${text.slice(0, width - 1)}…`),
+  truncate: (text, width) => (text.length <= width ? text : `${text.slice(0, width - 1)}…`),
 }
 
 export async function table<Row>(
   columns: readonly Column<Row>[],
   rows: readonly Row[],
-  { columns: room, paint }: Pick<Output, 'columns' | 'paint'>,
+  { columns: terminalWidth, paint }: Pick<Output, 'columns' | 'paint'>,
 ): Promise<string> {
   const cells = [
     columns.map(column => column.title),
     ...rows.map(row => columns.map(column => formatCell(column.value(row)))),
   ]
-  const { width, cut } = await measureFor(cells)
-  const widest = columns.map((_, at) =>
-    cells.reduce((most, line) => Math.max(most, width(line[at] ?? '')), 0),
+  const { width, truncate } = await measureFor(cells)
+  const widest = columns.map((_, index) =>
+    cells.reduce((maxWidth, line) => Math.max(maxWidth, width(line[index] ?? '')), 0),
   )
-  if (room !== null && leastWidth(widest, columns) > room) {
-    const spare = columns.findLastIndex(column => column.spare)
-    if (spare >= 0) return table(columns.toSpliced(spare, 1), rows, { columns: room, paint })
+  if (terminalWidth !== null && minimumWidth(widest, columns) > terminalWidth) {
+    const droppedIndex = columns.findLastIndex(column => column.optional)
+    if (droppedIndex >= 0)
+      return table(columns.toSpliced(droppedIndex, 1), rows, { columns: terminalWidth, paint })
   }
-  const widths = room === null ? widest : fitted(widest, columns, room)
+  const widths = terminalWidth === null ? widest : fitWidths(widest, columns, terminalWidth)
   return cells
     .map((line, row) => {
-      const padded = line.slice(0, widths.length).map((cell, at) => {
-        const shown = cut(cell, widths[at] ?? 0)
-        const colour = row === 0 ? 'strong' : columns[at]?.colour?.(rows[row - 1] as Row)
+      const padded = line.slice(0, widths.length).map((cell, index) => {
+        const shown = truncate(cell, widths[index] ?? 0)
+        const colour = row === 0 ? 'strong' : columns[index]?.colour?.(rows[row - 1] as Row)
         const painted = colour == null ? shown : paint[colour](shown)
-        const isLast = at === widths.length - 1
+        const isLast = index === widths.length - 1
         return isLast
           ? painted
-          : painted + ' '.repeat(Math.max(0, (widths[at] ?? 0) - width(shown)))
+          : painted + ' '.repeat(Math.max(0, (widths[index] ?? 0) - width(shown)))
       })
       return padded.join(GAP).trimEnd()
     })
@@ -53,50 +54,51 @@ export async function table<Row>(
 }
 
 /** The table's width with every text column truncated to the minimum. */
-function leastWidth<Row>(widest: readonly number[], columns: readonly Column<Row>[]): number {
-  const least = widest.map((width, at) =>
-    columns[at]?.text ? Math.min(width, TEXT_CHARS_MIN) : width,
+function minimumWidth<Row>(widest: readonly number[], columns: readonly Column<Row>[]): number {
+  const minimums = widest.map((width, index) =>
+    columns[index]?.text ? Math.min(width, TEXT_CHARS_MIN) : width,
   )
-  return least.reduce((sum, width) => sum + width + GAP.length, -GAP.length)
+  return minimums.reduce((sum, width) => sum + width + GAP.length, -GAP.length)
 }
 
 /**
  * Shrinks the widest text columns first; if that is not enough, cuts lines at the terminal's edge.
  * @returns the widths of the visible columns
  */
-function fitted<Row>(
+function fitWidths<Row>(
   widest: readonly number[],
   columns: readonly Column<Row>[],
-  room: number,
+  terminalWidth: number,
 ): number[] {
   const widths = [...widest]
-  const excess = () => widths.reduce((sum, width) => sum + width + GAP.length, -GAP.length) - room
+  const excess = () =>
+    widths.reduce((sum, width) => sum + width + GAP.length, -GAP.length) - terminalWidth
   while (excess() > 0) {
-    const texts = widths.map((width, at) => (columns[at]?.text ? width : 0))
-    const most = Math.max(...texts)
-    if (most <= TEXT_CHARS_MIN) break
-    const at = texts.indexOf(most)
-    widths[at] = Math.max(TEXT_CHARS_MIN, most - excess())
+    const textWidths = widths.map((width, index) => (columns[index]?.text ? width : 0))
+    const maxWidth = Math.max(...textWidths)
+    if (maxWidth <= TEXT_CHARS_MIN) break
+    const index = textWidths.indexOf(maxWidth)
+    widths[index] = Math.max(TEXT_CHARS_MIN, maxWidth - excess())
   }
-  let left = room
+  let remaining = terminalWidth
   return widths.flatMap(width => {
-    const shown = Math.min(width, left)
-    left -= shown + GAP.length
+    const shown = Math.min(width, remaining)
+    remaining -= shown + GAP.length
     return shown > 0 ? [shown] : []
   })
 }
 
-/** @param room terminal width; null = unlimited */
-export async function cutLine(line: string, room: number | null): Promise<string> {
-  return room === null ? line : (await measureFor([[line]])).cut(line, room)
+/** @param terminalWidth terminal width; null = unlimited */
+export async function truncateLine(line: string, terminalWidth: number | null): Promise<string> {
+  return terminalWidth === null ? line : (await measureFor([[line]])).truncate(line, terminalWidth)
 }
 
 /** CJK characters take two columns and combining marks none. ASCII-only tables skip loading the libraries. */
 async function measureFor(cells: readonly (readonly string[])[]): Promise<Measure> {
   if (!cells.some(line => line.some(cell => NOT_ASCII.test(cell)))) return ascii
-  const [{ default: width }, { default: cut }] = await Promise.all([
+  const [{ default: width }, { default: truncate }] = await Promise.all([
     import('string-width'),
     import('cli-truncate'),
   ])
-  return { width, cut }
+  return { width, truncate }
 }

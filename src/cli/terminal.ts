@@ -10,8 +10,13 @@ export type Paint = {
   readonly strong: (text: string) => string
 }
 
-const asItIs = (text: string) => text
-export const noPaint: Paint = { good: asItIs, bad: asItIs, faint: asItIs, strong: asItIs }
+const unchanged = (text: string) => text
+export const noPaint: Paint = {
+  good: unchanged,
+  bad: unchanged,
+  faint: unchanged,
+  strong: unchanged,
+}
 
 /** Colours are off with NO_COLOR (no-color.org), on a dumb terminal, or without a terminal. */
 export function paintFor(isTerminal: boolean, { NO_COLOR, TERM }: Environment): Paint {
@@ -19,9 +24,9 @@ export function paintFor(isTerminal: boolean, { NO_COLOR, TERM }: Environment): 
   const { styleText } = util
   if (!isTerminal || NO_COLOR || TERM === 'dumb' || styleText === undefined) return noPaint
   // The terminal check was already done above.
-  const always = { validateStream: false }
+  const options = { validateStream: false }
   const colour = (name: Parameters<typeof styleText>[0]) => (text: string) =>
-    styleText(name, text, always)
+    styleText(name, text, options)
   return {
     good: colour('green'),
     bad: colour('red'),

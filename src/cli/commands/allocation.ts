@@ -5,22 +5,22 @@ import type { Client } from '../client.js'
 import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { allocationId, networkId } from '../names.js'
 import { type Column, show, showList } from '../output.js'
-import { positiveNumber, wholeNumber, words } from '../parse.js'
+import { commaSeparated, positiveNumber, wholeNumber } from '../parse.js'
 
 const PATH = '/api/v1/allocations'
 
 const columns: readonly Column<AllocationAnswer>[] = [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: rangeOf },
-  { title: 'NETWORK', value: row => row.network_id, spare: true },
+  { title: 'NETWORK', value: row => row.network_id, optional: true },
   {
     title: 'STATUS',
     value: row => row.status,
-    spare: true,
+    optional: true,
     colour: row => (row.status === 'allocated' ? 'good' : 'faint'),
   },
   { title: 'HOSTNAME', value: row => row.hostname, text: true },
-  { title: 'EXPIRES', value: row => row.expires_at, spare: true },
+  { title: 'EXPIRES', value: row => row.expires_at, optional: true },
   { title: 'MAC', value: row => row.mac_address, wide: true },
   { title: 'FOR', value: row => row.assigned_to, wide: true, text: true },
   { title: 'TAGS', value: row => row.tags, wide: true, text: true },
@@ -33,7 +33,7 @@ function rangeOf(allocation: AllocationAnswer): string {
   return allocation.end_ip === null ? allocation.ip : `${allocation.ip}-${allocation.end_ip}`
 }
 
-export function allocateCommand(surroundings: ProcessIo): Command {
+export function allocateCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('allocate'))
     .requiredOption('-n, --network <id>', 'network to take from: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the CIDR in')
@@ -42,15 +42,15 @@ export function allocateCommand(surroundings: ProcessIo): Command {
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
     .option('-H, --hostname <name>')
     .option('-d, --description <text>')
-    .option('-t, --tags <a,b>', 'comma-separated', words)
+    .option('-t, --tags <a,b>', 'comma-separated', commaSeparated)
     .option('-T, --ttl-hours <n>', 'release it automatically after this many hours', positiveNumber)
   type Options = { network: string; vrf?: string; ip?: string } & Record<string, unknown>
   return command.action(async (options: Options) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const body = {
       network_id: await networkId(client, options.network, options.vrf),
       count: options.count,
-      ...endsOf(options.ip),
+      ...parseRange(options.ip),
       prefix_length: options.prefixLength,
       hostname: options.hostname,
       description: options.description,
@@ -67,14 +67,14 @@ export function allocateCommand(surroundings: ProcessIo): Command {
 }
 
 /** Parses an address or range. The end may be just the last octet or group, as in 10.0.0.10-20. */
-function endsOf(text: string | undefined): { readonly ip?: string; readonly end_ip?: string } {
+function parseRange(text: string | undefined): { readonly ip?: string; readonly end_ip?: string } {
   if (text === undefined) return {}
   const [, ip, end] = /^\s*(\S+?)\s*-\s*(\S+)\s*$/.exec(text) ?? []
   if (ip === undefined || end === undefined) return { ip: text }
   return { ip, end_ip: /[.:]/.test(end) ? end : ip.replace(/[^.:]*$/, end) }
 }
 
-export function releaseCommand(surroundings: ProcessIo): Command {
+export function releaseCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('release'))
     .argument('<id-or-ip>', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30')
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
@@ -82,7 +82,7 @@ export function releaseCommand(surroundings: ProcessIo): Command {
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
   type Options = { network?: string; vrf?: string; revision?: number }
   return command.action(async (name: string, options: Options) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const id = await allocationId(client, name, options)
     await client.call({
       method: 'POST',
@@ -105,7 +105,7 @@ type ListOptions = {
   readonly expiresBefore?: string
 }
 
-export function listCommand(surroundings: ProcessIo): Command {
+export function listCommand(io: ProcessIo): Command {
   const command = listOptions(new Command('list'))
     .option('-n, --network <id>', 'only in this network: its id or its CIDR')
     .option('--vrf <name>', 'only in this VRF')
@@ -136,19 +136,19 @@ export function listCommand(surroundings: ProcessIo): Command {
     )
     .option('-a, --all', 'also released and expired ones')
   return command.action(async (options: ListOptions) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const answer = await findAllocations(client, options)
-    await showList(output, { answer, rows: answer, columns, none: 'No allocations found.' })
+    await showList(output, { answer, rows: answer, columns, emptyText: 'No allocations found.' })
   })
 }
 
 async function findAllocations(client: Client, options: ListOptions): Promise<AllocationAnswer[]> {
   const { network, vrf, ip, status } = options
   const id = network && (await networkId(client, network, vrf))
-  const isPast = status !== undefined && status !== 'allocated'
+  const wantsEnded = status !== undefined && status !== 'allocated'
   const query = {
     network_id: id,
-    all: (options.all ?? isPast) || undefined,
+    all: (options.all ?? wantsEnded) || undefined,
     ip,
     vrf: ip === undefined ? undefined : vrf,
   }
@@ -163,9 +163,11 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
   // An unknown network must not look like an empty one.
   if (rows.length === 0 && id)
     await client.call({ method: 'GET', path: `/api/v1/networks/${encodeURIComponent(id)}` })
-  const inVrf = vrf === undefined || id || ip ? null : await networksOf(client, vrf)
+  const vrfNetworkIds = vrf === undefined || id || ip ? null : await networksOf(client, vrf)
   const isWanted = filterOf(options)
-  return rows.filter(row => isWanted(row) && (inVrf === null || inVrf.has(row.network_id)))
+  return rows.filter(
+    row => isWanted(row) && (vrfNetworkIds === null || vrfNetworkIds.has(row.network_id)),
+  )
 }
 
 async function networksOf(client: Client, vrf: string): Promise<Set<string>> {

@@ -14,7 +14,7 @@ type BackupOptions = { readonly force?: boolean; readonly level: string }
 /** Minimum interval between progress updates. */
 const PROGRESS_MS = 500
 
-export function backupCommand(surroundings: ProcessIo): Command {
+export function backupCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('backup'))
     .argument('<file>', 'file to write; - for standard output')
     .option('--force', 'overwrite an existing file')
@@ -24,18 +24,18 @@ export function backupCommand(surroundings: ProcessIo): Command {
       'linearizable',
     )
   return command.action(async (file: string, options: BackupOptions) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const response = () =>
       client.open(
         { method: 'GET', path: '/api/v1/backup', query: { level: options.level } },
         new AbortController().signal,
       )
     if (file === '-') {
-      await receive(await response(), surroundings, bytes => surroundings.writeBytes(bytes))
+      await receive(await response(), io, bytes => io.writeBytes(bytes))
       return
     }
-    const taken = await save(file, options.force === true, response, surroundings)
-    await show(output, asJson(file, taken), () => describe(file, taken))
+    const download = await save(file, options.force === true, response, io)
+    await show(output, asJson(file, download), () => describe(file, download))
   })
 }
 
@@ -44,22 +44,22 @@ async function save(
   path: string,
   force: boolean,
   request: () => Promise<Stream>,
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): Promise<Download> {
   // Check first, so that the server does not make its copy for nothing.
   if (!force) await refuseExisting(path)
-  const part = `${path}.part`
-  const file = await open(part, 'w', 0o600)
+  const temporaryPath = `${path}.part`
+  const file = await open(temporaryPath, 'w', 0o600)
   try {
-    const taken = await receive(await request(), surroundings, bytes => writeAll(file, bytes))
+    const download = await receive(await request(), io, bytes => writeAll(file, bytes))
     await file.sync()
     await file.close()
-    await rename(part, path)
+    await rename(temporaryPath, path)
     await syncDirectory(dirname(path))
-    return taken
+    return download
   } catch (error) {
     await file.close()
-    await rm(part, { force: true })
+    await rm(temporaryPath, { force: true })
     throw error
   }
 }
@@ -77,21 +77,21 @@ async function refuseExisting(path: string): Promise<void> {
 /** @param write resolves when it can accept more data @throws if the backup is truncated or corrupt */
 async function receive(
   response: Stream,
-  surroundings: ProcessIo,
+  io: ProcessIo,
   write: (bytes: Uint8Array) => Promise<void>,
 ): Promise<Download> {
   const reader = new BackupReader()
   const sha = createHash('sha256')
   const total = Number(response.header('content-length') ?? 0)
-  const progress = new Progress(surroundings, total)
+  const progress = new Progress(io, total)
   let bytes = 0
   try {
-    for await (const piece of response.body) {
-      reader.push(piece)
-      sha.update(piece)
-      bytes += piece.length
-      progress.at(bytes)
-      await write(piece)
+    for await (const chunk of response.body) {
+      reader.push(chunk)
+      sha.update(chunk)
+      bytes += chunk.length
+      progress.update(bytes)
+      await write(chunk)
     }
   } catch (error) {
     if (error instanceof UnreachableError)
@@ -104,7 +104,8 @@ async function receive(
 }
 
 async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let at = 0; at < bytes.length; ) at += (await file.write(bytes, at)).bytesWritten
+  for (let offset = 0; offset < bytes.length; )
+    offset += (await file.write(bytes, offset)).bytesWritten
 }
 
 async function syncDirectory(path: string): Promise<void> {
@@ -139,25 +140,25 @@ function describe(file: string, { header, bytes, sha256 }: Download): string {
 
 /** Progress in a terminal, on one line. */
 class Progress {
-  #saidMs = 0
-  #said = false
+  #lastShownMs = 0
+  #isShown = false
 
   constructor(
-    readonly surroundings: ProcessIo,
+    readonly io: ProcessIo,
     readonly total: number,
   ) {}
 
-  at(bytes: number): void {
-    const { isTerminal, stderr } = this.surroundings
+  update(bytes: number): void {
+    const { isTerminal, stderr } = this.io
     const nowMs = performance.now()
-    if (!isTerminal || nowMs - this.#saidMs < PROGRESS_MS) return
-    this.#saidMs = nowMs
-    this.#said = true
+    if (!isTerminal || nowMs - this.#lastShownMs < PROGRESS_MS) return
+    this.#lastShownMs = nowMs
+    this.#isShown = true
     const percent = this.total === 0 ? '' : ` (${Math.floor((bytes / this.total) * 100)} %)`
     stderr(`\r${bytes} bytes${percent} `)
   }
 
   end(): void {
-    if (this.#said) this.surroundings.stderr('\r\u001b[K')
+    if (this.#isShown) this.io.stderr('\r\u001b[K')
   }
 }

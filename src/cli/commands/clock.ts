@@ -10,12 +10,12 @@ const HELP = `
   count   release now what expired while all nodes were off
   keep    extend leases and reservations made before the outage by its length`
 
-export function clockCommand(surroundings: ProcessIo): Command {
+export function clockCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('clock'))
     .addArgument(new Argument('[action]').choices(['status', 'count', 'keep']).default('status'))
     .addHelpText('after', HELP)
   return command.action(async (action: 'status' | 'count' | 'keep') => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const path = '/api/v1/cluster/clock'
     const answer = await client.call<ClockAnswer>(
       action === 'status'
@@ -28,20 +28,22 @@ export function clockCommand(surroundings: ProcessIo): Command {
 
 export function describeClock(clock: ClockAnswer): string {
   const moving = clock.ends_moving ? ['Leases are moving with it; none ends before all have.'] : []
-  return [`It is ${clock.time}. ${clocksOf(clock)}`, ...moving, standstillOf(clock)].join('\n')
+  return [`It is ${clock.time}. ${describeSkew(clock)}`, ...moving, describeDowntime(clock)].join(
+    '\n',
+  )
 }
 
-function clocksOf({ clocks_ahead_seconds: ahead }: ClockAnswer): string {
+function describeSkew({ clocks_ahead_seconds: ahead }: ClockAnswer): string {
   if (ahead === null) return "The nodes' clocks are not known."
   if (Math.abs(ahead) < 2) return "The nodes' clocks say the same."
   return `The nodes' clocks are ${roughDuration(ahead * 1000)} ${ahead > 0 ? 'ahead' : 'behind'}.`
 }
 
-function standstillOf({ standstill_seconds, waiting, released_at }: ClockAnswer): string {
+function describeDowntime({ standstill_seconds, waiting, released_at }: ClockAnswer): string {
   if (standstill_seconds === 0) return 'No lease waits to be released.'
-  const off = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
-  if (waiting === 0) return `${off}; no lease or reservation ended meanwhile.`
+  const downtimeText = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
+  if (waiting === 0) return `${downtimeText}; no lease or reservation ended meanwhile.`
   const when = released_at === null ? 'once effects are on' : `at ${released_at}`
-  const what = waiting === 1 ? '1 lease or reservation' : `${waiting} leases and reservations`
-  return `${off}. ${what} ended meanwhile, released ${when} (now: ipam clock count; not at all: ipam clock keep).`
+  const leases = waiting === 1 ? '1 lease or reservation' : `${waiting} leases and reservations`
+  return `${downtimeText}. ${leases} ended meanwhile, released ${when} (now: ipam clock count; not at all: ipam clock keep).`
 }

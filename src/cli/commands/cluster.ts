@@ -8,7 +8,7 @@ import { describeClock } from './clock.js'
 import { memberCommands } from './members.js'
 
 /** Same threshold as in deploy/prometheus/alerts.yaml. */
-const CLOCKS_OFF_SECONDS = 60
+const CLOCK_SKEW_SECONDS_MAX = 60
 
 type Member = ClusterStatusAnswer['members'][number]
 
@@ -17,7 +17,7 @@ const columns: readonly Column<Member>[] = [
   { title: 'ADDRESS', value: member => member.addr },
   { title: 'ROLE', value: member => member.role },
   { title: 'LAG', value: ({ match_index, lag }) => (match_index === 0 ? 'all' : lag) },
-  { title: 'PROGRAM', value: member => programOf(member), spare: true },
+  { title: 'PROGRAM', value: member => programOf(member), optional: true },
   {
     title: 'STATE',
     value: member => stateOf(member),
@@ -27,19 +27,19 @@ const columns: readonly Column<Member>[] = [
   },
 ]
 
-export function clusterCommand(surroundings: ProcessIo): Command {
+export function clusterCommand(io: ProcessIo): Command {
   const status = clientOptions(new Command('status')).description(
     'members, leader, term and commit index',
   )
   status.action(async () => {
-    const { client, output } = contextOf(status, surroundings)
+    const { client, output } = contextOf(status, io)
     const path = '/api/v1/cluster/status'
     const answer = await client.call<ClusterStatusAnswer>({ method: 'GET', path })
     const members = await table(columns, answer.members, output)
     await show(output, answer, status => `${describe(status)}\n${members}`)
   })
   const cluster = new Command('cluster').addCommand(status)
-  for (const command of memberCommands(surroundings)) cluster.addCommand(command)
+  for (const command of memberCommands(io)) cluster.addCommand(command)
   return cluster
 }
 
@@ -55,8 +55,8 @@ function describe(status: ClusterStatusAnswer): string {
 /** Empty unless the clocks are skewed or all nodes have been down. */
 function clockWarnings({ clock }: ClusterStatusAnswer): string[] {
   if (clock === undefined) return []
-  const isOff = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS
-  return isOff || clock.standstill_seconds > 0 ? [describeClock(clock)] : []
+  const isSkewed = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCK_SKEW_SECONDS_MAX
+  return isSkewed || clock.standstill_seconds > 0 ? [describeClock(clock)] : []
 }
 
 /** `1.2.0 (commands 2)` */

@@ -1,14 +1,16 @@
 // The completion scripts themselves. They look names up by calling the program again.
-import type { OptionPlace, Place, Places } from './completion.js'
+import type { Completions, CompletionTable, OptionCompletions } from './completion.js'
 
 /** Also used for zsh, through bashcompinit. */
-export function bashScript({ commands, options }: Places): string {
-  const isValued = ({ words, names }: Place) => words.length > 0 || names !== null
+export function bashScript({ commands, options }: CompletionTable): string {
+  const hasCandidates = ({ words, names }: Completions) => words.length > 0 || names !== null
   const values = options
-    .filter(isValued)
-    .map(place => `    ${patternOf(place)}) ${setting(place)};;`)
-  const free = options.filter(place => !isValued(place)).map(patternOf)
-  const paths = [...commands].map(([path, place]) => `    "${path}") ${setting(place)};;`)
+    .filter(hasCandidates)
+    .map(completions => `    ${patternOf(completions)}) ${shellAssignments(completions)};;`)
+  const freeTextPatterns = options.filter(completions => !hasCandidates(completions)).map(patternOf)
+  const paths = [...commands].map(
+    ([path, completions]) => `    "${path}") ${shellAssignments(completions)};;`,
+  )
   const known = [...commands.keys()].slice(1).map(path => `"${path}"`)
   return `_ipam() {
   local line="\${COMP_LINE:0:$COMP_POINT}" place=ipam words= names= flags= word
@@ -26,7 +28,7 @@ ${paths.join('\n')}
   esac
   case "$place $prev" in
 ${values.join('\n')}
-    ${free.join('|')}) return;;
+    ${freeTextPatterns.join('|')}) return;;
   esac
   if [[ "$cur" == -* ]]; then words="$flags" names=; fi
   # Names are text of others: they are compared and quoted, never expanded.
@@ -42,44 +44,44 @@ complete -o default -F _ipam ipam
 }
 
 /** The `case` pattern matching a command followed by this option. */
-function patternOf({ flag, paths, isSame }: OptionPlace): string {
-  return isSame ? `*" ${flag}"` : paths.map(path => `"${path} ${flag}"`).join('|')
+function patternOf({ flag, paths, isSameEverywhere }: OptionCompletions): string {
+  return isSameEverywhere ? `*" ${flag}"` : paths.map(path => `"${path} ${flag}"`).join('|')
 }
 
-function setting({ words, names, flags }: Place): string {
+function shellAssignments({ words, names, flags }: Completions): string {
   return `words="${words.join(' ')}" names=${names ?? ''} flags="${flags.join(' ')}"`
 }
 
-export function fishScript({ commands, options }: Places): string {
-  const lines = [...commands].map(([path, place]) => {
-    const seen = path.split(' ').slice(1)
-    const under = [...commands.keys()].filter(other => other.startsWith(`${path} `))
-    const next = under
+export function fishScript({ commands, options }: CompletionTable): string {
+  const lines = [...commands].map(([path, completions]) => {
+    const subcommands = path.split(' ').slice(1)
+    const descendants = [...commands.keys()].filter(other => other.startsWith(`${path} `))
+    const next = descendants
       .map(other => other.slice(path.length + 1))
       .filter(word => !word.includes(' '))
-    const conditions = seen.map(word => `__fish_seen_subcommand_from ${word}`)
+    const conditions = subcommands.map(word => `__fish_seen_subcommand_from ${word}`)
     if (next.length > 0) conditions.push(`not __fish_seen_subcommand_from ${next.join(' ')}`)
-    const condition = seen.length === 0 ? '__fish_use_subcommand' : conditions.join('; and ')
-    return `complete -c ipam -f -n '${condition}' -a '${fishWords(place)}'`
+    const condition = subcommands.length === 0 ? '__fish_use_subcommand' : conditions.join('; and ')
+    return `complete -c ipam -f -n '${condition}' -a '${fishWords(completions)}'`
   })
   const { words = [] } = commands.get('ipam') ?? {}
   const roots = words.filter(word => word !== 'help').join(' ')
   lines.push(
     `complete -c ipam -f -n '__fish_seen_subcommand_from help; and not __fish_seen_subcommand_from ${roots}' -a '${roots}'`,
   )
-  for (const { flag, paths, ...place } of options) {
-    if (fishWords(place) === '') continue
+  for (const { flag, paths, ...completions } of options) {
+    if (fishWords(completions) === '') continue
     const owners = paths.map(path => path.split(' ').at(-1))
     const where = paths.includes('ipam')
       ? ''
       : ` -n '__fish_seen_subcommand_from ${owners.join(' ')}'`
     const name = flag.startsWith('--') ? `-l ${flag.slice(2)}` : `-s ${flag.slice(1)}`
-    lines.push(`complete -c ipam${where} ${name} -x -a '${fishWords(place)}'`)
+    lines.push(`complete -c ipam${where} ${name} -x -a '${fishWords(completions)}'`)
   }
   return `${lines.join('\n')}\n`
 }
 
-function fishWords({ words, names, flags }: Place): string {
+function fishWords({ words, names, flags }: Completions): string {
   return [
     ...words,
     ...flags,

@@ -4,25 +4,25 @@ import type { ProcessIo } from '../context.js'
 import { bashScript, fishScript } from './completion-scripts.js'
 
 /** Completions after a command or option: fixed words, or names that `ipam __names` looks up. */
-export type Place = {
+export type Completions = {
   readonly words: readonly string[]
   readonly names: string | null
   /** Offered once a `-` is typed. */
   readonly flags: readonly string[]
 }
 /** Completions for an option's value, which can differ between commands. */
-export type OptionPlace = Place & {
+export type OptionCompletions = Completions & {
   /** `--network` or `-n` */
   readonly flag: string
   /** The commands in which the option takes these values. */
   readonly paths: readonly string[]
   /** Whether the option takes the same values in every command. */
-  readonly isSame: boolean
+  readonly isSameEverywhere: boolean
 }
-export type Places = {
+export type CompletionTable = {
   /** `ipam network show` → what may follow. */
-  readonly commands: ReadonlyMap<string, Place>
-  readonly options: readonly OptionPlace[]
+  readonly commands: ReadonlyMap<string, Completions>
+  readonly options: readonly OptionCompletions[]
 }
 
 export function completionCommand({ stdout }: ProcessIo, tree: () => Promise<Command>): Command {
@@ -33,9 +33,9 @@ export function completionCommand({ stdout }: ProcessIo, tree: () => Promise<Com
       '\nbash, zsh: eval "$(ipam completion bash)" in ~/.bashrc, or with zsh in ~/.zshrc\nfish:      ipam completion fish > ~/.config/fish/completions/ipam.fish',
     )
     .action(async (shell: string) => {
-      const places = placesOf(await tree())
-      if (shell === 'fish') stdout(fishScript(places))
-      else stdout(`${shell === 'zsh' ? ZSH_START : ''}${bashScript(places)}`)
+      const table = completionTableOf(await tree())
+      if (shell === 'fish') stdout(fishScript(table))
+      else stdout(`${shell === 'zsh' ? ZSH_START : ''}${bashScript(table)}`)
     })
 }
 
@@ -64,9 +64,9 @@ const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam (logout|profile use)$/, 'profiles'],
 ]
 
-function placesOf(program: Command): Places {
-  const commands = new Map<string, Place>()
-  const options = new Map<string, { flag: string; place: Place; paths: string[] }>()
+function completionTableOf(program: Command): CompletionTable {
+  const commands = new Map<string, Completions>()
+  const options = new Map<string, { flag: string; completions: Completions; paths: string[] }>()
   const visit = (command: Command, path: string): void => {
     const names = argumentNames.find(([pattern]) => pattern.test(path))?.[1] ?? null
     const flags = command.options.map(option => option.long).filter(flag => flag !== undefined)
@@ -75,22 +75,27 @@ function placesOf(program: Command): Places {
     commands.set(path, { words: [...children, ...choices], names, flags: [...flags, '--help'] })
     for (const { long, short, required, argChoices = [] } of command.options) {
       if (!required) continue
-      const place = { words: argChoices, names: optionNames[long ?? ''] ?? null, flags: [] }
+      const completions = { words: argChoices, names: optionNames[long ?? ''] ?? null, flags: [] }
       for (const flag of [long, short]) {
         if (flag === undefined) continue
-        const key = `${flag} ${place.names} ${argChoices}`
-        const known = options.get(key) ?? { flag, place, paths: [] }
-        known.paths.push(path)
-        options.set(key, known)
+        const key = `${flag} ${completions.names} ${argChoices}`
+        const entry = options.get(key) ?? { flag, completions, paths: [] }
+        entry.paths.push(path)
+        options.set(key, entry)
       }
     }
     for (const child of command.commands) visit(child, `${path} ${child.name()}`)
   }
   visit(program, program.name())
   const all = [...options.values()]
-  const isSame = (flag: string) => all.filter(other => other.flag === flag).length === 1
+  const isSameEverywhere = (flag: string) => all.filter(other => other.flag === flag).length === 1
   return {
     commands,
-    options: all.map(({ flag, place, paths }) => ({ ...place, flag, paths, isSame: isSame(flag) })),
+    options: all.map(({ flag, completions, paths }) => ({
+      ...completions,
+      flag,
+      paths,
+      isSameEverywhere: isSameEverywhere(flag),
+    })),
   }
 }

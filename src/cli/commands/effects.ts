@@ -5,12 +5,12 @@ import { show } from '../output.js'
 
 type EffectsAnswer = { readonly enabled: boolean }
 
-export function effectsCommand(surroundings: ProcessIo): Command {
+export function effectsCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('effects')).addArgument(
     new Argument('[state]', 'omit to show whether effects are on').choices(['on', 'off']),
   )
   return command.action(async (state: 'on' | 'off' | undefined) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const path = '/api/v1/effects'
     const answer = await client.call<EffectsAnswer>(
       state === undefined

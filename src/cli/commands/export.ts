@@ -16,7 +16,7 @@ import {
 } from '../client.js'
 import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
-import { byCidr } from '../names.js'
+import { resolveNetworkOption } from '../names.js'
 
 /** Minimum pause between exports with --watch. */
 const PAUSE_MS = 200
@@ -40,7 +40,7 @@ type Options = {
   readonly run?: string
 }
 
-export function exportCommand(surroundings: ProcessIo): Command {
+export function exportCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('export'))
     .argument('[file]', 'where to; default: standard output')
     .addOption(
@@ -61,12 +61,12 @@ export function exportCommand(surroundings: ProcessIo): Command {
     .option('--watch <directory>', 'keep a file in this directory up to date as the data changes')
     .option('--run <command>', 'with --watch: command to run after each update of the file')
   return command.action(async (file: string | undefined, flags: Options) => {
-    const { client } = contextOf(command, surroundings)
-    const options = await byCidr(client, flags)
+    const { client } = contextOf(command, io)
+    const options = await resolveNetworkOption(client, flags)
     const { watch } = options
     if (watch !== undefined) {
       if (file !== undefined) throw new UsageError('with --watch, the file gets a name by itself')
-      await keepUpdated(client, surroundings, { ...options, watch })
+      await keepUpdated(client, io, { ...options, watch })
       return
     }
     if (options.run !== undefined) throw new UsageError('--run is for --watch')
@@ -74,7 +74,7 @@ export function exportCommand(surroundings: ProcessIo): Command {
     const request = requestOf(format, options)
     if (file === undefined || file === '-') {
       const { body } = await download(client, request)
-      for await (const piece of body) await surroundings.writeBytes(piece)
+      for await (const chunk of body) await io.writeBytes(chunk)
       return
     }
     if (options.force !== true && (await exists(file)))
@@ -87,14 +87,14 @@ async function download(client: Client, request: ApiRequest): Promise<Stream> {
   const stalled = new AbortController()
   const timer = setTimeout(() => stalled.abort(), IDLE_TIMEOUT_MS).unref()
   const { header, body } = await client.open(request, stalled.signal)
-  async function* pieces(): Stream['body'] {
-    for await (const piece of body) {
+  async function* chunks(): Stream['body'] {
+    for await (const chunk of body) {
       timer.refresh()
-      yield piece
+      yield chunk
     }
     clearTimeout(timer)
   }
-  return { header, body: pieces() }
+  return { header, body: chunks() }
 }
 
 function formatOf(file: string | undefined): string {
@@ -110,31 +110,35 @@ function requestOf(format: string, options: Options): ApiRequest {
 }
 
 /** A written file's revision and content hash. */
-type Written = { readonly revision: number; readonly hash: string }
+type WrittenFile = { readonly revision: number; readonly hash: string }
 
 /** Left out of the hash: the revision can change while the content stays the same. */
 const REVISION = /^\{"revision":\d+|^@\tIN SOA.*$/m
 
 /** Writes a temporary file and renames it, so readers never see a partial export. */
-async function writeAtomic(client: Client, request: ApiRequest, path: string): Promise<Written> {
+async function writeAtomic(
+  client: Client,
+  request: ApiRequest,
+  path: string,
+): Promise<WrittenFile> {
   // Servers that load a whole directory skip dotfiles.
-  const part = join(dirname(path), `.${basename(path)}.part`)
-  const file = await open(part, 'w')
+  const temporaryPath = join(dirname(path), `.${basename(path)}.part`)
+  const file = await open(temporaryPath, 'w')
   try {
     const { header, body } = await download(client, request)
     const hash = createHash('sha256')
     let isFirst = true
-    for await (const piece of body) {
-      await file.writeFile(piece)
-      hash.update(isFirst ? Buffer.from(piece).toString('latin1').replace(REVISION, '') : piece)
+    for await (const chunk of body) {
+      await file.writeFile(chunk)
+      hash.update(isFirst ? Buffer.from(chunk).toString('latin1').replace(REVISION, '') : chunk)
       isFirst = false
     }
     await file.close()
-    await rename(part, path)
+    await rename(temporaryPath, path)
     return { revision: Number(header('ipam-revision')), hash: hash.digest('hex') }
   } catch (error) {
     await file.close()
-    await rm(part, { force: true })
+    await rm(temporaryPath, { force: true })
     throw error
   }
 }
@@ -149,7 +153,7 @@ async function exists(path: string): Promise<boolean> {
 /** Writes the file, and again after each change. */
 async function keepUpdated(
   client: Client,
-  surroundings: ProcessIo,
+  io: ProcessIo,
   { watch, run, ...options }: Options & { readonly watch: string },
 ): Promise<never> {
   await mkdir(watch, { recursive: true })
@@ -157,8 +161,8 @@ async function keepUpdated(
   const path = join(watch, `ipam.${format}`)
   const request = requestOf(format, options)
   let written = await writeAtomic(client, request, path)
-  surroundings.stderr(`${path} is true as of revision ${written.revision}\n`)
-  const runHook = () => (run === undefined ? undefined : runShell(run, surroundings))
+  io.stderr(`${path} is true as of revision ${written.revision}\n`)
+  const runHook = () => (run === undefined ? undefined : runShell(run, io))
   await runHook()
 
   let newest = written.revision
@@ -167,51 +171,51 @@ async function keepUpdated(
     newest = Math.max(newest, revision)
     wake.resolve()
   })
-  const following = stream.follow(() => surroundings.stderr('connection lost; trying again\n'))
+  const following = stream.follow(() => io.stderr('connection lost; trying again\n'))
   for (;;) {
     if (newest <= written.revision) await Promise.race([wake.promise, following])
     wake = deferred()
     // Wait briefly, so a burst of changes causes only one export.
     await sleep(PAUSE_MS)
-    const next = await writeAgain(
+    const next = await tryWrite(
       client,
       { ...request, query: { ...request.query, min_revision: newest } },
       path,
-      surroundings,
+      io,
     )
     if (next === null) continue
-    const isNew = next.hash !== written.hash
+    const hasChanged = next.hash !== written.hash
     written = next
-    if (isNew) await runHook()
+    if (hasChanged) await runHook()
   }
 }
 
 /** @returns null if no server is available; the old file is kept */
-async function writeAgain(
+async function tryWrite(
   client: Client,
   request: ApiRequest,
   path: string,
-  surroundings: ProcessIo,
-): Promise<Written | null> {
+  io: ProcessIo,
+): Promise<WrittenFile | null> {
   try {
     return await writeAtomic(client, request, path)
   } catch (error) {
     const isTransient =
       error instanceof UnreachableError || (error instanceof RefusedError && error.status >= 500)
     if (!isTransient) throw error
-    surroundings.stderr(`${error.message}; trying again\n`)
+    io.stderr(`${error.message}; trying again\n`)
     await sleep(RETRY_MS)
     return null
   }
 }
 
 /** Shows the command's output. A failure is reported but does not end the watch. */
-function runShell(command: string, surroundings: ProcessIo): Promise<void> {
+function runShell(command: string, io: ProcessIo): Promise<void> {
   return new Promise(resolve => {
     const child = spawn(command, { shell: true, stdio: ['ignore', 'inherit', 'inherit'] })
-    child.once('error', error => surroundings.stderr(`${command}: ${error.message}\n`))
+    child.once('error', error => io.stderr(`${command}: ${error.message}\n`))
     child.once('close', code => {
-      if (code !== 0) surroundings.stderr(`${command} ended with ${code}\n`)
+      if (code !== 0) io.stderr(`${command} ended with ${code}\n`)
       resolve()
     })
   })

@@ -8,16 +8,16 @@ import type { Client } from '../client.js'
 import { clientOptions, contextOf, type ProcessIo, readCa } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
-import { type Column, isForPeople, type Output, showList } from '../output.js'
+import { type Column, isHumanReadable, type Output, showList } from '../output.js'
 import { readAnswer } from '../password.js'
 
 const PATH = '/api/v1/imports'
 /** A large file takes a while to upload and parse. */
-const READ_MS = 20 * 60_000
+const UPLOAD_TIMEOUT_MS = 20 * 60_000
 const POLL_MS = 200
 /** Row limit for table output; other formats include every row. */
-const SHOWN_MAX = 200
-const BAR = 30
+const SHOWN_ROWS_MAX = 200
+const PROGRESS_BAR_WIDTH = 30
 
 type Result = 'add' | 'change' | 'same' | 'left-out' | 'refused'
 type Row = {
@@ -68,7 +68,7 @@ const columns: readonly Column<Row>[] = [
   { title: 'REASON', value: row => row.reason, text: true },
 ]
 
-export function importCommand(surroundings: ProcessIo): Command {
+export function importCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('import'))
     .argument('[file]', 'CSV, XLSX, XLS, or a file written by another program')
     .option(
@@ -87,7 +87,7 @@ export function importCommand(surroundings: ProcessIo): Command {
     .option(
       '--column <header=meaning>',
       'what a column is: hostname, owner, field (a custom field), none …; may be repeated',
-      (one: string, others: readonly string[]) => [...others, one],
+      (mapping: string, previous: readonly string[]) => [...previous, mapping],
       [],
     )
     .option('--leases', "also import a DHCP server's current leases")
@@ -102,38 +102,39 @@ export function importCommand(surroundings: ProcessIo): Command {
   return command.action(async (file: string | undefined, options: Options) => {
     const { fromNetbox: url, token = null } = options
     if (url !== undefined) command.setOptionValue('token', undefined)
-    const { client, output, ca } = contextOf(command, surroundings)
+    const { client, output, ca } = contextOf(command, io)
     if (options.undo !== undefined) {
-      await undoImport(client, surroundings, output, options.undo)
+      await undoImport(client, io, output, options.undo)
       return
     }
     if ((file === undefined) === (url === undefined))
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
     const source =
       url === undefined
-        ? { name: basename(file ?? ''), bytes: await contentOf(file ?? '') }
-        : await readNetBox({ url, token, ca: readCa(ca) }, text => showStatus(surroundings, text))
-    const planned = await send(client, source, options)
+        ? { name: basename(file ?? ''), bytes: await readImportFile(file ?? '') }
+        : await readNetBox({ url, token, ca: readCa(ca) }, text => showStatus(io, text))
+    const planned = await upload(client, source, options)
     const isPreview = options.dryRun === true
     const isShown = options.yes !== true || isPreview || planned.steps === 0
     if (isShown) await showRows(client, output, planned)
-    const isWanted = !isPreview && planned.steps > 0
-    if (isWanted && (options.yes === true || (await confirm(surroundings, planned.steps)))) {
-      const applied = await follow(client, surroundings, planned.id, 'apply')
-      const isWorse = applied.summary.refused > planned.summary.refused
-      if (!isShown || (isWorse && isForPeople(output))) await showRows(client, output, applied)
-      if (isForPeople(output))
+    const hasWork = !isPreview && planned.steps > 0
+    if (hasWork && (options.yes === true || (await confirm(io, planned.steps)))) {
+      const applied = await runToCompletion(client, io, planned.id, 'apply')
+      const hasNewRefusals = applied.summary.refused > planned.summary.refused
+      if (!isShown || (hasNewRefusals && isHumanReadable(output)))
+        await showRows(client, output, applied)
+      if (isHumanReadable(output))
         output.write(`Imported; ipam import --undo ${applied.id} takes it back.\n`)
-      endWith(applied)
-    } else endWith(planned)
+      throwIfIncomplete(applied)
+    } else throwIfIncomplete(planned)
   })
 }
 
-async function send(client: Client, { name, bytes }: Source, options: Options): Promise<Import> {
+async function upload(client: Client, { name, bytes }: Source, options: Options): Promise<Import> {
   const form = new FormData()
   form.set('file', new Blob([bytes]), name)
   const { vrf, encoding, existing, leases, dayOrder: day_order } = options
-  const columns = Object.fromEntries(options.column.map(meaningIn))
+  const columns = Object.fromEntries(options.column.map(parseColumnMapping))
   form.set('choices', JSON.stringify({ vrf, encoding, existing, leases, day_order, columns }))
   const body = new Response(form)
   return client.call<Import>({
@@ -141,26 +142,26 @@ async function send(client: Client, { name, bytes }: Source, options: Options): 
     path: PATH,
     fileType: body.headers.get('content-type') ?? '',
     file: new Uint8Array(await body.arrayBuffer()),
-    timeoutMs: READ_MS,
+    timeoutMs: UPLOAD_TIMEOUT_MS,
   })
 }
 
 /** @throws UsageError */
-function meaningIn(text: string): [header: string, meaning: string] {
-  const at = text.lastIndexOf('=')
-  if (at > 0) return [text.slice(0, at), text.slice(at + 1)]
+function parseColumnMapping(text: string): [header: string, meaning: string] {
+  const separator = text.lastIndexOf('=')
+  if (separator > 0) return [text.slice(0, separator), text.slice(separator + 1)]
   throw new UsageError(`--column ${text}: write it as HEADER=MEANING`)
 }
 
 async function undoImport(
   client: Client,
-  surroundings: ProcessIo,
+  io: ProcessIo,
   output: Output,
   id: string,
 ): Promise<void> {
-  const undone = await follow(client, surroundings, id, 'undo')
+  const undone = await runToCompletion(client, io, id, 'undo')
   const { kept } = undone
-  if (isForPeople(output))
+  if (isHumanReadable(output))
     output.write(kept === 0 ? 'It is as it was before.\n' : `The rest is as it was before.\n`)
   else await showRows(client, output, undone)
   if (kept > 0)
@@ -171,7 +172,7 @@ async function undoImport(
 }
 
 /** @throws UsageError */
-async function contentOf(path: string): Promise<Uint8Array> {
+async function readImportFile(path: string): Promise<Uint8Array> {
   let file: FileHandle | null = null
   try {
     file = await open(path, 'r')
@@ -191,26 +192,29 @@ async function contentOf(path: string): Promise<Uint8Array> {
 
 async function showRows(client: Client, output: Output, { id, kind, summary, notes }: Import) {
   const path = `${PATH}/${id}/rows`
-  const forPeople = isForPeople(output)
-  const rows = forPeople
+  const isHuman = isHumanReadable(output)
+  const rows = isHuman
     ? await previewRows(client, path, summary)
-    : await client.call<Row[]>({ method: 'GET', path, timeoutMs: READ_MS })
+    : await client.call<Row[]>({ method: 'GET', path, timeoutMs: UPLOAD_TIMEOUT_MS })
   await showList(output, {
     answer: { kind, summary, notes, rows },
     rows,
-    within: 'rows',
+    rowsField: 'rows',
     columns,
-    none: 'Nothing in the file is new.',
+    emptyText: 'Nothing in the file is new.',
   })
-  if (!forPeople) return
-  const more = byUrgency.reduce((sum, result) => sum + summary[result], -rows.length)
-  if (more > 0) output.write(`… and ${more} more rows; -o csv shows all.\n`)
+  if (!isHuman) return
+  const hiddenCount = RESULTS_BY_PRIORITY.reduce(
+    (sum, result) => sum + summary[result],
+    -rows.length,
+  )
+  if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
   for (const note of notes) output.write(`${note}\n`)
   const counts = Object.entries(summary).filter(([, count]) => count > 0)
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
 }
 
-const byUrgency: readonly Result[] = ['refused', 'change', 'add', 'left-out']
+const RESULTS_BY_PRIORITY: readonly Result[] = ['refused', 'change', 'add', 'left-out']
 
 /** Keeps file order for a short file. For a long one, refused rows come first. */
 async function previewRows(
@@ -218,50 +222,50 @@ async function previewRows(
   path: string,
   summary: Import['summary'],
 ): Promise<Row[]> {
-  if (Object.values(summary).reduce((sum, count) => sum + count) <= SHOWN_MAX) {
+  if (Object.values(summary).reduce((sum, count) => sum + count) <= SHOWN_ROWS_MAX) {
     const all = await client.call<Row[]>({ method: 'GET', path })
     return all.filter(({ result }) => result !== 'same')
   }
   const rows: Row[] = []
-  for (const result of byUrgency) {
-    const limit = Math.min(summary[result], SHOWN_MAX - rows.length)
+  for (const result of RESULTS_BY_PRIORITY) {
+    const limit = Math.min(summary[result], SHOWN_ROWS_MAX - rows.length)
     if (limit > 0)
       rows.push(...(await client.call<Row[]>({ method: 'GET', path, query: { result, limit } })))
   }
   return rows
 }
 
-async function confirm(surroundings: ProcessIo, steps: number): Promise<boolean> {
+async function confirm(io: ProcessIo, steps: number): Promise<boolean> {
   if (!process.stdin.isTTY)
     throw new UsageError('nothing was written: --yes imports without asking, --dry-run only looks')
-  const answer = await readAnswer(surroundings, `Make ${steps} changes? yes or no`, 'no')
+  const answer = await readAnswer(io, `Make ${steps} changes? yes or no`, 'no')
   return /^y(es)?$/i.test(answer)
 }
 
 /** Starts the apply or undo and polls until it finishes, even across leader changes. */
-async function follow(
+async function runToCompletion(
   client: Client,
-  surroundings: ProcessIo,
+  io: ProcessIo,
   id: string,
-  what: 'apply' | 'undo',
+  action: 'apply' | 'undo',
 ): Promise<Import> {
   const path = `${PATH}/${encodeURIComponent(id)}`
-  let now = await client.call<Import>({ method: 'POST', path: `${path}/${what}` })
-  const whole = what === 'apply' ? now.steps : now.made
-  while (underWay.has(now.state)) {
-    progress(surroundings, what === 'apply' ? now.done : whole - now.made, whole)
+  let current = await client.call<Import>({ method: 'POST', path: `${path}/${action}` })
+  const total = action === 'apply' ? current.steps : current.made
+  while (RUNNING_STATES.has(current.state)) {
+    showProgress(io, action === 'apply' ? current.done : total - current.made, total)
     await wait(POLL_MS)
-    now = await client.call<Import>({ method: 'GET', path })
+    current = await client.call<Import>({ method: 'GET', path })
   }
-  showStatus(surroundings, '')
-  return now
+  showStatus(io, '')
+  return current
 }
 
-const underWay: ReadonlySet<string> = new Set(['applying', 'undoing'])
+const RUNNING_STATES: ReadonlySet<string> = new Set(['applying', 'undoing'])
 
-function progress(surroundings: ProcessIo, done: number, steps: number): void {
-  const full = Math.floor((done / Math.max(1, steps)) * BAR)
-  showStatus(surroundings, `[${'#'.repeat(full).padEnd(BAR)}] ${done} of ${steps} `)
+function showProgress(io: ProcessIo, done: number, steps: number): void {
+  const filled = Math.floor((done / Math.max(1, steps)) * PROGRESS_BAR_WIDTH)
+  showStatus(io, `[${'#'.repeat(filled).padEnd(PROGRESS_BAR_WIDTH)}] ${done} of ${steps} `)
 }
 
 /** Overwrites the status line, if stderr is a terminal. */
@@ -270,7 +274,7 @@ function showStatus({ isTerminal, stderr }: ProcessIo, text: string): void {
 }
 
 /** @throws CommandError if the import stopped early or any row was refused */
-function endWith({ id, state, summary, done, steps }: Import): void {
+function throwIfIncomplete({ id, state, summary, done, steps }: Import): void {
   if (state === 'stopped')
     throw new CommandError(
       `import ${id} stopped after ${done} of ${steps} changes, as its user may not go on; import the file again`,

@@ -12,7 +12,7 @@ type Kind = {
   readonly path: string
   readonly fields: readonly string[]
   /** The response field that holds the rows; absent if the response is a bare array. */
-  readonly within?: string
+  readonly rowsField?: string
   readonly paged?: boolean
 }
 
@@ -23,30 +23,30 @@ const kinds: { readonly [name: string]: Kind } = {
   pool: { path: '/api/v1/ip-pools', fields: ['name'] },
   rtrd: { path: '/api/v1/rtrd-pools', fields: ['name'] },
   number: { path: '/api/v1/number-pools', fields: ['name'] },
-  users: { path: '/api/users', fields: ['username'], within: 'data' },
-  tokens: { path: '/api/auth/permanent-tokens', fields: ['token_id'], within: 'data' },
-  nodes: { path: '/api/v1/cluster/status', fields: ['node_id'], within: 'members' },
+  users: { path: '/api/users', fields: ['username'], rowsField: 'data' },
+  tokens: { path: '/api/auth/permanent-tokens', fields: ['token_id'], rowsField: 'data' },
+  nodes: { path: '/api/v1/cluster/status', fields: ['node_id'], rowsField: 'members' },
 }
 
-export function namesCommand(surroundings: ProcessIo): Command {
+export function namesCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('__names')).addArgument(
     new Argument('<kind>').choices([...Object.keys(kinds), 'profiles']),
   )
   return command.action(async (name: string) => {
-    const { environment, stderr, stdout } = surroundings
+    const { environment, stderr, stdout } = io
     const kind = kinds[name]
     const names =
       kind === undefined
         ? Object.keys(readProfiles(environment, stderr).profiles)
-        : await namesOf(contextOf(command, surroundings).client, kind)
+        : await namesOf(contextOf(command, io).client, kind)
     stdout(names.map(known => `${known}\n`).join(''))
   })
 }
 
 async function namesOf(client: Client, kind: Kind): Promise<string[]> {
-  const { path, fields, within, paged } = kind
+  const { path, fields, rowsField, paged } = kind
   const query = paged ? { limit: LIMIT } : {}
   const answer = await client.call<Row | Row[]>({ method: 'GET', path, query })
-  const rows = (within === undefined ? answer : (answer as Row)[within]) as readonly Row[]
+  const rows = (rowsField === undefined ? answer : (answer as Row)[rowsField]) as readonly Row[]
   return fields.flatMap(field => rows.map(row => String(row[field])))
 }

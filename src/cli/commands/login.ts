@@ -18,38 +18,47 @@ import {
 
 const TOKENS = '/api/auth/permanent-tokens'
 const DEFAULT_NAME = 'default'
-const DAYS = 90
+const DEFAULT_TOKEN_DAYS = 90
 const DAY_MS = 86_400_000
 
 type LoginOptions = { readonly user?: string; readonly days: number; readonly withToken?: boolean }
 
-export function loginCommand(surroundings: ProcessIo): Command {
+export function loginCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('login'))
     .argument('[profile]', `name to save the profile under (default: ${DEFAULT_NAME})`)
     .option('-u, --user <name>', 'who signs in; asked for when not given')
-    .option('--days <n>', 'the new token expires after this many days', wholeNumber, DAYS)
+    .option(
+      '--days <n>',
+      'the new token expires after this many days',
+      wholeNumber,
+      DEFAULT_TOKEN_DAYS,
+    )
   return command.action(async (profile: string | undefined, options: LoginOptions) => {
-    const { environment, stderr } = surroundings
+    const { environment, stderr } = io
     const name = profile ?? environment.IPAM_PROFILE ?? DEFAULT_NAME
     const profiles = readProfiles(environment, stderr)
-    const old = profiles.profiles[name] ?? null
-    const { client, output, servers, ca } = contextOf(command, surroundings, old)
-    const given = command.optsWithGlobals<{ token?: string }>().token
-    const made =
-      given === undefined
-        ? await signIn(client.with(null), { ...options, old, surroundings })
-        : await checked(client, given)
+    const oldProfile = profiles.profiles[name] ?? null
+    const { client, output, servers, ca } = contextOf(command, io, oldProfile)
+    const givenToken = command.optsWithGlobals<{ token?: string }>().token
+    const credentials =
+      givenToken === undefined
+        ? await signIn(client.withToken(null), { ...options, oldProfile, io })
+        : await verifyToken(client, givenToken)
     // Authenticate with the old token: in a new cluster at the same address, its id could belong to another token.
-    if (old !== null && old.token_id !== null && String(old.servers) === String(servers))
-      await revoke(client.with(old.token), old.token_id)
-    const kept = { servers, ca, ...made }
+    if (
+      oldProfile !== null &&
+      oldProfile.token_id !== null &&
+      String(oldProfile.servers) === String(servers)
+    )
+      await revoke(client.withToken(oldProfile.token), oldProfile.token_id)
+    const newProfile = { servers, ca, ...credentials }
     const path = writeProfiles(environment, {
       current: name,
-      profiles: { ...profiles.profiles, [name]: kept },
+      profiles: { ...profiles.profiles, [name]: newProfile },
     })
-    await show(output, { profile: name, server: servers, user: made.user }, () =>
+    await show(output, { profile: name, server: servers, user: credentials.user }, () =>
       [
-        `Signed in${made.user === null ? '' : ` as ${made.user}`} at ${servers.join(', ')}.`,
+        `Signed in${credentials.user === null ? '' : ` as ${credentials.user}`} at ${servers.join(', ')}.`,
         `Profile ${name} in ${path} is used from now on.`,
       ].join('\n'),
     )
@@ -61,17 +70,17 @@ type Credentials = Pick<Profile, 'token' | 'token_id' | 'user'>
 /** Creates one token per machine, so that each can be revoked separately. */
 async function signIn(
   client: Client,
-  from: LoginOptions & { readonly old: Profile | null; readonly surroundings: ProcessIo },
+  options: LoginOptions & { readonly oldProfile: Profile | null; readonly io: ProcessIo },
 ): Promise<Credentials> {
-  const { old, surroundings, days } = from
-  const user = from.user ?? (await readAnswer(surroundings, 'User name', old?.user ?? 'admin'))
-  const password = await readPassword(surroundings, `Password for ${user}`)
+  const { oldProfile, io, days } = options
+  const user = options.user ?? (await readAnswer(io, 'User name', oldProfile?.user ?? 'admin'))
+  const password = await readPassword(io, `Password for ${user}`)
   const { access_token: access } = await client.call<LoginAnswer>({
     method: 'POST',
     path: '/api/auth/login',
     body: { username: user, password },
   })
-  const signedIn = client.with(access)
+  const signedIn = client.withToken(access)
   const { token, token_id } = await signedIn.call<TokenAnswer>({
     method: 'POST',
     path: TOKENS,
@@ -83,8 +92,8 @@ async function signIn(
   return { token: String(token), token_id, user }
 }
 
-/** Keeps a given token if the server accepts it. */
-async function checked(client: Client, token: string): Promise<Credentials> {
+/** Checks that the server accepts a token passed with --token. */
+async function verifyToken(client: Client, token: string): Promise<Credentials> {
   await client.call({ method: 'GET', path: TOKENS })
   return { token, token_id: null, user: null }
 }
@@ -97,27 +106,27 @@ function revoke(client: Client, tokenId: string): Promise<boolean> {
   )
 }
 
-export function logoutCommand(surroundings: ProcessIo): Command {
+export function logoutCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('logout')).argument(
     '[profile]',
     'default: the current one',
   )
-  return command.action(async (named: string | undefined) => {
-    const { environment, stderr } = surroundings
+  return command.action(async (profileName: string | undefined) => {
+    const { environment, stderr } = io
     const profiles = readProfiles(environment, stderr)
-    const name = named ?? environment.IPAM_PROFILE ?? profiles.current
+    const name = profileName ?? environment.IPAM_PROFILE ?? profiles.current
     const profile = pickProfile(profiles, name)
     if (name === null || profile === null) throw new UsageError('nobody is signed in here')
-    const { client, output } = contextOf(command, surroundings, profile)
-    const { [name]: _gone, ...others } = profiles.profiles
+    const { client, output } = contextOf(command, io, profile)
+    const { [name]: _removed, ...others } = profiles.profiles
     const current = profiles.current === name ? null : profiles.current
     writeProfiles(environment, { current, profiles: others })
     const { token, token_id: id } = profile
-    const isRevoked = id !== null && (await revoke(client.with(token), id))
-    const ofToken = isRevoked
+    const isRevoked = id !== null && (await revoke(client.withToken(token), id))
+    const tokenNote = isRevoked
       ? ', and its token revoked'
       : '. Its token was not revoked: see ipam token list'
-    await show(output, { signed_out: name }, () => `Profile ${name} is gone${ofToken}.`)
+    await show(output, { signed_out: name }, () => `Profile ${name} is gone${tokenNote}.`)
   })
 }
 
@@ -133,20 +142,20 @@ const columns: readonly Column<ProfileRow>[] = [
   { title: 'SERVER', value: row => row.servers, text: true },
 ]
 
-export function profileCommand(surroundings: ProcessIo): Command {
-  const { environment, stderr } = surroundings
+export function profileCommand(io: ProcessIo): Command {
+  const { environment, stderr } = io
   const list = clientOptions(new Command('list')).description(
     'list the profiles saved by ipam login',
   )
   list.action(async () => {
-    const { output } = contextOf(list, surroundings)
+    const { output } = contextOf(list, io)
     const rows = rowsOf(readProfiles(environment, stderr))
-    await showList(output, { answer: rows, rows, columns, none: 'No profiles: ipam login.' })
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No profiles: ipam login.' })
   })
   const use = new Command('use')
     .description('use another profile from now on')
     .argument('<profile>')
-    .action((name: string) => switchTo(name, surroundings))
+    .action((name: string) => switchTo(name, io))
   return new Command('profile').addCommand(list).addCommand(use)
 }
 
@@ -156,10 +165,10 @@ function rowsOf({ current, profiles }: Profiles): ProfileRow[] {
   })
 }
 
-function switchTo(name: string, surroundings: ProcessIo): void {
-  const environment: Environment = surroundings.environment
-  const profiles = readProfiles(environment, surroundings.stderr)
+function switchTo(name: string, io: ProcessIo): void {
+  const environment: Environment = io.environment
+  const profiles = readProfiles(environment, io.stderr)
   const profile = pickProfile(profiles, name)
   writeProfiles(environment, { ...profiles, current: name })
-  surroundings.stdout(`Profile ${name} (${profile?.servers.join(', ')}) is used from now on.\n`)
+  io.stdout(`Profile ${name} (${profile?.servers.join(', ')}) is used from now on.\n`)
 }

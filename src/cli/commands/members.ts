@@ -10,12 +10,12 @@ import { positiveNumber, wholeNumber } from '../parse.js'
 type Member = ClusterStatusAnswer['members'][number]
 
 /** `done` is the message printed on completion. */
-type Change = MemberChange & { readonly done: string }
+type Change = MemberChange & { readonly doneMessage: string }
 
 const NODES = '/api/v1/cluster/nodes'
 
-export function memberCommands(surroundings: ProcessIo): Command[] {
-  const run = (of: Command, change: Change) => carryOut(of, surroundings, change)
+export function memberCommands(io: ProcessIo): Command[] {
+  const run = (command: Command, change: Change) => runChange(command, io, change)
   const add = memberCommand('add')
     .description('add a node, started with --join, and wait until it votes')
     .argument('<id>', 'its node id, never used before', wholeNumber)
@@ -47,7 +47,7 @@ export function memberCommands(surroundings: ProcessIo): Command[] {
   const keep = memberCommand('keep')
     .description('cancel a removal or replacement while the node is still a member')
     .argument('<id>', 'the node that stays', wholeNumber)
-  keep.action((id: number) => run(keep, keeping(id)))
+  keep.action((id: number) => run(keep, cancelRemoval(id)))
   return [add, remove, replace, keep, transfer]
 }
 
@@ -67,13 +67,13 @@ function addition(id: number, addr: string, { apiAddress }: AddressOption): Chan
   const body = { node_id: id, addr, ...(apiAddress ? { api_addr: apiAddress } : {}) }
   return {
     request: { method: 'POST', path: NODES, body },
-    done: `Node ${id} is a voting member.`,
-    goes: null,
-    isTaken: status => find(status, id) !== undefined,
+    doneMessage: `Node ${id} is a voting member.`,
+    removedNodeId: null,
+    isAccepted: status => findMember(status, id) !== undefined,
     progress: status => {
-      const member = find(status, id)
+      const member = findMember(status, id)
       if (member === undefined) throw new RefusedError(409, `node ${id} was taken out again`)
-      return member.role === 'learner' ? catchingUp(member) : null
+      return member.role === 'learner' ? catchUpProgress(member) : null
     },
   }
 }
@@ -82,16 +82,16 @@ function replacement(oldId: number, id: number, added: Change): Change {
   const body = { ...(added.request.body as object), old_node_id: oldId }
   return {
     request: { method: 'POST', path: '/api/v1/cluster/replace', body },
-    done: `Node ${id} has taken the place of node ${oldId}, which can be stopped.`,
-    goes: oldId,
-    isTaken: status => {
-      const member = find(status, id)
-      return member !== undefined && (member.replaces === oldId || !find(status, oldId))
+    doneMessage: `Node ${id} has taken the place of node ${oldId}, which can be stopped.`,
+    removedNodeId: oldId,
+    isAccepted: status => {
+      const member = findMember(status, id)
+      return member !== undefined && (member.replaces === oldId || !findMember(status, oldId))
     },
     progress: status => {
-      const behind = added.progress(status)
-      if (behind !== null) return behind
-      return leaving(status, oldId)
+      const catchUpMessage = added.progress(status)
+      if (catchUpMessage !== null) return catchUpMessage
+      return removalProgress(status, oldId)
     },
   }
 }
@@ -100,19 +100,19 @@ function removal(id: number, { force }: { readonly force?: boolean }): Change {
   const query = force === true ? { query: { force } } : {}
   return {
     request: { method: 'DELETE', path: `${NODES}/${id}`, ...query },
-    done: `Node ${id} is removed and can be stopped; its id is not used again.`,
-    goes: id,
-    isTaken: status => find(status, id)?.leaving === true,
-    progress: status => leaving(status, id),
+    doneMessage: `Node ${id} is removed and can be stopped; its id is not used again.`,
+    removedNodeId: id,
+    isAccepted: status => findMember(status, id)?.leaving === true,
+    progress: status => removalProgress(status, id),
   }
 }
 
-function keeping(id: number): Change {
+function cancelRemoval(id: number): Change {
   return {
     request: { method: 'POST', path: '/api/v1/cluster/keep', body: { node_id: id } },
-    done: `Node ${id} stays.`,
-    goes: null,
-    isTaken: status => find(status, id)?.leaving === false,
+    doneMessage: `Node ${id} stays.`,
+    removedNodeId: null,
+    isAccepted: status => findMember(status, id)?.leaving === false,
     progress: () => null,
   }
 }
@@ -121,35 +121,35 @@ function transferTo(id: number | undefined): Change {
   const body = id === undefined ? {} : { node_id: id }
   return {
     request: { method: 'POST', path: '/api/v1/cluster/transfer', body },
-    done: 'Leadership is handed over.',
-    goes: null,
+    doneMessage: 'Leadership is handed over.',
+    removedNodeId: null,
     // A transfer is recorded nowhere, so it is requested until an answer confirms it.
-    isTaken: () => false,
+    isAccepted: () => false,
     progress: () => null,
   }
 }
 
-async function carryOut(of: Command, surroundings: ProcessIo, change: Change): Promise<void> {
-  const { client, output } = contextOf(of, surroundings)
-  const { wait = true, timeout } = of.opts<{ wait?: boolean; timeout?: number }>()
+async function runChange(command: Command, io: ProcessIo, change: Change): Promise<void> {
+  const { client, output } = contextOf(command, io)
+  const { wait = true, timeout } = command.opts<{ wait?: boolean; timeout?: number }>()
   await awaitMemberChange(client, change, {
     wait,
     timeoutMs: timeout === undefined ? null : timeout * 1000,
-    onProgress: clause => surroundings.stderr(`${clause} …\n`),
+    onProgress: message => io.stderr(`${message} …\n`),
   })
-  const text = wait ? change.done : 'The change is under way: ipam cluster status'
+  const text = wait ? change.doneMessage : 'The change is under way: ipam cluster status'
   if (output.format === 'json') output.write(`${JSON.stringify({ done: wait })}\n`)
   else await show(output, { done: wait }, () => text)
 }
 
-function catchingUp({ node_id, match_index, lag, active }: Member): string {
+function catchUpProgress({ node_id, match_index, lag, active }: Member): string {
   if (active === false) return `node ${node_id} does not answer: is it started with --join?`
   if (match_index === 0) return `node ${node_id} waits for its copy of the state`
   return lag === null ? `node ${node_id} catches up` : `node ${node_id} catches up, ${lag} behind`
 }
 
-function leaving(status: ClusterStatusAnswer, id: number): string | null {
-  const member = find(status, id)
+function removalProgress(status: ClusterStatusAnswer, id: number): string | null {
+  const member = findMember(status, id)
   if (member === undefined) return null
   if (!member.leaving) throw new RefusedError(409, `node ${id} stays: the removal was taken back`)
   return member.held == null
@@ -157,6 +157,6 @@ function leaving(status: ClusterStatusAnswer, id: number): string | null {
     : `node ${id} is held: ${member.held} (ipam cluster keep ${id} takes it back)`
 }
 
-function find(status: ClusterStatusAnswer, id: number): Member | undefined {
+function findMember(status: ClusterStatusAnswer, id: number): Member | undefined {
   return status.members.find(({ node_id }) => node_id === id)
 }

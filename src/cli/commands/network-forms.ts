@@ -7,35 +7,30 @@ import { show } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { namedNetwork, pathOf } from './named-network.js'
 
-type Where = { readonly vrf?: string }
+type VrfOption = { readonly vrf?: string }
 
-export function formCommands(surroundings: ProcessIo): Command[] {
-  return [
-    resizeCommand(surroundings),
-    splitCommand(surroundings),
-    mergeCommand(surroundings),
-    moveCommand(surroundings),
-  ]
+export function reshapeCommands(io: ProcessIo): Command[] {
+  return [resizeCommand(io), splitCommand(io), mergeCommand(io), moveCommand(io)]
 }
 
-function resizeCommand(surroundings: ProcessIo): Command {
+function resizeCommand(io: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('resize')))
     .description('make a network larger or smaller; its addresses stay')
     .argument('<cidr>', 'new CIDR, containing the old one or inside it, such as 10.0.0.0/23')
-  return command.action(async (name: string, cidr: string, { vrf }: Where) => {
-    const { client, output } = contextOf(command, surroundings)
+  return command.action(async (name: string, cidr: string, { vrf }: VrfOption) => {
+    const { client, output } = contextOf(command, io)
     const path = `${await pathOf(client, name, vrf)}/resize`
     const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { cidr } })
     await show(output, answer, network => `Network ${name} is ${network.cidr} now.`)
   })
 }
 
-function splitCommand(surroundings: ProcessIo): Command {
+function splitCommand(io: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('split')))
     .description('split a network into equal parts; its addresses stay')
     .argument('<prefix-length>', 'prefix length of each part', wholeNumber)
-  return command.action(async (name: string, prefixLength: number, { vrf }: Where) => {
-    const { client, output } = contextOf(command, surroundings)
+  return command.action(async (name: string, prefixLength: number, { vrf }: VrfOption) => {
+    const { client, output } = contextOf(command, io)
     const path = `${await pathOf(client, name, vrf)}/split`
     const body = { prefix_length: prefixLength }
     const answer = await client.call<NetworkAnswer[]>({ method: 'POST', path, body })
@@ -43,12 +38,12 @@ function splitCommand(surroundings: ProcessIo): Command {
   })
 }
 
-function mergeCommand(surroundings: ProcessIo): Command {
+function mergeCommand(io: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('merge')))
     .description('merge others into a network; all addresses stay')
     .argument('<others...>', 'such as net-2 or 10.0.1.0/24')
-  return command.action(async (name: string, others: string[], { vrf }: Where) => {
-    const { client, output } = contextOf(command, surroundings)
+  return command.action(async (name: string, others: string[], { vrf }: VrfOption) => {
+    const { client, output } = contextOf(command, io)
     const path = `${await pathOf(client, name, vrf)}/merge`
     const ids = await Promise.all(others.map(other => networkId(client, other, vrf)))
     const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { with: ids } })
@@ -56,12 +51,12 @@ function mergeCommand(surroundings: ProcessIo): Command {
   })
 }
 
-function moveCommand(surroundings: ProcessIo): Command {
+function moveCommand(io: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('move')))
     .description('move a network to another VRF, with everything in it')
     .argument('<to>', 'name of the VRF')
-  return command.action(async (name: string, to: string, { vrf }: Where) => {
-    const { client, output } = contextOf(command, surroundings)
+  return command.action(async (name: string, to: string, { vrf }: VrfOption) => {
+    const { client, output } = contextOf(command, io)
     const path = `${await pathOf(client, name, vrf)}/move`
     const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { vrf: to } })
     await show(output, answer, network => `Network ${network.cidr} is in VRF ${network.vrf} now.`)

@@ -4,25 +4,25 @@ import type { NetworkAnswer } from '../api.js'
 import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { networkId } from '../names.js'
 import { type Column, formatFields, show, showList } from '../output.js'
-import { wholeNumber, words } from '../parse.js'
+import { commaSeparated, wholeNumber } from '../parse.js'
 import { namedNetwork, PATH, pathOf } from './named-network.js'
-import { formCommands } from './network-forms.js'
+import { reshapeCommands } from './network-forms.js'
 
 const columns: readonly Column<NetworkAnswer>[] = [
   { title: 'ID', value: network => network.id },
   { title: 'CIDR', value: network => network.cidr },
   { title: 'VRF', value: network => network.vrf, wide: true },
   { title: 'TAGS', value: network => network.tags, text: true },
-  { title: 'CREATED', value: network => network.created_at, spare: true },
+  { title: 'CREATED', value: network => network.created_at, optional: true },
   { title: 'VLAN', value: network => network.vlan_id, wide: true },
   { title: 'LOCATION', value: network => network.location, wide: true, text: true },
   { title: 'DESCRIPTION', value: network => network.description, text: true },
 ]
 
-export function networkCommand(surroundings: ProcessIo): Command {
+export function networkCommand(io: ProcessIo): Command {
   const network = new Command('network')
-  network.addCommand(addCommand(surroundings))
-  network.addCommand(listCommand(surroundings))
+  network.addCommand(addCommand(io))
+  network.addCommand(listCommand(io))
   for (const [name, suffix, description] of [
     ['show', '', 'show one network'],
     ['stats', '/stats', 'how full a network is'],
@@ -30,29 +30,29 @@ export function networkCommand(surroundings: ProcessIo): Command {
     const command = namedNetwork(clientOptions(new Command(name)).description(description))
     network.addCommand(
       command.action(async (name: string, { vrf }: { vrf?: string }) => {
-        const { client, output } = contextOf(command, surroundings)
+        const { client, output } = contextOf(command, io)
         const path = `${await pathOf(client, name, vrf)}${suffix}`
         await show(output, await client.call<object>({ method: 'GET', path }), formatFields)
       }),
     )
   }
-  for (const command of formCommands(surroundings)) network.addCommand(command)
-  return network.addCommand(deleteCommand(surroundings))
+  for (const command of reshapeCommands(io)) network.addCommand(command)
+  return network.addCommand(deleteCommand(io))
 }
 
-function addCommand(surroundings: ProcessIo): Command {
+function addCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('add'))
     .description('add a network: a CIDR, or the next free child of a parent')
     .argument('[cidr]', 'such as 10.0.0.0/16 or 2001:db8::/48')
     .option('-d, --description <text>')
-    .option('-t, --tags <a,b>', 'comma-separated', words)
+    .option('-t, --tags <a,b>', 'comma-separated', commaSeparated)
     .option('--vrf <name>', "address space (default: default); with --parent, the parent's VRF")
     .option('--hold-hours <n>', 'do not reuse a released address for this many hours', wholeNumber)
     .option('--parent <id|cidr>', 'take the next free child of this network …')
     .option('--prefix-length <n>', '… of this prefix length', wholeNumber)
   type Options = { parent?: string; vrf?: string } & Record<string, unknown>
   return command.action(async (cidr: string | undefined, options: Options) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const { parent, vrf } = options
     const isByCidr = parent?.includes('/') === true
     const body = {
@@ -70,29 +70,29 @@ function addCommand(surroundings: ProcessIo): Command {
   })
 }
 
-function listCommand(surroundings: ProcessIo): Command {
+function listCommand(io: ProcessIo): Command {
   const command = listOptions(new Command('list'))
     .description('list all networks of a VRF')
     .option('--vrf <name>', 'address space (default: default)')
     .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
   return command.action(async (query: { vrf?: string; cidr?: string }) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const { vrf, cidr } = query
     const answer = await client.call<NetworkAnswer[]>({
       method: 'GET',
       path: PATH,
       query: { vrf, cidr },
     })
-    await showList(output, { answer, rows: answer, columns, none: 'No networks found.' })
+    await showList(output, { answer, rows: answer, columns, emptyText: 'No networks found.' })
   })
 }
 
-function deleteCommand(surroundings: ProcessIo): Command {
+function deleteCommand(io: ProcessIo): Command {
   const command = namedNetwork(clientOptions(new Command('delete'))).description(
     'delete a network that has no live allocations',
   )
   return command.action(async (name: string, { vrf }: { vrf?: string }) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const id = await networkId(client, name, vrf)
     await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
     await show(output, { deleted: id }, () => `Network ${name} deleted.`)

@@ -9,7 +9,7 @@ type NumberFamily = PoolFamily<NumberPoolAnswer, NumberAnswer>
 
 const SHORT_ASN_MAX = 65_535
 
-const inCommon: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
+const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   items: 'values',
   poolColumns: [
     { title: 'NAME', value: pool => pool.name, text: true },
@@ -22,7 +22,7 @@ const inCommon: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = 
   itemColumns: [
     { title: 'VALUE', value: row => row.value },
     { title: 'FOR', value: row => row.allocated_to, text: true },
-    { title: 'SINCE', value: row => row.allocated_at, spare: true },
+    { title: 'SINCE', value: row => row.allocated_at, optional: true },
     { title: 'DESCRIPTION', value: row => row.description, text: true },
   ],
   rangeOf: pool => pool.format_display,
@@ -35,7 +35,7 @@ const inCommon: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = 
 }
 
 const routes: NumberFamily = {
-  ...inCommon,
+  ...shared,
   command: 'rtrd',
   path: '/api/v1/rtrd-pools',
   pools: 'route targets or route distinguishers',
@@ -66,14 +66,14 @@ const routes: NumberFamily = {
 }
 
 const numbers: NumberFamily = {
-  ...inCommon,
+  ...shared,
   command: 'number',
   path: '/api/v1/number-pools',
   pools: 'VLAN ids or AS numbers',
   itemColumns: [
     { title: 'VALUE', value: row => row.value },
     { title: 'NAME', value: row => row.name, text: true, wide: true },
-    ...inCommon.itemColumns.slice(1),
+    ...shared.itemColumns.slice(1),
   ],
   allocation: command => {
     command.option('--name <text>', 'a name for the number, such as the VLAN name')
@@ -96,12 +96,12 @@ const numbers: NumberFamily = {
   },
 }
 
-export function routeCommand(surroundings: ProcessIo): Command {
-  return poolFamilyCommand(routes, surroundings)
+export function routeCommand(io: ProcessIo): Command {
+  return poolFamilyCommand(routes, io)
 }
 
-export function numberCommand(surroundings: ProcessIo): Command {
-  return poolFamilyCommand(numbers, surroundings)
+export function numberCommand(io: ProcessIo): Command {
+  return poolFamilyCommand(numbers, io)
 }
 
 function addRange(command: Command): void {

@@ -5,7 +5,7 @@ import { clientOptions, contextOf, listOptions, type ProcessIo } from '../contex
 import { type Column, formatFields, show, showList } from '../output.js'
 
 /** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
-export type BodyOf = (args: readonly unknown[]) => object
+export type BodyBuilder = (args: readonly unknown[]) => object
 
 export type PoolFamily<Pool, Item> = {
   readonly command: string
@@ -21,16 +21,16 @@ export type PoolFamily<Pool, Item> = {
   /** The value that identifies the item to `release`. */
   valueOf(item: Item): string
   /** These three add their arguments and options to the command. */
-  creation(command: Command): BodyOf
-  allocation(command: Command): BodyOf
-  release(command: Command): BodyOf
+  creation(command: Command): BodyBuilder
+  allocation(command: Command): BodyBuilder
+  release(command: Command): BodyBuilder
 }
 
-type Listed<Pool, Item> = Pool & { readonly allocations?: readonly Item[] }
+type PoolWithItems<Pool, Item> = Pool & { readonly allocations?: readonly Item[] }
 
 export function poolFamilyCommand<Pool extends object, Item extends object>(
   family: PoolFamily<Pool, Item>,
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): Command {
   const group = new Command(family.command)
   const add = (name: string, description: string): Command => {
@@ -42,20 +42,20 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   const { path, items } = family
 
   const create = add('create', `make a pool of ${family.pools}`).addArgument(nameArgument())
-  const creationOf = family.creation(create)
+  const bodyOf = family.creation(create)
   create.action(async (name: string, ...args: unknown[]) => {
-    const { client, output } = contextOf(create, surroundings)
-    const body = { name, ...creationOf(args) }
+    const { client, output } = contextOf(create, io)
+    const body = { name, ...bodyOf(args) }
     const answer = await client.call<Pool>({ method: 'POST', path, body })
     await show(output, answer, pool => `Pool ${name} created: ${family.rangeOf(pool)}.`)
   })
 
-  addList(add('list', `list all pools, or the ${items} of one`), family, surroundings)
+  addList(add('list', `list all pools, or the ${items} of one`), family, io)
 
   const showOne = add('show', 'show one pool').addArgument(nameArgument())
   showOne.action(async (name: string) => {
-    const { client, output } = contextOf(showOne, surroundings)
-    const answer = await client.call<Listed<Pool, Item>>({
+    const { client, output } = contextOf(showOne, io)
+    const answer = await client.call<PoolWithItems<Pool, Item>>({
       method: 'GET',
       path: pathOf(family, name),
     })
@@ -66,43 +66,43 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
 
   const remove = add('delete', `delete a pool and release all of its ${items}`)
   remove.addArgument(nameArgument()).action(async (name: string) => {
-    const { client, output } = contextOf(remove, surroundings)
+    const { client, output } = contextOf(remove, io)
     await client.call({ method: 'DELETE', path: pathOf(family, name) })
     await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
   })
 
-  addAllocate(add('allocate', 'take a free one'), family, surroundings)
-  addRelease(add('release', 'give one back'), family, surroundings)
+  addAllocate(add('allocate', 'take a free one'), family, io)
+  addRelease(add('release', 'give one back'), family, io)
   return group
 }
 
 function addList<Pool extends object, Item extends object>(
   command: Command,
   family: PoolFamily<Pool, Item>,
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): void {
   const { path, items } = family
   command.argument('[name]', `name of the pool whose ${items} are listed`)
   command.action(async (name: string | undefined) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     if (name === undefined) {
       const answer = await client.call<Pool[]>({ method: 'GET', path })
       const columns = family.poolColumns
-      await showList(output, { answer, rows: answer, columns, none: 'No pools found.' })
+      await showList(output, { answer, rows: answer, columns, emptyText: 'No pools found.' })
       return
     }
     const answer = await client.call<readonly Item[] | { readonly allocations: readonly Item[] }>({
       method: 'GET',
       path: `${pathOf(family, name)}/allocations`,
     })
-    // `/rtrd-pools` and `/ip-pools` put lists into an object, `/number-pools` does not.
-    const isWithin = 'allocations' in answer
+    // `/rtrd-pools` and `/ip-pools` wrap lists in an object; `/number-pools` does not.
+    const isWrapped = 'allocations' in answer
     await showList(output, {
       answer,
-      rows: isWithin ? answer.allocations : answer,
-      ...(isWithin ? { within: 'allocations' } : {}),
+      rows: isWrapped ? answer.allocations : answer,
+      ...(isWrapped ? { rowsField: 'allocations' } : {}),
       columns: family.itemColumns,
-      none: `Pool ${name} has no ${items} handed out.`,
+      emptyText: `Pool ${name} has no ${items} handed out.`,
     })
   })
 }
@@ -110,13 +110,13 @@ function addList<Pool extends object, Item extends object>(
 function addAllocate<Pool, Item>(
   command: Command,
   family: PoolFamily<Pool, Item>,
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): void {
   command.addArgument(nameArgument())
   const bodyOf = family.allocation(command)
   command.option('-d, --description <text>').option('--for <whom>', 'who it is for')
   command.action(async (name: string, ...args: unknown[]) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const { description, for: owner } = command.opts<{ description?: string; for?: string }>()
     const body = { ...bodyOf(args), description, allocated_to: owner }
     const path = `${pathOf(family, name)}/allocate`
@@ -128,12 +128,12 @@ function addAllocate<Pool, Item>(
 function addRelease<Pool, Item>(
   command: Command,
   family: PoolFamily<Pool, Item>,
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): void {
   command.addArgument(nameArgument())
   const bodyOf = family.release(command)
   command.action(async (name: string, ...args: unknown[]) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const path = `${pathOf(family, name)}/release`
     const answer = await client.call<object>({ method: 'POST', path, body: bodyOf(args) })
     await show(output, answer, () => `${String(args[0])} released.`)

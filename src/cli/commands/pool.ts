@@ -22,7 +22,7 @@ const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
   itemColumns: [
     { title: 'BLOCK', value: block => block.allocated_cidr },
     { title: 'FOR', value: block => block.allocated_to, text: true },
-    { title: 'SINCE', value: block => block.allocated_at, spare: true },
+    { title: 'SINCE', value: block => block.allocated_at, optional: true },
     { title: 'DESCRIPTION', value: block => block.description, text: true },
   ],
   rangeOf: pool => pool.cidr,
@@ -63,6 +63,6 @@ const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
   },
 }
 
-export function poolCommand(surroundings: ProcessIo): Command {
-  return poolFamilyCommand(blocks, surroundings)
+export function poolCommand(io: ProcessIo): Command {
+  return poolFamilyCommand(blocks, io)
 }

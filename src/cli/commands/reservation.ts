@@ -19,20 +19,20 @@ type Reservation = {
 const columns: readonly Column<Reservation>[] = [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: row => row.cidr ?? row.ip },
-  { title: 'NETWORK', value: row => row.network_id, spare: true },
+  { title: 'NETWORK', value: row => row.network_id, optional: true },
   { title: 'BY', value: row => row.reserved_by, text: true },
-  { title: 'EXPIRES', value: row => row.expires_at, spare: true },
+  { title: 'EXPIRES', value: row => row.expires_at, optional: true },
   { title: 'REASON', value: row => row.reason, text: true },
 ]
 
-export function reservationCommand(surroundings: ProcessIo): Command {
+export function reservationCommand(io: ProcessIo): Command {
   return new Command('reservation')
-    .addCommand(addCommand(surroundings))
-    .addCommand(listCommand(surroundings))
-    .addCommand(cancelCommand(surroundings))
+    .addCommand(addCommand(io))
+    .addCommand(listCommand(io))
+    .addCommand(cancelCommand(io))
 }
 
-function addCommand(surroundings: ProcessIo): Command {
+function addCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('add'))
     .description('keep an address or a CIDR from being handed out')
     .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
@@ -41,29 +41,33 @@ function addCommand(surroundings: ProcessIo): Command {
     .option('-T, --ttl-hours <n>', 'expire after this many hours', positiveNumber)
   type Options = { vrf?: string; reason?: string; ttlHours?: number }
   return command.action(async (cidr: string, { vrf, reason, ttlHours }: Options) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const body = { cidr, vrf, reason, ttl_hours: ttlHours }
     const answer = await client.call<Reservation>({ method: 'POST', path: PATH, body })
-    const waits = answer.network_id === null ? '; no network contains it yet' : ''
-    await show(output, answer, made => `${made.cidr ?? made.ip} reserved as ${made.id}${waits}.`)
+    const note = answer.network_id === null ? '; no network contains it yet' : ''
+    await show(
+      output,
+      answer,
+      reservation => `${reservation.cidr ?? reservation.ip} reserved as ${reservation.id}${note}.`,
+    )
   })
 }
 
-function listCommand(surroundings: ProcessIo): Command {
+function listCommand(io: ProcessIo): Command {
   const command = listOptions(new Command('list')).description('list what is reserved now')
   return command.action(async () => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const rows = await client.pages<Reservation>(PATH)
-    await showList(output, { answer: rows, rows, columns, none: 'No reservations found.' })
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No reservations found.' })
   })
 }
 
-function cancelCommand(surroundings: ProcessIo): Command {
+function cancelCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('cancel'))
     .description('end a reservation')
     .argument('<id>', 'such as reservation-7')
   return command.action(async (id: string) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
     await show(output, { cancelled: id }, () => `${id} cancelled.`)
   })

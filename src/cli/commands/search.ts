@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { contextOf, listOptions, type ProcessIo } from '../context.js'
 import { type Column, showList } from '../output.js'
 
-/** The most that the server returns. */
+/** The server's maximum number of results. */
 const LIMIT = 100
 
 type Match = {
@@ -22,7 +22,7 @@ type Match = {
 const columns: readonly Column<Match>[] = [
   { title: 'FOUND', value: row => row.ip ?? row.cidr },
   { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : 'network') },
-  { title: 'VRF', value: row => row.vrf, spare: true },
+  { title: 'VRF', value: row => row.vrf, optional: true },
   { title: 'HOSTNAME', value: row => row.taken?.hostname ?? null, text: true },
   {
     title: 'DESCRIPTION',
@@ -40,6 +40,6 @@ export function searchCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     const query = { q: words.join(' '), limit: LIMIT }
     const rows = await client.call<Match[]>({ method: 'GET', path: '/api/v1/search', query })
-    await showList(output, { answer: rows, rows, columns, none: 'Nothing found.' })
+    await showList(output, { answer: rows, rows, columns, emptyText: 'Nothing found.' })
   })
 }

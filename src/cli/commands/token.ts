@@ -4,7 +4,7 @@ import type { LoginAnswer, TokenAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'
 import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
 import { type Column, show, showList } from '../output.js'
-import { wholeNumber, words } from '../parse.js'
+import { commaSeparated, wholeNumber } from '../parse.js'
 import { readPassword } from '../password.js'
 
 const PATH = '/api/auth/permanent-tokens'
@@ -13,28 +13,28 @@ const DAY_MS = 86_400_000
 const columns: readonly Column<TokenAnswer>[] = [
   { title: 'ID', value: token => token.token_id },
   { title: 'BEGINS', value: token => token.hint },
-  { title: 'CREATED', value: token => token.created_at, spare: true },
+  { title: 'CREATED', value: token => token.created_at, optional: true },
   { title: 'EXPIRES', value: token => token.expires_at },
   { title: 'FROM', value: token => token.ip_restrictions },
   { title: 'DESCRIPTION', value: token => token.description, text: true },
 ]
 
-export function tokenCommand(surroundings: ProcessIo): Command {
+export function tokenCommand(io: ProcessIo): Command {
   return new Command('token')
-    .addCommand(createCommand(surroundings))
-    .addCommand(listCommand(surroundings))
-    .addCommand(revokeCommand(surroundings))
+    .addCommand(createCommand(io))
+    .addCommand(listCommand(io))
+    .addCommand(revokeCommand(io))
 }
 
-function createCommand(surroundings: ProcessIo): Command {
+function createCommand(io: ProcessIo): Command {
   const command = withUser(new Command('create'))
     .description('create a token; it is shown only once')
     .option('-d, --description <text>')
     .option('--days <n>', 'expire after this many days', wholeNumber)
-    .option('--from <cidr,cidr>', 'accept the token only from these CIDRs', words)
+    .option('--from <cidr,cidr>', 'accept the token only from these CIDRs', commaSeparated)
   type Options = { description?: string; days?: number; from?: string[] }
   return command.action(async ({ description, days, from }: Options) => {
-    const { client, output } = await signedIn(command, surroundings)
+    const { client, output } = await signedIn(command, io)
     const body = {
       description,
       ip_restrictions: from,
@@ -53,22 +53,28 @@ function withHint(error: unknown): never {
   throw new RefusedError(403, error.message, 'with a password: ipam token create --user NAME')
 }
 
-function listCommand(surroundings: ProcessIo): Command {
+function listCommand(io: ProcessIo): Command {
   const command = withUser(new Command('list')).description('list your own tokens')
   return command.action(async () => {
-    const { client, output } = await signedIn(command, surroundings)
+    const { client, output } = await signedIn(command, io)
     const answer = await client.call<{ data: TokenAnswer[] }>({ method: 'GET', path: PATH })
     const { data: rows } = answer
-    await showList(output, { answer, rows, within: 'data', columns, none: 'No tokens found.' })
+    await showList(output, {
+      answer,
+      rows,
+      rowsField: 'data',
+      columns,
+      emptyText: 'No tokens found.',
+    })
   })
 }
 
-function revokeCommand(surroundings: ProcessIo): Command {
+function revokeCommand(io: ProcessIo): Command {
   const command = withUser(new Command('revoke'))
     .description('revoke a token immediately')
     .argument('<id>', 'as ipam token list shows it')
   return command.action(async (id: string) => {
-    const { client, output } = await signedIn(command, surroundings)
+    const { client, output } = await signedIn(command, io)
     await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
     await show(output, { revoked: id }, () => `Token ${id} revoked.`)
   })
@@ -82,19 +88,19 @@ function withUser(command: Command): Command {
   )
 }
 
-async function signedIn(command: Command, surroundings: ProcessIo) {
-  const context = contextOf(command, surroundings)
+async function signedIn(command: Command, io: ProcessIo) {
+  const context = contextOf(command, io)
   const { user } = command.opts<{ user?: string }>()
   if (user === undefined) return context
-  return { ...context, client: await signIn(context.client, user, surroundings) }
+  return { ...context, client: await signIn(context.client, user, io) }
 }
 
-async function signIn(client: Client, username: string, surroundings: ProcessIo): Promise<Client> {
-  const password = await readPassword(surroundings, `Password for ${username}`)
+async function signIn(client: Client, username: string, io: ProcessIo): Promise<Client> {
+  const password = await readPassword(io, `Password for ${username}`)
   const { access_token: token } = await client.call<LoginAnswer>({
     method: 'POST',
     path: '/api/auth/login',
     body: { username, password },
   })
-  return client.with(token)
+  return client.withToken(token)
 }

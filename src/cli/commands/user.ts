@@ -14,38 +14,38 @@ const columns: readonly Column<UserAnswer>[] = [
   { title: 'ROLE', value: user => user.role },
   { title: 'ACTIVE', value: user => (user.is_active ? 'yes' : 'no') },
   { title: 'EMAIL', value: user => user.email },
-  { title: 'LAST LOGIN', value: user => user.last_login, spare: true },
+  { title: 'LAST LOGIN', value: user => user.last_login, optional: true },
 ]
 
 const nameArgument = () => new Argument('<name>', 'name of the user')
 
-export function userCommand(surroundings: ProcessIo): Command {
+export function userCommand(io: ProcessIo): Command {
   return new Command('user')
-    .addCommand(addCommand(surroundings))
-    .addCommand(listCommand(surroundings))
-    .addCommand(passwdCommand(surroundings))
-    .addCommand(roleCommand(surroundings))
-    .addCommand(activityCommand('activate', 'let a user in again', true, surroundings))
+    .addCommand(addCommand(io))
+    .addCommand(listCommand(io))
+    .addCommand(passwdCommand(io))
+    .addCommand(roleCommand(io))
+    .addCommand(setActiveCommand('activate', 'let a user in again', true, io))
     .addCommand(
-      activityCommand(
+      setActiveCommand(
         'deactivate',
         'sign a user out everywhere, and refuse new sign-ins',
         false,
-        surroundings,
+        io,
       ),
     )
-    .addCommand(deleteCommand(surroundings))
+    .addCommand(deleteCommand(io))
 }
 
-function addCommand(surroundings: ProcessIo): Command {
+function addCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('add'))
     .description('add a user; the password is asked for, or taken from IPAM_PASSWORD')
     .addArgument(nameArgument())
     .requiredOption('-e, --email <address>')
     .addOption(new Option('-r, --role <role>').choices(ROLES).default('user'))
   return command.action(async (username: string, options: { email: string; role: string }) => {
-    const { client, output } = contextOf(command, surroundings)
-    const password = await readNewPassword(surroundings, `Password for ${username}`)
+    const { client, output } = contextOf(command, io)
+    const password = await readNewPassword(io, `Password for ${username}`)
     const { email, role } = options
     const body = { username, password, email, role }
     const answer = await client.call<UserAnswer>({ method: 'POST', path: PATH, body })
@@ -53,70 +53,76 @@ function addCommand(surroundings: ProcessIo): Command {
   })
 }
 
-function listCommand(surroundings: ProcessIo): Command {
+function listCommand(io: ProcessIo): Command {
   const command = listOptions(new Command('list')).description('list all users')
   return command.action(async () => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const answer = await client.call<{ data: UserAnswer[] }>({ method: 'GET', path: PATH })
     const { data: rows } = answer
-    await showList(output, { answer, rows, within: 'data', columns, none: 'No users found.' })
+    await showList(output, {
+      answer,
+      rows,
+      rowsField: 'data',
+      columns,
+      emptyText: 'No users found.',
+    })
   })
 }
 
-function passwdCommand(surroundings: ProcessIo): Command {
+function passwdCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('passwd'))
     .description('set a new password and end sessions that used the old one')
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const user = await findUser(client, name)
-    const password = await readNewPassword(surroundings, `New password for ${name}`)
-    await put(client, user, { password })
+    const password = await readNewPassword(io, `New password for ${name}`)
+    await updateUser(client, user, { password })
     await show(output, { changed: name }, () => `The password of ${name} was changed.`)
   })
 }
 
-function roleCommand(surroundings: ProcessIo): Command {
+function roleCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('role'))
     .description('give a user another role')
     .addArgument(nameArgument())
     .addArgument(new Argument('<role>').choices(ROLES))
   return command.action(async (name: string, role: string) => {
-    const { client, output } = contextOf(command, surroundings)
-    await put(client, await findUser(client, name), { role })
+    const { client, output } = contextOf(command, io)
+    await updateUser(client, await findUser(client, name), { role })
     await show(output, { changed: name, role }, () => `${name} is ${role} now.`)
   })
 }
 
-function activityCommand(
+function setActiveCommand(
   verb: string,
   description: string,
   isActive: boolean,
-  surroundings: ProcessIo,
+  io: ProcessIo,
 ): Command {
   const command = clientOptions(new Command(verb))
     .description(description)
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
-    const { client, output } = contextOf(command, surroundings)
-    await put(client, await findUser(client, name), { is_active: isActive })
+    const { client, output } = contextOf(command, io)
+    await updateUser(client, await findUser(client, name), { is_active: isActive })
     await show(output, { changed: name, is_active: isActive }, () => `${name} was ${verb}d.`)
   })
 }
 
-function deleteCommand(surroundings: ProcessIo): Command {
+function deleteCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('delete'))
     .description('delete a user and all their tokens')
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const { id } = await findUser(client, name)
     await client.call({ method: 'DELETE', path: `${PATH}/${id}` })
     await show(output, { deleted: name }, () => `User ${name} deleted.`)
   })
 }
 
-function put(client: Client, { id }: UserAnswer, body: object): Promise<UserAnswer> {
+function updateUser(client: Client, { id }: UserAnswer, body: object): Promise<UserAnswer> {
   return client.call<UserAnswer>({ method: 'PUT', path: `${PATH}/${id}`, body })
 }
 

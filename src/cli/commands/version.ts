@@ -7,10 +7,10 @@ import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { describeProgram, withCommit } from '../describe-program.js'
 import { show } from '../output.js'
 
-export function versionCommand(surroundings: ProcessIo): Command {
+export function versionCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('version'))
   return command.action(async () => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const answer = await askServer(client)
     const server = answer?.version ?? null
     const commits = { program_commit: programCommit, server_commit: answer?.commit ?? null }

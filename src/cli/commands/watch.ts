@@ -2,21 +2,21 @@
 import { Command } from 'commander'
 import { ChangeStream, type WatchEvent } from '../change-stream.js'
 import { clientOptions, contextOf, type ProcessIo } from '../context.js'
-import { formatCell, isForPeople, type Output, show } from '../output.js'
+import { formatCell, isHumanReadable, type Output, show } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { escapeControls } from '../plain-text.js'
-import { cutLine } from '../table.js'
+import { truncateLine } from '../table.js'
 
-export function watchCommand(surroundings: ProcessIo): Command {
+export function watchCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('watch')).option(
     '--from <revision>',
     'from this revision on (default: from now)',
     wholeNumber,
   )
   return command.action(async ({ from }: { from?: number }) => {
-    const { client, output } = contextOf(command, surroundings)
+    const { client, output } = contextOf(command, io)
     const stream = new ChangeStream(client, from, event => print(event, output))
-    await stream.follow(() => surroundings.stderr('connection lost; trying again\n'))
+    await stream.follow(() => io.stderr('connection lost; trying again\n'))
   })
 }
 
@@ -25,7 +25,7 @@ async function print(event: WatchEvent, output: Output): Promise<void> {
   else if (output.format === 'yaml') {
     output.write('---\n')
     await show(output, event, String)
-  } else if (isForPeople(output)) output.write(`${await describe(event, output)}\n`)
+  } else if (isHumanReadable(output)) output.write(`${await describe(event, output)}\n`)
   else output.write(`${csvLine(event)}\n`)
 }
 
@@ -42,9 +42,9 @@ async function describe(event: WatchEvent, { columns, paint }: Output): Promise<
   const summary = `${escapeControls(details)}${changesOf(event)}`
   const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${escapeControls(user)}  ${summary}`
   // In a narrow terminal, show only the time and the description.
-  const isTight = columns !== null && line.trimEnd().length > columns && summary !== ''
-  const shown = isTight ? `${time}  ${summary}` : line
-  return (await cutLine(shown.trimEnd(), columns)).replace(action, paint[colour])
+  const isTooWide = columns !== null && line.trimEnd().length > columns && summary !== ''
+  const shown = isTooWide ? `${time}  ${summary}` : line
+  return (await truncateLine(shown.trimEnd(), columns)).replace(action, paint[colour])
 }
 
 const HIDDEN_FIELDS: ReadonlySet<string> = new Set(['revision', 'updated_at'])

@@ -15,27 +15,31 @@ export function checkCommand({ stdout }: ProcessIo): Command {
     .option('--data-dir <dir>', `where log and state are kept (default: ${DATA_DIRECTORY})`)
     .option('--json', 'print the report as JSON')
     .action(async (file: string | undefined, options: CheckOptions) => {
-      const say = <R extends { readonly ok: boolean }>(report: R, text: string, what: string) => {
+      const printReport = <R extends { readonly ok: boolean }>(
+        report: R,
+        text: string,
+        subject: string,
+      ) => {
         stdout(`${options.json ? JSON.stringify(report, jsonValue, 2) : text}\n`)
-        if (!report.ok) throw new CommandError(`${what} is damaged`, exitCodes.refused)
+        if (!report.ok) throw new CommandError(`${subject} is damaged`, exitCodes.refused)
       }
       if (file !== undefined && options.dataDir !== undefined)
         throw new CommandError('either a backup or --data-dir is checked', exitCodes.usage)
       const { checkBackup, checkDirectory } = await import('../../node/index.js')
       if (file !== undefined) {
-        requireThere(file, 'file')
+        requireExists(file, 'file')
         const report = await checkBackup(file)
-        say({ ok: report.state.ok, ...report }, describeBackup(report), 'the backup')
+        printReport({ ok: report.state.ok, ...report }, describeBackup(report), 'the backup')
         return
       }
       const directory = options.dataDir ?? DATA_DIRECTORY
-      requireThere(directory, 'directory')
+      requireExists(directory, 'directory')
       const report = await checkDirectory(directory)
-      say(report, describe(report), 'the data directory')
+      printReport(report, describe(report), 'the data directory')
     })
 }
 
-function requireThere(path: string, kind: string): void {
+function requireExists(path: string, kind: string): void {
   if (!existsSync(path)) throw new CommandError(`there is no ${kind} ${path}`, exitCodes.usage)
 }
 
@@ -83,7 +87,7 @@ function describeLog(log: DirectoryReport['log']): string {
   }
 }
 
-/** Errors and big integers as text. */
+/** A JSON replacer that writes errors and bigints as strings. */
 function jsonValue(_key: string, value: unknown): unknown {
   if (value instanceof Error) return value.message
   return typeof value === 'bigint' ? value.toString() : value

@@ -5,21 +5,21 @@ export const localCommands: readonly CommandEntry[] = [
   {
     name: 'serve',
     description: 'run a node: standalone, or one of a cluster',
-    load: async on => (await import('./serve.js')).serveCommand(on),
+    load: async io => (await import('./serve.js')).serveCommand(io),
   },
   {
     name: 'check',
     description: 'verify the log and the state of a stopped node, or a backup',
-    load: async on => (await import('./check.js')).checkCommand(on),
+    load: async io => (await import('./check.js')).checkCommand(io),
   },
   {
     name: 'restore',
     description: 'restore a backup into an empty directory, as the first member of a new cluster',
-    load: async on => (await import('./restore.js')).restoreCommand(on),
+    load: async io => (await import('./restore.js')).restoreCommand(io),
   },
 ]
 
 /** Under `ipam cluster`. */
 export const localClusterCommands: readonly CommandEntry['load'][] = [
-  async on => (await import('./recover.js')).recoverCommand(on),
+  async io => (await import('./recover.js')).recoverCommand(io),
 ]

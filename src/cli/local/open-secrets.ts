@@ -12,14 +12,19 @@ const secrets = {
 
 /** @returns one warning line per exposed file */
 export function exposedSecretWarnings(values: { readonly [option: string]: unknown }): string[] {
-  const files = Object.entries<string>(secrets).map(([option, what]) => [values[option], what])
+  const files = Object.entries<string>(secrets).map(([option, description]) => [
+    values[option],
+    description,
+  ])
   // Without a secret_file, the node generates its own in the data directory.
   if (values.secret_file === null)
     files.push([join(String(values.data_dir), 'secret'), "this node's secret"])
-  return files.flatMap(([path, what]) => {
+  return files.flatMap(([path, description]) => {
     if (typeof path !== 'string') return []
     const { mode = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {}
-    const isOpen = (mode & MODE_OTHERS) !== 0
-    return isOpen ? [`warning: others can read ${what} in ${path}: chmod 600 ${path}\n`] : []
+    const isExposed = (mode & MODE_OTHERS) !== 0
+    return isExposed
+      ? [`warning: others can read ${description} in ${path}: chmod 600 ${path}\n`]
+      : []
   })
 }

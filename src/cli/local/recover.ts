@@ -36,11 +36,11 @@ export function recoverCommand({ stdout }: ProcessIo): Command {
 
 function describe(plan: RecoveryPlan): string {
   const { nodeId, clusterId, clusterUuid, others, lastIndex, lastTerm, committedIndex } = plan
-  const open = lastIndex - committedIndex
+  const uncommitted = lastIndex - committedIndex
   const uncertain =
-    open <= 0
+    uncommitted <= 0
       ? 'nothing of its log is uncertain'
-      : `${open} ${open === 1 ? 'entry' : 'entries'} up to ${lastIndex}, of which this node was never told that a majority had ${open === 1 ? 'it' : 'them'}, will count as committed`
+      : `${uncommitted} ${uncommitted === 1 ? 'entry' : 'entries'} up to ${lastIndex}, of which this node was never told that a majority had ${uncommitted === 1 ? 'it' : 'them'}, will count as committed`
   return [
     ...(plan.unfinished
       ? ['A recovery was begun here and not finished: only a recovery goes on from here.']

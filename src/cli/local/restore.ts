@@ -25,8 +25,8 @@ export function restoreCommand({ stdout }: ProcessIo): Command {
 function json({ header, report, clusterUuid, index }: Restored): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
-  const facts = { cluster_id: clusterId, cluster_uuid: clusterUuid, index, effects: false }
-  return JSON.stringify({ ...facts, from, verified: report.verified }, null, 2)
+  const summary = { cluster_id: clusterId, cluster_uuid: clusterUuid, index, effects: false }
+  return JSON.stringify({ ...summary, from, verified: report.verified }, null, 2)
 }
 
 function describe(
@@ -35,20 +35,20 @@ function describe(
 ): string {
   const { networks, allocations, liveClaims } = report.verified
   const { dataDir, nodeId } = options
-  const label = header.clusterId === 1 ? '' : `IPAM_CLUSTER_ID=${header.clusterId} `
+  const clusterIdVariable = header.clusterId === 1 ? '' : `IPAM_CLUSTER_ID=${header.clusterId} `
   return [
     `restored: ${networks} networks, ${allocations} allocations, ${liveClaims} of them live; every byte and every rule verified`,
     `backup:   index ${header.index} of cluster ${header.clusterUuid}, taken ${new Date(header.timeMs).toISOString()}`,
     `cluster:  ${clusterUuid}, a new one; node ${nodeId} is its only member, and its log begins at ${index}`,
     'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
-    ...(hasSecret ? [] : [secretNeeded(dataDir)]),
+    ...(hasSecret ? [] : [missingSecretNote(dataDir)]),
     '',
-    `start it: ${label}ipam serve --node ${nodeId} --data-dir ${dataDir}`,
+    `start it: ${clusterIdVariable}ipam serve --node ${nodeId} --data-dir ${dataDir}`,
     '          or with the cluster file of its node. Others start empty with --join, then: ipam cluster add ID HOST:PORT',
   ].join('\n')
 }
 
 /** A missing secret causes no immediate error, but mail and webhooks fail later. */
-function secretNeeded(directory: string): string {
+function missingSecretNote(directory: string): string {
   return `secret:   mail password and webhooks need the old secret_file; of a standalone node, copy its file "secret" into ${directory} before the start`
 }

@@ -27,9 +27,9 @@ type ServeOptions = {
 }
 
 /** Under npm, Ctrl-C arrives twice: from the terminal and from npm. */
-const SAME_PRESS_MS = 1_000
+const DUPLICATE_SIGNAL_MS = 1_000
 
-export function serveCommand(surroundings: ProcessIo): Command {
+export function serveCommand(io: ProcessIo): Command {
   return new Command('serve')
     .option('--config <file>', 'cluster.yaml, the same on every node (IPAM_CONFIG)')
     .option('--node <id>', 'id of this node in the configuration (IPAM_NODE)')
@@ -39,7 +39,7 @@ export function serveCommand(surroundings: ProcessIo): Command {
     .option('--peer-listen <host:port...>', 'addresses to listen on for other nodes')
     .option('--join', 'start empty and wait to be added')
     .option('--check', 'validate, print the effective configuration, and exit')
-    .action((options: ServeOptions) => serve(options, surroundings))
+    .action((options: ServeOptions) => serve(options, io))
 }
 
 async function serve(
@@ -56,16 +56,16 @@ async function serve(
   const stop = stopSignal()
   // Loaded here, as other commands start four times faster without it.
   const { openNode } = await import('../../node/index.js')
-  const surroundings = { abort: stop.signal, environment, print: stdout }
+  const nodeEnvironment = { abort: stop.signal, environment, print: stdout }
   let node: IpamNode | null = null
   // SIGHUP also comes from a closing terminal, so it never ends the node.
   process.on('SIGHUP', () => node?.reload())
-  node = await openNode(config, surroundings).catch((error: unknown) => {
+  node = await openNode(config, nodeEnvironment).catch((error: unknown) => {
     throw new CommandError(explainStart(error as Error, config, environment), exitCodes.refused)
   })
-  greet(config, node, stdout)
+  printBanner(config, node, stdout)
   void node.ready.then(() => tellSystemd(environment, stderr))
-  const reason = await Promise.race([stop.asked, node.failed])
+  const reason = await Promise.race([stop.received, node.failed])
   if (reason instanceof Error) {
     await node.close('failed')
     throw new CommandError(`this node has stopped: ${reason.message}`, exitCodes.refused)
@@ -94,16 +94,16 @@ function load(
   }
 }
 
-function greet(config: Config, node: IpamNode, stdout: (text: string) => void): void {
+function printBanner(config: Config, node: IpamNode, stdout: (text: string) => void): void {
   const url = `http${config.httpTls === null ? '' : 's'}://${formatHostPort(node.httpAddress)}`
-  const first =
+  const firstCommand =
     config.authCore === 'open'
       ? `curl -s -X POST ${url}/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/24"}'`
       : `ipam login --server ${url} --user admin`
   stdout(
     [
       `ipam: node ${config.nodeId} at ${url}, data in ${config.dataDirectory}`,
-      `try:  ${first}`,
+      `try:  ${firstCommand}`,
       `docs: ${url}/docs`,
       `console: ${url}/ui/`,
       '',
@@ -111,19 +111,19 @@ function greet(config: Config, node: IpamNode, stdout: (text: string) => void): 
   )
 }
 
-/** The first signal starts a graceful shutdown and resolves `asked` with its name. Repeating it kills the process. */
-function stopSignal(): { signal: AbortSignal; asked: Promise<string> } {
+/** The first signal starts a graceful shutdown and resolves `received` with its name. Repeating it kills the process. */
+function stopSignal(): { signal: AbortSignal; received: Promise<string> } {
   const controller = new AbortController()
-  const asked = new Promise<string>(resolve => {
+  const received = new Promise<string>(resolve => {
     for (const name of ['SIGINT', 'SIGTERM'] as const) {
       process.once(name, () => {
         const ignore = () => undefined
         process.on(name, ignore)
-        setTimeout(() => process.off(name, ignore), SAME_PRESS_MS).unref()
+        setTimeout(() => process.off(name, ignore), DUPLICATE_SIGNAL_MS).unref()
         controller.abort()
         resolve(name)
       })
     }
   })
-  return { signal: controller.signal, asked }
+  return { signal: controller.signal, received }
 }

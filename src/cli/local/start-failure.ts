@@ -4,11 +4,11 @@ import { type Config, formatHostPort } from '../../config/index.js'
 import type { ProcessIo } from '../index.js'
 
 const PORT_MAX = 65_535
-const NEXT_PORT = 10
+const SUGGESTED_PORT_OFFSET = 10
 /** With less free space than this, a node cannot start. */
-const FULL_BYTES = 2 << 20
-const FORBIDDEN = ['EACCES', 'EPERM', 'EROFS']
-const OTHER_DIRECTORY =
+const FREE_BYTES_MIN = 2 << 20
+const PERMISSION_ERROR_CODES = ['EACCES', 'EPERM', 'EROFS']
+const PERMISSION_HINT =
   '\nThis user cannot write there: choose another directory with --data-dir, or give it to this user.'
 
 export function explainStart(
@@ -21,23 +21,26 @@ export function explainStart(
     port?: number
   }
   if (address === undefined || port === undefined) {
-    const isForbidden = code !== undefined && FORBIDDEN.includes(code)
-    return error.message + (isForbidden ? OTHER_DIRECTORY : diskFull(config))
+    const isForbidden = code !== undefined && PERMISSION_ERROR_CODES.includes(code)
+    return error.message + (isForbidden ? PERMISSION_HINT : diskFullHint(config))
   }
-  const taken = formatHostPort({ host: address, port })
+  const hostPort = formatHostPort({ host: address, port })
   const isPeerPort = config.peerListen.some(peer => peer.port === port)
   const option = isPeerPort ? '--peer-listen' : '--listen'
   const command = environment.npm_lifecycle_event === 'start' ? 'npm start --' : 'ipam serve'
   switch (code) {
     case 'EADDRINUSE': {
-      const other = formatHostPort({
+      const suggestion = formatHostPort({
         host: address,
-        port: port + NEXT_PORT > PORT_MAX ? port - NEXT_PORT : port + NEXT_PORT,
+        port:
+          port + SUGGESTED_PORT_OFFSET > PORT_MAX
+            ? port - SUGGESTED_PORT_OFFSET
+            : port + SUGGESTED_PORT_OFFSET,
       })
-      return `${taken} is taken by another program. Choose another port: ${command} ${option} ${other}`
+      return `${hostPort} is taken by another program. Choose another port: ${command} ${option} ${suggestion}`
     }
     case 'EACCES':
-      return `this user may not listen on ${taken}: ports below 1024 are for root. Choose a higher one with ${option}.`
+      return `this user may not listen on ${hostPort}: ports below 1024 are for root. Choose a higher one with ${option}.`
     case 'EADDRNOTAVAIL':
       return `this machine has no address ${address}. Say with ${option} on which of its addresses to listen.`
     default:
@@ -46,10 +49,10 @@ export function explainStart(
 }
 
 /** Errors caused by a full disk rarely mention it, so check the free space. */
-function diskFull({ dataDirectory }: Config): string {
+function diskFullHint({ dataDirectory }: Config): string {
   try {
     const { bavail, bsize } = statfsSync(dataDirectory)
-    if (bavail * bsize >= FULL_BYTES) return ''
+    if (bavail * bsize >= FREE_BYTES_MIN) return ''
     return `\nThe disk of ${dataDirectory} is full: make room there.`
   } catch {
     // The directory does not exist, so its disk cannot be checked.
