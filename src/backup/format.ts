@@ -71,7 +71,7 @@ export function encodeHeader(facts: BackupFacts): Buffer {
 
 /** @param line without its newline @throws BackupDamagedError */
 export function decodeHeader(line: Buffer): BackupHeader {
-  const value = parsed(line)
+  const value = parseJsonObject(line)
   const format = value?.ipam_backup
   if (!beginsAsBackup(line)) {
     throw new BackupDamagedError(
@@ -122,14 +122,14 @@ export function chunkCount({ stateBytes }: Pick<BackupFacts, 'stateBytes'>): num
  * @param chunks hex SHA-256 of each chunk of the state
  */
 export function encodeTrailer(head: string, chunks: readonly string[]): Buffer {
-  return Buffer.from(`${JSON.stringify({ head, chunks, sum: sumOf(head, chunks) })}\n`)
+  return Buffer.from(`${JSON.stringify({ head, chunks, sum: trailerChecksum(head, chunks) })}\n`)
 }
 
 /** The trailer's length depends only on the number of chunks. */
 export function trailerBytes(chunks: number): number {
   return encodeTrailer(
-    EMPTY,
-    Array.from({ length: chunks }, () => EMPTY),
+    EMPTY_DIGEST,
+    Array.from({ length: chunks }, () => EMPTY_DIGEST),
   ).length
 }
 
@@ -137,7 +137,7 @@ export function trailerBytes(chunks: number): number {
 export function decodeTrailer(
   line: Buffer,
 ): { readonly head: string; readonly chunks: readonly string[] } | null {
-  const value = parsed(line)
+  const value = parseJsonObject(line)
   if (value === null) return null
   const { head, chunks } = value
   if (typeof head !== 'string' || !Array.isArray(chunks)) return null
@@ -148,14 +148,14 @@ export function sha256(bytes: Uint8Array): string {
   return createHash('sha256').update(bytes).digest('hex')
 }
 
-const EMPTY = sha256(new Uint8Array(0))
+const EMPTY_DIGEST = sha256(new Uint8Array(0))
 
 /** A checksum of the checksums, which protects the trailer itself. */
-function sumOf(head: string, chunks: readonly unknown[]): string {
+function trailerChecksum(head: string, chunks: readonly unknown[]): string {
   return sha256(Buffer.from([head, ...chunks].join('\n')))
 }
 
-function parsed(line: Buffer): Readonly<Record<string, unknown>> | null {
+function parseJsonObject(line: Buffer): Readonly<Record<string, unknown>> | null {
   try {
     const value: unknown = JSON.parse(line.toString())
     return typeof value === 'object' && value !== null ? { ...value } : null

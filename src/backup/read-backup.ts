@@ -19,24 +19,24 @@ const LINE_END = 0x0a
 export class BackupReader {
   /** null until the first line is complete. */
   header: BackupHeader | null = null
-  #headDigest = ''
+  #headerDigest = ''
   /** Buffers the header or trailer line being read. */
   #line: Buffer[] = []
   #lineBytes = 0
   #stateBytes = 0
-  #chunk: Hash = createHash('sha256')
+  #chunkHash: Hash = createHash('sha256')
   #chunkBytes = 0
-  readonly #chunks: string[] = []
-  readonly #whole: Hash = createHash('sha256')
+  readonly #chunkDigests: string[] = []
+  readonly #stateHash: Hash = createHash('sha256')
 
   /** @returns the part of the bytes that belongs to the SQLite database. @throws BackupDamagedError */
   push(bytes: Uint8Array): Uint8Array {
-    const afterHead = this.header === null ? this.#readHeader(bytes) : bytes
-    if (this.header === null) return afterHead
+    const afterHeader = this.header === null ? this.#readHeader(bytes) : bytes
+    if (this.header === null) return afterHeader
     const missing = this.header.stateBytes - this.#stateBytes
-    const state = afterHead.subarray(0, missing)
+    const state = afterHeader.subarray(0, missing)
     this.#readState(state)
-    const rest = afterHead.subarray(missing)
+    const rest = afterHeader.subarray(missing)
     if (rest.length > 0) this.#readTrailer(this.header, rest)
     return state
   }
@@ -53,16 +53,16 @@ export class BackupReader {
         `The backup ends at byte ${line.length}, within its first line: the rest is missing.`,
       )
     }
-    const wanted = trailerBytes(chunkCount(header))
-    const whole = header.headerBytes + header.stateBytes + wanted
-    const found = header.headerBytes + this.#stateBytes + this.#lineBytes
-    if (found < whole) {
+    const expectedTrailerBytes = trailerBytes(chunkCount(header))
+    const expectedBytes = header.headerBytes + header.stateBytes + expectedTrailerBytes
+    const receivedBytes = header.headerBytes + this.#stateBytes + this.#lineBytes
+    if (receivedBytes < expectedBytes) {
       throw new BackupDamagedError(
         'truncated',
-        `The backup ends at byte ${found} of ${whole}: the rest is missing.`,
+        `The backup ends at byte ${receivedBytes} of ${expectedBytes}: the rest is missing.`,
       )
     }
-    this.#compare(header, this.#takeLine())
+    this.#verifyChecksums(header, this.#takeLine())
     return header
   }
 
@@ -72,25 +72,25 @@ export class BackupReader {
     if (end === -1 && this.#lineBytes <= HEADER_BYTES_MAX) return new Uint8Array(0)
     const line = this.#takeLine()
     this.header = decodeHeader(line.subarray(0, -1))
-    this.#headDigest = sha256(line)
+    this.#headerDigest = sha256(line)
     return bytes.subarray(end + 1)
   }
 
   #readState(state: Uint8Array): void {
-    for (let at = 0; at < state.length; ) {
-      const part = state.subarray(at, at + CHUNK_BYTES - this.#chunkBytes)
-      this.#chunk.update(part)
-      this.#whole.update(part)
+    for (let offset = 0; offset < state.length; ) {
+      const part = state.subarray(offset, offset + CHUNK_BYTES - this.#chunkBytes)
+      this.#chunkHash.update(part)
+      this.#stateHash.update(part)
       this.#chunkBytes += part.length
       this.#stateBytes += part.length
-      at += part.length
+      offset += part.length
       if (this.#chunkBytes === CHUNK_BYTES) this.#endChunk()
     }
   }
 
   #endChunk(): void {
-    this.#chunks.push(this.#chunk.digest('hex'))
-    this.#chunk = createHash('sha256')
+    this.#chunkDigests.push(this.#chunkHash.digest('hex'))
+    this.#chunkHash = createHash('sha256')
     this.#chunkBytes = 0
   }
 
@@ -103,7 +103,7 @@ export class BackupReader {
     )
   }
 
-  #compare(header: BackupHeader, line: Buffer): void {
+  #verifyChecksums(header: BackupHeader, line: Buffer): void {
     if (this.#chunkBytes > 0) this.#endChunk()
     const trailer = decodeTrailer(line)
     const stateEnd = header.headerBytes + header.stateBytes
@@ -114,22 +114,24 @@ export class BackupReader {
         `The backup is damaged between bytes ${stateEnd} and ${end}: its checksums are not as they were written.`,
       )
     }
-    if (trailer.head !== this.#headDigest) {
+    if (trailer.head !== this.#headerDigest) {
       throw new BackupDamagedError(
         'damaged',
         `The backup is damaged between bytes 0 and ${header.headerBytes - 1}: its first line is not as it was written.`,
       )
     }
-    const wrong = this.#chunks.findIndex((digest, at) => digest !== trailer.chunks[at])
-    if (wrong !== -1) {
-      const first = header.headerBytes + wrong * CHUNK_BYTES
+    const damagedChunk = this.#chunkDigests.findIndex(
+      (digest, index) => digest !== trailer.chunks[index],
+    )
+    if (damagedChunk !== -1) {
+      const first = header.headerBytes + damagedChunk * CHUNK_BYTES
       const last = Math.min(first + CHUNK_BYTES, stateEnd) - 1
       throw new BackupDamagedError(
         'damaged',
         `The backup is damaged between bytes ${first} and ${last}: the SHA-256 of that part of the state does not match.`,
       )
     }
-    assert(this.#whole.digest('hex') === header.stateSha256, 'equal pieces make an equal whole')
+    assert(this.#stateHash.digest('hex') === header.stateSha256, 'equal pieces make an equal whole')
   }
 
   #addToLine(bytes: Uint8Array): void {

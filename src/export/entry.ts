@@ -3,7 +3,7 @@
 /** Extra fields that NetBox clients set on VRFs, numbers and number pools. */
 const details = ['title', 'tags', 'custom_fields'] as const
 const range = ['vrf', 'network', 'address', 'last_address'] as const
-const holder = [
+const allocationFields = [
   'hostname',
   'mac',
   'owner',
@@ -31,10 +31,10 @@ export const fieldsOf = {
   ],
   /** Extra data for a network that is a region, in which hosts are placed by country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
-  address: ['vrf', 'network', 'address', ...holder],
-  range: [...range, ...holder],
+  address: ['vrf', 'network', 'address', ...allocationFields],
+  range: [...range, ...allocationFields],
   /** A CIDR allocated as a whole, inside which networks may be created. */
-  block: ['vrf', 'network', 'block', ...holder],
+  block: ['vrf', 'network', 'block', ...allocationFields],
   reservation: [...range, 'owner', 'expires_at', 'description'],
   /** A number pool or, if `kind` is `ip`, a network that allocates blocks. */
   pool: [
@@ -66,10 +66,10 @@ export type Entry = { readonly entry: EntryKind } & {
 /** All kinds share one column order, so that they can be mixed in one table. */
 export function columnsOf(kinds: readonly EntryKind[]): readonly EntryField[] {
   const wanted = new Set<EntryField>(kinds.flatMap(kind => fieldsOf[kind]))
-  return order.filter(field => wanted.has(field))
+  return columnOrder.filter(field => wanted.has(field))
 }
 
-const order: readonly EntryField[] = [
+const columnOrder: readonly EntryField[] = [
   ...range,
   'block',
   'hostname',

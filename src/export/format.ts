@@ -24,5 +24,5 @@ export type Format = {
   readonly kinds: readonly EntryKind[]
   /** The format cannot tell VRFs apart, so it holds only one. */
   readonly isOfOneVrf?: true
-  open(about: ExportContext): Writer
+  open(context: ExportContext): Writer
 }

@@ -4,7 +4,7 @@ import workbooks from 'node-xlsx'
 import type { Sheet } from './workbook.js'
 
 const sheets = workerData as readonly Sheet[]
-const made = workbooks.build(
+const workbook = workbooks.build(
   sheets.map(({ name, rows }) => ({ name, data: rows as unknown[][], options: {} })),
 )
-parentPort?.postMessage(new Uint8Array(made))
+parentPort?.postMessage(new Uint8Array(workbook))

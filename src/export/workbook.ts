@@ -7,7 +7,7 @@ export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spre
 export const WORKBOOK_ROWS_MAX = 100_000
 
 const ENTRY = new URL('./workbook-worker.js', import.meta.url)
-const names: { readonly [Kind in EntryKind]: string } = {
+const sheetNames: { readonly [Kind in EntryKind]: string } = {
   vrf: 'VRFs',
   network: 'Networks',
   address: 'Addresses',
@@ -39,9 +39,9 @@ export class Workbook {
 
   async bytes(kinds: readonly EntryKind[], signal: AbortSignal): Promise<Uint8Array> {
     const sheets = kinds
-      .filter((kind, at) => this.#sheets.has(kind) || at === 0)
+      .filter((kind, index) => this.#sheets.has(kind) || index === 0)
       .map(kind => ({
-        name: names[kind],
+        name: sheetNames[kind],
         rows: [headerOf([kind]), ...(this.#sheets.get(kind) ?? [])],
       }))
     const worker = startWorker(ENTRY, sheets)

@@ -48,7 +48,7 @@ export function addLabelledGauge(
     registers: [registry],
     collect() {
       this.reset()
-      for (const { labels: of, value } of read()) this.set(of, value)
+      for (const { labels: seriesLabels, value } of read()) this.set(seriesLabels, value)
     },
   })
 }
@@ -65,7 +65,7 @@ export function addLabelledCounter(
     registers: [registry],
     collect() {
       this.reset()
-      for (const { labels: of, value } of read()) this.inc(of, value)
+      for (const { labels: seriesLabels, value } of read()) this.inc(seriesLabels, value)
     },
   })
 }

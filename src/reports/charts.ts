@@ -15,125 +15,129 @@ const DAY_LABEL_STEP = 44
 const BOTTOM_MARGIN = 18
 const QUARTERS = [0, 25, 50, 75, 100]
 
-export function drawChart(page: Page, type: Typesetter, chart: Chart): void {
-  if (chart.kind === 'bars') drawBars(page, type, chart.title, chart.bars)
-  else drawDays(page, type, chart)
+export function drawChart(page: Page, typesetter: Typesetter, chart: Chart): void {
+  if (chart.kind === 'bars') drawBars(page, typesetter, chart.title, chart.bars)
+  else drawDays(page, typesetter, chart)
   page.y += BOTTOM_MARGIN
 }
 
-export function drawHeading(page: Page, type: Typesetter, text: string): void {
-  type.draw(text, { x: page.left, baseline: page.y + styles.heading.size }, styles.heading)
+export function drawHeading(page: Page, typesetter: Typesetter, text: string): void {
+  typesetter.draw(text, { x: page.left, baseline: page.y + styles.heading.size }, styles.heading)
   page.y += HEADING_HEIGHT
 }
 
-function drawBars(page: Page, type: Typesetter, title: string, bars: readonly Bar[]): void {
-  page.need(HEADING_HEIGHT + bars.length * BAR_STEP + AXIS_HEIGHT)
-  drawHeading(page, type, title)
+function drawBars(page: Page, typesetter: Typesetter, title: string, bars: readonly Bar[]): void {
+  page.ensureSpace(HEADING_HEIGHT + bars.length * BAR_STEP + AXIS_HEIGHT)
+  drawHeading(page, typesetter, title)
   const x = page.left + LABEL_WIDTH + GAP
   const width = page.width - LABEL_WIDTH - FIGURES_WIDTH - 2 * GAP
   const top = page.y
   for (const bar of bars) {
-    drawBar(page, type, bar, { x, width })
+    drawBar(page, typesetter, bar, { x, width })
     page.y += BAR_STEP
   }
-  drawScale(page, type, { x, width, top })
+  drawScale(page, typesetter, { x, width, top })
   page.y += AXIS_HEIGHT
 }
 
 type Plot = { readonly x: number; readonly width: number }
 
-function drawBar(page: Page, type: Typesetter, bar: Bar, { x, width }: Plot): void {
+function drawBar(page: Page, typesetter: Typesetter, bar: Bar, { x, width }: Plot): void {
   const top = page.y + (BAR_STEP - BAR_HEIGHT) / 2
   const baseline = top + BAR_HEIGHT - 1.5
-  const room = { width: LABEL_WIDTH, linesMax: 1 }
-  const [label = ''] = type.lines(bar.label, styles.bar, room)
-  type.drawRight(label, { x: x - GAP, baseline }, styles.bar)
+  const labelBox = { width: LABEL_WIDTH, linesMax: 1 }
+  const [label = ''] = typesetter.lines(bar.label, styles.bar, labelBox)
+  typesetter.drawRight(label, { x: x - GAP, baseline }, styles.bar)
   const filled = (width * Math.min(bar.percent, 100)) / 100
   page.document.rect(x, top, width, BAR_HEIGHT).fill(colors.track)
   if (filled > 0) page.document.rect(x, top, filled, BAR_HEIGHT).fill(colorOf(bar.percent))
-  type.draw(bar.figures, { x: x + width + GAP, baseline }, styles.bar)
+  typesetter.draw(bar.figures, { x: x + width + GAP, baseline }, styles.bar)
 }
 
 /** Draws labelled gridlines across the bars at every 25%. */
-function drawScale(page: Page, type: Typesetter, { x, width, top }: Plot & { top: number }): void {
+function drawScale(
+  page: Page,
+  typesetter: Typesetter,
+  { x, width, top }: Plot & { top: number },
+): void {
   for (const percent of QUARTERS) {
-    const at = x + (width * percent) / 100
+    const lineX = x + (width * percent) / 100
     page.document
-      .moveTo(at, top)
-      .lineTo(at, page.y)
+      .moveTo(lineX, top)
+      .lineTo(lineX, page.y)
       .lineWidth(0.4)
       .strokeColor(colors.rule)
       .stroke()
     const text = `${percent} %`
-    const left = at - type.width(text, styles.small) / 2
-    type.draw(text, { x: left, baseline: page.y + 10 }, styles.small)
+    const left = lineX - typesetter.width(text, styles.small) / 2
+    typesetter.draw(text, { x: left, baseline: page.y + 10 }, styles.small)
   }
 }
 
 type DaysChart = Extract<Chart, { kind: 'days' }>
 
-function drawDays(page: Page, type: Typesetter, chart: DaysChart): void {
-  page.need(HEADING_HEIGHT + PLOT_HEIGHT + AXIS_HEIGHT)
-  drawHeading(page, type, chart.title)
-  drawLegend(page, type, chart.legend)
-  const most = Math.max(1, ...chart.days.flatMap(({ counts }) => counts))
-  const foot = page.y + PLOT_HEIGHT
-  const axis = type.width(String(most), styles.small) + GAP
-  const plot = { x: page.left + axis, width: page.width - axis }
-  type.draw(String(most), { x: page.left, baseline: page.y + 5 }, styles.small)
-  type.draw('0', { x: page.left, baseline: foot }, styles.small)
-  drawColumns(page, chart.days, { ...plot, foot, most })
-  drawDayLabels(page, type, chart.days, { ...plot, foot })
-  page.y = foot + AXIS_HEIGHT
+function drawDays(page: Page, typesetter: Typesetter, chart: DaysChart): void {
+  page.ensureSpace(HEADING_HEIGHT + PLOT_HEIGHT + AXIS_HEIGHT)
+  drawHeading(page, typesetter, chart.title)
+  drawLegend(page, typesetter, chart.legend)
+  const maxCount = Math.max(1, ...chart.days.flatMap(({ counts }) => counts))
+  const bottom = page.y + PLOT_HEIGHT
+  const axisWidth = typesetter.width(String(maxCount), styles.small) + GAP
+  const plot = { x: page.left + axisWidth, width: page.width - axisWidth }
+  typesetter.draw(String(maxCount), { x: page.left, baseline: page.y + 5 }, styles.small)
+  typesetter.draw('0', { x: page.left, baseline: bottom }, styles.small)
+  drawColumns(page, chart.days, { ...plot, bottom, maxCount })
+  drawDayLabels(page, typesetter, chart.days, { ...plot, bottom })
+  page.y = bottom + AXIS_HEIGHT
 }
 
 /** Right-aligned on the heading's line. */
-function drawLegend(page: Page, type: Typesetter, legend: readonly [string, string]): void {
+function drawLegend(page: Page, typesetter: Typesetter, legend: readonly [string, string]): void {
   const baseline = page.y - HEADING_HEIGHT + styles.heading.size
   let right = page.right
   for (const [index, text] of [...legend.entries()].reverse()) {
-    type.drawRight(text, { x: right, baseline }, styles.small)
-    right -= type.width(text, styles.small) + 11
+    typesetter.drawRight(text, { x: right, baseline }, styles.small)
+    right -= typesetter.width(text, styles.small) + 11
     page.document.rect(right, baseline - 6, 7, 7).fill(index === 0 ? colors.first : colors.second)
     right -= 12
   }
 }
 
-type Columns = Plot & { readonly foot: number; readonly most: number }
+type Columns = Plot & { readonly bottom: number; readonly maxCount: number }
 
 function drawColumns(page: Page, days: readonly DayColumn[], plot: Columns): void {
   const step = plot.width / Math.max(days.length, 1)
   const width = Math.min(step * 0.4, 10)
   days.forEach(({ counts }, index) => {
     const middle = plot.x + step * (index + 0.5)
-    counts.forEach((count, which) => {
+    counts.forEach((count, series) => {
       if (count === 0) return
-      const height = (PLOT_HEIGHT * count) / plot.most
-      const x = which === 0 ? middle - width : middle
+      const height = (PLOT_HEIGHT * count) / plot.maxCount
+      const x = series === 0 ? middle - width : middle
       page.document
-        .rect(x, plot.foot - height, width, height)
-        .fill(which === 0 ? colors.first : colors.second)
+        .rect(x, plot.bottom - height, width, height)
+        .fill(series === 0 ? colors.first : colors.second)
     })
   })
-  page.rule(plot.foot)
+  page.rule(plot.bottom)
 }
 
 /** Draws as many labels as fit, always including the first. */
 function drawDayLabels(
   page: Page,
-  type: Typesetter,
+  typesetter: Typesetter,
   days: readonly DayColumn[],
-  { x, width, foot }: Plot & { foot: number },
+  { x, width, bottom }: Plot & { bottom: number },
 ): void {
   const step = width / Math.max(days.length, 1)
-  const every = Math.max(1, Math.ceil(DAY_LABEL_STEP / step))
-  for (let index = 0; index < days.length; index += every) {
+  const labelInterval = Math.max(1, Math.ceil(DAY_LABEL_STEP / step))
+  for (let index = 0; index < days.length; index += labelInterval) {
     const label = days[index]?.label ?? ''
     const middle = x + step * (index + 0.5)
     const left = Math.min(
-      Math.max(middle - type.width(label, styles.small) / 2, page.left),
-      page.right - type.width(label, styles.small),
+      Math.max(middle - typesetter.width(label, styles.small) / 2, page.left),
+      page.right - typesetter.width(label, styles.small),
     )
-    type.draw(label, { x: left, baseline: foot + 10 }, styles.small)
+    typesetter.draw(label, { x: left, baseline: bottom + 10 }, styles.small)
   }
 }

@@ -14,26 +14,26 @@ const NOTE_HEIGHT = 12
 export class Composer {
   readonly report: ReportDocument
   readonly #page: Page
-  readonly #type: Typesetter
+  readonly #typesetter: Typesetter
   readonly #table: Table
   #isEmpty = true
 
   /** @param onChunk receives the PDF bytes @param onFontError receives the reason why a font cannot be read */
   constructor(
     { document: report, fontPath }: PdfWork,
-    onChunk: (piece: Uint8Array) => void,
-    onFontError: (why: string) => void,
+    onChunk: (chunk: Uint8Array) => void,
+    onFontError: (reason: string) => void,
   ) {
     const document = newDocument(report)
     document.on('data', onChunk)
     this.report = report
     this.#page = new Page(document)
-    this.#type = new Typesetter(document, new Faces(document, fontPath, onFontError))
-    drawTitle(this.#page, this.#type, report.title, report.lines)
-    drawSummary(this.#page, this.#type, report.summary)
-    for (const chart of report.charts) drawChart(this.#page, this.#type, chart)
-    drawHeading(this.#page, this.#type, report.tableTitle)
-    this.#table = new Table(this.#page, this.#type, report.columns)
+    this.#typesetter = new Typesetter(document, new Faces(document, fontPath, onFontError))
+    drawTitle(this.#page, this.#typesetter, report.title, report.lines)
+    drawSummary(this.#page, this.#typesetter, report.summary)
+    for (const chart of report.charts) drawChart(this.#page, this.#typesetter, chart)
+    drawHeading(this.#page, this.#typesetter, report.tableTitle)
+    this.#table = new Table(this.#page, this.#typesetter, report.columns)
   }
 
   add(rows: readonly Row[]): void {
@@ -42,24 +42,27 @@ export class Composer {
   }
 
   /** @param done called after the last chunk with the number of characters that no font covers */
-  end(done: (lost: number) => void): void {
+  end(done: (missingGlyphs: number) => void): void {
     const { report } = this
     if (this.#isEmpty) this.#table.add([report.emptyText])
     this.#table.end()
     for (const note of report.notes) this.#note(note)
-    if (this.#type.lost > 0) this.#note(report.lostText)
-    const { lost } = this.#type
+    if (this.#typesetter.missingGlyphs > 0) this.#note(report.lostText)
+    const { missingGlyphs } = this.#typesetter
     this.#numberPages()
-    this.#page.document.once('end', () => done(lost))
+    this.#page.document.once('end', () => done(missingGlyphs))
     this.#page.document.end()
   }
 
   #note(text: string): void {
-    const lines = this.#type.lines(text, styles.note, { width: this.#page.width, linesMax: 4 })
-    this.#page.need(lines.length * NOTE_HEIGHT)
+    const lines = this.#typesetter.lines(text, styles.note, {
+      width: this.#page.width,
+      linesMax: 4,
+    })
+    this.#page.ensureSpace(lines.length * NOTE_HEIGHT)
     for (const line of lines) {
-      const place = { x: this.#page.left, baseline: this.#page.y + NOTE_HEIGHT - 3 }
-      this.#type.draw(line, place, styles.note)
+      const position = { x: this.#page.left, baseline: this.#page.y + NOTE_HEIGHT - 3 }
+      this.#typesetter.draw(line, position, styles.note)
       this.#page.y += NOTE_HEIGHT
     }
   }
@@ -71,9 +74,9 @@ export class Composer {
     for (let index = 0; index < count; index++) {
       document.switchToPage(index)
       const baseline = document.page.height - MARGIN
-      this.#type.draw(this.report.title, { x: left, baseline }, styles.small)
+      this.#typesetter.draw(this.report.title, { x: left, baseline }, styles.small)
       const number = `${index + 1} / ${count}`
-      this.#type.drawRight(number, { x: right, baseline }, styles.small)
+      this.#typesetter.drawRight(number, { x: right, baseline }, styles.small)
     }
   }
 }

@@ -7,27 +7,30 @@ import { dirname, join } from 'node:path'
 /** The first covers Greek, Cyrillic and all of Latin; the second, Chinese and much of Japanese. */
 const families = ['source-sans-3', 'noto-sans-sc'] as const
 
-type Piece = { readonly path: string; readonly ranges: readonly (readonly [number, number])[] }
+type FontFile = { readonly path: string; readonly ranges: readonly (readonly [number, number])[] }
 
-let pieces: readonly Piece[] | null = null
+let fontFiles: readonly FontFile[] | null = null
 
 /** Font files that have the character, in order of preference. */
 export function bundledFontsWith(code: number): readonly string[] {
-  pieces ??= families.flatMap(piecesOf)
-  const has = ({ ranges }: Piece) => ranges.some(([first, last]) => first <= code && code <= last)
-  return pieces.filter(has).map(({ path }) => path)
+  fontFiles ??= families.flatMap(fontFilesOf)
+  const hasCharacter = ({ ranges }: FontFile) =>
+    ranges.some(([first, last]) => first <= code && code <= last)
+  return fontFiles.filter(hasCharacter).map(({ path }) => path)
 }
 
-function piecesOf(family: string): Piece[] {
-  const table = createRequire(import.meta.url).resolve(
+function fontFilesOf(family: string): FontFile[] {
+  const tablePath = createRequire(import.meta.url).resolve(
     `@fontsource-variable/${family}/unicode.json`,
   )
-  const rangesOf: { readonly [piece: string]: string } = JSON.parse(readFileSync(table, 'utf8'))
-  return Object.entries(rangesOf).map(([piece, ranges]) => ({
+  const rangesOf: { readonly [subset: string]: string } = JSON.parse(
+    readFileSync(tablePath, 'utf8'),
+  )
+  return Object.entries(rangesOf).map(([subset, ranges]) => ({
     path: join(
-      dirname(table),
+      dirname(tablePath),
       'files',
-      `${family}-${piece.replace(/[[\]]/g, '')}-wght-normal.woff2`,
+      `${family}-${subset.replace(/[[\]]/g, '')}-wght-normal.woff2`,
     ),
     ranges: ranges.split(',').map(readRange),
   }))

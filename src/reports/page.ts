@@ -3,7 +3,7 @@ import type { Style } from './typesetter.js'
 
 export const MARGIN = 40
 /** Footer height, reserved for the page number. */
-export const FOOT = 28
+export const FOOTER_HEIGHT = 28
 
 export const colors = {
   ink: '#1f2933',
@@ -57,21 +57,21 @@ export class Page {
   }
 
   get bottom(): number {
-    return this.document.page.height - MARGIN - FOOT
+    return this.document.page.height - MARGIN - FOOTER_HEIGHT
   }
 
   fits(height: number): boolean {
     return this.y + height <= this.bottom
   }
 
-  next(): void {
+  addPage(): void {
     this.document.addPage()
     this.y = MARGIN
   }
 
   /** Starts a new page if `height` does not fit on this one. */
-  need(height: number): void {
-    if (!this.fits(height)) this.next()
+  ensureSpace(height: number): void {
+    if (!this.fits(height)) this.addPage()
   }
 
   rule(y: number): void {

@@ -9,11 +9,11 @@ function post(message: FromPdfWorker, transferred: ArrayBuffer[] = []): void {
 
 const composer = new Composer(
   workerData as PdfWork,
-  piece => {
-    const bytes = Uint8Array.from(piece)
+  chunk => {
+    const bytes = Uint8Array.from(chunk)
     post({ type: 'piece', bytes }, [bytes.buffer])
   },
-  why => post({ type: 'font-unreadable', why }),
+  reason => post({ type: 'font-unreadable', why: reason }),
 )
 
 parentPort?.on('message', (message: ToPdfWorker) => {

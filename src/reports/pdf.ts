@@ -23,8 +23,8 @@ const ENTRY = new URL('./pdf-worker.js', import.meta.url)
 const HEAP_MB_MAX = 512
 
 /** @throws whatever `rows` throws, the signal's reason, or an Error if the worker fails */
-export async function* makePdf(order: PdfRequest): AsyncGenerator<Uint8Array, void, void> {
-  const { document, fontPath, rows, signal, onDone } = order
+export async function* makePdf(request: PdfRequest): AsyncGenerator<Uint8Array, void, void> {
+  const { document, fontPath, rows, signal, onDone } = request
   signal.throwIfAborted()
   const worker = startWorker(ENTRY, { document, fontPath } satisfies PdfWork, {
     maxOldGenerationSizeMb: HEAP_MB_MAX,
@@ -37,7 +37,7 @@ export async function* makePdf(order: PdfRequest): AsyncGenerator<Uint8Array, vo
       if (signal.aborted) abort()
       await thread.layOut(batch)
     }
-    yield* thread.pieces()
+    yield* thread.chunks()
     onDone(thread.outcome)
   } finally {
     signal.removeEventListener('abort', abort)
@@ -47,7 +47,7 @@ export async function* makePdf(order: PdfRequest): AsyncGenerator<Uint8Array, vo
 
 class PdfThread {
   outcome: PdfOutcome = { lost: 0, fontFailure: null }
-  readonly #pieces: Uint8Array[] = []
+  readonly #chunks: Uint8Array[] = []
   #done = false
   #failure: Error | null = null
   /** Resolved when the worker sends a message or fails. */
@@ -73,11 +73,11 @@ class PdfThread {
     while (!this.#laidOut) await this.#nextMessage()
   }
 
-  async *pieces(): AsyncGenerator<Uint8Array, void, void> {
+  async *chunks(): AsyncGenerator<Uint8Array, void, void> {
     this.#post({ type: 'end' })
     for (;;) {
-      const piece = this.#pieces.shift()
-      if (piece !== undefined) yield piece
+      const chunk = this.#chunks.shift()
+      if (chunk !== undefined) yield chunk
       else if (this.#done) return
       else await this.#nextMessage()
     }
@@ -104,7 +104,7 @@ class PdfThread {
         this.#laidOut = true
         break
       case 'piece':
-        this.#pieces.push(message.bytes)
+        this.#chunks.push(message.bytes)
         break
       case 'font-unreadable':
         this.outcome = { ...this.outcome, fontFailure: message.why }

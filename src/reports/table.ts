@@ -9,19 +9,19 @@ const PADDING_Y = 3.5
 /** Longer text is truncated; the CSV export has it in full. */
 const CELL_LINES_MAX = 3
 
-type Placed = Column & { readonly x: number; readonly width: number }
+type PlacedColumn = Column & { readonly x: number; readonly width: number }
 
 export class Table {
-  readonly #columns: readonly Placed[]
+  readonly #columns: readonly PlacedColumn[]
   #rows = 0
 
   constructor(
     readonly page: Page,
-    readonly type: Typesetter,
+    readonly typesetter: Typesetter,
     columns: readonly Column[],
   ) {
-    this.#columns = placed(columns, page)
-    page.need(3 * (LINE_HEIGHT + 2 * PADDING_Y))
+    this.#columns = placeColumns(columns, page)
+    page.ensureSpace(3 * (LINE_HEIGHT + 2 * PADDING_Y))
     this.#drawHeadings()
   }
 
@@ -29,7 +29,7 @@ export class Table {
     const cells = this.#cells(row, styles.cell)
     const height = heightOf(cells)
     if (!this.page.fits(height)) {
-      this.page.next()
+      this.page.addPage()
       this.#drawHeadings()
     }
     if (this.#rows % 2 === 1) this.#fill(height, colors.band)
@@ -60,7 +60,7 @@ export class Table {
 
   #cells(row: Row, style: Style): string[][] {
     return this.#columns.map(({ width }, index) =>
-      this.type.lines(row[index] ?? '', style, { width, linesMax: CELL_LINES_MAX }),
+      this.typesetter.lines(row[index] ?? '', style, { width, linesMax: CELL_LINES_MAX }),
     )
   }
 
@@ -68,19 +68,19 @@ export class Table {
     this.#columns.forEach(({ x, width, align }, index) => {
       for (const [line, text] of cells[index]?.entries() ?? []) {
         const baseline = this.page.y + PADDING_Y + LINE_HEIGHT * (line + 1) - 2.5
-        if (align === 'left') this.type.draw(text, { x, baseline }, style)
-        else this.type.drawRight(text, { x: x + width, baseline }, style)
+        if (align === 'left') this.typesetter.draw(text, { x, baseline }, style)
+        else this.typesetter.drawRight(text, { x: x + width, baseline }, style)
       }
     })
   }
 }
 
 function heightOf(cells: readonly (readonly string[])[]): number {
-  const lines = cells.reduce((most, { length }) => Math.max(most, length), 1)
+  const lines = cells.reduce((max, { length }) => Math.max(max, length), 1)
   return lines * LINE_HEIGHT + 2 * PADDING_Y
 }
 
-function placed(columns: readonly Column[], page: Page): Placed[] {
+function placeColumns(columns: readonly Column[], page: Page): PlacedColumn[] {
   const weights = columns.reduce((sum, { weight }) => sum + weight, 0)
   let x = page.left
   return columns.map(column => {

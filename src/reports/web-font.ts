@@ -22,7 +22,7 @@ type Outline = {
   readonly points?: readonly OutlinePoint[]
   readonly components?: readonly { dx: number; dy: number }[]
 }
-type Variable = Omit<Font, 'createSubset'> & {
+type VariableFont = Omit<Font, 'createSubset'> & {
   variationCoords: readonly number[]
   createSubset: () => Subset
   readonly _transformedGlyphs: readonly Outline[]
@@ -33,7 +33,7 @@ type Variable = Omit<Font, 'createSubset'> & {
 
 /** @param weight 400 is regular, 700 bold @throws if the file is not a font */
 export function openWebFont(path: string, weight: number): Font {
-  const font = openSync(path) as unknown as Variable
+  const font = openSync(path) as unknown as VariableFont
   // fontkit fails if a weight is set while it decodes the outlines.
   Object.defineProperty(font, '_variationProcessor', { value: null, configurable: true })
   // Look up every character first; otherwise composite glyphs leave some glyphs without their code points.
@@ -49,17 +49,17 @@ export function openWebFont(path: string, weight: number): Font {
 }
 
 /** Applies the weight to all outlines. For WOFF2, fontkit leaves them at the thinnest weight. */
-function setWeight(font: Variable, weight: number): void {
+function setWeight(font: VariableFont, weight: number): void {
   font.variationCoords = [weight]
   const outlines = font._transformedGlyphs
   const [point] = outlines.flatMap(({ points }) => points ?? [])
   if (point === undefined) return
-  const at = (x: number, y: number) => Object.assign(point.copy(), { x, y, endContour: true })
+  const pointAt = (x: number, y: number) => Object.assign(point.copy(), { x, y, endContour: true })
   for (const [id, { points, components }] of outlines.entries()) {
-    const moved = points ?? components?.map(({ dx, dy }) => at(dx, dy)) ?? []
+    const moved = points ?? components?.map(({ dx, dy }) => pointAt(dx, dy)) ?? []
     // TrueType's four phantom points, which represent the side bearings.
-    const margins = Array.from({ length: 4 }, () => at(0, 0))
-    font._variationProcessor.transformPoints(id, [...moved, ...margins])
+    const phantomPoints = Array.from({ length: 4 }, () => pointAt(0, 0))
+    font._variationProcessor.transformPoints(id, [...moved, ...phantomPoints])
     components?.forEach((component, n) => {
       Object.assign(component, { dx: moved[n]?.x, dy: moved[n]?.y })
     })
@@ -81,7 +81,7 @@ function addGlyph(this: Subset, id: number): number {
   return this.glyf.length - 1
 }
 
-type Point = { readonly x: number; readonly y: number; readonly isOn: boolean }
+type Point = { readonly x: number; readonly y: number; readonly isOnCurve: boolean }
 
 const HEADER_BYTES = 10
 const POINT_BYTES = 5
@@ -95,9 +95,9 @@ function encodeOutline(commands: readonly Command[]): Uint8Array {
   const size = HEADER_BYTES + contours.length * 2 + 2 + points.length * POINT_BYTES
   const bytes = Buffer.alloc(Math.ceil(size / 4) * 4)
   const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)]
-  let at = 0
+  let offset = 0
   const write = (value: number) => {
-    at = bytes.writeInt16BE(value, at)
+    offset = bytes.writeInt16BE(value, offset)
   }
   for (const value of [contours.length, Math.min(...xs), Math.min(...ys)]) write(value)
   for (const value of [Math.max(...xs), Math.max(...ys)]) write(value)
@@ -107,7 +107,7 @@ function encodeOutline(commands: readonly Command[]): Uint8Array {
     write(end)
   }
   write(0)
-  for (const { isOn } of points) at = bytes.writeUInt8(isOn ? ON_CURVE : 0, at)
+  for (const { isOnCurve } of points) offset = bytes.writeUInt8(isOnCurve ? ON_CURVE : 0, offset)
   for (const values of [xs, ys])
     for (const [n, value] of values.entries()) write(value - (values[n - 1] ?? 0))
   return bytes
@@ -121,7 +121,7 @@ function contoursOf(commands: readonly Command[]): readonly (readonly Point[])[]
     for (let n = 0; n + 1 < args.length; n += 2) {
       const [x, y] = [Math.round(args[n] ?? 0), Math.round(args[n + 1] ?? 0)]
       // Only a segment's last point is on the curve; the others are control points.
-      contour?.push({ x, y, isOn: n + 2 === args.length })
+      contour?.push({ x, y, isOnCurve: n + 2 === args.length })
     }
   }
   return contours.map(withoutClosingPoint).filter(({ length }) => length > 0)
@@ -130,7 +130,7 @@ function contoursOf(commands: readonly Command[]): readonly (readonly Point[])[]
 /** Drops a last point that repeats the first, as contours are closed implicitly. */
 function withoutClosingPoint(contour: Point[]): Point[] {
   const [first, last] = [contour[0], contour.at(-1)]
-  const returns =
-    contour.length > 1 && last?.isOn === true && last.x === first?.x && last.y === first.y
-  return returns ? contour.slice(0, -1) : contour
+  const repeatsFirst =
+    contour.length > 1 && last?.isOnCurve === true && last.x === first?.x && last.y === first.y
+  return repeatsFirst ? contour.slice(0, -1) : contour
 }

@@ -2,9 +2,9 @@
 import type { Entry } from '../entry.js'
 import type { Format } from '../format.js'
 
-type Fixed = { readonly ip: string; readonly mac: string; readonly hostname: string | null }
+type StaticLease = { readonly ip: string; readonly mac: string; readonly hostname: string | null }
 
-function fixedOf({ address, mac, hostname }: Entry): Fixed | null {
+function staticLeaseOf({ address, mac, hostname }: Entry): StaticLease | null {
   if (mac === undefined) return null
   const name = hostname === undefined ? null : String(hostname).replace(/\.$/, '')
   return { ip: String(address), mac: String(mac), hostname: name }
@@ -12,7 +12,7 @@ function fixedOf({ address, mac, hostname }: Entry): Fixed | null {
 
 const isV6 = (ip: string) => ip.includes(':')
 
-function lines(extension: string, lineOf: (fixed: Fixed) => string | null): Format {
+function lineFormat(extension: string, lineOf: (lease: StaticLease) => string | null): Format {
   return {
     mediaType: 'text/plain; charset=utf-8',
     extension,
@@ -22,8 +22,8 @@ function lines(extension: string, lineOf: (fixed: Fixed) => string | null): Form
       head: '',
       write: entries =>
         entries
-          .map(fixedOf)
-          .map(fixed => (fixed === null ? null : lineOf(fixed)))
+          .map(staticLeaseOf)
+          .map(lease => (lease === null ? null : lineOf(lease)))
           .filter(line => line !== null)
           .join(''),
       end: '',
@@ -32,22 +32,22 @@ function lines(extension: string, lineOf: (fixed: Fixed) => string | null): Form
 }
 
 /** For `include` in dhcpd.conf. IPv4 only, as DHCPv6 identifies hosts by DUID. */
-export const dhcpd = lines('conf', ({ ip, mac, hostname }) => {
+export const dhcpd = lineFormat('conf', ({ ip, mac, hostname }) => {
   if (isV6(ip)) return null
-  const named = hostname === null ? '' : ` option host-name "${hostname}";`
+  const hostNameOption = hostname === null ? '' : ` option host-name "${hostname}";`
   // Declarations are named after the IP, as they must be unique and host names may not be.
-  return `host ip-${ip.replaceAll('.', '-')} { hardware ethernet ${mac}; fixed-address ${ip};${named} }\n`
+  return `host ip-${ip.replaceAll('.', '-')} { hardware ethernet ${mac}; fixed-address ${ip};${hostNameOption} }\n`
 })
 
 /** For --dhcp-hostsdir or --dhcp-hostsfile. */
-export const dnsmasq = lines('dhcp-hosts', ({ ip, mac, hostname }) => {
+export const dnsmasq = lineFormat('dhcp-hosts', ({ ip, mac, hostname }) => {
   const parts = [mac, isV6(ip) ? `[${ip}]` : ip, ...(hostname === null ? [] : [hostname])]
   return `${parts.join(',')}\n`
 })
 
 /**
- * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The address in the middle
- * of a CIDR tells it from all others, except for a /32.
+ * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The middle address of a
+ * CIDR is unique to it, except for a /32.
  */
 function subnetIdOf(cidr: string): number {
   const [address = '', length] = cidr.split('/')
@@ -67,8 +67,8 @@ export const kea: Format = {
     /** Kea allows one reservation per MAC in each subnet. */
     let macs = new Set<string>()
     const write = (entry: Entry): string => {
-      const fixed = fixedOf(entry)
-      if (fixed === null || isV6(fixed.ip)) return ''
+      const lease = staticLeaseOf(entry)
+      if (lease === null || isV6(lease.ip)) return ''
       let text = ''
       if (entry.network !== network) {
         if (network !== null) text += '\n  ]},\n'
@@ -79,10 +79,10 @@ export const kea: Format = {
         ids.add(id)
         text += `  {"id": ${id}, "subnet": ${JSON.stringify(network)}, "reservations": [`
       }
-      if (macs.has(fixed.mac)) return text
+      if (macs.has(lease.mac)) return text
       const separator = macs.size === 0 ? '\n' : ',\n'
-      macs.add(fixed.mac)
-      const { ip, mac, hostname } = fixed
+      macs.add(lease.mac)
+      const { ip, mac, hostname } = lease
       const reservation = {
         'hw-address': mac,
         'ip-address': ip,

@@ -6,7 +6,7 @@ import { BYTE_ORDER_MARK, type Cells, csvText } from './table.js'
 
 const DESCRIPTION_MAX = 200
 
-const words: { readonly [Field in EntryField]?: string } = {
+const fieldLabels: { readonly [Field in EntryField]?: string } = {
   owner: 'Owner',
   mac: 'MAC',
   device_type: 'Device type',
@@ -17,37 +17,41 @@ const words: { readonly [Field in EntryField]?: string } = {
 }
 
 /** Stateful row generator for one file. */
-type Rows = {
-  readonly of: (entry: Entry) => readonly Cells[]
+type RowBuilder = {
+  readonly rowsOf: (entry: Entry) => readonly Cells[]
   /** Rows that can only be emitted after all entries have been seen. */
-  readonly rest?: () => readonly Cells[]
+  readonly flush?: () => readonly Cells[]
 }
 
-function netbox(kinds: readonly EntryKind[], header: readonly string[], begin: () => Rows): Format {
+function netboxFormat(
+  kinds: readonly EntryKind[],
+  header: readonly string[],
+  createBuilder: () => RowBuilder,
+): Format {
   return {
     mediaType: 'text/csv; charset=utf-8; header=present',
     extension: 'csv',
     kinds,
     open() {
-      const { of, rest = () => [] } = begin()
+      const { rowsOf, flush = () => [] } = createBuilder()
       return {
         // NetBox ignores the BOM, and it makes the file open with the right encoding elsewhere.
         head: BYTE_ORDER_MARK + csvText([header]),
-        write: entries => csvText(entries.flatMap(of)),
+        write: entries => csvText(entries.flatMap(rowsOf)),
         get end() {
-          return csvText(rest())
+          return csvText(flush())
         },
       }
     },
   }
 }
 
-export const netboxVrfs = netbox(['vrf'], ['name', 'description', 'comments'], () => ({
-  of: entry => (entry.vrf === 'default' ? [] : [[textOf(entry, 'vrf'), ...textCells(entry)]]),
+export const netboxVrfs = netboxFormat(['vrf'], ['name', 'description', 'comments'], () => ({
+  rowsOf: entry => (entry.vrf === 'default' ? [] : [[textOf(entry, 'vrf'), ...textCells(entry)]]),
 }))
 
 /** Includes allocated blocks, unless a network has the same CIDR: NetBox rejects duplicate prefixes. */
-export const netboxPrefixes = netbox(
+export const netboxPrefixes = netboxFormat(
   ['network', 'block'],
   ['prefix', 'status', 'vrf', 'description', 'comments'],
   () => {
@@ -61,12 +65,12 @@ export const netboxPrefixes = netbox(
       return [[prefix, 'active', vrfOf(entry), ...textCells(entry)]]
     }
     return {
-      of(entry) {
+      rowsOf(entry) {
         if (entry.entry === 'network') return rowOf(entry, String(entry.network))
         blocks.push(entry)
         return []
       },
-      rest: () => blocks.flatMap(block => rowOf(block, String(block.block))),
+      flush: () => blocks.flatMap(block => rowOf(block, String(block.block))),
     }
   },
 )
@@ -75,50 +79,62 @@ export const netboxPrefixes = netbox(
 const LINK_LOCAL = /^fe[89ab].:/
 
 /** Includes gateways, which are ordinary IP addresses in NetBox. */
-export const netboxAddresses = netbox(
+export const netboxAddresses = netboxFormat(
   ['network', 'address'],
   ['address', 'status', 'vrf', 'dns_name', 'description', 'comments'],
   () => {
     /** The current network's gateway row; dropped if an allocation has the same address. */
     let gateway: Cells | null = null
-    const rest = () => {
+    const flush = () => {
       const rows = gateway === null ? [] : [gateway]
       gateway = null
       return rows
     }
     return {
-      of(entry) {
+      rowsOf(entry) {
         if (entry.entry === 'network') {
-          const before = rest()
+          const previousGateway = flush()
           if (entry.gateway !== undefined && !LINK_LOCAL.test(String(entry.gateway)))
-            gateway = [masked(entry, 'gateway'), 'active', vrfOf(entry), null, 'Gateway', null]
-          return before
+            gateway = [
+              withMaskLength(entry, 'gateway'),
+              'active',
+              vrfOf(entry),
+              null,
+              'Gateway',
+              null,
+            ]
+          return previousGateway
         }
-        const address = masked(entry, 'address')
+        const address = withMaskLength(entry, 'address')
         if (gateway?.[0] === address && gateway[2] === vrfOf(entry)) gateway = null
         const name = textOf(entry, 'hostname')
         return [[address, 'active', vrfOf(entry), name, ...textCells(entry)]]
       },
-      rest,
+      flush,
     }
   },
 )
 
-export const netboxRanges = netbox(
+export const netboxRanges = netboxFormat(
   ['range'],
   ['start_address', 'end_address', 'status', 'vrf', 'description', 'comments'],
   () => ({
-    of: entry => {
-      const [first, last] = [masked(entry, 'address'), masked(entry, 'last_address')]
+    rowsOf: entry => {
+      const [first, last] = [
+        withMaskLength(entry, 'address'),
+        withMaskLength(entry, 'last_address'),
+      ]
       return [[first, last, 'active', vrfOf(entry), ...textCells(entry)]]
     },
   }),
 )
 
 /** Appends the address's own mask length, or else its network's. NetBox rejects /0, so that becomes /1. */
-function masked(entry: Entry, field: 'gateway' | 'address' | 'last_address'): string {
-  const own = (entry.custom_fields as { readonly mask_length?: unknown } | undefined)?.mask_length
-  const length = typeof own === 'number' ? String(own) : String(entry.network).split('/')[1]
+function withMaskLength(entry: Entry, field: 'gateway' | 'address' | 'last_address'): string {
+  const ownLength = (entry.custom_fields as { readonly mask_length?: unknown } | undefined)
+    ?.mask_length
+  const length =
+    typeof ownLength === 'number' ? String(ownLength) : String(entry.network).split('/')[1]
   return `${entry[field]}/${length === '0' ? 1 : length}`
 }
 
@@ -130,13 +146,17 @@ function vrfOf(entry: Entry): string | null {
 function textCells(entry: Entry): Cells {
   const text = textOf(entry, 'description') ?? ''
   const [line = ''] = text.split('\n')
-  const letters = [...line]
-  const isWhole = line === text && letters.length <= DESCRIPTION_MAX
-  const facts = Object.entries(words)
-    .map(([field, word]) => [word, textOf(entry, field as EntryField)])
+  const characters = [...line]
+  const fitsDescription = line === text && characters.length <= DESCRIPTION_MAX
+  const fieldLines = Object.entries(fieldLabels)
+    .map(([field, label]) => [label, textOf(entry, field as EntryField)])
     .filter(([, value]) => value !== null && value !== '')
-    .map(([word, value]) => `${word}: ${value}`)
-  const more = Object.entries(entry.custom_fields ?? {}).map(([name, value]) => `${name}: ${value}`)
-  const comments = [...(isWhole ? [] : [text]), ...facts, ...more].join('\n')
-  return [letters.slice(0, DESCRIPTION_MAX).join('') || null, comments || null]
+    .map(([label, value]) => `${label}: ${value}`)
+  const customFieldLines = Object.entries(entry.custom_fields ?? {}).map(
+    ([name, value]) => `${name}: ${value}`,
+  )
+  const comments = [...(fitsDescription ? [] : [text]), ...fieldLines, ...customFieldLines].join(
+    '\n',
+  )
+  return [characters.slice(0, DESCRIPTION_MAX).join('') || null, comments || null]
 }

@@ -21,7 +21,7 @@ export function cellsOf(entry: Entry, columns: readonly EntryField[]): Cells {
 function cellOf(value: Entry[EntryField]): string | number | null {
   if (value === undefined) return null
   if (typeof value === 'string' || typeof value === 'number') return value
-  const isList = Array.isArray(value) && value.every(one => !/[,"[]/.test(one))
+  const isList = Array.isArray(value) && value.every(item => !/[,"[]/.test(item))
   return isList ? value.join(', ') : JSON.stringify(value)
 }
 
@@ -33,13 +33,13 @@ export const csv: Format = {
     const columns = columnsOf(kinds)
     return {
       head: BYTE_ORDER_MARK + csvText([headerOf(kinds)]),
-      write: entries => csvText(entries.map(entry => cellsOf(entry, columns).map(asText))),
+      write: entries => csvText(entries.map(entry => cellsOf(entry, columns).map(escapeFormula))),
       end: '',
     }
   },
 }
 
-function asText(cell: Cells[number]): Cells[number] {
+function escapeFormula(cell: Cells[number]): Cells[number] {
   return typeof cell === 'string' && FORMULA.test(cell) ? `'${cell}` : cell
 }
 

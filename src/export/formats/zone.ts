@@ -12,23 +12,23 @@ function headOf(zone: string, { revision }: ExportContext): string {
   return `$ORIGIN ${zone}.\n$TTL ${TTL_SECONDS}\n@\tIN SOA\t${soa}\n@\tIN NS\tlocalhost.\n`
 }
 
-function format(
-  zoneOf: (about: ExportContext) => string,
-  recordOf: (entry: Entry, zone: string, about: ExportContext) => string | null,
+function zoneFormat(
+  zoneOf: (context: ExportContext) => string,
+  recordOf: (entry: Entry, zone: string, context: ExportContext) => string | null,
 ): Format {
   return {
     mediaType: 'text/dns; charset=utf-8',
     extension: 'zone',
     kinds: ['address'],
     isOfOneVrf: true,
-    open(about) {
-      const zone = zoneOf(about)
+    open(context) {
+      const zone = zoneOf(context)
       return {
-        head: headOf(zone, about),
+        head: headOf(zone, context),
         write: entries =>
           entries
             .filter(({ hostname }) => hostname !== undefined)
-            .map(entry => recordOf(entry, zone, about))
+            .map(entry => recordOf(entry, zone, context))
             .filter(record => record !== null)
             .join(''),
         end: '',
@@ -38,18 +38,18 @@ function format(
 }
 
 /** Names of other domains are left out. */
-export const zone = format(
+export const zone = zoneFormat(
   ({ domain }) => domain ?? 'localdomain',
   ({ address, hostname }, zone) => {
-    const whole = qualifiedName(String(hostname), zone)
+    const fqdn = qualifiedName(String(hostname), zone)
     const name =
-      whole === zone ? '@' : whole.endsWith(`.${zone}`) ? whole.slice(0, -zone.length - 1) : null
+      fqdn === zone ? '@' : fqdn.endsWith(`.${zone}`) ? fqdn.slice(0, -zone.length - 1) : null
     if (name === null) return null
     return `${name}\tIN ${String(address).includes(':') ? 'AAAA' : 'A'}\t${address}\n`
   },
 )
 
-export const reverseZone = format(
+export const reverseZone = zoneFormat(
   ({ reverseZone }) => reverseZone ?? 'arpa',
   ({ address, hostname }, zone, { domain }) => {
     const parsed = parseAddress(String(address))
@@ -69,14 +69,17 @@ function qualifiedName(hostname: string, domain: string | null): string {
 function reverseName({ family, value }: Address): string {
   const [count, bits, root] = family === 4 ? [4, 8n, 'in-addr.arpa'] : [32, 4n, 'ip6.arpa']
   const mask = (1n << bits) - 1n
-  const parts = Array.from({ length: count }, (_, at) => (value >> (BigInt(at) * bits)) & mask)
+  const parts = Array.from(
+    { length: count },
+    (_, index) => (value >> (BigInt(index) * bits)) & mask,
+  )
   return `${parts.map(part => part.toString(family === 4 ? 10 : 16)).join('.')}.${root}`
 }
 
 /** The smallest reverse zone containing the network, e.g. `2.1.10.in-addr.arpa` for 10.1.2.0/26. */
 export function reverseZoneOf(first: Address, prefixLength: number): string {
   const bits = first.family === 4 ? 8 : 4
-  const left = Math.ceil(((first.family === 4 ? 32 : 128) - prefixLength) / bits)
+  const hostLabels = Math.ceil(((first.family === 4 ? 32 : 128) - prefixLength) / bits)
   // Drop at least one label, as the zone must be above the host records.
-  return reverseName(first).split('.').slice(Math.max(left, 1)).join('.')
+  return reverseName(first).split('.').slice(Math.max(hostLabels, 1)).join('.')
 }
