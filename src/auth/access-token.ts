@@ -18,7 +18,7 @@ export const ACCESS_TOKEN_CHARS_MAX = 1024
 const ALGORITHM = 'HS256'
 const TYPE = 'JWT'
 /** Three unpadded base64url parts; the last may be empty. Stricter than jose, which skips whitespace. */
-const SHAPE = /^[\w-]+\.[\w-]+\.[\w-]*$/
+const TOKEN_PATTERN = /^[\w-]+\.[\w-]+\.[\w-]*$/
 /** 32 bytes in canonical base64url: the two spare bits are zero, so the encoding is unique (RFC 4648, 3.5). */
 const SIGNATURE = /\.[\w-]{42}[AEIMQUYcgkosw048]$/
 
@@ -39,11 +39,11 @@ export type IssuedToken = {
 }
 
 export async function issueAccessToken(
-  order: AccessTokenRequest,
+  request: AccessTokenRequest,
   random: RandomBytes,
 ): Promise<IssuedToken> {
-  const { user, key, clusterUuid, nowMs, ttlSeconds = ACCESS_TTL_SECONDS } = order
-  const issued = Math.floor(nowMs / 1000)
+  const { user, key, clusterUuid, nowMs, ttlSeconds = ACCESS_TTL_SECONDS } = request
+  const issuedSeconds = Math.floor(nowMs / 1000)
   const tokenId = randomUuid(random)
   const text = await new SignJWT({ epoch: user.epoch })
     .setProtectedHeader({ alg: ALGORITHM, typ: TYPE, kid: key.id })
@@ -51,10 +51,10 @@ export async function issueAccessToken(
     .setAudience(clusterUuid)
     .setSubject(String(user.id))
     .setJti(tokenId)
-    .setIssuedAt(issued)
-    .setExpirationTime(issued + ttlSeconds)
+    .setIssuedAt(issuedSeconds)
+    .setExpirationTime(issuedSeconds + ttlSeconds)
     .sign(keyObject(key))
-  return { text, tokenId, expiresMs: (issued + ttlSeconds) * 1000, ttlSeconds }
+  return { text, tokenId, expiresMs: (issuedSeconds + ttlSeconds) * 1000, ttlSeconds }
 }
 
 /**
@@ -77,7 +77,7 @@ export async function verifyAccessToken(
 }
 
 function readHeader(text: string): ReturnType<typeof decodeProtectedHeader> | null {
-  if (text.length > ACCESS_TOKEN_CHARS_MAX || !SHAPE.test(text)) return null
+  if (text.length > ACCESS_TOKEN_CHARS_MAX || !TOKEN_PATTERN.test(text)) return null
   try {
     return decodeProtectedHeader(text)
   } catch {

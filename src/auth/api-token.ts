@@ -11,7 +11,7 @@ const RANDOM_CHARS = 43
 const CHECKSUM_CHARS = 6
 const HINT_CHARS = API_TOKEN_PREFIX.length + 4
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
-const SHAPE = new RegExp(
+const TOKEN_PATTERN = new RegExp(
   `^${API_TOKEN_PREFIX}([0-9A-Za-z]{${RANDOM_CHARS}})([0-9A-Za-z]{${CHECKSUM_CHARS}})$`,
 )
 
@@ -40,7 +40,7 @@ export function hashApiToken(text: string): string {
 
 /** Checks format and checksum only, not whether the token exists. */
 export function isApiTokenText(text: string): boolean {
-  const [, secret, checksum] = SHAPE.exec(text) ?? []
+  const [, secret, checksum] = TOKEN_PATTERN.exec(text) ?? []
   return secret !== undefined && checksumOf(secret) === checksum
 }
 

@@ -35,13 +35,13 @@ export const nativeArgon2: Argon2 = {
 }
 
 /** Whether the hash uses exactly this algorithm and these parameters. @throws if it is not a PHC string */
-export function isMadeWith(phc: string, parameters: Argon2Parameters): boolean {
-  const made = parseOptions(phc)
+export function usesParameters(phc: string, parameters: Argon2Parameters): boolean {
+  const used = parseOptions(phc)
   return (
-    made.algorithm === ARGON2ID &&
-    made.version === VERSION_13 &&
-    made.memoryCost === parameters.memoryKib &&
-    made.timeCost === parameters.passes &&
-    made.parallelism === parameters.lanes
+    used.algorithm === ARGON2ID &&
+    used.version === VERSION_13 &&
+    used.memoryCost === parameters.memoryKib &&
+    used.timeCost === parameters.passes &&
+    used.parallelism === parameters.lanes
   )
 }

@@ -65,10 +65,10 @@ export type AuthenticationFailure =
  */
 export async function authenticate(
   bearer: Bearer,
-  knowledge: { readonly state: IdentityView; readonly verified: VerifiedTokens },
+  dependencies: { readonly state: IdentityView; readonly verified: VerifiedTokens },
   nowMs: number,
 ): Promise<Authenticated | AuthenticationFailure> {
-  const { state, verified } = knowledge
+  const { state, verified } = dependencies
   if (bearer.text.length > BEARER_CHARS_MAX) return { code: 'token-malformed' }
   if (bearer.text.startsWith(API_TOKEN_PREFIX)) return authenticateApiToken(bearer, state, nowMs)
   const trust = { keys: state.signingKeys(), clusterUuid: state.clusterUuid }

@@ -27,7 +27,7 @@ export class TooBusyError extends Error {
   }
 }
 
-type Waiter = { readonly turn: Deferred<void>; readonly cancelDeadline: () => void }
+type Waiter = { readonly slot: Deferred<void>; readonly cancelDeadline: () => void }
 
 export class ConcurrencyLimiter {
   readonly #options: ConcurrencyLimiterOptions
@@ -49,15 +49,15 @@ export class ConcurrencyLimiter {
 
   /** Runs the job once a slot is free. @throws TooBusyError before the job starts, or whatever the job throws */
   async run<T>(job: () => Promise<T>): Promise<T> {
-    await this.#takeTurn()
+    await this.#acquire()
     try {
       return await job()
     } finally {
-      this.#passTurnOn()
+      this.#release()
     }
   }
 
-  async #takeTurn(): Promise<void> {
+  async #acquire(): Promise<void> {
     if (this.#running < this.#options.runningMax) {
       this.#running += 1
       return
@@ -65,22 +65,22 @@ export class ConcurrencyLimiter {
     if (this.#waiting.size >= this.#options.waitingMax) {
       throw new TooBusyError('queue-full', this.#waiting.size)
     }
-    await this.#queue()
+    await this.#enqueue()
   }
 
-  #queue(): Promise<void> {
-    const turn = deferred<void>()
+  #enqueue(): Promise<void> {
+    const slot = deferred<void>()
     const cancelDeadline = this.#timer.after(this.#options.waitMs, () => {
       this.#waiting.delete(waiter)
-      turn.reject(new TooBusyError('waited-too-long', this.#waiting.size))
+      slot.reject(new TooBusyError('waited-too-long', this.#waiting.size))
     })
-    const waiter: Waiter = { turn, cancelDeadline }
+    const waiter: Waiter = { slot, cancelDeadline }
     this.#waiting.add(waiter)
-    return turn.promise
+    return slot.promise
   }
 
   /** Hands the slot directly to the next waiter, so a new job cannot jump the queue. */
-  #passTurnOn(): void {
+  #release(): void {
     const [next] = this.#waiting
     if (next === undefined) {
       this.#running -= 1
@@ -88,6 +88,6 @@ export class ConcurrencyLimiter {
     }
     this.#waiting.delete(next)
     next.cancelDeadline()
-    next.turn.resolve()
+    next.slot.resolve()
   }
 }

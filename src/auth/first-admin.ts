@@ -45,31 +45,32 @@ export function firstAdminPassword(
   sources: FirstAdminSources,
   random: RandomBytes,
 ): FirstAdminPassword {
-  const given = sources.environment[FIRST_ADMIN_VARIABLE] ?? ''
-  if (given !== '') return checked({ password: given, warning: null }, FIRST_ADMIN_VARIABLE)
-  if (sources.file !== null) return checked(readPasswordFile(sources.file), sources.file)
+  const supplied = sources.environment[FIRST_ADMIN_VARIABLE] ?? ''
+  if (supplied !== '')
+    return validatePassword({ password: supplied, warning: null }, FIRST_ADMIN_VARIABLE)
+  if (sources.file !== null) return validatePassword(readPasswordFile(sources.file), sources.file)
   const password = randomText(random, ALPHABET, GENERATED_CHARS)
   return { password, generated: true, warning: null }
 }
 
-type Given = Pick<FirstAdminPassword, 'password' | 'warning'>
+type SuppliedPassword = Pick<FirstAdminPassword, 'password' | 'warning'>
 
-function checked(given: Given, from: string): FirstAdminPassword {
-  const reason = explainPassword(given.password, FIRST_ADMIN_NAME)
-  if (reason === null) return { ...given, generated: false }
+function validatePassword(supplied: SuppliedPassword, source: string): FirstAdminPassword {
+  const reason = explainPassword(supplied.password, FIRST_ADMIN_NAME)
+  if (reason === null) return { ...supplied, generated: false }
   throw new FirstAdminError(
     'password-refused',
-    `The first admin's password from ${from} is refused: ${passwordSentences[reason]}.`,
+    `The first admin's password from ${source} is refused: ${passwordSentences[reason]}.`,
   )
 }
 
 /** Strips one trailing newline, which editors tend to add. */
-function readPasswordFile(path: string): Given {
+function readPasswordFile(path: string): SuppliedPassword {
   try {
     const { text, mode } = readStart(path)
     return {
       password: text.replace(/\r?\n$/, ''),
-      warning: (mode & MODE_OTHERS) === 0 ? null : openToAll(path),
+      warning: (mode & MODE_OTHERS) === 0 ? null : worldReadableWarning(path),
     }
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
@@ -81,7 +82,7 @@ function readPasswordFile(path: string): Given {
   }
 }
 
-function openToAll(path: string): string {
+function worldReadableWarning(path: string): string {
   return `The file with the first admin's password, ${path}, is open to every user of this machine; chmod 600 it, or delete it now.`
 }
 

@@ -24,8 +24,8 @@ export class KeyRing {
 
   /** Returns the decrypted keys in order. The same input list always yields the same list and key objects. */
   opened(keys: readonly SigningKey[]): readonly SigningKey[] {
-    const known = this.#opened.get(keys)
-    if (known !== undefined) return known
+    const cached = this.#opened.get(keys)
+    if (cached !== undefined) return cached
     const opened = keys.map(key => this.#open(key)).filter(key => key !== null)
     this.#opened.set(keys, opened)
     return opened
@@ -36,7 +36,7 @@ export class KeyRing {
   }
 
   /** Whether the key is unencrypted even though there is a cluster secret. */
-  isBare({ secret }: SigningKey): boolean {
+  needsSealing({ secret }: SigningKey): boolean {
     return this.#sealer.hasSecret && !isSealed(secret)
   }
 

@@ -1,7 +1,7 @@
 // Hashes and verifies passwords with limited concurrency. Each hash takes 19 MiB and 10 ms on the thread pool that also
 // fsyncs the Raft log.
 import { assert } from '../lib/index.js'
-import { type Argon2, type Argon2Parameters, argon2Defaults, isMadeWith } from './argon2.js'
+import { type Argon2, type Argon2Parameters, argon2Defaults, usesParameters } from './argon2.js'
 import { ConcurrencyLimiter, type Timer } from './concurrency-limiter.js'
 import { normalizePassword, PASSWORD_UNITS_MAX } from './password-rules.js'
 import type { RandomBytes } from './random.js'
@@ -29,7 +29,7 @@ type Dependencies = {
 
 export class PasswordHasher {
   readonly #parameters: Argon2Parameters
-  readonly #work: ConcurrencyLimiter
+  readonly #limiter: ConcurrencyLimiter
   readonly #argon2: Argon2
   /** Hash of a random password, to verify unknown users against. */
   readonly #dummyHash: string
@@ -40,7 +40,7 @@ export class PasswordHasher {
     dummyHash: string,
   ) {
     this.#parameters = options.parameters
-    this.#work = new ConcurrencyLimiter(options, { timer })
+    this.#limiter = new ConcurrencyLimiter(options, { timer })
     this.#argon2 = argon2
     this.#dummyHash = dummyHash
   }
@@ -56,14 +56,14 @@ export class PasswordHasher {
   }
 
   get waitingCount(): number {
-    return this.#work.waitingCount
+    return this.#limiter.waitingCount
   }
 
   /** Returns a PHC string. @param password must have passed `explainPassword` @throws TooBusyError */
   hash(password: string): Promise<string> {
     assert(password.length <= PASSWORD_UNITS_MAX, 'a password was checked before it is hashed')
     const normalized = normalizePassword(password)
-    return this.#work.run(() => this.#argon2.hash(normalized, this.#parameters))
+    return this.#limiter.run(() => this.#argon2.hash(normalized, this.#parameters))
   }
 
   /**
@@ -76,12 +76,12 @@ export class PasswordHasher {
     if (password.length > PASSWORD_UNITS_MAX) return false
     const normalized = normalizePassword(password)
     const compared = hash ?? this.#dummyHash
-    const matches = await this.#work.run(() => this.#argon2.verify(compared, normalized))
+    const matches = await this.#limiter.run(() => this.#argon2.verify(compared, normalized))
     return matches && hash !== null
   }
 
   /** Whether the hash uses outdated parameters. Call after a successful `verify`. */
   needsRehash(hash: string): boolean {
-    return !isMadeWith(hash, this.#parameters)
+    return !usesParameters(hash, this.#parameters)
   }
 }

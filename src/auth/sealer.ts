@@ -10,7 +10,7 @@ const KEY_INFO = 'ipam sealing 1'
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 /** The nonce, then the ciphertext with its tag appended. */
-const PARTS = /^([\w-]{16})\.([\w-]{22,})$/
+const SEALED_PATTERN = /^([\w-]{16})\.([\w-]{22,})$/
 
 /** A value encrypted for one purpose cannot be used for another. */
 export const SMTP_PASSWORD = 'smtp-password'
@@ -30,8 +30,8 @@ export class Sealer {
    * @param older previous secrets, used only to decrypt
    */
   constructor(secret: string | null, random: RandomBytes, older: readonly string[] = []) {
-    this.#key = secret === null ? null : keyOf(secret)
-    this.#olderKeys = older.map(keyOf)
+    this.#key = secret === null ? null : deriveKey(secret)
+    this.#olderKeys = older.map(deriveKey)
     this.#random = random
   }
 
@@ -57,23 +57,23 @@ export class Sealer {
     if (!isSealed(text)) return text
     const keys = this.#key === null ? [] : [this.#key, ...this.#olderKeys]
     for (const key of keys) {
-      const clear = openWith(key, text, purpose)
-      if (clear !== null) return clear
+      const plaintext = openWith(key, text, purpose)
+      if (plaintext !== null) return plaintext
     }
     return null
   }
 
   /** Re-encrypts with the current secret. Returns null if that is unnecessary or impossible. */
-  sealAnew(text: string, purpose: string): string | null {
+  reseal(text: string, purpose: string): string | null {
     if (this.#key === null) return null
     if (isSealed(text) && openWith(this.#key, text, purpose) !== null) return null
-    const clear = this.open(text, purpose)
-    return clear === null ? null : this.seal(clear, purpose)
+    const plaintext = this.open(text, purpose)
+    return plaintext === null ? null : this.seal(plaintext, purpose)
   }
 }
 
 function openWith(key: Buffer, text: string, purpose: string): string | null {
-  const [, nonce, sealed] = PARTS.exec(text.slice(SEALED_PREFIX.length)) ?? []
+  const [, nonce, sealed] = SEALED_PATTERN.exec(text.slice(SEALED_PREFIX.length)) ?? []
   if (nonce === undefined || sealed === undefined) return null
   const bytes = Buffer.from(sealed, 'base64url')
   const decipher = createDecipheriv(ALGORITHM, key, Buffer.from(nonce, 'base64url'), {
@@ -81,16 +81,16 @@ function openWith(key: Buffer, text: string, purpose: string): string | null {
   })
   decipher.setAAD(Buffer.from(purpose))
   decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
-  const clear = decipher.update(bytes.subarray(0, -TAG_BYTES))
-  return isGenuine(() => decipher.final()) ? clear.toString('utf8') : null
+  const plaintext = decipher.update(bytes.subarray(0, -TAG_BYTES))
+  return isAuthentic(() => decipher.final()) ? plaintext.toString('utf8') : null
 }
 
-function keyOf(secret: string): Buffer {
+function deriveKey(secret: string): Buffer {
   return Buffer.from(hkdfSync('sha256', secret, '', KEY_INFO, KEY_BYTES))
 }
 
 /** Node reports a failed tag check only by throwing a generic error. */
-function isGenuine(finish: () => unknown): boolean {
+function isAuthentic(finish: () => unknown): boolean {
   try {
     finish()
     return true

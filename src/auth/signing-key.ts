@@ -38,11 +38,11 @@ const imported = new WeakMap<SigningKey, KeyObject>()
 
 /** Converts a key for jose. Memoized, because jose caches its own work by key object. */
 export function keyObject(key: SigningKey): KeyObject {
-  const known = imported.get(key)
-  if (known !== undefined) return known
+  const cached = imported.get(key)
+  if (cached !== undefined) return cached
   const bytes = Buffer.from(key.secret, 'base64url')
   assert(bytes.length === SIGNING_KEY_BYTES, 'a signing key has 32 bytes')
-  const made = createSecretKey(bytes)
-  imported.set(key, made)
-  return made
+  const secretKey = createSecretKey(bytes)
+  imported.set(key, secretKey)
+  return secretKey
 }

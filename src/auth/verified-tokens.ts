@@ -35,17 +35,17 @@ export class VerifiedTokens {
     nowMs: number,
   ): Promise<AccessClaims | AccessFailure> {
     const digest = sha256(text)
-    const known = this.#entries.get(digest)
+    const cached = this.#entries.get(digest)
     const result =
-      known === undefined
+      cached === undefined
         ? await verifyAccessToken(text, trust, nowMs)
-        : (claimsFailure(known, trust, nowMs) ?? known)
+        : (claimsFailure(cached, trust, nowMs) ?? cached)
     this.#entries.delete(digest)
-    if (!('code' in result)) this.#keep(digest, result)
+    if (!('code' in result)) this.#store(digest, result)
     return result
   }
 
-  #keep(digest: string, claims: AccessClaims): void {
+  #store(digest: string, claims: AccessClaims): void {
     this.#entries.set(digest, claims)
     const [oldest] = this.#entries.keys()
     if (this.#entries.size > this.#entriesMax && oldest !== undefined) this.#entries.delete(oldest)

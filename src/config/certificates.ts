@@ -17,7 +17,7 @@ export type Certificates = {
   readonly key: string
   readonly ca: string | null
   /** Expiry time of the certificate, in ms since 1970. */
-  readonly endsMs: number
+  readonly expiresMs: number
 }
 
 /** @throws ConfigError that names the file and the cause */
@@ -25,8 +25,8 @@ export function readCertificates(paths: CertificatePaths): Certificates {
   const cert = readPem(paths.cert)
   const key = readPem(paths.key)
   const ca = paths.ca === null ? null : readPem(paths.ca)
-  const first = parsed(cert, paths.cert)
-  if (ca !== null) parsed(ca, paths.ca as string)
+  const leaf = parseCertificate(cert, paths.cert)
+  if (ca !== null) parseCertificate(ca, paths.ca as string)
   try {
     createSecureContext({ cert, key, ...(ca === null ? {} : { ca }) })
   } catch (error) {
@@ -37,10 +37,10 @@ export function readCertificates(paths: CertificatePaths): Certificates {
         : `cannot use the key in ${paths.key}: ${message}`,
     )
   }
-  return { cert, key, ca, endsMs: Date.parse(first.validTo) }
+  return { cert, key, ca, expiresMs: Date.parse(leaf.validTo) }
 }
 
-function parsed(pem: string, path: string): X509Certificate {
+function parseCertificate(pem: string, path: string): X509Certificate {
   try {
     return new X509Certificate(pem)
   } catch {

@@ -112,7 +112,7 @@ export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
 /** Long enough for five health checks at the interval in deploy/haproxy.cfg. */
 const DRAIN_MS = 500
-const STANDARD_PORT = 8080
+const DEFAULT_PORT = 8080
 
 /** @throws ConfigError with one full sentence. */
 export function loadConfig(sources: ConfigSources): { config: Config; values: OptionValues } {
@@ -121,12 +121,12 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
   for (const spec of optionTable as readonly OptionSpec[]) {
     const flag = (sources.flags as Record<string, unknown>)[spec.key]
     const variable = sources.environment[environmentName(spec.key)]
-    if (flag !== undefined) values[spec.key] = checked(spec, flag, `--${spec.key}`)
+    if (flag !== undefined) values[spec.key] = parseOption(spec, flag, `--${spec.key}`)
     else if (variable !== undefined)
-      values[spec.key] = checked(spec, variable, environmentName(spec.key))
+      values[spec.key] = parseOption(spec, variable, environmentName(spec.key))
     else if (fromFile[spec.key] !== undefined) {
-      values[spec.key] = checked(spec, fromFile[spec.key], `${spec.key} in ${sources.file}`)
-    } else values[spec.key] = checked(spec, spec.default, spec.key)
+      values[spec.key] = parseOption(spec, fromFile[spec.key], `${spec.key} in ${sources.file}`)
+    } else values[spec.key] = parseOption(spec, spec.default, spec.key)
   }
   const complete = values as OptionValues
   const config = assemble(complete, portOf(sources.environment.PORT))
@@ -184,25 +184,25 @@ function flatten(
   }
 }
 
-function checked(spec: OptionSpec, value: unknown, source: string): unknown {
+function parseOption(spec: OptionSpec, value: unknown, source: string): unknown {
   if (value === null) return null
-  const refuse = (wanted: string): never => {
-    throw new ConfigError(`${source} must be ${wanted}, not ${JSON.stringify(value)}`)
+  const refuse = (expected: string): never => {
+    throw new ConfigError(`${source} must be ${expected}, not ${JSON.stringify(value)}`)
   }
   switch (spec.type) {
     case 'integer': {
       const number = typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value
       if (!Number.isSafeInteger(number)) return refuse('a whole number')
-      return within(spec, number as number, refuse)
+      return checkBounds(spec, number as number, refuse)
     }
     case 'duration':
-      return within(
+      return checkBounds(
         spec,
         parseDuration(String(value)) ?? refuse('a duration such as 500ms, 10s or 24h'),
         refuse,
       )
     case 'bytes':
-      return within(
+      return checkBounds(
         spec,
         parseSize(String(value)) ?? refuse('a size such as 64KiB or 1MiB'),
         refuse,
@@ -244,7 +244,7 @@ function toList(value: unknown): string[] {
   return Array.isArray(value) ? value.map(String) : String(value).split(',')
 }
 
-function within(spec: OptionSpec, value: number, refuse: (wanted: string) => never): number {
+function checkBounds(spec: OptionSpec, value: number, refuse: (expected: string) => never): number {
   if (spec.min !== undefined && value < spec.min)
     return refuse(`at least ${formatValue(spec, spec.min)}`)
   if (spec.max !== undefined && value > spec.max)
@@ -260,7 +260,7 @@ function formatValue({ type }: OptionSpec, value: number): string {
 
 /** PORT is set by hosting platforms; our own options take precedence over it. */
 function portOf(variable: string | undefined): number {
-  return variable === undefined || variable === '' ? STANDARD_PORT : readPort(variable, 'PORT')
+  return variable === undefined || variable === '' ? DEFAULT_PORT : readPort(variable, 'PORT')
 }
 
 /**
@@ -390,10 +390,10 @@ function coreAuthentication(
   listen: readonly HostPort[],
 ): Config['authCore'] {
   if (chosen !== null) return chosen
-  const open = listen.find(({ host }) => !isLoopbackHost(host))
-  if (open === undefined) return 'open'
+  const exposed = listen.find(({ host }) => !isLoopbackHost(host))
+  if (exposed === undefined) return 'open'
   throw new ConfigError(
-    `refusing to listen on ${open.host}:${open.port} without a choice of auth.core: everybody who can reach it could change ` +
+    `refusing to listen on ${exposed.host}:${exposed.port} without a choice of auth.core: everybody who can reach it could change ` +
       'every address. Set auth.core: required, or auth.core: open if a proxy in front authenticates (IPAM_AUTH_CORE works too).',
   )
 }

@@ -12,14 +12,14 @@ export function peerTlsOf(values: OptionValues): CertificatePaths | null {
       'tls.peer_cert, tls.peer_key and tls.peer_ca go together: set all three or none',
     )
   }
-  return usable({ cert, key, ca })
+  return validatePaths({ cert, key, ca })
 }
 
 export function httpTlsOf(values: OptionValues): CertificatePaths | null {
   const [cert, key, ca] = pathsOf(values, ['http.tls.cert', 'http.tls.key', 'http.tls.client_ca'])
   if (!cert && !key && !ca) return null
   if (!cert || !key) throw new ConfigError('http.tls needs both cert and key')
-  return usable({ cert, key, ca: ca ?? null })
+  return validatePaths({ cert, key, ca: ca ?? null })
 }
 
 function pathsOf(values: OptionValues, keys: readonly OptionKey[]): (string | null)[] {
@@ -27,7 +27,7 @@ function pathsOf(values: OptionValues, keys: readonly OptionKey[]): (string | nu
 }
 
 /** @throws ConfigError if the files are unreadable or invalid */
-function usable(paths: CertificatePaths): CertificatePaths {
+function validatePaths(paths: CertificatePaths): CertificatePaths {
   readCertificates(paths)
   return paths
 }

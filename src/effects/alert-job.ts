@@ -10,10 +10,10 @@ export type AlertJobOptions = {
   /** From the start of one review to the start of the next, ms. */
   readonly everyMs: number
   /** How often to check whether this node leads, ms. */
-  readonly lookMs: number
+  readonly pollMs: number
 }
 
-export const alertJobDefaults = { lookMs: 1_000 } as const
+export const alertJobDefaults = { pollMs: 1_000 } as const
 
 export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
   readonly gateway: Pick<GatewayView, 'submit'>
@@ -29,26 +29,26 @@ export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 /** How long a resolved alert is kept. */
-const KEPT_MS = 90 * DAY_MS
+const RETENTION_MS = 90 * DAY_MS
 /** Maximum number of resolved alerts that one review deletes. */
 const DELETE_BATCH_MAX = 100
 /**
  * A review normally checks only leases that have come close to expiry since the last one. Once an hour it checks all
  * expiring leases, to catch those that were shortened.
  */
-const ALL_ENDINGS_EVERY_MS = HOUR_MS
+const FULL_SCAN_EVERY_MS = HOUR_MS
 
 /** What a leader remembers between reviews: when each part is due, by the monotonic clock. */
-type Plan = {
+type Schedule = {
   reviewAtMs: number
-  allEndingsAtMs: number
-  forgetAtMs: number
-  endingsSeenToMs: number | null
+  fullScanAtMs: number
+  deleteAtMs: number
+  expiriesCheckedToMs: number | null
 }
 
 /** Everything is due at once. */
-function newPlan(): Plan {
-  return { reviewAtMs: 0, allEndingsAtMs: 0, forgetAtMs: 0, endingsSeenToMs: null }
+function newSchedule(): Schedule {
+  return { reviewAtMs: 0, fullScanAtMs: 0, deleteAtMs: 0, expiriesCheckedToMs: null }
 }
 
 const warning = 'checking for alerts failed; will retry'
@@ -57,12 +57,12 @@ export class AlertJob {
   readonly #options: AlertJobOptions
   readonly #dependencies: AlertJobDependencies
   readonly #work: LeaderWork
-  #plan = newPlan()
+  #schedule = newSchedule()
 
   constructor(options: AlertJobOptions, dependencies: AlertJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    const { lookMs: everyMs } = options
+    const { pollMs: everyMs } = options
     this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#poll())
   }
 
@@ -72,52 +72,52 @@ export class AlertJob {
 
   async #poll(): Promise<void> {
     const { isLeader, clock } = this.#dependencies
-    if (!isLeader()) this.#plan = newPlan()
-    if (!this.#work.goesOn || clock.monotonicMs() < this.#plan.reviewAtMs) return
-    this.#plan.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
+    if (!isLeader()) this.#schedule = newSchedule()
+    if (!this.#work.isActive || clock.monotonicMs() < this.#schedule.reviewAtMs) return
+    this.#schedule.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
     await this.#review()
     await this.#deleteOldAlerts()
   }
 
   async #review(): Promise<void> {
     const { gateway, entryTimeMs, clock, reads } = this.#dependencies
-    const plan = this.#plan
+    const schedule = this.#schedule
     const nowMs = entryTimeMs()
     const startMs = clock.monotonicMs()
-    const wantsAll = startMs >= plan.allEndingsAtMs
-    const endingsSeenToMs = wantsAll ? null : plan.endingsSeenToMs
-    const subjects = subjectsToReview(reads, { nowMs, endingsSeenToMs })
-    const submitted = await this.#work.submitFound(subjects, REVIEW_SUBJECTS_MAX, batch =>
-      submitStep(gateway, reviewOf(batch, this.#forgetBeforeMs())),
+    const isFullScan = startMs >= schedule.fullScanAtMs
+    const expiriesCheckedToMs = isFullScan ? null : schedule.expiriesCheckedToMs
+    const subjects = subjectsToReview(reads, { nowMs, expiriesCheckedToMs })
+    const submitted = await this.#work.submitInBatches(subjects, REVIEW_SUBJECTS_MAX, batch =>
+      submitStep(gateway, reviewCommand(batch, this.#retentionCutoffMs())),
     )
     if (submitted === null) return
-    plan.endingsSeenToMs = nowMs + ENDS_SOON_MS
-    if (wantsAll) plan.allEndingsAtMs = startMs + ALL_ENDINGS_EVERY_MS
+    schedule.expiriesCheckedToMs = nowMs + ENDS_SOON_MS
+    if (isFullScan) schedule.fullScanAtMs = startMs + FULL_SCAN_EVERY_MS
   }
 
   /** Deletes old alerts once a day, for clusters in which no review finds anything. */
   async #deleteOldAlerts(): Promise<void> {
     const { gateway, reads, clock } = this.#dependencies
-    const plan = this.#plan
-    if (clock.monotonicMs() < plan.forgetAtMs) return
-    plan.forgetAtMs = clock.monotonicMs() + DAY_MS
+    const schedule = this.#schedule
+    if (clock.monotonicMs() < schedule.deleteAtMs) return
+    schedule.deleteAtMs = clock.monotonicMs() + DAY_MS
     const countResolved = () => reads.alertCount({ open: false }) - reads.alertCount({ open: true })
     let resolved = countResolved()
     let more = resolved > 0
-    while (more && this.#work.goesOn) {
-      await submitStep(gateway, reviewOf([], this.#forgetBeforeMs()))
-      const left = countResolved()
-      more = resolved - left >= DELETE_BATCH_MAX
-      resolved = left
+    while (more && this.#work.isActive) {
+      await submitStep(gateway, reviewCommand([], this.#retentionCutoffMs()))
+      const remaining = countResolved()
+      more = resolved - remaining >= DELETE_BATCH_MAX
+      resolved = remaining
     }
   }
 
-  #forgetBeforeMs(): number {
-    return Math.max(0, this.#dependencies.entryTimeMs() - KEPT_MS)
+  #retentionCutoffMs(): number {
+    return Math.max(0, this.#dependencies.entryTimeMs() - RETENTION_MS)
   }
 }
 
-function reviewOf(
+function reviewCommand(
   subjects: readonly AlertSubject[],
   forgetBeforeMs: number,
 ): Command<'alerts.review'> {

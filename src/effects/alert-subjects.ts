@@ -35,11 +35,11 @@ export type AlertReads = {
   revisionTimeMs(revision: number): number | null
 }
 
-export type AlertMoment = {
+export type ReviewWindow = {
   /** Time stamp that the next entry would get. */
   readonly nowMs: number
   /** The last review covered leases expiring up to this time; null to check all of them. */
-  readonly endingsSeenToMs: number | null
+  readonly expiriesCheckedToMs: number | null
 }
 
 const PAGE_ROWS = 200
@@ -50,16 +50,18 @@ const PAGE_ROWS = 200
  */
 export function* subjectsToReview(
   reads: AlertReads,
-  moment: AlertMoment,
+  window: ReviewWindow,
 ): Generator<AlertSubject | null, void> {
-  const open = new OpenAlerts()
-  yield* withAlerts(reads, moment, open)
+  const openAlerts = new OpenAlerts()
+  yield* outdatedSubjects(reads, window, openAlerts)
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
-    yield open.lacks(useOf(reads, network, null))
-  for (const claim of endingClaims(reads, moment))
-    yield isShortRenewal(reads, claim) ? null : open.lacks(conditionsOfClaim(claim, moment.nowMs))
+    yield openAlerts.firstMissing(conditionsOfNetwork(reads, network, null))
+  for (const claim of expiringClaims(reads, window))
+    yield isShortRenewal(reads, claim)
+      ? null
+      : openAlerts.firstMissing(conditionsOfClaim(claim, window.nowMs))
   for (const claim of pagesOf(page => reads.conflictPage(page)))
-    yield open.lacks(conditionsOfClaim(claim, moment.nowMs))
+    yield openAlerts.firstMissing(conditionsOfClaim(claim, window.nowMs))
 }
 
 /** Ids of everything with an open alert; only numbers, as there may be very many. */
@@ -74,8 +76,8 @@ class OpenAlerts {
     this.#ids[alert.kind].add(subjectOf(alert).id)
   }
 
-  /** Returns the subject of the first condition without an open alert. `withAlerts` finds the outdated alerts. */
-  lacks(conditions: readonly AlertCondition[]): AlertSubject | null {
+  /** The subject of the first condition without an open alert. Existing alerts are left to `outdatedSubjects`. */
+  firstMissing(conditions: readonly AlertCondition[]): AlertSubject | null {
     const missing = conditions.find(
       condition => !this.#ids[condition.kind].has(subjectOf(condition).id),
     )
@@ -84,19 +86,19 @@ class OpenAlerts {
 }
 
 /** Subjects whose open alert is out of date. */
-function* withAlerts(
+function* outdatedSubjects(
   reads: AlertReads,
-  { nowMs }: AlertMoment,
-  open: OpenAlerts,
+  { nowMs }: ReviewWindow,
+  openAlerts: OpenAlerts,
 ): Generator<AlertSubject | null, void> {
   for (const alert of pagesOf(page => reads.openAlertPage(page))) {
-    open.add(alert)
-    const condition = conditionsAbout(reads, alert, nowMs).find(({ kind }) => kind === alert.kind)
+    openAlerts.add(alert)
+    const condition = currentConditions(reads, alert, nowMs).find(({ kind }) => kind === alert.kind)
     yield condition !== undefined && isAlertCurrent(alert, condition) ? null : subjectOf(alert)
   }
 }
 
-function conditionsAbout(
+function currentConditions(
   reads: AlertReads,
   alert: Alert,
   nowMs: number,
@@ -104,14 +106,14 @@ function conditionsAbout(
   const { networkId, allocationId } = alert
   if (allocationId === null) {
     const network = reads.network(networkId)
-    return network === null ? [] : useOf(reads, network, alert)
+    return network === null ? [] : conditionsOfNetwork(reads, network, alert)
   }
   const claim = reads.allocation(allocationId)
   const exists = claim !== null && reads.network(claim.networkId) !== null
   return exists ? conditionsOfClaim(claim, nowMs) : []
 }
 
-function useOf(
+function conditionsOfNetwork(
   reads: AlertReads,
   network: Network,
   alert: Alert | null,
@@ -120,13 +122,15 @@ function useOf(
   return utilizationConditions(network, reads.utilization(network.id), { alert, version })
 }
 
-function* endingClaims(
+function* expiringClaims(
   reads: AlertReads,
-  { nowMs, endingsSeenToMs }: AlertMoment,
+  { nowMs, expiriesCheckedToMs }: ReviewWindow,
 ): Generator<Allocation, void> {
   const untilMs = nowMs + ENDS_SOON_MS
   let after =
-    endingsSeenToMs === null ? null : { expiresMs: endingsSeenToMs, id: Number.MAX_SAFE_INTEGER }
+    expiriesCheckedToMs === null
+      ? null
+      : { expiresMs: expiriesCheckedToMs, id: Number.MAX_SAFE_INTEGER }
   for (;;) {
     const rows = reads.endingPage(untilMs, after, PAGE_ROWS)
     yield* rows
@@ -157,8 +161,8 @@ function* pagesOf<Row extends { readonly id: number }>(
   }
 }
 
-function subjectOf(about: Pick<Alert, 'networkId' | 'allocationId'>): AlertSubject {
-  const { networkId, allocationId } = about
+function subjectOf(alert: Pick<Alert, 'networkId' | 'allocationId'>): AlertSubject {
+  const { networkId, allocationId } = alert
   return allocationId === null
     ? { kind: 'network', id: networkId }
     : { kind: 'allocation', id: allocationId }

@@ -18,9 +18,9 @@ export const clockJobDefaults = { everyMs: 1_000, steadyMs: 60_000 } as const
 
 /** The difference counts as stable while it varies by no more than this. */
 const TOLERANCE_MS = 30_000
-const HISTORY_REST_MS = 7 * 86_400_000
+const AGE_PRUNING_PAUSE_MS = 7 * 86_400_000
 /** Expiry times shifted per command, to keep each apply short. */
-const SLICE_ROWS_MAX = 250
+const BATCH_ROWS_MAX = 250
 
 /** What the leader knows about time (src/raft/ledger-clock.ts). */
 type ClockReading = {
@@ -41,8 +41,8 @@ export type ClockJobDependencies = {
   /** The cluster's time, ms since 1970. */
   readonly timeMs: () => number
   readonly effectsOff: () => boolean
-  /** How many leases, holds and reservations have ended by then. */
-  readonly endedCount: (timeMs: number) => number
+  /** How many leases, holds and reservations have expired by that time. */
+  readonly expiredCountAt: (timeMs: number) => number
   readonly clock: {
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void
@@ -51,23 +51,23 @@ export type ClockJobDependencies = {
 }
 
 /** State kept for one term of leadership. */
-type Lead = {
+type TermState = {
   readonly term: number
   readonly sinceMs: number
-  hasToldStandstill: boolean
-  hasJudged: boolean
-  hasToldGate: boolean
-  seen: { readonly differenceMs: number; readonly sinceMs: number } | null
+  hasRecordedDowntime: boolean
+  hasComparedClocks: boolean
+  hasLoggedVersionGate: boolean
+  observed: { readonly differenceMs: number; readonly sinceMs: number } | null
   /** How many expiry times were shifted since the last `clock.set`, and by how much. */
-  moved: { count: number; readonly byMs: number } | null
+  shifted: { count: number; readonly byMs: number } | null
 }
 
 export class ClockJob {
   readonly #options: ClockJobOptions
   readonly #dependencies: ClockJobDependencies
   readonly #unsubscribe: () => void
-  readonly #begun = deferred<void>()
-  #lead: Lead | null = null
+  readonly #firstCheck = deferred<void>()
+  #termState: TermState | null = null
   #cancel: () => void = () => {}
   #busy = false
   #closed = false
@@ -88,19 +88,19 @@ export class ClockJob {
   }
 
   /** Resolves once this node has checked the time as leader, so that later writes get a correct timestamp. */
-  get begun(): Promise<void> {
-    return this.#begun.promise
+  get firstCheck(): Promise<void> {
+    return this.#firstCheck.promise
   }
 
   /** Whether expiry is suspended because expiry times are being shifted or downtime has not been recorded yet. */
-  get holdsEnds(): boolean {
+  get isExpirySuspended(): boolean {
     const { reading, time, clock } = this.#dependencies
     if ((time()?.movingMs ?? 0) !== 0) return true
-    const lead = this.#leadNow()
-    if (lead === null || lead.hasToldStandstill || (reading()?.standstillMs ?? 0) === 0)
+    const termState = this.#currentTermState()
+    if (termState === null || termState.hasRecordedDowntime || (reading()?.standstillMs ?? 0) === 0)
       return false
     // If a member is too old for `clock.set`, the leader enforces the waiting period locally.
-    return clock.monotonicMs() - lead.sinceMs < DOWNTIME_GRACE_MS
+    return clock.monotonicMs() - termState.sinceMs < DOWNTIME_GRACE_MS
   }
 
   async #run(): Promise<void> {
@@ -111,125 +111,156 @@ export class ClockJob {
     await attempt(() => this.#poll(), log, 'checking the cluster time failed; will retry')
     this.#busy = false
     // Resolve even after a failure: a wrong date is no reason to refuse all requests.
-    if (this.#lead !== null) this.#begun.resolve()
+    if (this.#termState !== null) this.#firstCheck.resolve()
     if (!this.#closed) this.#cancel = clock.after(this.#options.everyMs, () => void this.#run())
   }
 
-  #leadNow(): Lead | null {
+  #currentTermState(): TermState | null {
     const { leadingTerm, clock } = this.#dependencies
     const term = leadingTerm()
-    if (term === null) this.#lead = null
-    else if (term !== this.#lead?.term) {
-      const found = { hasToldStandstill: false, hasJudged: false, hasToldGate: false }
-      this.#lead = { term, sinceMs: clock.monotonicMs(), ...found, seen: null, moved: null }
+    if (term === null) this.#termState = null
+    else if (term !== this.#termState?.term) {
+      this.#termState = {
+        term,
+        sinceMs: clock.monotonicMs(),
+        hasRecordedDowntime: false,
+        hasComparedClocks: false,
+        hasLoggedVersionGate: false,
+        observed: null,
+        shifted: null,
+      }
     }
-    return this.#lead
+    return this.#termState
   }
 
   async #poll(): Promise<void> {
     const { reading, time } = this.#dependencies
-    const lead = this.#leadNow()
-    const [read, known] = [reading(), time()]
-    if (lead === null || read === null || known === null) return
-    if (known.movingMs !== 0) await this.#move(lead)
-    else if (read.standstillMs > 0 && !lead.hasToldStandstill)
-      await this.#recordDowntime(lead, known, read.standstillMs)
-    else await this.#compare(lead, known, read)
+    const termState = this.#currentTermState()
+    const [clockReading, clusterTime] = [reading(), time()]
+    if (termState === null || clockReading === null || clusterTime === null) return
+    if (clusterTime.movingMs !== 0) await this.#shiftExpiries(termState)
+    else if (clockReading.standstillMs > 0 && !termState.hasRecordedDowntime)
+      await this.#recordDowntime(termState, clusterTime, clockReading.standstillMs)
+    else await this.#compare(termState, clusterTime, clockReading)
   }
 
-  async #recordDowntime(lead: Lead, { corrections }: ClusterTime, byMs: number): Promise<void> {
-    await this.#set(lead, { type: 'clock.set', how: 'standstill', byMs, corrections })
-    lead.hasToldStandstill = true
-    const { endedCount, timeMs, effectsOff, log } = this.#dependencies
-    const ended = endedCount(timeMs())
-    const off = `all nodes were off for ${roughDuration(byMs)}`
-    const at = new Date(timeMs() + DOWNTIME_GRACE_MS).toISOString().replace(/\.\d+/, '')
-    const when = effectsOff() ? 'when effects are switched on' : `at ${at}`
+  async #recordDowntime(
+    termState: TermState,
+    { corrections }: ClusterTime,
+    byMs: number,
+  ): Promise<void> {
+    await this.#submitClockSet(termState, {
+      type: 'clock.set',
+      how: 'standstill',
+      byMs,
+      corrections,
+    })
+    termState.hasRecordedDowntime = true
+    const { expiredCountAt, timeMs, effectsOff, log } = this.#dependencies
+    const expiredCount = expiredCountAt(timeMs())
+    const downtimeText = `all nodes were off for ${roughDuration(byMs)}`
+    const releaseTime = new Date(timeMs() + DOWNTIME_GRACE_MS).toISOString().replace(/\.\d+/, '')
+    const when = effectsOff() ? 'when effects are switched on' : `at ${releaseTime}`
     log.warn(
-      { standstillMs: Math.round(byMs), ended },
-      ended === 0
-        ? `${off}; no lease or reservation ended meanwhile`
-        : `${off}. ${endsOf(ended)} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep)`,
+      { standstillMs: Math.round(byMs), ended: expiredCount },
+      expiredCount === 0
+        ? `${downtimeText}; no lease or reservation ended meanwhile`
+        : `${downtimeText}. ${leaseCountText(expiredCount)} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep)`,
     )
   }
 
-  async #compare(lead: Lead, known: ClusterTime, read: ClockReading): Promise<void> {
-    const { differenceMs } = read
+  async #compare(
+    termState: TermState,
+    clusterTime: ClusterTime,
+    clockReading: ClockReading,
+  ): Promise<void> {
+    const { differenceMs } = clockReading
     if (differenceMs === null || Math.abs(differenceMs) <= this.#options.stepMs) {
-      lead.hasJudged ||= differenceMs !== null
-      lead.seen = null
-      await this.#settle(known)
+      termState.hasComparedClocks ||= differenceMs !== null
+      termState.observed = null
+      await this.#endGracePeriod(clusterTime)
       return
     }
-    if ((read.isStart && !lead.hasJudged) || this.#isSteady(lead, differenceMs))
-      await this.#follow(lead, known, differenceMs)
+    if (
+      (clockReading.isStart && !termState.hasComparedClocks) ||
+      this.#isSteady(termState, differenceMs)
+    )
+      await this.#stepToClocks(termState, clusterTime, differenceMs)
   }
 
-  /** Logs each difference once. */
-  #isSteady(lead: Lead, differenceMs: number): boolean {
+  /** Whether the difference has been stable for `steadyMs`. Logs each new difference once. */
+  #isSteady(termState: TermState, differenceMs: number): boolean {
     const { clock, timeMs, log } = this.#dependencies
     const nowMs = clock.monotonicMs()
-    if (lead.seen === null || Math.abs(differenceMs - lead.seen.differenceMs) > TOLERANCE_MS) {
-      lead.seen = { differenceMs, sinceMs: nowMs }
+    if (
+      termState.observed === null ||
+      Math.abs(differenceMs - termState.observed.differenceMs) > TOLERANCE_MS
+    ) {
+      termState.observed = { differenceMs, sinceMs: nowMs }
       const clockTime = new Date(timeMs() + differenceMs).toISOString().replace(/\.\d+/, '')
       log.warn(
         { differenceMs: Math.round(differenceMs) },
         `the clocks say ${clockTime}, ${roughDuration(differenceMs)} ${differenceMs > 0 ? 'ahead of' : 'behind'} this cluster; cluster time will follow them if that lasts ${roughDuration(this.#options.steadyMs)}, and leases keep the time they have left`,
       )
     }
-    return nowMs - lead.seen.sinceMs >= this.#options.steadyMs
+    return nowMs - termState.observed.sinceMs >= this.#options.steadyMs
   }
 
-  async #follow(lead: Lead, { corrections }: ClusterTime, differenceMs: number): Promise<void> {
+  async #stepToClocks(
+    termState: TermState,
+    { corrections }: ClusterTime,
+    differenceMs: number,
+  ): Promise<void> {
     const byMs = Math.round(differenceMs)
-    await this.#set(lead, { type: 'clock.set', how: 'clocks', byMs, corrections })
-    lead.hasJudged = true
-    lead.seen = null
-    lead.moved = { count: 0, byMs }
-    await this.#move(lead)
+    await this.#submitClockSet(termState, { type: 'clock.set', how: 'clocks', byMs, corrections })
+    termState.hasComparedClocks = true
+    termState.observed = null
+    termState.shifted = { count: 0, byMs }
+    await this.#shiftExpiries(termState)
   }
 
   /** Runs until all expiry times are shifted. Nothing expires in the meantime. */
-  async #move(lead: Lead): Promise<void> {
+  async #shiftExpiries(termState: TermState): Promise<void> {
     const { gateway, leadingTerm, log } = this.#dependencies
     let more = true
-    while (more && leadingTerm() === lead.term && !this.#closed) {
-      const command = { type: 'clock.move', rowsMax: SLICE_ROWS_MAX } as const
+    while (more && leadingTerm() === termState.term && !this.#closed) {
+      const command = { type: 'clock.move', rowsMax: BATCH_ROWS_MAX } as const
       const { result } = await submitStep(gateway, command)
       const slice = result.type === 'slice' ? result : null
       more = slice?.more ?? false
-      if (lead.moved !== null) lead.moved.count += slice?.rows ?? 0
+      if (termState.shifted !== null) termState.shifted.count += slice?.rows ?? 0
     }
-    if (more || lead.moved === null) return
-    const { count, byMs } = lead.moved
-    lead.moved = null
+    if (more || termState.shifted === null) return
+    const { count, byMs } = termState.shifted
+    termState.shifted = null
     log.warn(
       { byMs, moved: count },
-      `time was set ${byMs > 0 ? 'forward' : 'back'} by ${roughDuration(byMs)} to follow the clocks, and ${endsOf(count)} moved with it. If the clocks are wrong, correct them and everything moves back`,
+      `time was set ${byMs > 0 ? 'forward' : 'back'} by ${roughDuration(byMs)} to follow the clocks, and ${leaseCountText(count)} moved with it. If the clocks are wrong, correct them and everything moves back`,
     )
   }
 
   /** Lets whatever fell due during downtime expire, once the clocks have been right for long enough. */
-  async #settle(time: ClusterTime): Promise<void> {
+  async #endGracePeriod(time: ClusterTime): Promise<void> {
     const { gateway, effectsOff, timeMs } = this.#dependencies
     const dueMs = graceEndMs(time)
     if (dueMs !== null && dueMs <= timeMs() && !effectsOff())
       await submitStep(gateway, { type: 'clock.settle', keep: false })
   }
 
-  async #set(lead: Lead, command: Command<'clock.set'>): Promise<void> {
+  async #submitClockSet(termState: TermState, command: Command<'clock.set'>): Promise<void> {
     try {
       await submitStep(this.#dependencies.gateway, command satisfies Command)
     } catch (error) {
-      const isGate = error instanceof Error && 'code' in error && error.code === 'version-gate'
-      if (isGate && !lead.hasToldGate) {
-        lead.hasToldGate = true
+      const isVersionGate =
+        error instanceof Error && 'code' in error && error.code === 'version-gate'
+      if (isVersionGate && !termState.hasLoggedVersionGate) {
+        termState.hasLoggedVersionGate = true
         const { byMs, how } = command
-        const what =
+        const consequence =
           how === 'standstill'
             ? `all nodes were off for ${roughDuration(byMs)}, and what expired meanwhile will not be released`
             : `time stays ${roughDuration(byMs)} ${byMs > 0 ? 'behind' : 'ahead of'} the clocks`
-        const message = `${what} until every member runs this version: ipam cluster status shows which does not`
+        const message = `${consequence} until every member runs this version: ipam cluster status shows which does not`
         this.#dependencies.log.warn({ byMs }, message)
       }
       throw error
@@ -237,12 +268,12 @@ export class ClockJob {
   }
 }
 
-function endsOf(count: number): string {
+function leaseCountText(count: number): string {
   return count === 1 ? '1 lease or reservation' : `${count} leases and reservations`
 }
 
 /** For a week after expiry times were shifted, history is pruned by row count only, in case the clocks were wrong. */
 export function mayForgetByAge(time: ClusterTime | null, timeMs: number): boolean {
   if (time === null || time.movedMs === null) return true
-  return timeMs - time.addedMs - time.movedMs >= HISTORY_REST_MS
+  return timeMs - time.addedMs - time.movedMs >= AGE_PRUNING_PAUSE_MS
 }

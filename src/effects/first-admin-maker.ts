@@ -28,7 +28,7 @@ export type FirstAdminDependencies = {
 
 type Proposal = {
   /** The generated password; null if the operator supplied one. */
-  readonly secret: string | null
+  readonly generatedPassword: string | null
   /** Salted, so every proposal is different. */
   readonly hash: string
 }
@@ -45,7 +45,7 @@ export class FirstAdminMaker {
   }
 
   /** Whether a proposal is still awaiting its outcome. */
-  get waits(): boolean {
+  get hasPendingProposal(): boolean {
     return this.#proposal !== null
   }
 
@@ -53,7 +53,7 @@ export class FirstAdminMaker {
    * If there is no usable password, logs that once and does nothing else.
    * @throws whatever `submit` throws
    */
-  async make(): Promise<void> {
+  async create(): Promise<void> {
     this.#proposal ??= await this.#propose()
     if (this.#proposal === null) return
     const { hash: passwordHash } = this.#proposal
@@ -62,23 +62,23 @@ export class FirstAdminMaker {
   }
 
   /** Prints the password once, if the first user is the one that this node proposed. */
-  tell(state: IdentityView): void {
+  announceIfCreated(state: IdentityView): void {
     if (this.#proposal === null || state.userCount === 0) return
-    const { hash, secret } = this.#proposal
+    const { hash, generatedPassword } = this.#proposal
     this.#proposal = null
     if (state.userNamed(USERNAME)?.passwordHash !== hash) return
     const { log, print } = this.#dependencies
     log.info({ username: USERNAME }, 'the first admin was created')
-    if (secret !== null) print(firstPasswordText(secret))
+    if (generatedPassword !== null) print(firstPasswordText(generatedPassword))
   }
 
   async #propose(): Promise<Proposal | null> {
     const { hash, log } = this.#dependencies
-    const given = this.#readPassword()
-    if (given === null) return null
-    const { password, generated, warning } = given
+    const firstPassword = this.#readPassword()
+    if (firstPassword === null) return null
+    const { password, generated, warning } = firstPassword
     if (warning !== null) log.warn({}, warning)
-    return { secret: generated ? password : null, hash: await hash(password) }
+    return { generatedPassword: generated ? password : null, hash: await hash(password) }
   }
 
   #readPassword(): ReturnType<FirstAdminDependencies['firstPassword']> | null {
@@ -94,9 +94,9 @@ export class FirstAdminMaker {
   }
 }
 
-function firstPasswordText(secret: string): string {
+function firstPasswordText(generatedPassword: string): string {
   return [
-    `ipam: sign in as ${USERNAME} with the password ${secret}`,
+    `ipam: sign in as ${USERNAME} with the password ${generatedPassword}`,
     '      It is shown only once and is not stored. Sign in and set one of your own.',
     '',
   ].join('\n')

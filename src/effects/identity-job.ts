@@ -9,7 +9,7 @@ export type IdentityJobOptions = {
   /** Polling interval, ms. */
   readonly everyMs: number
   /** Polling interval while waiting for the cluster's first command, ms. */
-  readonly foundingMs: number
+  readonly bootstrapPollMs: number
   /** How long a key is used for signing, ms. */
   readonly rotationMs: number
   /** How long a retired key still verifies tokens, ms. Must exceed the token lifetime. */
@@ -18,7 +18,7 @@ export type IdentityJobOptions = {
   readonly failuresKeptMs: number
 }
 
-export const identityJobDefaults = { everyMs: 5_000, foundingMs: 50 } as const
+export const identityJobDefaults = { everyMs: 5_000, bootstrapPollMs: 50 } as const
 
 export type IdentityJobDependencies = Omit<FirstAdminDependencies, 'submit'> & {
   readonly gateway: Pick<GatewayView, 'submit' | 'read'>
@@ -39,27 +39,27 @@ export type IdentityJobDependencies = Omit<FirstAdminDependencies, 'submit'> & {
     /** Whether this node's secret can decrypt the key. */
     canOpen(key: SigningKey): boolean
     /** Whether the key is unencrypted even though a secret is available. */
-    isBare(key: SigningKey): boolean
+    needsSealing(key: SigningKey): boolean
   }
   /** The next value to re-encrypt with the current secret; null if there is none or it is not possible yet. */
   readonly secretToSeal: () => Command<'secret.seal'> | null
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
 }
 
-type Chore = {
+type Task = {
   isDue(state: IdentityView): boolean
-  do(state: IdentityView): Promise<unknown>
+  run(state: IdentityView): Promise<unknown>
 }
 
-const TIDY_ROWS_MAX = 250
-const LOST_KEY =
+const DELETE_ROWS_MAX = 250
+const LOST_KEY_WARNING =
   'the cluster secret cannot decrypt the login signing key; a new key was created, and everyone must sign in again'
 
 export class IdentityJob {
   readonly #options: IdentityJobOptions
   readonly #dependencies: IdentityJobDependencies
   readonly #firstAdmin: FirstAdminMaker
-  readonly #chores: readonly Chore[]
+  readonly #tasks: readonly Task[]
   readonly #unsubscribe: () => void
   #cancel: () => void = () => {}
   #busy = false
@@ -72,13 +72,13 @@ export class IdentityJob {
     this.#dependencies = dependencies
     const submit = (command: Command) => submitStep(dependencies.gateway, command)
     this.#firstAdmin = new FirstAdminMaker({ ...dependencies, submit })
-    this.#chores = [
-      { isDue: state => this.#keyIsMissing(state), do: state => this.#rotate(state) },
-      { isDue: state => state.userCount === 0, do: () => this.#firstAdmin.make() },
-      { isDue: state => state.hasOver(this.#cutoffs()), do: () => this.#tidy() },
+    this.#tasks = [
+      { isDue: state => this.#isKeyMissing(state), run: state => this.#rotate(state) },
+      { isDue: state => state.userCount === 0, run: () => this.#firstAdmin.create() },
+      { isDue: state => state.hasOver(this.#cutoffs()), run: () => this.#deleteExpired() },
       // Runs after the tasks above, because it is blocked while any member is too old for encrypted keys.
-      { isDue: state => this.#keyIsDue(state), do: state => this.#rotate(state) },
-      { isDue: () => dependencies.secretToSeal() !== null, do: () => this.#seal() },
+      { isDue: state => this.#isRotationDue(state), run: state => this.#rotate(state) },
+      { isDue: () => dependencies.secretToSeal() !== null, run: () => this.#seal() },
     ]
     this.#unsubscribe = dependencies.raft.onStatus(() => {
       if (dependencies.raft.isLeader()) void this.#poll()
@@ -101,52 +101,52 @@ export class IdentityJob {
     this.#needsRecheck = false
     this.#cancel()
     const warning = 'a sign-in maintenance job failed; will retry'
-    await attempt(() => this.#doWhatIsDue(), this.#dependencies.log, warning)
+    await attempt(() => this.#runDueTasks(), this.#dependencies.log, warning)
     this.#busy = false
     if (!this.#closed) this.#cancel = this.#schedule()
   }
 
   #schedule(): () => void {
     const { raft, state, clock } = this.#dependencies
-    const { everyMs, foundingMs } = this.#options
-    const isFounding = raft.isLeader() && state() === null
-    const delayMs = this.#needsRecheck ? 0 : isFounding ? foundingMs : everyMs
+    const { everyMs, bootstrapPollMs } = this.#options
+    const isBootstrapping = raft.isLeader() && state() === null
+    const delayMs = this.#needsRecheck ? 0 : isBootstrapping ? bootstrapPollMs : everyMs
     return clock.after(delayMs, () => void this.#poll())
   }
 
   /** Checks local state first, then again after a linearizable read, since a new leader may be behind. */
-  async #doWhatIsDue(): Promise<void> {
+  async #runDueTasks(): Promise<void> {
     const { gateway, raft, state } = this.#dependencies
     // The state is safe to read on a leader, since a node whose store has failed does not lead.
-    if (!raft.isLeader() && !this.#firstAdmin.waits) return
-    const known = state()
-    if (known === null) return
-    this.#firstAdmin.tell(known)
-    if (!raft.isLeader() || !this.#chores.some(({ isDue }) => isDue(known))) return
+    if (!raft.isLeader() && !this.#firstAdmin.hasPendingProposal) return
+    const localState = state()
+    if (localState === null) return
+    this.#firstAdmin.announceIfCreated(localState)
+    if (!raft.isLeader() || !this.#tasks.some(({ isDue }) => isDue(localState))) return
     await gateway.read({
       level: 'linearizable',
       freshnessMs: null,
       minRevision: 0,
       timeoutMs: STEP_TIMEOUT_MS,
     })
-    for (const chore of this.#chores) {
-      const now = state()
-      if (now !== null && chore.isDue(now)) await chore.do(now)
+    for (const task of this.#tasks) {
+      const current = state()
+      if (current !== null && task.isDue(current)) await task.run(current)
     }
-    this.#firstAdmin.tell(state() ?? known)
+    this.#firstAdmin.announceIfCreated(state() ?? localState)
   }
 
   /** Without a key nobody can sign in. */
-  #keyIsMissing(state: IdentityView): boolean {
+  #isKeyMissing(state: IdentityView): boolean {
     const newest = state.signingKeys().at(-1)
     return newest === undefined || !this.#dependencies.keys.canOpen(newest)
   }
 
-  #keyIsDue(state: IdentityView): boolean {
+  #isRotationDue(state: IdentityView): boolean {
     const { keys, entryTimeMs } = this.#dependencies
     const newest = state.signingKeys().at(-1)
     if (newest === undefined) return false
-    return keys.isBare(newest) || newest.createdMs + this.#options.rotationMs <= entryTimeMs()
+    return keys.needsSealing(newest) || newest.createdMs + this.#options.rotationMs <= entryTimeMs()
   }
 
   async #rotate(state: IdentityView): Promise<void> {
@@ -160,7 +160,7 @@ export class IdentityJob {
       keepMs,
       onlyFirst: newest === undefined,
     })
-    if (newest !== undefined && !keys.canOpen(newest)) log.warn({ keyId: key.id }, LOST_KEY)
+    if (newest !== undefined && !keys.canOpen(newest)) log.warn({ keyId: key.id }, LOST_KEY_WARNING)
   }
 
   async #seal(): Promise<void> {
@@ -175,9 +175,13 @@ export class IdentityJob {
   }
 
   /** Deletes one batch; the next check picks up the rest. */
-  #tidy(): Promise<Outcome> {
+  #deleteExpired(): Promise<Outcome> {
     const { gateway } = this.#dependencies
     const { failuresBeforeMs } = this.#cutoffs()
-    return submitStep(gateway, { type: 'identity.tidy', failuresBeforeMs, rowsMax: TIDY_ROWS_MAX })
+    return submitStep(gateway, {
+      type: 'identity.tidy',
+      failuresBeforeMs,
+      rowsMax: DELETE_ROWS_MAX,
+    })
   }
 }

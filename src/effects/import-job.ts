@@ -7,15 +7,15 @@ import { submitStep } from './step.js'
 
 export type ImportJobOptions = {
   /** How often to check for pending imports, ms. */
-  readonly lookMs: number
+  readonly pollMs: number
 }
 
-export const importJobDefaults = { lookMs: 100 } as const
+export const importJobDefaults = { pollMs: 100 } as const
 
 export type ImportJobDependencies = Omit<LeaderWorkDependencies, 'effectsOff'> & {
   readonly gateway: Pick<GatewayView, 'submit'>
   /** Imports being applied or rolled back, in the order they started. */
-  readonly underWay: (limit: number) => readonly Import[]
+  readonly runningImports: (limit: number) => readonly Import[]
 }
 
 const warning = 'an import was interrupted and will resume at the next check'
@@ -32,10 +32,10 @@ const DEPTH_GROWTH = 0.25
 export class ImportJob {
   readonly #dependencies: ImportJobDependencies
   readonly #work: LeaderWork
-  #depth = 1
+  #pipelineDepth = 1
   #lastRevision = 0
 
-  constructor({ lookMs: everyMs }: ImportJobOptions, dependencies: ImportJobDependencies) {
+  constructor({ pollMs: everyMs }: ImportJobOptions, dependencies: ImportJobDependencies) {
     this.#dependencies = dependencies
     this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#advanceAll())
   }
@@ -46,30 +46,32 @@ export class ImportJob {
 
   /** Runs until no import has work left. */
   async #advanceAll(): Promise<void> {
-    while (this.#work.goesOn) {
-      const imports = this.#dependencies.underWay(IMPORTS_MAX)
+    while (this.#work.isActive) {
+      const imports = this.#dependencies.runningImports(IMPORTS_MAX)
       if (imports.length === 0) return
-      for (const one of imports) await this.#advance(one)
+      for (const runningImport of imports) await this.#advance(runningImport)
     }
   }
 
   /** Commands apply in order. If a part needs a second command, those pipelined after it are no-ops. */
   async #advance({ uid, state, part, step }: Import): Promise<void> {
     const direction = state === 'applying' ? 1 : -1
-    const places = Array.from({ length: Math.floor(this.#depth) }, (_, ahead) => ({
+    const positions = Array.from({ length: Math.floor(this.#pipelineDepth) }, (_, ahead) => ({
       part: part + ahead * direction,
       step: ahead === 0 ? step : 0,
     }))
     const outcomes = await Promise.all(
-      places
-        .filter(place => place.part >= 0)
-        .map(place =>
-          submitStep(this.#dependencies.gateway, { type: 'import.advance', uid, ...place }),
+      positions
+        .filter(position => position.part >= 0)
+        .map(position =>
+          submitStep(this.#dependencies.gateway, { type: 'import.advance', uid, ...position }),
         ),
     )
     const revision = outcomes.at(-1)?.revision ?? 0
-    const wasAlone = revision - this.#lastRevision === outcomes.length
-    this.#depth = wasAlone ? Math.min(DEPTH_MAX, this.#depth + DEPTH_GROWTH) : 1
+    const wasOnlyWriter = revision - this.#lastRevision === outcomes.length
+    this.#pipelineDepth = wasOnlyWriter
+      ? Math.min(DEPTH_MAX, this.#pipelineDepth + DEPTH_GROWTH)
+      : 1
     this.#lastRevision = revision
   }
 }

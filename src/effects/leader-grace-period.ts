@@ -3,7 +3,7 @@
 import type { GatewayView } from '../gateway/index.js'
 import { STEP_TIMEOUT_MS } from './step.js'
 
-export type SettledLeadDependencies = {
+export type LeaderGracePeriodDependencies = {
   readonly gateway: Pick<GatewayView, 'read'>
   /** The term in which this node leads; null while it does not. */
   readonly leadingTerm: () => number | null
@@ -12,11 +12,11 @@ export type SettledLeadDependencies = {
 
 export class LeaderGracePeriod {
   readonly #settleMs: number
-  readonly #dependencies: SettledLeadDependencies
-  #lead: { readonly term: number; readonly sinceMs: number; hasRead: boolean } | null = null
+  readonly #dependencies: LeaderGracePeriodDependencies
+  #leadership: { readonly term: number; readonly sinceMs: number; hasRead: boolean } | null = null
 
   /** @param settleMs how long a new leader waits for the one before it */
-  constructor(settleMs: number, dependencies: SettledLeadDependencies) {
+  constructor(settleMs: number, dependencies: LeaderGracePeriodDependencies) {
     this.#settleMs = settleMs
     this.#dependencies = dependencies
   }
@@ -25,27 +25,31 @@ export class LeaderGracePeriod {
    * Whether this node leads and may start sending. Call it before each unit of work.
    * @throws GatewayError
    */
-  async begins(): Promise<boolean> {
+  async hasElapsed(): Promise<boolean> {
     const { gateway, leadingTerm, clock } = this.#dependencies
     const term = leadingTerm()
-    if (term !== this.#lead?.term)
-      this.#lead = term === null ? null : { term, sinceMs: clock.monotonicMs(), hasRead: false }
-    const lead = this.#lead
-    if (lead === null || clock.monotonicMs() < lead.sinceMs + this.#settleMs) return false
-    if (lead.hasRead) return true
+    if (term !== this.#leadership?.term)
+      this.#leadership =
+        term === null ? null : { term, sinceMs: clock.monotonicMs(), hasRead: false }
+    const leadership = this.#leadership
+    if (leadership === null || clock.monotonicMs() < leadership.sinceMs + this.#settleMs)
+      return false
+    if (leadership.hasRead) return true
     await gateway.read({
       level: 'linearizable',
       freshnessMs: null,
       minRevision: 0,
       timeoutMs: STEP_TIMEOUT_MS,
     })
-    lead.hasRead = true
+    leadership.hasRead = true
     return true
   }
 
-  /** The current term as found by `begins`; null once leadership was lost, even if it was won again. */
+  /** The current term as found by `hasElapsed`; null once leadership was lost, even if it was won again. */
   get term(): number | null {
-    const lead = this.#lead
-    return lead?.hasRead && this.#dependencies.leadingTerm() === lead.term ? lead.term : null
+    const leadership = this.#leadership
+    return leadership?.hasRead && this.#dependencies.leadingTerm() === leadership.term
+      ? leadership.term
+      : null
   }
 }

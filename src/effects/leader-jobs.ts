@@ -37,16 +37,16 @@ export const leaderJobsDefaults = {
 
 const DAY_MS = 86_400_000
 /** Retention periods. For shares and jobs they start when the share or job ends. */
-const KEPT_MS = {
+const RETENTION_MS = {
   notifications: 90 * DAY_MS,
   shares: 30 * DAY_MS,
   deliveries: 30 * DAY_MS,
   jobs: 7 * DAY_MS,
 } as const
 /** Maximum number of tag jobs served round-robin. */
-const JOBS_IN_TURN = 20
+const TAG_JOBS_MAX = 20
 /** Rows per command, to keep each apply short. */
-const SLICE_ROWS_MAX = 250
+const BATCH_ROWS_MAX = 250
 
 export type LeaderJobsDependencies = {
   readonly gateway: GatewayView
@@ -55,16 +55,16 @@ export type LeaderJobsDependencies = {
   readonly effectsOff: () => boolean
   /** When the next lease or hold ends, ms since 1970; null when none will. */
   readonly nextDueMs: () => number | null
-  /** Whether allocations of a deleted pool still have to be ended. */
-  readonly deletionsWait: () => boolean
+  /** Whether a deleted pool still has allocations to release. */
+  readonly hasPendingDeletions: () => boolean
   /** Tag jobs that are not completed, in id order. */
   readonly openJobs: (limit: number) => readonly TagJob[]
   /** Whether `personal.tidy` would delete anything. */
-  readonly tidyWaits: (before: TidyBefore) => boolean
-  /** Ended allocations that history no longer mentions. */
+  readonly hasDataToTidy: (cutoffs: TidyCutoffs) => boolean
+  /** Finds ended allocations that history no longer mentions. */
   readonly past: {
-    /** Whether every member's program can delete them. */
-    readonly canForget: () => boolean
+    /** Whether every member runs a version that can delete them. */
+    readonly canDelete: () => boolean
     readonly oldestRevision: () => number
     readonly search: (range: PastRange, limit: number) => PastSearch
     /** Lets other work run. */
@@ -85,7 +85,7 @@ const FULL_SCAN_EVERY_MS = 3_600_000
 /** Rows checked per turn, a microsecond or two each. */
 const SCAN_ROWS_MAX = 1_000
 
-type TidyBefore = Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>
+type TidyCutoffs = Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>
 
 /** A no-op prune command. Each job overrides only its own fields. */
 const PRUNE_NOTHING = {
@@ -94,28 +94,28 @@ const PRUNE_NOTHING = {
   changesMax: null,
   idempotencyBeforeMs: 0,
   idempotencyMax: null,
-  rowsMax: SLICE_ROWS_MAX,
+  rowsMax: BATCH_ROWS_MAX,
 } as const
 
 export class LeaderJobs {
   readonly #dependencies: LeaderJobsDependencies
   readonly #cancel = new Map<string, () => void>()
   #closed = false
-  /** Nothing is left to delete below `revision`. `wholeMs` is the time of the last full scan. */
-  #forgotten = { revision: 0, wholeMs: 0 }
+  /** Nothing is left to delete below `revision`. `fullScanMs` is the time of the last full scan. */
+  #pastScan = { revision: 0, fullScanMs: 0 }
 
   constructor(options: LeaderJobsOptions, dependencies: LeaderJobsDependencies) {
     this.#dependencies = dependencies
     this.#repeat('expiry', options.expiryEveryMs, () => this.#expire())
-    this.#repeat('deletions', options.sweepEveryMs, () => this.#sweep())
-    this.#repeat('tag jobs', options.tagEveryMs, () => this.#tag())
-    this.#repeat('own things', options.tidyEveryMs, () => this.#tidy())
+    this.#repeat('deletions', options.sweepEveryMs, () => this.#sweepDeletedPools())
+    this.#repeat('tag jobs', options.tagEveryMs, () => this.#advanceTagJobs())
+    this.#repeat('own things', options.tidyEveryMs, () => this.#tidyPersonalData())
     this.#repeat('history', options.pruneEveryMs, () => this.#prune('changes', options.history))
     // A separate job, so that pruning a long history does not delay pruning the keys.
     this.#repeat('idempotency', options.pruneEveryMs, () =>
       this.#prune('idempotency', options.idempotency),
     )
-    this.#repeat('what is over', options.pruneEveryMs, () => this.#forget())
+    this.#repeat('what is over', options.pruneEveryMs, () => this.#deletePastAllocations())
   }
 
   close(): void {
@@ -148,42 +148,42 @@ export class LeaderJobs {
     if (effectsOff()) return
     const dueMs = nextDueMs()
     if (dueMs !== null && dueMs <= entryTimeMs()) {
-      await this.#slices({ type: 'expire', rowsMax: SLICE_ROWS_MAX })
+      await this.#submitUntilDone({ type: 'expire', rowsMax: BATCH_ROWS_MAX })
     }
   }
 
   /** Runs even with effects off: a user deleted the pool, and its numbers would otherwise stay allocated. */
-  async #sweep(): Promise<void> {
-    if (!this.#dependencies.deletionsWait()) return
-    await this.#slices({ type: 'sweep', rowsMax: SLICE_ROWS_MAX })
+  async #sweepDeletedPools(): Promise<void> {
+    if (!this.#dependencies.hasPendingDeletions()) return
+    await this.#submitUntilDone({ type: 'sweep', rowsMax: BATCH_ROWS_MAX })
   }
 
-  async #prune(what: 'changes' | 'idempotency', retention: Retention): Promise<void> {
+  async #prune(table: 'changes' | 'idempotency', retention: Retention): Promise<void> {
     const { effectsOff, kept, entryTimeMs } = this.#dependencies
     // Idempotency keys are only for recent retries, so they are pruned in any case.
-    if (what === 'changes' && effectsOff()) return
-    const byAge = what === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
+    if (table === 'changes' && effectsOff()) return
+    const byAge = table === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
     const nowMs = byAge ? entryTimeMs() : 0
-    if (!exceedsRetention(kept()[what], retention, nowMs)) return
+    if (!exceedsRetention(kept()[table], retention, nowMs)) return
     const { beforeMs, rowsMax } = pruneTarget(retention, nowMs)
-    const half =
-      what === 'changes'
+    const limits =
+      table === 'changes'
         ? { changesBeforeMs: beforeMs, changesMax: rowsMax }
         : { idempotencyBeforeMs: beforeMs, idempotencyMax: rowsMax }
-    await this.#slices({ ...PRUNE_NOTHING, ...half })
+    await this.#submitUntilDone({ ...PRUNE_NOTHING, ...limits })
   }
 
   /** Deletes ended allocations together with their history. */
-  async #forget(): Promise<void> {
+  async #deletePastAllocations(): Promise<void> {
     const { effectsOff, past, entryTimeMs } = this.#dependencies
     const beforeRevision = past.oldestRevision()
-    if (effectsOff() || !past.canForget() || beforeRevision <= this.#forgotten.revision) return
+    if (effectsOff() || !past.canDelete() || beforeRevision <= this.#pastScan.revision) return
     const nowMs = entryTimeMs()
     // Pools that reuse the least recently used block retain some rows, so rescan everything now and then.
-    if (nowMs - this.#forgotten.wholeMs > FULL_SCAN_EVERY_MS)
-      this.#forgotten = { revision: 0, wholeMs: nowMs }
-    let range = { fromRevision: this.#forgotten.revision, fromId: 0, beforeRevision }
-    for (let isOver = false; !isOver && this.#isActive(); ) {
+    if (nowMs - this.#pastScan.fullScanMs > FULL_SCAN_EVERY_MS)
+      this.#pastScan = { revision: 0, fullScanMs: nowMs }
+    let range = { fromRevision: this.#pastScan.revision, fromId: 0, beforeRevision }
+    for (let isDone = false; !isDone && this.#isActive(); ) {
       const found = past.search(range, SCAN_ROWS_MAX)
       range = found.range
       if (found.state === 'under-way') await past.pause()
@@ -192,16 +192,16 @@ export class LeaderJobs {
           ...PRUNE_NOTHING,
           past: range,
         })
-        isOver = found.state === 'end' && !(result.type === 'slice' && result.more)
+        isDone = found.state === 'end' && !(result.type === 'slice' && result.more)
       }
     }
-    if (this.#isActive()) this.#forgotten = { ...this.#forgotten, revision: beforeRevision }
+    if (this.#isActive()) this.#pastScan = { ...this.#pastScan, revision: beforeRevision }
   }
 
   /** Advances jobs round-robin, one batch each, so that a short job does not wait behind a long one. */
-  async #tag(): Promise<void> {
+  async #advanceTagJobs(): Promise<void> {
     const { effectsOff, openJobs, gateway } = this.#dependencies
-    for (let jobs = openJobs(JOBS_IN_TURN); jobs.length > 0; jobs = openJobs(JOBS_IN_TURN)) {
+    for (let jobs = openJobs(TAG_JOBS_MAX); jobs.length > 0; jobs = openJobs(TAG_JOBS_MAX)) {
       for (const { id, outcomes } of jobs) {
         if (!this.#isActive() || effectsOff()) return
         const count = TAGGED_AT_ONCE_MAX
@@ -210,26 +210,26 @@ export class LeaderJobs {
     }
   }
 
-  async #tidy(): Promise<void> {
-    const { effectsOff, tidyWaits, entryTimeMs } = this.#dependencies
+  async #tidyPersonalData(): Promise<void> {
+    const { effectsOff, hasDataToTidy, entryTimeMs } = this.#dependencies
     if (effectsOff()) return
     const nowMs = entryTimeMs()
     const beforeMs = (keptMs: number) => Math.max(0, nowMs - keptMs)
-    const before = {
-      notificationsBeforeMs: beforeMs(KEPT_MS.notifications),
-      sharesBeforeMs: beforeMs(KEPT_MS.shares),
-      deliveriesBeforeMs: beforeMs(KEPT_MS.deliveries),
-      jobsBeforeMs: beforeMs(KEPT_MS.jobs),
+    const cutoffs = {
+      notificationsBeforeMs: beforeMs(RETENTION_MS.notifications),
+      sharesBeforeMs: beforeMs(RETENTION_MS.shares),
+      deliveriesBeforeMs: beforeMs(RETENTION_MS.deliveries),
+      jobsBeforeMs: beforeMs(RETENTION_MS.jobs),
     }
-    if (!tidyWaits(before)) return
-    await this.#slices({ type: 'personal.tidy', ...before, rowsMax: SLICE_ROWS_MAX })
+    if (!hasDataToTidy(cutoffs)) return
+    await this.#submitUntilDone({ type: 'personal.tidy', ...cutoffs, rowsMax: BATCH_ROWS_MAX })
   }
 
   #isActive(): boolean {
     return this.#dependencies.isLeader() && !this.#closed
   }
 
-  async #slices(command: Command): Promise<void> {
+  async #submitUntilDone(command: Command): Promise<void> {
     const { gateway } = this.#dependencies
     let more = true
     while (more && this.#isActive()) {

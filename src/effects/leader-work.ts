@@ -17,7 +17,7 @@ type Options = {
 }
 
 /** Rows scanned between pauses, about 1 to 2 ms of work. */
-const SLICE_ROWS = 200
+const ROWS_PER_PAUSE = 200
 const PAUSE_MS = 5
 
 export class LeaderWork {
@@ -35,19 +35,19 @@ export class LeaderWork {
     void this.#rounds.close()
   }
 
-  get goesOn(): boolean {
+  get isActive(): boolean {
     const { isLeader, effectsOff } = this.#dependencies
     return !this.#rounds.isClosed && isLeader() && effectsOff?.() !== true
   }
 
   /**
-   * Submits the items found, in batches of at most `max`.
-   * @param found yields null for each scanned row that needs no action
+   * Submits the items found, in batches of at most `batchSizeMax`.
+   * @param items yields null for each scanned row that needs no action
    * @returns the number submitted, or null if the scan was interrupted
    */
-  async submitFound<Item>(
-    found: Iterable<Item | null>,
-    max: number,
+  async submitInBatches<Item>(
+    items: Iterable<Item | null>,
+    batchSizeMax: number,
     submit: (batch: readonly Item[]) => Promise<unknown>,
   ): Promise<number | null> {
     let batch: Item[] = []
@@ -57,12 +57,12 @@ export class LeaderWork {
       if (batch.length > 0) await submit(batch)
       batch = []
     }
-    for (const one of found) {
-      if (one !== null) batch.push(one)
-      if (batch.length === max) await submitBatch()
+    for (const item of items) {
+      if (item !== null) batch.push(item)
+      if (batch.length === batchSizeMax) await submitBatch()
       rows += 1
-      if (rows % SLICE_ROWS === 0) await this.#pause()
-      if (!this.goesOn) return null
+      if (rows % ROWS_PER_PAUSE === 0) await this.#pause()
+      if (!this.isActive) return null
     }
     await submitBatch()
     return submitted

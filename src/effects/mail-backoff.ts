@@ -10,17 +10,17 @@ const REFUSED_IN_A_ROW_MAX = 10
 /** Maximum number of refused mails tracked. The oldest are evicted and then treated as new. */
 const REFUSED_KEPT_MAX = 500
 
-type Wait = { readonly waits: number; readonly untilMs: number }
-type WaitBounds = { readonly first: number; readonly max: number }
+type Backoff = { readonly doublings: number; readonly untilMs: number }
+type BackoffBounds = { readonly first: number; readonly max: number }
 
-const noWait: Wait = { waits: 0, untilMs: Number.NEGATIVE_INFINITY }
+const noBackoff: Backoff = { doublings: 0, untilMs: Number.NEGATIVE_INFINITY }
 
 export class MailBackoff {
   readonly #random: () => number
-  #server = noWait
+  #serverBackoff = noBackoff
   #refusedInARow = 0
   /** Keyed by alert id and mail number. */
-  readonly #refused = new Map<string, Wait>()
+  readonly #refused = new Map<string, Backoff>()
 
   /** @param random uniform in [0, 1) */
   constructor(random: () => number) {
@@ -32,9 +32,9 @@ export class MailBackoff {
     return this.#refused.size
   }
 
-  /** The server's settings changed: start over. */
-  forget(): void {
-    this.#server = noWait
+  /** Call when the server's settings have changed. */
+  reset(): void {
+    this.#serverBackoff = noBackoff
     this.#refusedInARow = 0
     this.#refused.clear()
   }
@@ -45,9 +45,9 @@ export class MailBackoff {
    * @returns null when none is due
    */
   choose(waiting: readonly Alert[], nowMs: number): Alert | null {
-    if (nowMs < this.#server.untilMs) return null
-    const fresh = waiting.find(alert => !this.#refused.has(keyOf(alert)))
-    if (fresh !== undefined) return fresh
+    if (nowMs < this.#serverBackoff.untilMs) return null
+    const neverRefused = waiting.find(alert => !this.#refused.has(keyOf(alert)))
+    if (neverRefused !== undefined) return neverRefused
     const untilMs = (alert: Alert) => this.#refused.get(keyOf(alert))?.untilMs ?? 0
     const [next] = waiting
       .filter(alert => untilMs(alert) <= nowMs)
@@ -55,14 +55,14 @@ export class MailBackoff {
     return next ?? null
   }
 
-  taken(alert: Alert): void {
-    this.#server = noWait
+  accepted(alert: Alert): void {
+    this.#serverBackoff = noBackoff
     this.#refusedInARow = 0
     this.#refused.delete(keyOf(alert))
   }
 
   serverFailed(nowMs: number): void {
-    this.#server = this.#longer(this.#server, SERVER_WAIT_MS, nowMs)
+    this.#serverBackoff = this.#nextBackoff(this.#serverBackoff, SERVER_WAIT_MS, nowMs)
   }
 
   /**
@@ -71,22 +71,22 @@ export class MailBackoff {
    */
   refused(alert: Alert, nowMs: number): boolean {
     const key = keyOf(alert)
-    const before = this.#refused.get(key)
+    const previous = this.#refused.get(key)
     this.#refused.delete(key)
-    this.#refused.set(key, this.#longer(before ?? noWait, REFUSED_WAIT_MS, nowMs))
+    this.#refused.set(key, this.#nextBackoff(previous ?? noBackoff, REFUSED_WAIT_MS, nowMs))
     const [oldest] = this.#refused.keys()
     if (this.#refused.size > REFUSED_KEPT_MAX && oldest !== undefined) this.#refused.delete(oldest)
     this.#refusedInARow += 1
     if (this.#refusedInARow >= REFUSED_IN_A_ROW_MAX) this.serverFailed(nowMs)
-    return before === undefined
+    return previous === undefined
   }
 
-  #longer({ waits }: Wait, { first, max }: WaitBounds, nowMs: number): Wait {
-    const wholeMs = Math.min(max, first * 2 ** waits)
+  #nextBackoff({ doublings }: Backoff, { first, max }: BackoffBounds, nowMs: number): Backoff {
+    const delayMs = Math.min(max, first * 2 ** doublings)
     return {
       // Stop counting once the maximum wait is reached.
-      waits: wholeMs === max ? waits : waits + 1,
-      untilMs: nowMs + wholeMs * (1 - JITTER * this.#random()),
+      doublings: delayMs === max ? doublings : doublings + 1,
+      untilMs: nowMs + delayMs * (1 - JITTER * this.#random()),
     }
   }
 }

@@ -16,17 +16,21 @@ export type MailFailure = {
 
 const REASON_CHARACTERS_MAX = 200
 /** Errors about one mail: its sender, recipient or text. */
-const ABOUT_THE_MAIL: readonly string[] = ['EENVELOPE', 'EMESSAGE']
+const MESSAGE_ERROR_CODES: readonly string[] = ['EENVELOPE', 'EMESSAGE']
 /** Errors about the login; the server's text may repeat the password. */
-const ABOUT_THE_LOGIN: readonly string[] = ['EAUTH', 'ENOAUTH']
+const LOGIN_ERROR_CODES: readonly string[] = ['EAUTH', 'ENOAUTH']
 
 /** Classifies a nodemailer error. 4yz replies are transient and 5yz replies permanent (RFC 5321, 4.2.1). */
 export function failureOf(error: unknown): MailFailure {
-  const { code: thrown, responseCode: reply, message = '' } = (error ?? {}) as Partial<SmtpError>
-  const code = typeof thrown === 'string' ? thrown : 'EUNKNOWN'
-  const responseCode = typeof reply === 'number' ? reply : null
+  const {
+    code: rawCode,
+    responseCode: rawResponseCode,
+    message = '',
+  } = (error ?? {}) as Partial<SmtpError>
+  const code = typeof rawCode === 'string' ? rawCode : 'EUNKNOWN'
+  const responseCode = typeof rawResponseCode === 'number' ? rawResponseCode : null
   const isTransient = responseCode !== null && responseCode < 500
-  const kind = ABOUT_THE_MAIL.includes(code) && !isTransient ? 'refused' : 'server'
+  const kind = MESSAGE_ERROR_CODES.includes(code) && !isTransient ? 'refused' : 'server'
   return { kind, code, responseCode, reason: reasonOf(code, message) }
 }
 
@@ -37,6 +41,6 @@ type SmtpError = {
 }
 
 function reasonOf(code: string, message: string): string {
-  if (ABOUT_THE_LOGIN.includes(code)) return 'the server refused the user name or the password'
+  if (LOGIN_ERROR_CODES.includes(code)) return 'the server refused the user name or the password'
   return message.slice(0, REASON_CHARACTERS_MAX)
 }

@@ -54,7 +54,7 @@ export type MailJobDependencies = {
 }
 
 /** A mail that the server has accepted. */
-type Sent = { readonly id: number; readonly number: number }
+type SentMail = { readonly id: number; readonly number: number }
 
 const UNUSABLE_PASSWORD =
   'the mail password was encrypted with a different cluster secret; mail waits until smtp_password is set again'
@@ -64,11 +64,11 @@ export class MailJob {
   readonly #dependencies: MailJobDependencies
   readonly #rounds: Rounds
   readonly #backoff: MailBackoff
-  readonly #lead: LeaderGracePeriod
+  readonly #gracePeriod: LeaderGracePeriod
   readonly #abort = new AbortController()
   #mailer: { readonly key: string; readonly mailer: Mailer } | null = null
   /** Accepted by the server but not yet recorded. No other mail is sent until it is. */
-  #unrecorded: Sent | null = null
+  #unrecorded: SentMail | null = null
   /** The server problem that was last logged; empty while the server accepts mail. */
   #lastLogged = ''
 
@@ -76,7 +76,7 @@ export class MailJob {
     this.#options = options
     this.#dependencies = dependencies
     this.#backoff = new MailBackoff(dependencies.random)
-    this.#lead = new LeaderGracePeriod(options.settleMs, dependencies)
+    this.#gracePeriod = new LeaderGracePeriod(options.settleMs, dependencies)
     this.#rounds = new Rounds(dependencies, {
       pauseMs: options.everyMs,
       work: () => this.#sendPending(),
@@ -86,17 +86,17 @@ export class MailJob {
 
   /** Stops sending, and waits up to `stopMs` for the current mail to be sent and recorded. */
   async close(): Promise<void> {
-    const underWay = this.#rounds.close()
+    const currentRound = this.#rounds.close()
     const { clock } = this.#dependencies
     const cancel = clock.after(this.#options.stopMs, () => this.#abort.abort())
-    await Promise.race([underWay, aborted(this.#abort.signal)])
+    await Promise.race([currentRound, aborted(this.#abort.signal)])
     cancel()
     this.#mailer?.mailer.close()
   }
 
   async #sendPending(): Promise<void> {
     await this.#record()
-    if (!(await this.#lead.begins())) return
+    if (!(await this.#gracePeriod.hasElapsed())) return
     for (let next = this.#next(); next !== null; next = this.#next()) {
       await this.#send(next.alert, next.route)
       await this.#record()
@@ -106,7 +106,7 @@ export class MailJob {
   /** The mail to send now; null when there is none. */
   #next(): { readonly alert: Alert; readonly route: MailRoute } | null {
     const { effectsOff, settings, openPassword, alertsToMail, clock, log } = this.#dependencies
-    if (this.#rounds.isClosed || effectsOff() || this.#lead.term === null) return null
+    if (this.#rounds.isClosed || effectsOff() || this.#gracePeriod.term === null) return null
     const route = routeOf(settings(), openPassword)
     if (route === 'unusable-password') {
       this.#resetIfChanged(null)
@@ -126,7 +126,7 @@ export class MailJob {
     if (this.#mailer === null || this.#mailer.key === route?.key) return
     this.#mailer.mailer.close()
     this.#mailer = null
-    this.#backoff.forget()
+    this.#backoff.reset()
     this.#lastLogged = ''
   }
 
@@ -139,12 +139,12 @@ export class MailJob {
     } catch (error) {
       if (this.#abort.signal.aborted) return
       metrics.failed()
-      this.#failed(alert, route, failureOf(error))
+      this.#onFailure(alert, route, failureOf(error))
       return
     }
     metrics.sent()
     this.#unrecorded = { id: alert.id, number: alert.mails }
-    this.#backoff.taken(alert)
+    this.#backoff.accepted(alert)
     this.#logOnce('', () =>
       this.#dependencies.log.info(routeLogFields(route), 'the mail server is accepting mail again'),
     )
@@ -161,29 +161,29 @@ export class MailJob {
     })
   }
 
-  #failed(alert: Alert, route: MailRoute, failure: MailFailure): void {
+  #onFailure(alert: Alert, route: MailRoute, failure: MailFailure): void {
     const { clock, log } = this.#dependencies
-    const { kind, ...why } = failure
+    const { kind, ...details } = failure
     if (kind === 'refused') {
       const isNew = this.#backoff.refused(alert, clock.monotonicMs())
-      const fields = { ...routeLogFields(route), alert: alert.id, ...why }
+      const fields = { ...routeLogFields(route), alert: alert.id, ...details }
       if (isNew) log.warn(fields, 'the mail server rejected a message; will retry periodically')
       return
     }
     this.#backoff.serverFailed(clock.monotonicMs())
-    this.#logOnce(`${why.code} ${why.responseCode}`, () =>
+    this.#logOnce(`${details.code} ${details.responseCode}`, () =>
       log.warn(
-        { ...routeLogFields(route), ...why },
+        { ...routeLogFields(route), ...details },
         'cannot send mail through the mail server; will retry',
       ),
     )
   }
 
   /** Logs a change of the server's state, once. */
-  #logOnce(state: string, say: () => void): void {
+  #logOnce(state: string, writeLog: () => void): void {
     if (this.#lastLogged === state) return
     this.#lastLogged = state
-    say()
+    writeLog()
   }
 
   /**
@@ -194,8 +194,8 @@ export class MailJob {
     const { gateway, alert } = this.#dependencies
     if (this.#unrecorded === null) return
     const { id, number } = this.#unrecorded
-    const known = alert(id)
-    if (known !== null && known.mailed < number)
+    const stored = alert(id)
+    if (stored !== null && stored.mailed < number)
       await gateway.submit({ type: 'alert.mailed', id, number }, stepContext)
     // A refusal only means that the alert was deleted.
     this.#unrecorded = null

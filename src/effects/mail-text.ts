@@ -25,18 +25,18 @@ export type MailContext = {
   readonly nowMs: number
 }
 
-type Words = {
+type Translation = {
   readonly severities: Readonly<Record<AlertSeverity, string>>
   readonly kinds: Readonly<Record<AlertKind, string>>
   readonly labels: Readonly<
     Record<'severity' | 'kind' | 'subject' | 'raised' | 'resolved' | 'cluster', string>
   >
   readonly sentences: Readonly<Record<AlertKind, (alert: Alert) => string>>
-  readonly over: string
+  readonly resolvedNote: string
   readonly closing: string
 }
 
-const english: Words = {
+const english: Translation = {
   severities: { low: 'Low', medium: 'Medium', high: 'High', critical: 'Critical' },
   kinds: { utilization: 'utilization', expiry: 'expiry', conflict: 'conflict' },
   labels: {
@@ -52,11 +52,11 @@ const english: Words = {
     expiry: ({ subject, figure }) => `the lease of ${subject} ends at ${timeText(figure)}`,
     conflict: ({ subject, figure }) => `${subject} is held under ${figure} MAC addresses`,
   },
-  over: 'It has been resolved since.',
+  resolvedNote: 'It has been resolved since.',
   closing: 'All open alerts: GET /api/reports/alerts',
 }
 
-const chinese: Words = {
+const chinese: Translation = {
   severities: { low: '低', medium: '中', high: '高', critical: '严重' },
   kinds: { utilization: '使用率', expiry: '到期', conflict: '冲突' },
   labels: {
@@ -72,24 +72,24 @@ const chinese: Words = {
     expiry: ({ subject, figure }) => `${subject} 的租约将于 ${timeText(figure)} 到期`,
     conflict: ({ subject, figure }) => `${subject} 对应 ${figure} 个 MAC 地址`,
   },
-  over: '该告警现已解除。',
+  resolvedNote: '该告警现已解除。',
   closing: '查看全部未解除的告警：GET /api/reports/alerts',
 }
 
-const words: Readonly<Record<MailLocale, Words>> = { en: english, zh: chinese }
+const translations: Readonly<Record<MailLocale, Translation>> = { en: english, zh: chinese }
 
 /** Composes the alert's latest mail from its current state. Earlier unsent mails are superseded. */
 export function composeMail(alert: Alert, context: MailContext): Mail {
   const { settings, clusterUuid, locale, nowMs } = context
   const { id, kind, severity, mails } = alert
-  const { severities, sentences } = words[locale]
+  const { severities, sentences } = translations[locale]
   return {
     from: senderOf(settings),
     to: settings.alertEmail,
     messageId: `<alert-${id}-${mails}.${clusterUuid}@ipam>`,
     dateMs: nowMs,
     subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}`,
-    text: textOf(alert, clusterUuid, words[locale]),
+    text: textOf(alert, clusterUuid, translations[locale]),
     headers: {
       'X-IPAM-Alert': `${id}; kind=${kind}; severity=${severity}; mail=${mails}`,
       // Keeps out-of-office replies away (RFC 3834).
@@ -101,8 +101,8 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
 export const senderOf = ({ smtpFrom, alertEmail }: MailSettings): string =>
   smtpFrom ?? `ipam@${hostOf(alertEmail)}`
 
-function textOf(alert: Alert, clusterUuid: string, spoken: Words): string {
-  const { labels, severities, kinds, sentences, over, closing } = spoken
+function textOf(alert: Alert, clusterUuid: string, translation: Translation): string {
+  const { labels, severities, kinds, sentences, resolvedNote, closing } = translation
   const { kind, severity, subject, raisedMs, resolvedMs } = alert
   const rows = [
     [labels.severity, severities[severity]],
@@ -114,7 +114,7 @@ function textOf(alert: Alert, clusterUuid: string, spoken: Words): string {
   ]
   return [
     sentences[kind](alert),
-    ...(resolvedMs === null ? [] : [over]),
+    ...(resolvedMs === null ? [] : [resolvedNote]),
     '',
     ...rows.map(([label, value]) => `${label}: ${value}`),
     '',

@@ -32,41 +32,45 @@ export type PasswordPolicy = {
   /** Never send the password without TLS. */
   readonly needsTls: boolean
   /** Called after the password was sent without TLS. */
-  readonly onClear: () => void
+  readonly onPlaintextLogin: () => void
 }
 
 /** Connects with the first mail, and keeps the connection between mails. */
-export function openMailer(server: MailServer, { needsTls, onClear }: PasswordPolicy): Mailer {
+export function openMailer(
+  server: MailServer,
+  { needsTls, onPlaintextLogin }: PasswordPolicy,
+): Mailer {
   let requireTls = server.user !== null && server.port !== IMPLICIT_TLS_PORT
   let transport: Promise<Transporter> | null = null
-  const close = () => void transport?.then(open => open.close())
+  const close = () => void transport?.then(transporter => transporter.close())
   const send = async (mail: Mail, signal: AbortSignal): Promise<void> => {
     transport ??= openTransport(server, requireTls)
-    const open = await transport
-    await withDeadline(signal, within => open.sendMail(messageOf(mail, within)))
+    const transporter = await transport
+    await withDeadline(signal, deadline => transporter.sendMail(messageOf(mail, deadline)))
   }
   return {
     async send(mail, signal) {
       try {
         await send(mail, signal)
       } catch (error) {
-        if (!requireTls || signal.aborted || !isWithoutTls(error)) throw error
-        if (needsTls) throw Object.assign(new Error(NEEDS_TLS), { code: 'ETLS' })
+        if (!requireTls || signal.aborted || !isTlsFailure(error)) throw error
+        if (needsTls) throw Object.assign(new Error(TLS_REQUIRED_MESSAGE), { code: 'ETLS' })
         close()
         transport = null
         requireTls = false
         await send(mail, signal)
-        onClear()
+        onPlaintextLogin()
       }
     },
     close,
   }
 }
 
-const NEEDS_TLS = 'it offers no TLS, and alerts.smtp_tls forbids sending the password unencrypted'
+const TLS_REQUIRED_MESSAGE =
+  'it offers no TLS, and alerts.smtp_tls forbids sending the password unencrypted'
 
 /** Whether the server was reached but TLS could not be negotiated. */
-function isWithoutTls(error: unknown): boolean {
+function isTlsFailure(error: unknown): boolean {
   const { code, syscall } = (error ?? {}) as { readonly code?: string; readonly syscall?: string }
   return code === 'ETLS' || (code === 'ESOCKET' && syscall === undefined)
 }
@@ -85,16 +89,16 @@ function messageOf({ dateMs, from, to, ...rest }: Mail, signal: AbortSignal): Se
 /** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
 async function withDeadline(
   signal: AbortSignal,
-  send: (within: AbortSignal) => Promise<unknown>,
+  send: (deadline: AbortSignal) => Promise<unknown>,
 ): Promise<void> {
-  const within = new AbortController()
-  const abort = (): void => within.abort(signal.reason)
-  const tooLong = new Error(`the mail did not go out within ${MAIL_TIMEOUT_MS} ms`)
-  const timer = setTimeout(() => within.abort(tooLong), MAIL_TIMEOUT_MS)
+  const deadline = new AbortController()
+  const abort = (): void => deadline.abort(signal.reason)
+  const timeoutError = new Error(`the mail did not go out within ${MAIL_TIMEOUT_MS} ms`)
+  const timer = setTimeout(() => deadline.abort(timeoutError), MAIL_TIMEOUT_MS)
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)
   try {
-    await send(within.signal)
+    await send(deadline.signal)
   } finally {
     clearTimeout(timer)
     signal.removeEventListener('abort', abort)

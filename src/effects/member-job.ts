@@ -51,9 +51,9 @@ export type MemberJobDependencies = {
     transferLeadership(target: number): void
   }
   /** null before the cluster's first command. */
-  readonly book: () => readonly Member[] | null
+  readonly addressBook: () => readonly Member[] | null
   /** What peers reported about themselves when they connected. */
-  readonly met: () => readonly ConnectedNode[]
+  readonly connected: () => readonly ConnectedNode[]
   readonly clock: {
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void
@@ -97,8 +97,8 @@ export class MemberJob {
 
   async #poll(): Promise<void> {
     try {
-      const step = this.#next()
-      if (step !== null) await this.#take(step)
+      const step = this.#nextStep()
+      if (step !== null) await this.#execute(step)
     } catch (error) {
       const fields = { error: String(error) }
       this.#dependencies.log.warn(fields, 'a membership change failed; will retry')
@@ -106,39 +106,39 @@ export class MemberJob {
     if (!this.#closed) this.#cancel = this.#schedule()
   }
 
-  #next(): MemberStep | null {
-    const { raft, book, met } = this.#dependencies
+  #nextStep(): MemberStep | null {
+    const { raft, addressBook, connected } = this.#dependencies
     const status = raft.status()
     if (status.role !== 'leader') {
       this.#caughtUpSince.clear()
       this.#transfersTried = 0
       return null
     }
-    const members = book()
+    const members = addressBook()
     if (members === null) return null
     const { voters, votersOutgoing, learners } = status.membership
     const active = new Set(status.progress.flatMap(peer => (peer.active ? [peer.nodeId] : [])))
     active.add(status.nodeId)
     return nextMemberStep({
       nodeId: status.nodeId,
-      book: members,
+      addressBook: members,
       voters,
       votersOutgoing,
       learners,
       active,
-      ready: this.#ready(status),
-      met: met(),
+      ready: this.#readyLearners(status),
+      connected: connected(),
       transfersTried: this.#transfersTried,
     })
   }
 
-  #ready({ lastIndex, progress, membership }: MemberJobStatus): ReadonlySet<number> {
+  #readyLearners({ lastIndex, progress, membership }: MemberJobStatus): ReadonlySet<number> {
     const { lagMax, stableMs } = this.#options
     const nowMs = this.#dependencies.clock.monotonicMs()
     const ready = new Set<number>()
     for (const { nodeId, match, active } of progress) {
-      const close = active && match > 0 && lastIndex - match <= lagMax
-      if (!close || !membership.learners.includes(nodeId)) {
+      const isCaughtUp = active && match > 0 && lastIndex - match <= lagMax
+      if (!isCaughtUp || !membership.learners.includes(nodeId)) {
         this.#caughtUpSince.delete(nodeId)
         continue
       }
@@ -149,7 +149,7 @@ export class MemberJob {
     return ready
   }
 
-  async #take(step: MemberStep): Promise<void> {
+  async #execute(step: MemberStep): Promise<void> {
     const { raft, clock, log } = this.#dependencies
     if (step.type !== 'hold') this.#lastLoggedHold = ''
     switch (step.type) {

@@ -16,7 +16,7 @@ export type ConnectedNode = {
 export type MembersView = {
   /** The leader. */
   readonly nodeId: number
-  readonly book: readonly Member[]
+  readonly addressBook: readonly Member[]
   readonly voters: readonly number[]
   readonly votersOutgoing: readonly number[]
   readonly learners: readonly number[]
@@ -24,7 +24,7 @@ export type MembersView = {
   readonly active: ReadonlySet<number>
   /** Learners that have been caught up for long enough. */
   readonly ready: ReadonlySet<number>
-  readonly met: readonly ConnectedNode[]
+  readonly connected: readonly ConnectedNode[]
   /** How many leadership transfers the leader has tried before removing itself. */
   readonly transfersTried: number
 }
@@ -43,7 +43,7 @@ export type MemberStep =
   | { readonly type: 'forget'; readonly nodeId: number }
   | { readonly type: 'change'; readonly changes: readonly MemberChange[] }
   | { readonly type: 'transfer'; readonly to: readonly number[] }
-  /** The removal waits: it would leave no majority of live voters. */
+  /** The removal is on hold, because it would leave no majority of live voters. */
   | { readonly type: 'hold'; readonly nodeId: number; readonly risk: QuorumRisk }
 
 /** After this many tries the leader is removed without a successor: it steps down as the change is applied. */
@@ -51,21 +51,21 @@ export const TRANSFERS_MAX = 5
 
 /** null when there is nothing to do now. */
 export function nextMemberStep(view: MembersView): MemberStep | null {
-  const update = bookUpdate(view)
+  const update = addressBookUpdateStep(view)
   if (update !== null) return update
   if (view.votersOutgoing.length > 0) return null
-  return forgotten(view) ?? newcomer(view) ?? promotion(view) ?? removal(view)
+  return forgetStep(view) ?? addLearnerStep(view) ?? promotionStep(view) ?? removalStep(view)
 }
 
 /** Binds a node id to the first data directory seen with it, and adopts the addresses the node is configured with. */
-function bookUpdate({ book, met }: MembersView): MemberStep | null {
-  for (const node of met) {
-    const member = book.find(({ nodeId }) => nodeId === node.nodeId)
+function addressBookUpdateStep({ addressBook, connected }: MembersView): MemberStep | null {
+  for (const node of connected) {
+    const member = addressBook.find(({ nodeId }) => nodeId === node.nodeId)
     if (member === undefined || (member.dataUuid ?? node.dataUuid) !== node.dataUuid) continue
     const set = {
       ...(member.dataUuid === null ? { dataUuid: node.dataUuid } : {}),
-      ...changedAddress('raftAddress', member, node, book),
-      ...changedAddress('apiAddress', member, node, book),
+      ...changedAddress('raftAddress', member, node, addressBook),
+      ...changedAddress('apiAddress', member, node, addressBook),
     }
     if (Object.keys(set).length > 0) return { type: 'update', nodeId: node.nodeId, set }
   }
@@ -76,13 +76,14 @@ function changedAddress(
   field: 'raftAddress' | 'apiAddress',
   member: Member,
   node: ConnectedNode,
-  book: readonly Member[],
+  addressBook: readonly Member[],
 ): { readonly [Field in typeof field]?: string } {
   const address = node[field]
   if (address === '' || address === member[field] || isWildcard(address)) return {}
   if (!node.named && member[field] !== '') return {}
-  const taken = field === 'raftAddress' && book.some(other => other.raftAddress === address)
-  return taken ? {} : { [field]: address }
+  const isTaken =
+    field === 'raftAddress' && addressBook.some(other => other.raftAddress === address)
+  return isTaken ? {} : { [field]: address }
 }
 
 /** An address like 0.0.0.0 is of no use to others. */
@@ -90,66 +91,68 @@ function isWildcard(address: string): boolean {
   return /^(0\.0\.0\.0|\[::\]|\*)?:/.test(address)
 }
 
-function forgotten({ book, voters, learners }: MembersView): MemberStep | null {
-  const gone = book.find(
+function forgetStep({ addressBook, voters, learners }: MembersView): MemberStep | null {
+  const departed = addressBook.find(
     ({ nodeId, leaving }) =>
       leaving === true && !voters.includes(nodeId) && !learners.includes(nodeId),
   )
-  return gone === undefined ? null : { type: 'forget', nodeId: gone.nodeId }
+  return departed === undefined ? null : { type: 'forget', nodeId: departed.nodeId }
 }
 
-function newcomer({ book, voters, learners }: MembersView): MemberStep | null {
-  const present = [...voters, ...learners]
-  const added = book.find(
-    ({ nodeId, leaving }) => leaving === undefined && !present.includes(nodeId),
+function addLearnerStep({ addressBook, voters, learners }: MembersView): MemberStep | null {
+  const inRaft = [...voters, ...learners]
+  const added = addressBook.find(
+    ({ nodeId, leaving }) => leaving === undefined && !inRaft.includes(nodeId),
   )
   if (added === undefined) return null
   return { type: 'change', changes: [{ type: 'learner', nodeId: added.nodeId }] }
 }
 
 /** A replacement adds and removes a voter in one joint step. */
-function promotion(view: MembersView): MemberStep | null {
-  const { book, voters, learners, active, ready, met } = view
-  for (const { nodeId, leaving, dataUuid, replaces } of book) {
+function promotionStep(view: MembersView): MemberStep | null {
+  const { addressBook, voters, learners, active, ready, connected } = view
+  for (const { nodeId, leaving, dataUuid, replaces } of addressBook) {
     if (leaving === true || !learners.includes(nodeId)) continue
-    const present = met.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
-    if (!present || !active.has(nodeId) || !ready.has(nodeId)) continue
+    const isConnected = connected.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
+    if (!isConnected || !active.has(nodeId) || !ready.has(nodeId)) continue
     const removedId = [...voters, ...learners].find(id => id === replaces)
-    const after = [...voters.filter(id => id !== removedId), nodeId]
-    if (quorumRisk(after, id => active.has(id)) !== null) continue
+    const newVoters = [...voters.filter(id => id !== removedId), nodeId]
+    if (quorumRisk(newVoters, id => active.has(id)) !== null) continue
     const promoted: MemberChange = { type: 'voter', nodeId }
     if (removedId === undefined) return { type: 'change', changes: [promoted] }
-    const handOver = removedId === view.nodeId ? transfer(view) : null
+    const handOver = removedId === view.nodeId ? transferStep(view) : null
     if (handOver !== null) return handOver
     return { type: 'change', changes: [promoted, { type: 'remove', nodeId: removedId }] }
   }
   return null
 }
 
-function removal(view: MembersView): MemberStep | null {
-  const { book, voters, learners, active, nodeId: self } = view
-  const leaving = book.find(
+function removalStep(view: MembersView): MemberStep | null {
+  const { addressBook, voters, learners, active, nodeId: self } = view
+  const leaving = addressBook.find(
     ({ nodeId, leaving }) =>
       leaving === true &&
-      !book.some(member => member.replaces === nodeId && !voters.includes(member.nodeId)),
+      !addressBook.some(member => member.replaces === nodeId && !voters.includes(member.nodeId)),
   )
   // A node can be in Raft but not in the book if a leader added it before applying the cancellation.
-  const stray = [...voters, ...learners].find(id => !book.some(({ nodeId }) => nodeId === id))
+  const stray = [...voters, ...learners].find(
+    id => !addressBook.some(({ nodeId }) => nodeId === id),
+  )
   const removedId = leaving?.nodeId ?? stray
-  if (removedId === undefined || book.length === 0) return null
+  if (removedId === undefined || addressBook.length === 0) return null
   if (voters.every(id => id === removedId)) return null
   // Voters may have failed since the removal was requested.
   const risk =
     leaving?.forced === true ? null : riskWithout(removedId, voters, id => active.has(id))
   if (risk !== null) return { type: 'hold', nodeId: removedId, risk }
-  const handOver = removedId === self ? transfer(view) : null
+  const handOver = removedId === self ? transferStep(view) : null
   return handOver ?? { type: 'change', changes: [{ type: 'remove', nodeId: removedId }] }
 }
 
-function transfer({ nodeId: self, book, voters, active, transfersTried }: MembersView) {
+function transferStep({ nodeId: self, addressBook, voters, active, transfersTried }: MembersView) {
   if (transfersTried >= TRANSFERS_MAX) return null
   const to = voters.filter(id => {
-    const stays = book.some(({ nodeId, leaving }) => nodeId === id && leaving === undefined)
+    const stays = addressBook.some(({ nodeId, leaving }) => nodeId === id && leaving === undefined)
     return id !== self && active.has(id) && stays
   })
   return to.length === 0 ? null : ({ type: 'transfer', to } as const)

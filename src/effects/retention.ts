@@ -7,7 +7,7 @@ export type Retention = { readonly keptMs: number; readonly rowsMax: number }
 export type Kept = { readonly count: number; readonly oldestMs: number | null }
 
 /** Pruning starts 1% above the level at which it stops, so that it does not run after every write. */
-const SLACK_PARTS = 100
+const SLACK_DIVISOR = 100
 const SLACK_MS_MAX = 3_600_000
 
 /** Whether pruning is due. Rows never age out early, and the row limit is exceeded only until the next check. */
@@ -17,7 +17,7 @@ export function exceedsRetention(
   nowMs: number,
 ): boolean {
   const { keptMs, rowsMax } = retention
-  const slackMs = Math.min(SLACK_MS_MAX, keptMs / SLACK_PARTS)
+  const slackMs = Math.min(SLACK_MS_MAX, keptMs / SLACK_DIVISOR)
   return count > rowsMax || (oldestMs !== null && oldestMs < nowMs - keptMs - slackMs)
 }
 
@@ -28,6 +28,6 @@ export function pruneTarget(
 ): { readonly beforeMs: number; readonly rowsMax: number } {
   return {
     beforeMs: Math.max(0, nowMs - keptMs),
-    rowsMax: rowsMax - Math.ceil(rowsMax / SLACK_PARTS),
+    rowsMax: rowsMax - Math.ceil(rowsMax / SLACK_DIVISOR),
   }
 }

@@ -18,7 +18,7 @@ export class Rounds {
   readonly #dependencies: Dependencies
   readonly #options: RoundsOptions
   #cancel: () => void = () => {}
-  #underWay: Promise<void> = Promise.resolve()
+  #currentRound: Promise<void> = Promise.resolve()
   #isClosed = false
 
   constructor(dependencies: Dependencies, options: RoundsOptions) {
@@ -36,7 +36,7 @@ export class Rounds {
   close(): Promise<void> {
     this.#isClosed = true
     this.#cancel()
-    return this.#underWay
+    return this.#currentRound
   }
 
   #schedule(): void {
@@ -44,7 +44,7 @@ export class Rounds {
     const { clock, log } = this.#dependencies
     const { pauseMs, work, warning } = this.#options
     this.#cancel = clock.after(pauseMs, () => {
-      this.#underWay = attempt(work, log, warning).finally(() => this.#schedule())
+      this.#currentRound = attempt(work, log, warning).finally(() => this.#schedule())
     })
   }
 }

@@ -27,16 +27,16 @@ export type RuleReads = {
   }
 }
 
-type Kind = Crossing['resourceType']
+type ResourceType = Crossing['resourceType']
 /** A rule, and the resources it has already fired for that this scan has not visited yet. */
-type Watching = {
+type WatchedRule = {
   readonly rule: NotificationRule
-  readonly told: Readonly<Record<Kind, Set<number>>>
+  readonly notified: Readonly<Record<ResourceType, Set<number>>>
 }
 
 const PAGE_ROWS = 200
 /** 100 % in hundredths of a percent. */
-const WHOLE = 10_000
+const FULL_UTILIZATION = 10_000
 
 /**
  * Yields once per row checked so that the caller can pause; null means the row needs no action. Scans the regions once
@@ -47,16 +47,16 @@ export function* crossingsToReview(
   reads: RuleReads,
   hasUser: (userId: number) => boolean,
 ): Generator<Crossing | null, void> {
-  const watching: Watching[] = []
+  const watchedRules: WatchedRule[] = []
   for (const rule of activeRules(reads)) {
-    if (hasUser(rule.userId)) watching.push(watchingOf(rule, reads))
+    if (hasUser(rule.userId)) watchedRules.push(watchedRuleOf(rule, reads))
     yield null
   }
-  yield* scan(watching, 'country', countryUse(reads, watching))
-  yield* scan(watching, 'region', regionUse(reads, watching))
-  for (const { rule, told } of watching) {
-    for (const id of told.country) yield crossingOf(rule, 'country', id)
-    for (const id of told.region) yield crossingOf(rule, 'region', id)
+  yield* scan(watchedRules, 'country', countryUsages(reads, watchedRules))
+  yield* scan(watchedRules, 'region', regionUsages(reads, watchedRules))
+  for (const { rule, notified } of watchedRules) {
+    for (const id of notified.country) yield crossingOf(rule, 'country', id)
+    for (const id of notified.region) yield crossingOf(rule, 'region', id)
   }
 }
 
@@ -69,25 +69,25 @@ function* activeRules({ personal }: RuleReads): Generator<NotificationRule, void
   }
 }
 
-function watchingOf(rule: NotificationRule, { personal }: RuleReads): Watching {
-  const told = { country: new Set<number>(), region: new Set<number>() }
+function watchedRuleOf(rule: NotificationRule, { personal }: RuleReads): WatchedRule {
+  const notified = { country: new Set<number>(), region: new Set<number>() }
   for (const { resourceType, resourceId } of personal.crossingsOf(rule.id))
-    told[resourceType].add(resourceId)
-  return { rule, told }
+    notified[resourceType].add(resourceId)
+  return { rule, notified }
 }
 
-/** Removes each visited resource from `told`. Whatever remains was deleted or is no longer watched. */
+/** Removes each visited resource from `notified`. Whatever remains was deleted or is no longer watched. */
 function* scan(
-  watching: readonly Watching[],
-  kind: Kind,
-  uses: Iterable<Use>,
+  watchedRules: readonly WatchedRule[],
+  kind: ResourceType,
+  usages: Iterable<ResourceUsage>,
 ): Generator<Crossing | null, void> {
-  const ofKind = watching.filter(({ rule }) => wantsKind(rule, kind))
-  for (const { id, utilization } of uses) {
+  const ofKind = watchedRules.filter(({ rule }) => appliesToKind(rule, kind))
+  for (const { id, utilization } of usages) {
     let found = false
-    for (const { rule, told } of ofKind) {
+    for (const { rule, notified } of ofKind) {
       if (!watches(rule, kind, id)) continue
-      const wasNotified = told[kind].delete(id)
+      const wasNotified = notified[kind].delete(id)
       if (isCrossed(rule, utilization) === wasNotified) continue
       found = true
       yield crossingOf(rule, kind, id)
@@ -96,25 +96,31 @@ function* scan(
   }
 }
 
-type Use = { readonly id: number; readonly utilization: number }
+type ResourceUsage = { readonly id: number; readonly utilization: number }
 
-function* countryUse({ regions }: RuleReads, watching: readonly Watching[]): Generator<Use, void> {
-  if (!watching.some(({ rule }) => wantsKind(rule, 'country'))) return
+function* countryUsages(
+  { regions }: RuleReads,
+  watchedRules: readonly WatchedRule[],
+): Generator<ResourceUsage, void> {
+  if (!watchedRules.some(({ rule }) => appliesToKind(rule, 'country'))) return
   const totals = regions.regionTotals()
   for (const { id, xFirst, xLast } of regions.countries()) {
     const sum = (list: readonly number[]) =>
-      list.slice(xFirst, xLast + 1).reduce((total, one) => total + one, 0)
+      list.slice(xFirst, xLast + 1).reduce((total, count) => total + count, 0)
     yield { id, utilization: utilizationOf(sum(totals.allocated), sum(totals.regions)) }
   }
 }
 
 /** Utilization of all regions, or only of the listed ones if every rule lists its regions. */
-function* regionUse({ regions }: RuleReads, watching: readonly Watching[]): Generator<Use, void> {
-  const rules = watching.map(({ rule }) => rule).filter(rule => wantsKind(rule, 'region'))
+function* regionUsages(
+  { regions }: RuleReads,
+  watchedRules: readonly WatchedRule[],
+): Generator<ResourceUsage, void> {
+  const rules = watchedRules.map(({ rule }) => rule).filter(rule => appliesToKind(rule, 'region'))
   if (rules.length === 0) return
-  const named = new Set(rules.flatMap(({ resourceIds }) => resourceIds))
+  const listedIds = new Set(rules.flatMap(({ resourceIds }) => resourceIds))
   const wantsAll = rules.some(({ resourceIds }) => resourceIds.length === 0)
-  for (const id of wantsAll ? idsOf(regions.regions()) : named) {
+  for (const id of wantsAll ? idsOf(regions.regions()) : listedIds) {
     const figures = regions.regionFigures(id)
     if (figures !== null) yield { id, utilization: utilizationOf(figures.allocated, 1) }
   }
@@ -126,16 +132,18 @@ function* idsOf(networks: Iterable<Network>): Generator<number, void> {
 
 /** In hundredths of a percent, rounded down as in the ledger. */
 function utilizationOf(allocated: number, regions: number): number {
-  return regions === 0 ? 0 : Math.floor((WHOLE * allocated) / (HOSTS_OF_REGION * regions))
+  return regions === 0
+    ? 0
+    : Math.floor((FULL_UTILIZATION * allocated) / (HOSTS_OF_REGION * regions))
 }
 
-function wantsKind({ resourceType }: NotificationRule, kind: Kind): boolean {
+function appliesToKind({ resourceType }: NotificationRule, kind: ResourceType): boolean {
   return resourceType === null || resourceType === kind
 }
 
 function crossingOf(
   { id: ruleId }: NotificationRule,
-  resourceType: Kind,
+  resourceType: ResourceType,
   resourceId: number,
 ): Crossing {
   return { ruleId, resourceType, resourceId }

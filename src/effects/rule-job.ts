@@ -25,7 +25,7 @@ export class RuleJob {
   readonly #dependencies: RuleJobDependencies
   readonly #work: LeaderWork
   /** Applied index at which a review last found nothing to do. */
-  #quietAtIndex = -1
+  #idleAtIndex = -1
 
   constructor({ everyMs }: RuleJobOptions, dependencies: RuleJobDependencies) {
     this.#dependencies = dependencies
@@ -39,12 +39,12 @@ export class RuleJob {
   async #review(): Promise<void> {
     const { gateway, reads, hasUser, appliedIndex } = this.#dependencies
     const index = appliedIndex()
-    if (!this.#work.goesOn || index === this.#quietAtIndex) return
-    const proposed = await this.#work.submitFound(
+    if (!this.#work.isActive || index === this.#idleAtIndex) return
+    const proposed = await this.#work.submitInBatches(
       crossingsToReview(reads, hasUser),
       CROSSINGS_OF_REVIEW_MAX,
       crossings => submitStep(gateway, { type: 'rules.review', crossings }),
     )
-    if (proposed === 0) this.#quietAtIndex = index
+    if (proposed === 0) this.#idleAtIndex = index
   }
 }

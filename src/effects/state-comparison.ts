@@ -53,7 +53,7 @@ type Round = {
   readonly voters: readonly number[]
   /** Node id → `schema:hash`, or null if the node could not provide one. */
   readonly answers: Map<number, string | null>
-  readonly end: () => void
+  readonly cancelTimeout: () => void
 }
 
 export class StateComparison {
@@ -82,14 +82,14 @@ export class StateComparison {
 
   close(): void {
     this.#cancel()
-    this.#round?.end()
+    this.#round?.cancelTimeout()
     this.#round = null
   }
 
   #schedule(): () => void {
     return this.#dependencies.clock.after(this.#options.everyMs, () => {
       this.#cancel = this.#schedule()
-      this.#begin()
+      this.#startRound()
     })
   }
 
@@ -97,7 +97,7 @@ export class StateComparison {
    * Requests hashes at the leader's last log index. Links preserve order, so no node can have applied past that index
    * when the request arrives.
    */
-  #begin(): void {
+  #startRound(): void {
     const { raft, clock } = this.#dependencies
     const { role, lastIndex: index, membership } = raft.status()
     if (role !== 'leader' || this.#round !== null) return
@@ -106,8 +106,8 @@ export class StateComparison {
     if (asked.length < 2) return
     const { answerMs, everyMs } = this.#options
     // Lost requests and responses are not retried; the next round covers them.
-    const end = clock.after(Math.min(answerMs, everyMs), () => this.#judge())
-    this.#round = { index, asked, voters, answers: new Map(), end }
+    const cancelTimeout = clock.after(Math.min(answerMs, everyMs), () => this.#finishRound())
+    this.#round = { index, asked, voters, answers: new Map(), cancelTimeout }
     const frame = packr.pack([ASK, index, null])
     for (const nodeId of asked)
       if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, frame)
@@ -119,8 +119,8 @@ export class StateComparison {
     const { hashAt, raft, log } = this.#dependencies
     let hash: string | null = null
     try {
-      const found = await hashAt(index)
-      hash = found === null ? null : `${this.#options.schema}:${found}`
+      const stateHash = await hashAt(index)
+      hash = stateHash === null ? null : `${this.#options.schema}:${stateHash}`
     } catch (error) {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
     }
@@ -132,13 +132,13 @@ export class StateComparison {
     const round = this.#round
     if (round?.index !== index || !round.asked.includes(from)) return
     round.answers.set(from, hash)
-    if (round.answers.size === round.asked.length) this.#judge()
+    if (round.answers.size === round.asked.length) this.#finishRound()
   }
 
-  #judge(): void {
+  #finishRound(): void {
     const round = this.#round
     if (round === null) return
-    round.end()
+    round.cancelTimeout()
     this.#round = null
     const groups = new Map<string, number[]>()
     for (const [nodeId, hash] of round.answers) {
@@ -148,7 +148,7 @@ export class StateComparison {
     if (nodes.flat().length < 2) return
     const { index } = round
     const diverged = divergedFrom(groups, round.voters)
-    if (differ(groups)) this.#logMismatch(index, groups, diverged)
+    if (hasMismatch(groups)) this.#logMismatch(index, groups, diverged)
     const { raft } = this.#dependencies
     const verdict = packr.pack([VERDICT, index, diverged])
     for (const nodeId of nodes.flat())
@@ -196,15 +196,15 @@ function divergedFrom(
     ([, group]) => group.filter(nodeId => voters.includes(nodeId)).length > voters.length / 2,
   )
   if (majority === undefined) return []
-  const [right] = majority
+  const [majorityHash] = majority
   const others = [...groups].filter(
-    ([hash]) => hash !== right && schemaOf(hash) === schemaOf(right),
+    ([hash]) => hash !== majorityHash && schemaOf(hash) === schemaOf(majorityHash),
   )
   return others.flatMap(([, group]) => group)
 }
 
 /** Compares hashes within each schema only, since nodes have different schemas during an upgrade. */
-function differ(groups: ReadonlyMap<string, readonly number[]>): boolean {
+function hasMismatch(groups: ReadonlyMap<string, readonly number[]>): boolean {
   return new Set([...groups.keys()].map(schemaOf)).size < groups.size
 }
 

@@ -8,7 +8,7 @@ import type { Mailer, MailServer } from './mail-transport.js'
 import { headersOf } from './webhooks/webhook-body.js'
 import type { WebhookTransport } from './webhooks/webhook-transport.js'
 
-export type TrialsDependencies = {
+export type TestDeliveriesDependencies = {
   /** Decrypts a sealed value; null if it was sealed with another cluster secret. */
   readonly openSecret: (sealed: string) => string | null
   readonly openPassword: (sealed: string) => string | null
@@ -33,9 +33,9 @@ const NO_ROUTE = 'smtp_host and alert_email are not set'
 const PASSWORD_LOST = 'smtp_password was sealed with another cluster secret: set it again'
 
 export class TestDeliveries {
-  readonly #dependencies: TrialsDependencies
+  readonly #dependencies: TestDeliveriesDependencies
 
-  constructor(dependencies: TrialsDependencies) {
+  constructor(dependencies: TestDeliveriesDependencies) {
     this.#dependencies = dependencies
   }
 

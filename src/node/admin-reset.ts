@@ -92,11 +92,11 @@ function resetCommand(identities: IdentityView, passwordHash: string): Command {
     const set = { passwordHash, role: 'admin', isActive: true } as const
     return { type: 'user.update', id: admin.id, ifRevision: null, set }
   }
-  const admins = {
+  const account = {
     username: FIRST_ADMIN_NAME,
     email: EMAIL,
     role: 'admin',
     theme: 'light',
   } as const
-  return { type: 'user.create', ...admins, passwordHash }
+  return { type: 'user.create', ...account, passwordHash }
 }

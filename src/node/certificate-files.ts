@@ -10,7 +10,7 @@ import type { Clock, Log } from '../raft/index.js'
 
 /** How often the files are checked. */
 const POLL_MS = 10_000
-const WARN_BEFORE_END_MS = 14 * 24 * 3_600_000
+const WARN_BEFORE_EXPIRY_MS = 14 * 24 * 3_600_000
 
 type FilesClock = Pick<Clock, 'after' | 'wallMs'>
 
@@ -21,11 +21,11 @@ export class CertificateFiles {
   readonly #listeners: (() => void)[] = []
   #current: Certificates
   /** Inode, mtime and size of each file at the last read. */
-  #seen: string
+  #lastFingerprint: string
   /** Why the files could not be used when they were last read. */
-  #refused: string | null = null
+  #lastError: string | null = null
   /** The expiry warning already logged for the current certificate. */
-  #warnedOf: 'end' | 'nearing end' | null = null
+  #lastExpiryWarning: 'end' | 'nearing end' | null = null
   #cancel: () => void
 
   /** @throws ConfigError when the files cannot be used */
@@ -36,7 +36,7 @@ export class CertificateFiles {
     this.#paths = paths
     this.#clock = clock
     this.#log = log
-    this.#seen = this.#fingerprint()
+    this.#lastFingerprint = this.#fingerprint()
     this.#current = readCertificates(paths)
     this.#warnOfExpiry()
     this.#cancel = clock.after(POLL_MS, () => this.#poll())
@@ -61,23 +61,23 @@ export class CertificateFiles {
 
   /** Reads the files now. If they cannot be used, nothing changes and the log says why. */
   reload(): void {
-    this.#seen = this.#fingerprint()
-    let read: Certificates
+    this.#lastFingerprint = this.#fingerprint()
+    let loaded: Certificates
     try {
-      read = readCertificates(this.#paths)
+      loaded = readCertificates(this.#paths)
       const nowMs = this.#clock.wallMs()
-      if (read.endsMs <= nowMs && this.#current.endsMs > nowMs)
-        throw new Error(`the certificate expired at ${new Date(read.endsMs).toISOString()}`)
+      if (loaded.expiresMs <= nowMs && this.#current.expiresMs > nowMs)
+        throw new Error(`the certificate expired at ${new Date(loaded.expiresMs).toISOString()}`)
     } catch (error) {
-      this.#refuse((error as Error).message)
+      this.#logUnusable((error as Error).message)
       return
     }
-    this.#refused = null
+    this.#lastError = null
     const { cert, key, ca } = this.#current
-    if (read.cert === cert && read.key === key && read.ca === ca) return
-    this.#current = read
-    this.#warnedOf = null
-    this.#log.info({ file: this.#paths.cert, ends: ends(read) }, 'new certificate in use')
+    if (loaded.cert === cert && loaded.key === key && loaded.ca === ca) return
+    this.#current = loaded
+    this.#lastExpiryWarning = null
+    this.#log.info({ file: this.#paths.cert, ends: expiryText(loaded) }, 'new certificate in use')
     this.#warnOfExpiry()
     for (const listener of this.#listeners) listener()
   }
@@ -90,26 +90,26 @@ export class CertificateFiles {
     this.#cancel = this.#clock.after(POLL_MS, () => this.#poll())
     this.#warnOfExpiry()
     // Keep retrying rejected files, because the certificate and key are not replaced atomically.
-    if (this.#refused !== null || this.#fingerprint() !== this.#seen) this.reload()
+    if (this.#lastError !== null || this.#fingerprint() !== this.#lastFingerprint) this.reload()
   }
 
-  #refuse(reason: string): void {
-    if (this.#refused === reason) return
-    this.#refused = reason
+  #logUnusable(reason: string): void {
+    if (this.#lastError === reason) return
+    this.#lastError = reason
     this.#log.warn(
-      { file: this.#paths.cert, reason, ends: ends(this.#current) },
+      { file: this.#paths.cert, reason, ends: expiryText(this.#current) },
       'new certificate cannot be used, the old one stays in use',
     )
   }
 
   #warnOfExpiry(): void {
-    const leftMs = this.#current.endsMs - this.#clock.wallMs()
-    const finding = leftMs <= 0 ? 'end' : leftMs < WARN_BEFORE_END_MS ? 'nearing end' : null
-    if (finding === this.#warnedOf) return
-    this.#warnedOf = finding
-    const fields = { file: this.#paths.cert, ends: ends(this.#current) }
-    if (finding === 'end') this.#log.error(fields, 'certificate has expired: it will be refused')
-    else if (finding !== null) this.#log.warn(fields, 'certificate expires soon')
+    const leftMs = this.#current.expiresMs - this.#clock.wallMs()
+    const warning = leftMs <= 0 ? 'end' : leftMs < WARN_BEFORE_EXPIRY_MS ? 'nearing end' : null
+    if (warning === this.#lastExpiryWarning) return
+    this.#lastExpiryWarning = warning
+    const fields = { file: this.#paths.cert, ends: expiryText(this.#current) }
+    if (warning === 'end') this.#log.error(fields, 'certificate has expired: it will be refused')
+    else if (warning !== null) this.#log.warn(fields, 'certificate expires soon')
   }
 
   #fingerprint(): string {
@@ -128,8 +128,8 @@ function fingerprintOf(path: string): string {
   }
 }
 
-function ends({ endsMs }: Certificates): string {
-  return new Date(endsMs).toISOString()
+function expiryText({ expiresMs }: Certificates): string {
+  return new Date(expiresMs).toISOString()
 }
 
 /** All certificates that the configuration names. */

@@ -27,19 +27,19 @@ export type DirectoryReport = {
 export async function checkDirectory(directory: string): Promise<DirectoryReport> {
   const lock = await DirectoryLock.take(directory)
   try {
-    const { identity, fault } = await identityOf(directory)
+    const { identity, fault } = await tryReadIdentity(directory)
     const log = await inspectLog(join(directory, 'raft'))
     const state = checkState(directory)
-    const findings = fault === null ? found(identity, log, state) : [fault]
+    const findings = fault === null ? findingsOf(identity, log, state) : [fault]
     const ok = log.state === 'sound' && state.ok && findings.length === 0
-    const why = identity?.diverged?.why
-    return { ok, findings, notes: why === undefined ? [] : [why], log, state }
+    const reason = identity?.diverged?.why
+    return { ok, findings, notes: reason === undefined ? [] : [reason], log, state }
   } finally {
     await lock.release()
   }
 }
 
-async function identityOf(
+async function tryReadIdentity(
   directory: string,
 ): Promise<{ readonly identity: Identity | null; readonly fault: string | null }> {
   try {
@@ -50,17 +50,17 @@ async function identityOf(
   }
 }
 
-function found(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
+function findingsOf(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
   if (identity?.diverged !== undefined && identity.diverged.why === undefined) {
     const { index } = identity.diverged
     return [`The state was found to differ from that of the majority at entry ${index}.`]
   }
-  if (identity?.recovering === undefined) return contradictions(identity, log, state)
+  if (identity?.recovering === undefined) return inconsistencies(identity, log, state)
   return ['A recovery was begun here and not finished: ipam cluster recover goes on with it.']
 }
 
 /** Finds parts that are each valid but inconsistent, such as a truncated log or files from different directories. */
-function contradictions(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
+function inconsistencies(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
   if (identity === null || log.state !== 'sound') return []
   if (log.dataUuid !== identity.dataUuid) {
     return [`The log is of data directory ${log.dataUuid}, and this is ${identity.dataUuid}.`]
@@ -69,7 +69,7 @@ function contradictions(identity: Identity | null, log: LogReport, state: CheckR
   if (appliedIndex === null || appliedTerm === null) return []
   const { hardState, compacted } = log
   try {
-    const loaded = { hardState, compacted, entries: outlineOf(log) }
+    const loaded = { hardState, compacted, entries: entryStubsOf(log) }
     verifyLogAtStartup({
       loaded,
       identity,
@@ -86,9 +86,9 @@ function contradictions(identity: Identity | null, log: LogReport, state: CheckR
 const noData = new Uint8Array(0)
 
 /** Index and term of the log's entries, to compare with the identity and the state. */
-function outlineOf({ terms, lastIndex }: LogReport & { readonly state: 'sound' }): Entry[] {
-  return terms.flatMap(({ firstIndex, term }, at) => {
-    const end = terms[at + 1]?.firstIndex ?? lastIndex + 1
+function entryStubsOf({ terms, lastIndex }: LogReport & { readonly state: 'sound' }): Entry[] {
+  return terms.flatMap(({ firstIndex, term }, position) => {
+    const end = terms[position + 1]?.firstIndex ?? lastIndex + 1
     return Array.from({ length: end - firstIndex }, (_, offset): Entry => {
       return { index: firstIndex + offset, term, kind: 'empty', timeMs: 0, data: noData }
     })

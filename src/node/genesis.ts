@@ -31,13 +31,13 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
     // The state is safe to read on a leader, since a node whose store has failed does not lead.
     if (busy || raft.status().role !== 'leader') return
     const cluster = store.reads.cluster()
-    const founders = cluster === null ? members() : []
-    if (founders === null) return
+    const initialMembers = cluster === null ? members() : []
+    if (initialMembers === null) return
     const version = versionLimit()
     if (cluster !== null && version <= (cluster.commandVersion ?? 1)) return
     busy = true
     try {
-      await submitGenesis(dependencies, founders, version)
+      await submitGenesis(dependencies, initialMembers, version)
     } catch (error) {
       if (cluster === null)
         log.warn(

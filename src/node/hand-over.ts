@@ -17,7 +17,7 @@ export async function handOver(
 ): Promise<void> {
   for (const candidate of candidates(raft.status())) {
     raft.transferLeadership(candidate)
-    if (await isRelieved(options.electionMs, { raft, clock })) return
+    if (await waitForStepDown(options.electionMs, { raft, clock })) return
   }
 }
 
@@ -33,18 +33,21 @@ function candidates({ role, nodeId, progress, membership }: RaftStatus): NodeId[
 }
 
 /** Resolves to whether this node stopped leading within `withinMs`. */
-function isRelieved(withinMs: number, { raft, clock }: HandOverDependencies): Promise<boolean> {
+function waitForStepDown(
+  withinMs: number,
+  { raft, clock }: HandOverDependencies,
+): Promise<boolean> {
   return new Promise(resolve => {
     const check = ({ role, leaderId }: { role: string; leaderId: NodeId }): void => {
       if (role === 'leader' || leaderId === 0) return
-      end(true)
+      finish(true)
     }
     const unsubscribe = raft.onStatus(check)
-    const cancel = clock.after(withinMs, () => end(raft.roleStatus().role !== 'leader'))
-    const end = (relieved: boolean): void => {
+    const cancel = clock.after(withinMs, () => finish(raft.roleStatus().role !== 'leader'))
+    const finish = (hasSteppedDown: boolean): void => {
       cancel()
       unsubscribe()
-      resolve(relieved)
+      resolve(hasSteppedDown)
     }
   })
 }

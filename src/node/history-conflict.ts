@@ -23,7 +23,7 @@ export type HistoryConflicts = {
 }
 
 export type HistoryConflictsDependencies = {
-  readonly heard: () => ReadonlyMap<number, { readonly commandVersion: number }>
+  readonly peerVersions: () => ReadonlyMap<number, { readonly commandVersion: number }>
   readonly store: Pick<Store, 'applied' | 'reads'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged'>
   /** Called only when a conflict occurs. */
@@ -33,16 +33,16 @@ export type HistoryConflictsDependencies = {
 }
 
 export function historyConflicts(dependencies: HistoryConflictsDependencies): HistoryConflicts {
-  const { heard, store, directory, gateway, log, fail } = dependencies
+  const { peerVersions, store, directory, gateway, log, fail } = dependencies
   let reason: string | null = null
   return {
     history: {
-      reports: nodeId => (heard().get(nodeId)?.commandVersion ?? 0) >= REPORTS_SINCE,
+      reports: nodeId => (peerVersions().get(nodeId)?.commandVersion ?? 0) >= REPORTS_SINCE,
       onConflict: conflict => {
         const { index, membership } = store.applied
         const { nodeId } = directory.identity
         const removed = store.reads.cluster()?.removed ?? []
-        const newId = freeId(membership, removed)
+        const newId = unusedNodeId(membership, removed)
         reason = describeConflict(conflict, `ipam cluster replace ${nodeId} ${newId} ADDRESS`)
         log.error({ applied: index }, reason)
         gateway().setAvailability('diverged')
@@ -54,20 +54,20 @@ export function historyConflicts(dependencies: HistoryConflictsDependencies): Hi
 }
 
 /** A node id that was never used, as far as this node knows. */
-function freeId(membership: Membership, removed: readonly number[]): number {
+function unusedNodeId(membership: Membership, removed: readonly number[]): number {
   return Math.max(...memberIds(membership), ...removed) + 1
 }
 
-/** @param replace the CLI command that replaces this node, with a placeholder for the new address */
-export function describeConflict(conflict: HistoryConflict, replace: string): string {
+/** @param replaceCommand the CLI command that replaces this node, with a placeholder for the new address */
+export function describeConflict(conflict: HistoryConflict, replaceCommand: string): string {
   if (conflict.type === 'another-history') {
     const { applied, leaderId } = conflict
-    return `this node has committed entries (up to ${applied}) that the leader, node ${leaderId}, lacks: the cluster was started from older disks. Keep this directory. If the cluster is right, replace this node: ${replace}. If this node is right, stop all others and make it the cluster: ipam cluster recover`
+    return `this node has committed entries (up to ${applied}) that the leader, node ${leaderId}, lacks: the cluster was started from older disks. Keep this directory. If the cluster is right, replace this node: ${replaceCommand}. If this node is right, stop all others and make it the cluster: ipam cluster recover`
   }
-  return `this node ${describeForgotten(conflict)}: its disk was rolled back to an older copy, or lost writes. Replace it: ${replace}`
+  return `this node ${describeLostData(conflict)}: its disk was rolled back to an older copy, or lost writes. Replace it: ${replaceCommand}`
 }
 
-function describeForgotten({
+function describeLostData({
   forgot,
   lastIndex,
   term,

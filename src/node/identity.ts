@@ -26,8 +26,13 @@ export async function openIdentity({
   const hashing = { argon2: nativeArgon2, timer: systemClock, random }
   const hasher = await PasswordHasher.open(passwordHasherDefaults, hashing)
   // A node that got its `secret_file` later still decrypts what it encrypted with its own secret.
-  const own = secret === null ? await ownSecret(dataDirectory) : await readOwnSecret(dataDirectory)
-  const sealer = new Sealer(secret ?? own, random, own === null ? [] : [own])
+  const localSecret =
+    secret === null ? await ownSecret(dataDirectory) : await readOwnSecret(dataDirectory)
+  const sealer = new Sealer(
+    secret ?? localSecret,
+    random,
+    localSecret === null ? [] : [localSecret],
+  )
   const keys = new KeyRing(sealer, random)
   return { verified: new VerifiedTokens(), keys, sealer, hasher, random }
 }

@@ -57,7 +57,7 @@ export function startJobs(opened: Opened, member: RunningMember): Promise<void> 
   const memberJob = startMemberJob(opened, member)
   closing.add('membership job', () => memberJob.close())
   closing.add('removal watcher', watchRemoval(opened, member))
-  return clockJob.begun
+  return clockJob.firstCheck
 }
 
 /** Binds the data directory to the cluster as soon as the state knows its UUID. */
@@ -85,10 +85,10 @@ function startClockJob(opened: Opened, { gateway, driver }: RunningMember): Cloc
       leadingTerm: () => leadingTerm(driver),
       onStatus: listener => driver.onStatus(listener),
       reading: () => driver.clockReading(),
-      time: () => timeOf(opened),
+      time: () => clusterTimeOf(opened),
       timeMs: () => driver.entryTimeMs(),
       effectsOff: () => effectsOff(opened),
-      endedCount: timeMs => store.reads.endedCount(timeMs),
+      expiredCountAt: timeMs => store.reads.endedCount(timeMs),
       clock: systemClock,
       log,
     },
@@ -97,11 +97,11 @@ function startClockJob(opened: Opened, { gateway, driver }: RunningMember): Cloc
 
 /** The time used for expiry: cluster time minus any downtime that has not been counted yet. */
 function expiryTimeMs(opened: Opened, { driver }: RunningMember): number {
-  return driver.entryTimeMs() - (timeOf(opened)?.waitingMs ?? 0)
+  return driver.entryTimeMs() - (clusterTimeOf(opened)?.waitingMs ?? 0)
 }
 
 /** null before the cluster's first command. */
-function timeOf({ state: { store } }: Opened): ClusterTime | null {
+function clusterTimeOf({ state: { store } }: Opened): ClusterTime | null {
   const cluster = store.reads.cluster()
   return cluster === null ? null : (cluster.time ?? NO_TIME)
 }
@@ -120,14 +120,14 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
       gateway,
       isLeader: () => driver.roleStatus().role === 'leader',
       effectsOff: () => store.reads.cluster()?.effects === 'off',
-      nextDueMs: () => (clockJob.holdsEnds ? null : store.reads.nextDueMs()),
-      deletionsWait: () => store.reads.deletionsWait(),
+      nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
+      hasPendingDeletions: () => store.reads.deletionsWait(),
       openJobs: limit => store.reads.jobs.openJobs(limit),
-      tidyWaits: before => store.reads.personal.tidyWaits(before),
+      hasDataToTidy: before => store.reads.personal.tidyWaits(before),
       kept: () => store.reads.kept(),
-      mayForgetByAge: () => mayForgetByAge(timeOf(opened), driver.entryTimeMs()),
+      mayForgetByAge: () => mayForgetByAge(clusterTimeOf(opened), driver.entryTimeMs()),
       past: {
-        canForget: () => (store.reads.cluster()?.commandVersion ?? 1) >= 7,
+        canDelete: () => (store.reads.cluster()?.commandVersion ?? 1) >= 7,
         oldestRevision: () => store.reads.oldestRevision(),
         search: (range, limit) => store.reads.searchPast(range, limit),
         pause: () => setImmediate(),
@@ -143,7 +143,7 @@ function startImportJob({ state, log }: Opened, { gateway, driver }: RunningMemb
   return new ImportJob(importJobDefaults, {
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
-    underWay: limit => state.store.reads.imports.underWay(limit),
+    runningImports: limit => state.store.reads.imports.underWay(limit),
     clock: systemClock,
     log,
   })
@@ -151,13 +151,13 @@ function startImportJob({ state, log }: Opened, { gateway, driver }: RunningMemb
 
 function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
   const { gateway, driver } = member
-  const { config, surroundings, state, identity, log } = opened
+  const { config, nodeEnvironment, state, identity, log } = opened
   const { store } = state
   const { keyRotationMs: rotationMs, accessTtlMs, lockMs } = config
   const secretsToSeal = new SecretsToSeal(identity.sealer)
-  const kept = { keepMs: accessTtlMs + SLACK_MS, failuresKeptMs: lockMs + SLACK_MS }
+  const retention = { keepMs: accessTtlMs + SLACK_MS, failuresKeptMs: lockMs + SLACK_MS }
   return new IdentityJob(
-    { ...identityJobDefaults, rotationMs, ...kept },
+    { ...identityJobDefaults, rotationMs, ...retention },
     {
       gateway,
       raft: {
@@ -168,9 +168,9 @@ function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
       entryTimeMs: () => expiryTimeMs(opened, member),
       keys: identity.keys,
       secretToSeal: () => secretsToSeal.next(store.reads),
-      firstPassword: firstPasswordOf(config, surroundings.environment),
+      firstPassword: firstPasswordOf(config, nodeEnvironment.environment),
       hash: password => identity.hasher.hash(password),
-      print: surroundings.print,
+      print: nodeEnvironment.print,
       clock: systemClock,
       log,
     },
@@ -296,8 +296,8 @@ function startMemberJob(
   return new MemberJob(memberJobDefaults, {
     gateway,
     raft: driver,
-    book: () => store.reads.cluster()?.members ?? null,
-    met: joining.met,
+    addressBook: () => store.reads.cluster()?.members ?? null,
+    connected: joining.connected,
     clock: systemClock,
     log,
   })
@@ -317,9 +317,9 @@ function watchRemoval(
     gateway.setAvailability('removed')
     driver.retire()
   }
-  const stop = [joining.beginning.onChange(check), store.onApplied(check)]
+  const subscriptions = [joining.bootstrap.onChange(check), store.onApplied(check)]
   check()
   return () => {
-    for (const unsubscribe of stop) unsubscribe()
+    for (const unsubscribe of subscriptions) unsubscribe()
   }
 }

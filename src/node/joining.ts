@@ -20,11 +20,11 @@ import type { ProgramVersion } from './versions.js'
 
 export type Joining = {
   readonly transport: WsTransport | StandaloneTransport
-  readonly beginning: ClusterBootstrap
+  readonly bootstrap: ClusterBootstrap
   /** Connected nodes and this one, as they describe themselves. */
-  met(): readonly ConnectedNode[]
+  connected(): readonly ConnectedNode[]
   /** Software versions of this node and of every peer seen since startup, by node id. */
-  heard(): ReadonlyMap<number, ProgramVersion>
+  peerVersions(): ReadonlyMap<number, ProgramVersion>
   /** Why this node is no longer a member, as a sentence; null if it knows of no removal. */
   removed(): string | null
   /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
@@ -45,23 +45,23 @@ export function prepareJoining(
   certificates: CertificateFiles | null = null,
 ): Joining {
   const self = ownNodeSpec(config)
-  const { dataUuid, bootstrap } = directory.identity
+  const { dataUuid, bootstrap: recordedBootstrap } = directory.identity
   const listed = config.join ? [] : config.nodes.length > 0 ? [...config.nodes] : [self]
   listed.sort((left, right) => left.nodeId - right.nodeId)
-  const beginning = new ClusterBootstrap(
+  const bootstrap = new ClusterBootstrap(
     { listed, join: config.join },
     {
       ...self,
       dataUuid,
       logEmpty: empty,
-      beginning: bootstrap,
+      beginning: recordedBootstrap,
     },
     { record: members => directory.recordBootstrap(members), log: dependencies.log },
   )
   // Cached, because peer links may still need it after the store has closed or failed.
   let cluster: ClusterIdentity | null = null
   const program = { program: programVersion, commandVersion: COMMAND_VERSION }
-  const policy = createPeerPolicy({ clusterId: config.clusterId, ...program }, beginning, {
+  const policy = createPeerPolicy({ clusterId: config.clusterId, ...program }, bootstrap, {
     members: () => cluster?.members ?? null,
     isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,
     clusterUuid: () => cluster?.clusterUuid ?? directory.identity.clusterUuid,
@@ -84,42 +84,42 @@ export function prepareJoining(
   })
   const setPeers = (): void =>
     transport.setPeers(
-      peerAddresses(beginning.peers(), cluster, config.nodes).filter(
+      peerAddresses(bootstrap.peers(), cluster, config.nodes).filter(
         // Skip a member that this node replaces at the same address, or this node would dial itself.
         ({ raftAddress }) => raftAddress !== self.raftAddress,
       ),
     )
   setPeers()
-  beginning.onChange(() => {
+  bootstrap.onChange(() => {
     setPeers()
     transport.announce()
   })
   return {
     transport,
-    beginning,
-    met: () => {
+    bootstrap,
+    connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
       const own = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
-      return [own, ...beginning.met()]
+      return [own, ...bootstrap.met()]
     },
-    heard: () => {
+    peerVersions: () => {
       return new Map(
-        [...beginning.heard(), { nodeId: self.nodeId, ...program }].map(each => [
-          each.nodeId,
-          each,
+        [...bootstrap.heard(), { nodeId: self.nodeId, ...program }].map(version => [
+          version.nodeId,
+          version,
         ]),
       )
     },
     removed: () => {
       if (cluster?.removed?.includes(config.nodeId)) return 'this node was removed from its cluster'
-      const refusal = beginning.refusal()
+      const refusal = bootstrap.refusal()
       return refusal?.code === 'removed' ? refusal.message : null
     },
     useState(state) {
       const check = (): void => {
-        const before = cluster
+        const previous = cluster
         cluster = state.reads.cluster()
-        if (cluster === before) return
+        if (cluster === previous) return
         setPeers()
         // Revalidates all links, so that a removed member learns of its removal.
         transport.announce()
@@ -135,17 +135,17 @@ export function prepareJoining(
  * alternatives: if many nodes move at once, there is no leader to update the book.
  */
 function peerAddresses(
-  listedOrMet: readonly PeerAddress[],
+  listedOrDiscovered: readonly PeerAddress[],
   cluster: ClusterIdentity | null,
   configured: readonly PeerAddress[],
 ): readonly PeerAddress[] {
-  const addresses = new Map(listedOrMet.map(peer => [peer.nodeId, peer.raftAddress]))
+  const addresses = new Map(listedOrDiscovered.map(peer => [peer.nodeId, peer.raftAddress]))
   for (const { nodeId, raftAddress } of cluster?.members ?? [])
     if (raftAddress !== '') addresses.set(nodeId, raftAddress)
   for (const nodeId of cluster?.removed ?? []) addresses.delete(nodeId)
-  for (const nodeId of displaced(cluster?.members ?? [])) addresses.delete(nodeId)
+  for (const nodeId of displacedNodeIds(cluster?.members ?? [])) addresses.delete(nodeId)
   return [...addresses].map(([nodeId, raftAddress]) => {
-    const others = [...configured, ...listedOrMet]
+    const others = [...configured, ...listedOrDiscovered]
       .filter(other => other.nodeId === nodeId && other.raftAddress !== raftAddress)
       .map(other => other.raftAddress)
     return { nodeId, raftAddress, otherAddresses: [...new Set(others)] }
@@ -153,7 +153,7 @@ function peerAddresses(
 }
 
 /** Members whose replacement has connected from the same address, as after losing the disk of a machine. */
-function displaced(members: readonly Member[]): readonly number[] {
+function displacedNodeIds(members: readonly Member[]): readonly number[] {
   const successors = members.filter(({ dataUuid }) => dataUuid !== null)
   return members
     .filter(({ nodeId, leaving, raftAddress }) => {
@@ -180,13 +180,13 @@ function ownNodeSpec(config: Config): { nodeId: number; raftAddress: string; api
  * Rejects once a member says that this data directory does not belong to its cluster (wiped, copied, removed).
  * Waiting cannot change that, so the process ends and says what to do.
  */
-export function rejectOnFinalRefusal(beginning: ClusterBootstrap): Promise<never> {
+export function rejectOnFinalRefusal(bootstrap: ClusterBootstrap): Promise<never> {
   return new Promise((_, reject) => {
     const check = (): void => {
-      const refusal = beginning.refusal()
+      const refusal = bootstrap.refusal()
       if (refusal !== null) reject(new Error(`This node is refused: ${refusal.message}`))
     }
-    beginning.onChange(check)
+    bootstrap.onChange(check)
     check()
   })
 }
@@ -203,14 +203,14 @@ export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Pr
 
 /**
  * Why a listening node cannot serve requests yet, as a clause.
- * @param isRead whether its state has been loaded
+ * @param isStateLoaded whether its state has been loaded
  */
-export function describeWait(beginning: ClusterBootstrap, isRead: boolean): string {
-  const state = beginning.state()
-  const refusal = beginning.refusal()
+export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean): string {
+  const state = bootstrap.state()
+  const refusal = bootstrap.refusal()
   if (refusal !== null) return `${refusal.code}: ${refusal.message}`
   if (state.type === 'member')
-    return isRead ? 'waiting for the first leader of the cluster' : 'its state is being read'
+    return isStateLoaded ? 'waiting for the first leader of the cluster' : 'its state is being read'
   if (state.type === 'waiting') return `waiting: ${state.reason}`
   const [problem] = state.problems
   if (problem !== undefined) return `waiting: ${problem}`

@@ -206,15 +206,20 @@ export function addNodeGauges(
     `Alert mails that no mail server has accepted yet, counted up to ${MAILS_COUNTED_MAX}`,
     () => store.reads.alertsToMail(MAILS_COUNTED_MAX).length,
   )
-  for (const [name, what] of [
+  for (const [name, description] of [
     ['changes', 'changes (history)'],
     ['idempotency', 'answers to idempotency keys'],
   ] as const) {
-    addGauge(registry, `store_${name}_rows`, `Kept ${what}`, () => store.reads.kept()[name].count)
+    addGauge(
+      registry,
+      `store_${name}_rows`,
+      `Kept ${description}`,
+      () => store.reads.kept()[name].count,
+    )
     addGauge(
       registry,
       `store_${name}_oldest_age_seconds`,
-      `Age of the oldest of the kept ${what}`,
+      `Age of the oldest of the kept ${description}`,
       () => {
         const { oldestMs } = store.reads.kept()[name]
         return oldestMs === null ? 0 : Math.max(0, store.appliedTimeMs() - oldestMs) / 1000

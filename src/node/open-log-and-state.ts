@@ -19,7 +19,7 @@ import { assertKnownVersion } from './versions.js'
 
 export type NodeLog = {
   readonly directory: DataDirectory
-  readonly level: LevelLogStore
+  readonly levelStore: LevelLogStore
   readonly loaded: LoadedLog
   /** No entry, no snapshot, no term and no vote on disk. */
   readonly empty: boolean
@@ -34,17 +34,17 @@ export async function openLog(config: Config, log: Log, closing: Closing): Promi
   closing.add('data directory', () => directory.close())
   const { dataUuid, term } = directory.identity
   const {
-    store: level,
+    store: levelStore,
     loaded,
     droppedBytes,
   } = await LevelLogStore.open(join(config.dataDirectory, 'raft'), { dataUuid })
-  closing.add('log', () => level.close())
+  closing.add('log', () => levelStore.close())
   if (droppedBytes > 0) {
     log.warn({ bytes: droppedBytes }, 'an unfinished write at the end of the log was dropped')
   }
   const { hardState, compacted, entries } = loaded
   const empty = term === 0 && hardState.term === 0 && compacted.index === 0 && entries.length === 0
-  return { directory, level, loaded, empty }
+  return { directory, levelStore, loaded, empty }
 }
 
 export type NodeState = {
@@ -56,7 +56,7 @@ export type NodeState = {
 /** @throws RefusalToVote if the log is behind the identity file or the state */
 export async function openState(
   config: Config,
-  { directory, level, loaded }: NodeLog,
+  { directory, levelStore, loaded }: NodeLog,
   members: readonly BootstrapMember[],
   {
     log,
@@ -76,12 +76,12 @@ export async function openState(
   const { applied } = store
   assertKnownVersion(store.reads.cluster()?.commandVersion ?? 1)
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? null
-  const marks = { loaded, identity: directory.identity, applied, clusterUuid }
-  const found = verifyLogAtStartup(marks)
-  if (found === 'finish-install') await level.compact(applied)
+  const startupState = { loaded, identity: directory.identity, applied, clusterUuid }
+  const verdict = verifyLogAtStartup(startupState)
+  if (verdict === 'finish-install') await levelStore.compact(applied)
   await directory.recordInstalling(null)
-  const logStore = await DurableLogStore.open(level, directory, loaded.hardState)
-  return { store, logStore, loaded: found === 'sound' ? loaded : loadedAbove(loaded, applied) }
+  const logStore = await DurableLogStore.open(levelStore, directory, loaded.hardState)
+  return { store, logStore, loaded: verdict === 'sound' ? loaded : loadedAbove(loaded, applied) }
 }
 
 function firstMembership(members: readonly BootstrapMember[]): Membership {

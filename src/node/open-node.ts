@@ -22,7 +22,7 @@ import type { NodeEnvironment, Opened, RunningMember } from './opened.js'
 import { httpOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember } from './running-member.js'
-import { openTrials } from './ways-out.js'
+import { createTestDeliveries } from './ways-out.js'
 
 export type IpamNode = {
   /** The first HTTP address, with the port that the system chose. */
@@ -38,8 +38,11 @@ export type IpamNode = {
 }
 
 /** @throws an error with a one-sentence message for the operator */
-export async function openNode(config: Config, surroundings: NodeEnvironment): Promise<IpamNode> {
-  checkFirstPassword(firstPasswordOf(config, surroundings.environment))
+export async function openNode(
+  config: Config,
+  nodeEnvironment: NodeEnvironment,
+): Promise<IpamNode> {
+  checkFirstPassword(firstPasswordOf(config, nodeEnvironment.environment))
   const log = createLogger({ level: config.logLevel, nodeId: config.nodeId })
   const closing = new Closing()
   const failure = deferred<Error>()
@@ -57,11 +60,11 @@ export async function openNode(config: Config, surroundings: NodeEnvironment): P
     )
     const identity = await openIdentity(config)
     const registry = createRegistry()
-    let isRead = false
+    let isStateLoaded = false
     const options = { ...httpOptions(config), tls: certificates.http }
     const http = createHttpServer(options, {
       node: { nodeId: config.nodeId, mode: modeOf(config) },
-      waitsFor: () => describeWait(joining.beginning, isRead),
+      waitsFor: () => describeWait(joining.bootstrap, isStateLoaded),
       log,
       clock: systemClock,
       registry,
@@ -70,13 +73,13 @@ export async function openNode(config: Config, surroundings: NodeEnvironment): P
     certificates.http?.onChange(() => http.renewCertificate())
     const [address] = await http.listen()
     closing.add('waiting requests', () => http.close())
-    const members = await join(joining, closing, surroundings.abort)
+    const members = await join(joining, closing, nodeEnvironment.abort)
     const state = await openState(config, nodeLog, members, { log, closing, fail })
-    isRead = true
+    isStateLoaded = true
     closing.add('address book', joining.useState(state.store))
     const failed = failure.promise
     const parts = { nodeLog, joining, members, state, identity, http, registry }
-    const opened = { config, surroundings, log, closing, ...parts, fail, failed }
+    const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
     return { httpAddress, reload: () => certificates.reload(), ...(await run(opened)) }
   } catch (error) {
@@ -87,36 +90,36 @@ export async function openNode(config: Config, surroundings: NodeEnvironment): P
 
 /** Logged once, at the start. */
 function warnOfPlainHttp({ httpTls, listen, publicUrl }: Config, log: Log): void {
-  const open = listen.filter(({ host }) => !isLoopbackHost(host)).map(formatHostPort)
-  if (httpTls !== null || open.length === 0 || publicUrl?.startsWith('https:')) return
+  const exposed = listen.filter(({ host }) => !isLoopbackHost(host)).map(formatHostPort)
+  if (httpTls !== null || exposed.length === 0 || publicUrl?.startsWith('https:')) return
   log.warn(
-    { listen: open },
+    { listen: exposed },
     'clients send passwords and tokens to this node unencrypted: set http.tls.cert and http.tls.key, or http.public_url to the https:// address of the proxy in front',
   )
 }
 
 async function join(
-  { transport, beginning }: Joining,
+  { transport, bootstrap }: Joining,
   closing: Closing,
   abort: AbortSignal,
 ): Promise<readonly BootstrapMember[]> {
   transport.handlers = { onMessages: () => {}, onApplication: () => {}, onPeer: () => {} }
   await transport.start()
   closing.add('peer link', () => transport.close())
-  beginning.start()
-  return unlessAborted(Promise.race([beginning.begun, rejectOnFinalRefusal(beginning)]), abort)
+  bootstrap.start()
+  return unlessAborted(Promise.race([bootstrap.begun, rejectOnFinalRefusal(bootstrap)]), abort)
 }
 
 async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
-  const { config, log, closing, state, http, failed, surroundings } = opened
+  const { config, log, closing, state, http, failed, nodeEnvironment } = opened
   const member = startMember(opened)
-  const timeIsRight = startJobs(opened, member)
+  const clockChecked = startJobs(opened, member)
   let unavailable: string | null = null
-  await unlessAborted(unlessFailed(founded(state.store), failed), surroundings.abort)
+  await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
   // A single node becomes leader immediately, so wait for the time check before accepting writes.
   const { voters } = member.driver.status().membership
   if (voters.length === 1 && voters[0] === config.nodeId)
-    await unlessAborted(unlessFailed(timeIsRight, failed), surroundings.abort)
+    await unlessAborted(unlessFailed(clockChecked, failed), nodeEnvironment.abort)
   const dependencies = httpDependencies(opened, member, () => unavailable)
   http.serve(dependencies)
   const ready = deferred<void>()
@@ -157,11 +160,11 @@ function httpDependencies(
       nodeId: config.nodeId,
       clusterId: config.clusterId,
       addressBook: () => store.reads.cluster()?.members ?? members,
-      programOf: nodeId => joining.heard().get(nodeId) ?? null,
-      heardMs: nodeId => heardMs(joining, nodeId),
+      programOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
+      heardMs: nodeId => msSinceLastContact(joining, nodeId),
       removed: () => joining.removed() !== null,
     },
-    trials: openTrials(opened, () => driver.entryTimeMs()),
+    trials: createTestDeliveries(opened, () => driver.entryTimeMs()),
     checks: readinessChecks({
       raft: driver,
       store,
@@ -173,7 +176,7 @@ function httpDependencies(
   }
 }
 
-function heardMs({ transport }: Joining, nodeId: number): number | null {
+function msSinceLastContact({ transport }: Joining, nodeId: number): number | null {
   if (!(transport instanceof WsTransport)) return null
   const heardAtMs = transport.traffic.find(peer => peer.nodeId === nodeId)?.heardMs ?? null
   return heardAtMs === null ? null : systemClock.monotonicMs() - heardAtMs
@@ -184,7 +187,7 @@ function modeOf({ peerListen }: Config): 'standalone' | 'cluster' {
 }
 
 /** Resolves once the cluster's first command is applied locally. Until then there is nothing to read or change. */
-function founded(store: NodeState['store']): Promise<void> {
+function waitForGenesis(store: NodeState['store']): Promise<void> {
   return new Promise(resolve => {
     const check = (): void => {
       if (store.reads.cluster() === null) return
@@ -198,11 +201,11 @@ function founded(store: NodeState['store']): Promise<void> {
 
 /** @throws the node's failure, if that comes first */
 async function unlessFailed<T>(wait: Promise<T>, failed: Promise<Error>): Promise<T> {
-  const broken = failed.then(cause => {
+  const rejection = failed.then(cause => {
     const message = `this node stopped before its cluster was initialized: ${cause.message}`
     throw new Error(message, { cause })
   })
-  return Promise.race([wait, broken])
+  return Promise.race([wait, rejection])
 }
 
 /** Waits out the drain period, so that load balancers notice this node is not ready. A failure ends the wait. */

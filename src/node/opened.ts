@@ -21,7 +21,7 @@ export type NodeEnvironment = {
 
 export type Opened = {
   readonly config: Config
-  readonly surroundings: NodeEnvironment
+  readonly nodeEnvironment: NodeEnvironment
   readonly log: Log
   readonly closing: Closing
   readonly nodeLog: NodeLog

@@ -20,8 +20,8 @@ export async function readOwnSecret(directory: string): Promise<string | null> {
 
 /** Creates one if there is none, and writes it to disk before it is used. */
 export async function ownSecret(directory: string): Promise<string> {
-  const known = await readOwnSecret(directory)
-  if (known !== null) return known
+  const existing = await readOwnSecret(directory)
+  if (existing !== null) return existing
   const secret = randomBytes(SECRET_BYTES).toString('base64')
   await replaceFile(join(directory, OWN_SECRET_FILE), `${secret}\n`)
   return secret

@@ -107,12 +107,12 @@ function addLinks(registry: Registry, { traffic, clock }: PeerMetricsParts): voi
 
 /** A peer has these series only while a snapshot is being sent to it. */
 function addSnapshots(registry: Registry, { raft }: PeerMetricsParts): void {
-  const sending = (name: string, help: string, which: 'bytes' | 'bytesTotal') =>
+  const sending = (name: string, help: string, field: 'bytes' | 'bytesTotal') =>
     addLabelledGauge(registry, { name, help, labels: ['peer'] }, () =>
-      raft.snapshotsUnderWay().sending.map(each => labelled(each.nodeId, each[which])),
+      raft.snapshotsUnderWay().sending.map(transfer => labelled(transfer.nodeId, transfer[field])),
     )
-  const receiving = (name: string, help: string, which: 'bytes' | 'bytesTotal') =>
-    addGauge(registry, name, help, () => raft.snapshotsUnderWay().receiving?.[which] ?? 0)
+  const receiving = (name: string, help: string, field: 'bytes' | 'bytesTotal') =>
+    addGauge(registry, name, help, () => raft.snapshotsUnderWay().receiving?.[field] ?? 0)
   sending('raft_snapshot_sending_bytes', 'Bytes of the snapshot that the peer has', 'bytes')
   sending(
     'raft_snapshot_sending_size_bytes',

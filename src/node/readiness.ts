@@ -19,7 +19,7 @@ export type ReadinessDependencies = {
 export function readinessChecks(dependencies: ReadinessDependencies): ReadinessCheck[] {
   const { raft, store, clock, unavailable } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
-  let knownMs = clock.monotonicMs()
+  let leaderKnownAtMs = clock.monotonicMs()
   let caughtUp = false
   return [
     { name: 'node', check: unavailable },
@@ -30,14 +30,17 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
         const { leaderId, leaderHeardMs } = status
         const nowMs = clock.monotonicMs()
         if (leaderId !== 0) {
-          knownMs = nowMs
+          leaderKnownAtMs = nowMs
           return null
         }
-        const silentMs = Math.min(leaderHeardMs ?? Number.POSITIVE_INFINITY, nowMs - knownMs)
-        if (caughtUp && silentMs <= LEADERLESS_MS_MAX) return null
-        const advice = silentMs > LEADERLESS_MS_MAX ? noLeaderAdvice(status) : null
+        const leaderlessMs = Math.min(
+          leaderHeardMs ?? Number.POSITIVE_INFINITY,
+          nowMs - leaderKnownAtMs,
+        )
+        if (caughtUp && leaderlessMs <= LEADERLESS_MS_MAX) return null
+        const advice = leaderlessMs > LEADERLESS_MS_MAX ? noLeaderAdvice(status) : null
         if (advice !== null) return `no leader: ${advice}`
-        return caughtUp ? `no leader for ${Math.round(silentMs / 1000)} s` : 'no leader yet'
+        return caughtUp ? `no leader for ${Math.round(leaderlessMs / 1000)} s` : 'no leader yet'
       },
     },
     {

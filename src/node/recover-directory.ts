@@ -35,7 +35,7 @@ export type Recovered = {
 
 const CACHE_BYTES = 16 << 20
 /** Entries per transaction. */
-const SLICE_ENTRIES = 256
+const BATCH_ENTRIES = 256
 
 /**
  * Marks the identity file first so that no daemon can start here, since the entries applied next may never have been
@@ -46,19 +46,23 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
   const directory = resolve(path)
   const lock = await DirectoryLock.take(directory)
   try {
-    const { identity, standing } = await loadRecoverableNode(directory)
+    const { identity, offlineState } = await loadRecoverableNode(directory)
     const { nodeId, dataUuid } = identity
-    const begun = identity.recovering?.clusterUuid ?? null
-    const clusterUuid = begun ?? randomUUID()
-    const after = { ...identity, clusterUuid, bootstrap: singleNodeBootstrap(nodeId, dataUuid) }
-    if (standing.cluster?.clusterUuid !== clusterUuid) {
+    const interruptedUuid = identity.recovering?.clusterUuid ?? null
+    const clusterUuid = interruptedUuid ?? randomUUID()
+    const newIdentity = {
+      ...identity,
+      clusterUuid,
+      bootstrap: singleNodeBootstrap(nodeId, dataUuid),
+    }
+    if (offlineState.cluster?.clusterUuid !== clusterUuid) {
       await replaceIdentity(directory, { ...identity, recovering: { clusterUuid } })
-      const termAbove = await applyWholeLog(directory, identity, standing)
-      await refound(directory, after, termAbove)
+      const termAbove = await applyWholeLog(directory, identity, offlineState)
+      await rewriteAsNewCluster(directory, newIdentity, termAbove)
     }
     const { applied } = await requireState(directory)
-    const { recovering: _, diverged: __, ...settled } = after
-    await refoundLog(directory, { ...settled, installing: null }, applied)
+    const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
+    await refoundLog(directory, { ...finalIdentity, installing: null }, applied)
     return { nodeId, clusterUuid, index: applied.index }
   } finally {
     await lock.release()
@@ -68,15 +72,15 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
 /** Checks that a recovery makes sense here. @throws a readable error */
 export async function loadRecoverableNode(
   directory: string,
-): Promise<{ readonly identity: Identity; readonly standing: OfflineState }> {
+): Promise<{ readonly identity: Identity; readonly offlineState: OfflineState }> {
   const identity = await readIdentity(directory)
   if (identity === null) throw new Error(`${directory} holds no node.`)
-  const standing = await requireState(directory)
-  const { cluster, membership } = standing
+  const offlineState = await requireState(directory)
+  const { cluster, membership } = offlineState
   const { nodeId, recovering } = identity
   if (cluster === null || membership === null)
     throw new Error(`Node ${nodeId} never was in a cluster: there is nothing to recover.`)
-  if (recovering !== undefined) return { identity, standing }
+  if (recovering !== undefined) return { identity, offlineState }
   if (cluster.removed?.includes(nodeId))
     throw new Error(
       `Node ${nodeId} was removed from its cluster and may lack what came later: recover another node, or restore a backup.`,
@@ -84,14 +88,14 @@ export async function loadRecoverableNode(
   const voters = new Set([...membership.voters, ...membership.votersOutgoing])
   if (voters.size === 1 && voters.has(nodeId))
     throw new Error(`Node ${nodeId} is the only voter of its cluster: it needs no other, start it.`)
-  return { identity, standing }
+  return { identity, offlineState }
 }
 
 async function requireState(directory: string): Promise<OfflineState> {
-  const standing = readOfflineState(directory)
-  if (standing === null)
+  const offlineState = readOfflineState(directory)
+  if (offlineState === null)
     throw new Error(`${directory} holds no state: there is nothing to recover.`)
-  return standing
+  return offlineState
 }
 
 /**
@@ -101,12 +105,14 @@ async function requireState(directory: string): Promise<OfflineState> {
 async function applyWholeLog(
   directory: string,
   identity: Identity,
-  standing: OfflineState,
+  offlineState: OfflineState,
 ): Promise<number> {
   const { dataUuid } = identity
-  const { membership, cluster } = standing
+  const { membership, cluster } = offlineState
   if (membership === null) throw new Error(`${directory} holds a state that was never initialized.`)
-  const { store: level, loaded } = await LevelLogStore.open(join(directory, 'raft'), { dataUuid })
+  const { store: levelStore, loaded } = await LevelLogStore.open(join(directory, 'raft'), {
+    dataUuid,
+  })
   try {
     const options = { directory, cachePagesBytes: CACHE_BYTES, initialMembership: membership }
     const store = await Store.open(options, {
@@ -123,7 +129,7 @@ async function applyWholeLog(
     }
     return Math.max(identity.term, loaded.hardState.term)
   } finally {
-    await level.close()
+    await levelStore.close()
   }
 }
 
@@ -133,10 +139,10 @@ async function apply(
   entries: readonly Entry[],
   membership: Membership,
 ): Promise<void> {
-  for (let at = 0; at < entries.length; at += SLICE_ENTRIES) {
-    const slice = entries.slice(at, at + SLICE_ENTRIES)
+  for (let start = 0; start < entries.length; start += BATCH_ENTRIES) {
+    const batch = entries.slice(start, start + BATCH_ENTRIES)
     store.apply(
-      slice.map(entry => {
+      batch.map(entry => {
         return { ...entry, membership: entry.kind === 'membership' ? membership : null }
       }),
     )
@@ -144,7 +150,7 @@ async function apply(
   }
 }
 
-async function refound(
+async function rewriteAsNewCluster(
   directory: string,
   { nodeId, dataUuid, clusterUuid }: Identity & { readonly clusterUuid: string },
   termAbove: number,
@@ -153,15 +159,15 @@ async function refound(
   const copy = join(directory, 'recovering.db')
   await copyFile(databasePath, copy, constants.COPYFILE_FICLONE)
   const members = cluster?.members ?? []
-  const own = members.find(member => member.nodeId === nodeId)
+  const self = members.find(member => member.nodeId === nodeId)
   const others = members.map(member => member.nodeId).filter(id => id !== nodeId)
   const mark = refoundState(copy, {
     action: 'cluster.recovered',
     clusterUuid,
     member: {
       nodeId,
-      raftAddress: own?.raftAddress ?? '',
-      apiAddress: own?.apiAddress ?? '',
+      raftAddress: self?.raftAddress ?? '',
+      apiAddress: self?.apiAddress ?? '',
       dataUuid,
     },
     removed: [...new Set([...(cluster?.removed ?? []), ...others])].sort((a, b) => a - b),

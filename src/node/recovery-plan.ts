@@ -23,7 +23,7 @@ export type RecoveryPlan = {
 /** @throws a readable error when there is nothing to recover, or the directory is not sound */
 export async function planRecovery(path: string): Promise<RecoveryPlan> {
   const directory = resolve(path)
-  const { identity, standing } = await loadRecoverableNode(directory)
+  const { identity, offlineState } = await loadRecoverableNode(directory)
   const unfinished = identity.recovering !== undefined
   const { log, state, findings } = await checkDirectory(directory)
   const damage = [
@@ -35,9 +35,9 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
     throw new Error(
       `Node ${identity.nodeId} is damaged and cannot be recovered: ${damage[0]} Recover another node, or restore a backup.`,
     )
-  const { applied, cluster } = standing
-  const sound = log.state === 'sound' ? log : null
-  const isAhead = (sound?.lastIndex ?? 0) > applied.index
+  const { applied, cluster } = offlineState
+  const soundLog = log.state === 'sound' ? log : null
+  const isAhead = (soundLog?.lastIndex ?? 0) > applied.index
   return {
     nodeId: identity.nodeId,
     clusterId: cluster?.clusterId ?? 0,
@@ -46,10 +46,10 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
       .map(member => member.nodeId)
       .filter(nodeId => nodeId !== identity.nodeId),
     appliedIndex: applied.index,
-    appliedTimeMs: standing.timeMs,
-    committedIndex: Math.max(applied.index, sound?.hardState.commit ?? 0),
-    lastIndex: isAhead ? (sound?.lastIndex ?? 0) : applied.index,
-    lastTerm: isAhead ? (sound?.lastTerm ?? 0) : applied.term,
+    appliedTimeMs: offlineState.timeMs,
+    committedIndex: Math.max(applied.index, soundLog?.hardState.commit ?? 0),
+    lastIndex: isAhead ? (soundLog?.lastIndex ?? 0) : applied.index,
+    lastTerm: isAhead ? (soundLog?.lastTerm ?? 0) : applied.term,
     unfinished,
   }
 }

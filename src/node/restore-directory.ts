@@ -35,13 +35,13 @@ const IGNORED_NAMES = new Set(['lost+found', OWN_SECRET_FILE])
 export async function restoreDirectory(options: RestoreOptions): Promise<Restored> {
   const { file, nodeId } = options
   const directory = resolve(options.directory)
-  await refuseUsed(directory)
+  await requireEmptyDirectory(directory)
   const lock = await DirectoryLock.take(directory)
   try {
     const path = join(directory, 'restoring.db')
     const header = await extractBackup(file, path)
     const report = checkExtracted(path)
-    if (!report.ok) throw new Error(notSound(report))
+    if (!report.ok) throw new Error(damagedMessage(report))
     const clusterUuid = randomUUID()
     const identity = freshIdentity(nodeId, clusterUuid)
     const { dataUuid } = identity
@@ -66,7 +66,7 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
   }
 }
 
-async function refuseUsed(directory: string): Promise<void> {
+async function requireEmptyDirectory(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true, mode: 0o700 })
   const found = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
   if (found.length === 0) return
@@ -81,7 +81,7 @@ async function clear(directory: string): Promise<void> {
   for (const name of names) await rm(join(directory, name), { recursive: true, force: true })
 }
 
-function notSound({ findings }: CheckReport): string {
+function damagedMessage({ findings }: CheckReport): string {
   const first = findings.slice(0, 3).map(({ area, message }) => `${area}: ${message}`)
   return `The state in the backup is damaged, and nothing was restored: ${first.join(' ')}`
 }

@@ -26,9 +26,9 @@ export function startMember(opened: Opened): RunningMember {
   const { store } = state
   const { directory } = nodeLog
   // The software versions of this node and of every peer seen since startup.
-  const heard = () => joining.heard()
+  const peerVersions = () => joining.peerVersions()
   const conflicts = historyConflicts({
-    heard,
+    peerVersions,
     store,
     directory,
     log,
@@ -45,14 +45,14 @@ export function startMember(opened: Opened): RunningMember {
   closing.add('raft', () => driver.stop())
   const gateway = createGateway(opened, driver)
   closing.add('gateway', () => gateway.close())
-  const compared = { raft: driver, store, gateway, directory, registry, log, fail }
-  const comparison = startComparison(config, compared)
+  const comparisonDependencies = { raft: driver, store, gateway, directory, registry, log, fail }
+  const comparison = startComparison(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
   const member = { driver, gateway, comparison, conflicts, registry }
   addGauges(opened, member)
   driver.start()
   const { clusterId } = config
-  const founding = {
+  const genesisDependencies = {
     clusterId,
     members: () => members,
     versionLimit: () => versionLimitOf(opened, driver),
@@ -62,7 +62,7 @@ export function startMember(opened: Opened): RunningMember {
     clock: systemClock,
     log,
   }
-  closing.add('genesis', proposeGenesis(founding))
+  closing.add('genesis', proposeGenesis(genesisDependencies))
   return member
 }
 
@@ -128,9 +128,9 @@ function versionLimitOf({ state, joining, members }: Opened, driver: RaftDriver)
   return versionLimit({
     nodeId,
     membership,
-    book: knownMembers,
-    heard: joining.heard(),
-    cluster: version,
+    addressBook: knownMembers,
+    peerVersions: joining.peerVersions(),
+    clusterVersion: version,
   })
 }
 

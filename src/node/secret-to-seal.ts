@@ -18,14 +18,14 @@ export class SecretsToSeal {
 
   /** Returns a command that re-encrypts the next such value with the current secret, or null if there is none. */
   next(reads: Reads): Command<'secret.seal'> | null {
-    const isKnown = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
-    if (!this.#sealer.hasSecret || !isKnown) return null
+    const isSupported = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
+    if (!this.#sealer.hasSecret || !isSupported) return null
     return this.#signingKey(reads) ?? this.#webhook(reads) ?? this.#smtpPassword(reads)
   }
 
   #signingKey(reads: Reads): Command<'secret.seal'> | null {
     for (const { id, secret } of reads.identities().signingKeys()) {
-      const sealed = this.#sealer.sealAnew(secret, signingKeyPurpose(id))
+      const sealed = this.#sealer.reseal(secret, signingKeyPurpose(id))
       if (sealed !== null) return { type: 'secret.seal', what: 'signing-key', id, sealed }
     }
     return null
@@ -33,7 +33,7 @@ export class SecretsToSeal {
 
   #webhook(reads: Reads): Command<'secret.seal'> | null {
     for (const { id, secret } of reads.webhooks.secretsAfter(this.#doneWebhookId)) {
-      const sealed = this.#sealer.sealAnew(secret, WEBHOOK_SECRET)
+      const sealed = this.#sealer.reseal(secret, WEBHOOK_SECRET)
       if (sealed !== null) return { type: 'secret.seal', what: 'webhook', id: `${id}`, sealed }
       this.#doneWebhookId = id
     }
@@ -43,7 +43,7 @@ export class SecretsToSeal {
   #smtpPassword(reads: Reads): Command<'secret.seal'> | null {
     const { smtpPassword, smtpPasswordRevision } = reads.catalogue().settings()
     if (smtpPassword === null) return null
-    const sealed = this.#sealer.sealAnew(smtpPassword, SMTP_PASSWORD)
+    const sealed = this.#sealer.reseal(smtpPassword, SMTP_PASSWORD)
     if (sealed === null) return null
     return { type: 'secret.seal', what: 'smtp-password', id: `${smtpPasswordRevision}`, sealed }
   }

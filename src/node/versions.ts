@@ -10,29 +10,29 @@ const FIRST_VERSION = 1
 
 /**
  * The highest command version that may enter the log now. Once a version is in use, older releases cannot rejoin.
- * @param view.cluster the version in use
+ * @param view.clusterVersion the version in use
  */
 export function versionLimit(view: {
   readonly nodeId: number
   readonly membership: Membership
-  readonly book: readonly { readonly nodeId: number }[]
-  readonly heard: ReadonlyMap<number, ProgramVersion>
-  readonly cluster: number
+  readonly addressBook: readonly { readonly nodeId: number }[]
+  readonly peerVersions: ReadonlyMap<number, ProgramVersion>
+  readonly clusterVersion: number
 }): number {
-  const { nodeId: self, membership, book, heard, cluster } = view
+  const { nodeId: self, membership, addressBook, peerVersions, clusterVersion } = view
   const { voters, votersOutgoing, learners, learnersNext } = membership
-  const inBook = book.map(({ nodeId }) => nodeId)
-  const members = [...voters, ...votersOutgoing, ...learners, ...learnersNext, ...inBook]
-  const known = members
+  const addressBookIds = addressBook.map(({ nodeId }) => nodeId)
+  const members = [...voters, ...votersOutgoing, ...learners, ...learnersNext, ...addressBookIds]
+  const versions = members
     .filter(id => id !== self)
-    .map(id => heard.get(id)?.commandVersion ?? FIRST_VERSION)
-  return Math.max(cluster, Math.min(COMMAND_VERSION, ...known))
+    .map(id => peerVersions.get(id)?.commandVersion ?? FIRST_VERSION)
+  return Math.max(clusterVersion, Math.min(COMMAND_VERSION, ...versions))
 }
 
 /** @throws an error with a one-sentence message for the operator */
-export function assertKnownVersion(cluster: number): void {
-  if (cluster <= COMMAND_VERSION) return
+export function assertKnownVersion(clusterVersion: number): void {
+  if (clusterVersion <= COMMAND_VERSION) return
   throw new Error(
-    `The state holds commands of version ${cluster}, and this program applies versions up to ${COMMAND_VERSION}: start this node with the newer program again.`,
+    `The state holds commands of version ${clusterVersion}, and this program applies versions up to ${COMMAND_VERSION}: start this node with the newer program again.`,
   )
 }

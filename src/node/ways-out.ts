@@ -13,14 +13,15 @@ import { systemClock } from '../raft/index.js'
 import { passwordNeedsTls } from './mail-password.js'
 import type { Opened } from './opened.js'
 
-const PASSWORD_IN_CLEAR =
+const PLAINTEXT_PASSWORD_WARNING =
   'the mail server offers no TLS: its password was sent unencrypted; set alerts.smtp_tls: required to prevent this'
 
 export function mailerFactory({ config, state, log }: Opened): (server: MailServer) => Mailer {
   return server =>
     openMailer(server, {
       needsTls: passwordNeedsTls(config, state.store),
-      onClear: () => log.warn({ host: server.host, port: server.port }, PASSWORD_IN_CLEAR),
+      onPlaintextLogin: () =>
+        log.warn({ host: server.host, port: server.port }, PLAINTEXT_PASSWORD_WARNING),
     })
 }
 
@@ -33,7 +34,7 @@ export function webhookTransportFactory({
 }
 
 /** @param timeMs the cluster's time */
-export function openTrials(opened: Opened, timeMs: () => number): TestDeliveries {
+export function createTestDeliveries(opened: Opened, timeMs: () => number): TestDeliveries {
   const { state, identity } = opened
   return new TestDeliveries({
     openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET),

@@ -69,8 +69,8 @@ t.test('a key in clear opens everywhere, and is bare where there is a secret', t
   ] as const) {
     const ring = ringWith(secret)
     t.equal(ring.canOpen(key), true)
-    t.equal(ring.isBare(key), bare)
-    t.equal(ring.isBare(madeBy(ring)), false)
+    t.equal(ring.needsSealing(key), bare)
+    t.equal(ring.needsSealing(madeBy(ring)), false)
     t.strictSame(ring.opened([key]), [key])
   }
   t.end()

@@ -75,12 +75,12 @@ t.test('an older secret opens, and what it sealed is to be sealed anew', t => {
   for (const text of [old, 'hunter2'])
     t.equal(
       new Sealer('the secret of the cluster', seededBytes(4)).open(
-        next.sealAnew(text, PURPOSE) ?? '',
+        next.reseal(text, PURPOSE) ?? '',
         PURPOSE,
       ),
       'hunter2',
     )
-  t.equal(next.sealAnew(next.seal('hunter2', PURPOSE), PURPOSE), null, 'it is so already')
-  t.equal(next.sealAnew(old, 'another purpose'), null, 'what nobody can open stays')
+  t.equal(next.reseal(next.seal('hunter2', PURPOSE), PURPOSE), null, 'it is so already')
+  t.equal(next.reseal(old, 'another purpose'), null, 'what nobody can open stays')
   t.end()
 })

@@ -30,7 +30,7 @@ async function amongOlder(reading: { differenceMs: number; standstillMs: number 
       time: () => NO_TIME,
       timeMs: () => START_MS + clock.nowMs,
       effectsOff: () => false,
-      endedCount: () => 2,
+      expiredCountAt: () => 2,
       clock: node,
       log: { warn: (_, message) => warnings.push(message) },
     },
@@ -63,13 +63,13 @@ t.test('what ended in a standstill waits an hour though the state does not know 
     standstillMs: 10 * HOUR_MS,
   })
   await clock.run(HOUR_MS - 10_000)
-  t.ok(job.holdsEnds)
+  t.ok(job.isExpirySuspended)
   t.match(asked[0], { type: 'clock.set', how: 'standstill', byMs: 10 * HOUR_MS })
   t.match(warnings.filter(isGate), [
     /^all nodes were off for 10 h, and what expired meanwhile will not be released /,
   ])
   await clock.run(20_000)
-  t.notOk(job.holdsEnds)
+  t.notOk(job.isExpirySuspended)
 })
 
 t.test('history is not forgotten by its age for a week after ends moved', async t => {

@@ -148,7 +148,7 @@ export class ClockWorld {
         onStatus: listener => driver.onStatus(listener),
         reading: () => driver.clockReading(),
         timeMs: () => driver.entryTimeMs(),
-        endedCount: timeMs => store.reads.endedCount(timeMs),
+        expiredCountAt: timeMs => store.reads.endedCount(timeMs),
       },
     )
     new LeaderJobs(
@@ -156,11 +156,11 @@ export class ClockWorld {
       {
         ...{ gateway, effectsOff, clock, log: record.log },
         isLeader: () => driver.roleStatus().role === 'leader',
-        nextDueMs: () => (clockJob.holdsEnds ? null : store.reads.nextDueMs()),
-        ...{ deletionsWait: () => false, openJobs: () => [], tidyWaits: () => false },
+        nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
+        ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },
         kept: () => store.reads.kept(),
         past: {
-          ...{ canForget: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
+          ...{ canDelete: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
           search: (range, limit) => store.reads.searchPast(range, limit),
         },
         entryTimeMs: () => driver.entryTimeMs() - (time()?.waitingMs ?? 0),

@@ -71,7 +71,7 @@ class Node {
         keys: {
           make: () => ({ id: `key-${nodeId}-${++this.#keys}`, secret: this.keys.made }),
           canOpen: ({ secret }) => this.keys.opens.includes(secret),
-          isBare: ({ secret }) => this.keys.bare.includes(secret),
+          needsSealing: ({ secret }) => this.keys.bare.includes(secret),
         },
         secretToSeal: () => this.#secretToSeal(),
         firstPassword: () => this.#firstPassword(),
@@ -245,7 +245,7 @@ t.test('a leader of a cluster that is not founded yet looks again soon', async t
   await node.clock.run(SECOND_MS)
   t.strictSame(types(node.gateway), [])
   node.isFounded = true
-  await node.clock.run(identityJobDefaults.foundingMs)
+  await node.clock.run(identityJobDefaults.bootstrapPollMs)
   t.equal(node.printed.length, 1)
 })
 

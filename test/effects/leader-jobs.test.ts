@@ -18,7 +18,7 @@ class Leader {
   dueMs: number | null = null
   effectsOff = false
   jobs: TagJob[] = []
-  /** Answers of `tidyWaits`, and then never again. */
+  /** Answers of `hasDataToTidy`, and then never again. */
   tidies = 0
   readonly tidyAsked: object[] = []
   /** Those of commands that this ledger does not answer. */
@@ -46,15 +46,15 @@ class Leader {
         isLeader: () => this.isLeader,
         effectsOff: () => this.effectsOff,
         nextDueMs: () => this.dueMs,
-        deletionsWait: () => gateway.ledger.deletionsWait(),
+        hasPendingDeletions: () => gateway.ledger.deletionsWait(),
         openJobs: () => this.jobs,
-        tidyWaits: before => {
+        hasDataToTidy: before => {
           this.tidyAsked.push(before)
           return this.tidies-- > 0
         },
         kept: () => gateway.store.reads.kept(),
         past: {
-          canForget: () => true,
+          canDelete: () => true,
           oldestRevision: () => gateway.store.reads.oldestRevision(),
           search: (range, limit) => gateway.store.reads.searchPast(range, limit),
           pause: () => Promise.resolve(),

@@ -29,7 +29,7 @@ async function start(t: Test, options: SMTPServerOptions = {}) {
   return server
 }
 
-const anyway = { needsTls: false, onClear: () => {} }
+const anyway = { needsTls: false, onPlaintextLogin: () => {} }
 
 function mailerTo(t: Test, port: number, user: string | null = null, password = 'wrong horse') {
   const mailer = openMailer({ host: '127.0.0.1', port, user, password }, anyway)
@@ -122,7 +122,7 @@ t.test('without TLS a password goes out with a warning, or not at all', async t 
   let warnings = 0
   const mailerWith = (needsTls: boolean) => {
     const to = { host: '127.0.0.1', port: server.port, user: 'ipam', password: 'correct horse' }
-    const mailer = openMailer(to, { needsTls, onClear: () => warnings++ })
+    const mailer = openMailer(to, { needsTls, onPlaintextLogin: () => warnings++ })
     t.teardown(() => mailer.close())
     return mailer
   }

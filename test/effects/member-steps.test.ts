@@ -27,13 +27,13 @@ const met = (nodeId: number, set: Partial<ConnectedNode> = {}): ConnectedNode =>
 /** Node 1 leads voters 1, 2, 3; all that matters is set by the test. */
 const view = (set: Partial<MembersView> & { live?: number[] }): MembersView => ({
   nodeId: 1,
-  book: [member(1), member(2), member(3)],
+  addressBook: [member(1), member(2), member(3)],
   voters: [1, 2, 3],
   votersOutgoing: [],
   learners: [],
   active: new Set(set.live ?? [1, 2, 3, 4]),
   ready: new Set([4]),
-  met: [met(1), met(2), met(3), met(4)],
+  connected: [met(1), met(2), met(3), met(4)],
   transfersTried: 0,
   ...set,
 })
@@ -51,21 +51,23 @@ t.test('where book and configuration agree there is nothing to do', async t => {
 t.test(
   'a new node is a learner first, and votes when it is ready and the one that was bound',
   async t => {
-    const book = [...founders, member(4)]
-    t.strictSame(nextMemberStep(view({ book })), change(['learner', 4]))
-    const learning = { book, learners: [4] }
+    const addressBook = [...founders, member(4)]
+    t.strictSame(nextMemberStep(view({ addressBook })), change(['learner', 4]))
+    const learning = { addressBook, learners: [4] }
     t.strictSame(nextMemberStep(view(learning)), change(['voter', 4]))
     t.equal(nextMemberStep(view({ ...learning, ready: new Set() })), null, 'not caught up')
     t.equal(nextMemberStep(view({ ...learning, live: [1, 2, 3] })), null, 'silent')
     t.equal(
-      nextMemberStep(view({ ...learning, met: [met(4, { dataUuid: 'x' })] })),
+      nextMemberStep(view({ ...learning, connected: [met(4, { dataUuid: 'x' })] })),
       null,
       'other data',
     )
-    t.equal(nextMemberStep(view({ ...learning, met: [] })), null, 'not met')
+    t.equal(nextMemberStep(view({ ...learning, connected: [] })), null, 'not met')
     const unbound = [...founders, member(4, { dataUuid: null, apiAddress: '' })]
     t.strictSame(
-      nextMemberStep(view({ book: unbound, learners: [4], met: [met(4, { named: false })] })),
+      nextMemberStep(
+        view({ addressBook: unbound, learners: [4], connected: [met(4, { named: false })] }),
+      ),
       { type: 'update', nodeId: 4, set: { dataUuid: 'd-4', apiAddress: 'n4:2' } },
       'bound first',
     )
@@ -73,29 +75,36 @@ t.test(
 )
 
 t.test('one configuration at a time: nothing is proposed while it is joint', async t => {
-  const book = [...founders, member(4)]
-  t.equal(nextMemberStep(view({ book, learners: [4], votersOutgoing: [1, 2, 3] })), null)
+  const addressBook = [...founders, member(4)]
+  t.equal(nextMemberStep(view({ addressBook, learners: [4], votersOutgoing: [1, 2, 3] })), null)
 })
 
 t.test('a removal goes through Raft first and is forgotten then', async t => {
-  const book = [member(1), member(2), member(3, { leaving: true })]
-  t.strictSame(nextMemberStep(view({ book })), change(['remove', 3]))
-  t.strictSame(nextMemberStep(view({ book, voters: [1, 2] })), { type: 'forget', nodeId: 3 })
-  t.strictSame(nextMemberStep(view({ book, voters: [1, 2], learners: [3] })), change(['remove', 3]))
+  const addressBook = [member(1), member(2), member(3, { leaving: true })]
+  t.strictSame(nextMemberStep(view({ addressBook })), change(['remove', 3]))
+  t.strictSame(nextMemberStep(view({ addressBook, voters: [1, 2] })), { type: 'forget', nodeId: 3 })
+  t.strictSame(
+    nextMemberStep(view({ addressBook, voters: [1, 2], learners: [3] })),
+    change(['remove', 3]),
+  )
 })
 
 t.test('a removal is held while it would leave no live majority, unless forced', async t => {
-  const book = [member(1), member(2), member(3, { leaving: true })]
+  const addressBook = [member(1), member(2), member(3, { leaving: true })]
   const held = { type: 'hold', nodeId: 3, risk: { voters: [1, 2], live: [1] } }
-  t.strictSame(nextMemberStep(view({ book, live: [1, 3] })), held)
-  t.strictSame(nextMemberStep(view({ book, live: [1, 2] })), change(['remove', 3]), 'it is dead')
+  t.strictSame(nextMemberStep(view({ addressBook, live: [1, 3] })), held)
+  t.strictSame(
+    nextMemberStep(view({ addressBook, live: [1, 2] })),
+    change(['remove', 3]),
+    'it is dead',
+  )
   const forced = [member(1), member(2), member(3, { leaving: true, forced: true })]
-  t.strictSame(nextMemberStep(view({ book: forced, live: [1, 3] })), change(['remove', 3]))
+  t.strictSame(nextMemberStep(view({ addressBook: forced, live: [1, 3] })), change(['remove', 3]))
   const leader = [member(1, { leaving: true }), member(2), member(3)]
-  t.match(nextMemberStep(view({ book: leader, live: [1, 3] })), { type: 'hold', nodeId: 1 })
+  t.match(nextMemberStep(view({ addressBook: leader, live: [1, 3] })), { type: 'hold', nodeId: 1 })
   const learner = [...founders, member(4, { leaving: true })]
   t.strictSame(
-    nextMemberStep(view({ book: learner, learners: [4], live: [1, 2] })),
+    nextMemberStep(view({ addressBook: learner, learners: [4], live: [1, 2] })),
     change(['remove', 4]),
     'a learner is nothing to lose',
   )
@@ -104,42 +113,61 @@ t.test('a removal is held while it would leave no live majority, unless forced',
 t.test(
   'a leader that is to leave hands over, and goes all the same when nobody takes over',
   async t => {
-    const book = [member(1, { leaving: true }), member(2), member(3)]
-    t.strictSame(nextMemberStep(view({ book })), { type: 'transfer', to: [2, 3] })
-    const large = { book: [...book, member(4)], voters: [1, 2, 3, 4], live: [1, 3, 4] }
+    const addressBook = [member(1, { leaving: true }), member(2), member(3)]
+    t.strictSame(nextMemberStep(view({ addressBook })), { type: 'transfer', to: [2, 3] })
+    const large = {
+      addressBook: [...addressBook, member(4)],
+      voters: [1, 2, 3, 4],
+      live: [1, 3, 4],
+    }
     t.strictSame(nextMemberStep(view(large)), { type: 'transfer', to: [3, 4] })
     t.strictSame(
-      nextMemberStep(view({ book, transfersTried: TRANSFERS_MAX })),
+      nextMemberStep(view({ addressBook, transfersTried: TRANSFERS_MAX })),
       change(['remove', 1]),
     )
-    const alone = { book: [member(1, { leaving: true }), member(4)], voters: [1], learners: [4] }
+    const alone = {
+      addressBook: [member(1, { leaving: true }), member(4)],
+      voters: [1],
+      learners: [4],
+    }
     t.equal(nextMemberStep(view({ ...alone, ready: new Set() })), null, 'the last voter waits')
     t.strictSame(nextMemberStep(view(alone)), change(['voter', 4]), 'for who can take its place')
   },
 )
 
 t.test('a replacement is one change, when the new node is ready', async t => {
-  const book = [member(1), member(2), member(3, { leaving: true }), member(4, { replaces: 3 })]
-  t.strictSame(nextMemberStep(view({ book })), change(['learner', 4]))
+  const addressBook = [
+    member(1),
+    member(2),
+    member(3, { leaving: true }),
+    member(4, { replaces: 3 }),
+  ]
+  t.strictSame(nextMemberStep(view({ addressBook })), change(['learner', 4]))
   t.equal(
-    nextMemberStep(view({ book, learners: [4], ready: new Set() })),
+    nextMemberStep(view({ addressBook, learners: [4], ready: new Set() })),
     null,
     'the old one stays',
   )
-  t.strictSame(nextMemberStep(view({ book, learners: [4] })), change(['voter', 4], ['remove', 3]))
   t.strictSame(
-    nextMemberStep(view({ book, learners: [4], live: [1, 2, 4] })),
+    nextMemberStep(view({ addressBook, learners: [4] })),
+    change(['voter', 4], ['remove', 3]),
+  )
+  t.strictSame(
+    nextMemberStep(view({ addressBook, learners: [4], live: [1, 2, 4] })),
     change(['voter', 4], ['remove', 3]),
     'the old one may be dead',
   )
   t.equal(
-    nextMemberStep(view({ book, learners: [4], live: [4] })),
+    nextMemberStep(view({ addressBook, learners: [4], live: [4] })),
     null,
     'but no majority of the new',
   )
-  t.strictSame(nextMemberStep(view({ book, voters: [1, 2, 4] })), { type: 'forget', nodeId: 3 })
+  t.strictSame(nextMemberStep(view({ addressBook, voters: [1, 2, 4] })), {
+    type: 'forget',
+    nodeId: 3,
+  })
   const leader = [member(1, { leaving: true }), member(2), member(3), member(4, { replaces: 1 })]
-  t.strictSame(nextMemberStep(view({ book: leader, learners: [4] })), {
+  t.strictSame(nextMemberStep(view({ addressBook: leader, learners: [4] })), {
     type: 'transfer',
     to: [2, 3],
   })
@@ -150,7 +178,7 @@ t.test('what Raft has and the book has not is taken out', async t => {
 })
 
 t.test('an address follows what the node’s own configuration names, and no wildcard', async t => {
-  const moved = (set: Partial<ConnectedNode>) => nextMemberStep(view({ met: [met(2, set)] }))
+  const moved = (set: Partial<ConnectedNode>) => nextMemberStep(view({ connected: [met(2, set)] }))
   t.strictSame(moved({ raftAddress: 'new:1' }), {
     type: 'update',
     nodeId: 2,

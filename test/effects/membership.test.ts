@@ -58,8 +58,8 @@ class GrowingCluster {
     new MemberJob(options, {
       gateway,
       raft: driver,
-      book: () => store.reads.cluster()?.members ?? null,
-      met: () =>
+      addressBook: () => store.reads.cluster()?.members ?? null,
+      connected: () =>
         this.cluster.nodes.flatMap(({ nodeId, alive }) => {
           const [address, dataUuid] = [`${nodeId}`, `data-${nodeId}`]
           const addresses = { raftAddress: address, apiAddress: address }

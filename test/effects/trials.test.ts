@@ -29,7 +29,7 @@ function trialsWith(settings: Settings = noSettings): TestDeliveries {
     openPassword: open,
     openTransport: () =>
       openWebhookTransport({ timeoutMs: 5_000, policy: new TargetPolicy({ deny: [], allow: [] }) }),
-    openMailer: server => openMailer(server, { needsTls: false, onClear: () => {} }),
+    openMailer: server => openMailer(server, { needsTls: false, onPlaintextLogin: () => {} }),
     settings: () => settings,
     timeMs: () => Date.parse('2026-01-31T12:00:00Z'),
     monotonicMs: () => performance.now(),

@@ -131,7 +131,7 @@ t.test('peers are judged, and known, also when the state cannot be read any more
   joining.useState(book)
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
   book.isUsable = false
-  t.doesNotThrow(() => joining.beginning.start(), 'something is learnt of the peers')
+  t.doesNotThrow(() => joining.bootstrap.start(), 'something is learnt of the peers')
   t.doesNotThrow(() => linksOf(joining).announce())
   t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' })
 })
@@ -151,7 +151,7 @@ t.test('who was removed is not dialed any more, and a node hears it of itself', 
 
 t.test('a node is the first that it has met', async t => {
   const joining = await joinNode1(t)
-  t.match(joining.met(), [{ nodeId: 1, raftAddress: 'listed-1:5001', named: true }])
+  t.match(joining.connected(), [{ nodeId: 1, raftAddress: 'listed-1:5001', named: true }])
 })
 
 t.test('who was replaced at its own address is not looked for there', async t => {

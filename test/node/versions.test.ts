@@ -17,25 +17,33 @@ const membership = {
   learnersNext: [],
   autoLeave: false,
 }
-const book = [1, 2, 3].map(nodeId => ({ nodeId }))
-const view = { nodeId: 1, membership, book, cluster: 1 }
+const addressBook = [1, 2, 3].map(nodeId => ({ nodeId }))
+const view = { nodeId: 1, membership, addressBook, clusterVersion: 1 }
 
 t.test('every member counts: the oldest one, and those that were never met', async t => {
   const newest = COMMAND_VERSION
   const all = { 1: newest, 2: newest, 3: newest }
-  t.equal(versionLimit({ ...view, heard: heardOf(all) }), newest)
-  t.equal(versionLimit({ ...view, heard: heardOf({ ...all, 3: newest + 5 }) }), newest, 'newer')
-  t.equal(versionLimit({ ...view, heard: heardOf({ ...all, 3: 1 }) }), 1)
-  t.equal(versionLimit({ ...view, heard: heardOf({ 1: newest, 2: newest }) }), 1, 'never met')
-  const joining = { ...view, book: [...book, { nodeId: 4 }] }
-  t.equal(versionLimit({ ...joining, heard: heardOf(all) }), 1, 'a node that is being added')
+  t.equal(versionLimit({ ...view, peerVersions: heardOf(all) }), newest)
+  t.equal(
+    versionLimit({ ...view, peerVersions: heardOf({ ...all, 3: newest + 5 }) }),
+    newest,
+    'newer',
+  )
+  t.equal(versionLimit({ ...view, peerVersions: heardOf({ ...all, 3: 1 }) }), 1)
+  t.equal(
+    versionLimit({ ...view, peerVersions: heardOf({ 1: newest, 2: newest }) }),
+    1,
+    'never met',
+  )
+  const joining = { ...view, addressBook: [...addressBook, { nodeId: 4 }] }
+  t.equal(versionLimit({ ...joining, peerVersions: heardOf(all) }), 1, 'a node that is being added')
   const learner = { ...view, membership: { ...membership, learners: [4] } }
-  t.equal(versionLimit({ ...learner, heard: heardOf({ ...all, 4: 1 }) }), 1)
-  t.equal(versionLimit({ ...view, heard: heardOf({ ...all, 9: 1 }) }), newest, 'no member')
+  t.equal(versionLimit({ ...learner, peerVersions: heardOf({ ...all, 4: 1 }) }), 1)
+  t.equal(versionLimit({ ...view, peerVersions: heardOf({ ...all, 9: 1 }) }), newest, 'no member')
 })
 
 t.test('what the log holds already stays allowed: who is older cannot come back', async t => {
-  t.equal(versionLimit({ ...view, cluster: 2, heard: heardOf({ 1: 2, 2: 2 }) }), 2)
+  t.equal(versionLimit({ ...view, clusterVersion: 2, peerVersions: heardOf({ 1: 2, 2: 2 }) }), 2)
 })
 
 t.test('a program that is older than the state does not start, and says what to do', async t => {

@@ -11,11 +11,11 @@ export async function startImports(t: Test, gateway?: StoreGateway) {
   const own = gateway ?? (await StoreGateway.open())
   const harness = await new Harness<StoreGateway>(own).start()
   const job = new ImportJob(
-    { lookMs: 10 },
+    { pollMs: 10 },
     {
       gateway: own,
       isLeader: () => true,
-      underWay: limit => own.store.reads.imports.underWay(limit),
+      runningImports: limit => own.store.reads.imports.underWay(limit),
       clock: systemClock,
       log: { warn: (_, message) => t.comment(message) },
     },

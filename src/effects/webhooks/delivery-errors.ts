@@ -20,7 +20,7 @@ export class DeadlineError extends Error {
   }
 }
 
-const meanings: { readonly [code: string]: string } = {
+const textByCode: { readonly [code: string]: string } = {
   ECONNREFUSED: 'connection refused',
   ECONNRESET: 'the connection was closed before the answer',
   EHOSTUNREACH: 'the host cannot be reached',
@@ -41,12 +41,12 @@ export function describeAnswer(statusCode: number): string | null {
 export function describeError(error: unknown): string {
   const { code = '', message = String(error) } = error as { code?: string; message?: string }
   // When several addresses failed, the message is empty.
-  const text = meanings[code] ?? (message === '' ? code : message)
-  return recordable(text)
+  const text = textByCode[code] ?? (message === '' ? code : message)
+  return sanitize(text)
 }
 
 /** The text may come from the receiver (its certificate, say), and the ledger accepts only well-formed Unicode. */
-function recordable(text: string): string {
+function sanitize(text: string): string {
   return Array.from(text.replace(/\p{Surrogate}/gu, '\uFFFD'))
     .slice(0, ERROR_LENGTH_MAX)
     .join('')

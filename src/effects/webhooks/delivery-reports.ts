@@ -14,9 +14,9 @@ type Report = Command<'deliveries.record'>['reports'][number]
 
 export type DeliveryReportsOptions = {
   /** How long to collect attempts into a batch, ms. */
-  readonly gatherMs: number
+  readonly batchMs: number
   /** Delay before a failed command is retried, ms. */
-  readonly againMs: number
+  readonly retryMs: number
 }
 
 export type DeliveryReportsDependencies = {
@@ -24,13 +24,13 @@ export type DeliveryReportsDependencies = {
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }
   /** Called once the reports are applied locally. */
-  readonly recorded: (reports: readonly Report[]) => void
+  readonly onRecorded: (reports: readonly Report[]) => void
   /** Called when the ledger permanently refuses a report. */
-  readonly refused: (report: Report) => void
+  readonly onRefused: (report: Report) => void
 }
 
 /** Webhooks per command. Each reports at most two attempts, so this stays within the ledger's limit. */
-const WEBHOOKS_OF_COMMAND_MAX = REPORTED_ATTEMPTS_MAX / 2
+const WEBHOOKS_PER_COMMAND_MAX = REPORTED_ATTEMPTS_MAX / 2
 
 export class DeliveryReports {
   readonly #options: DeliveryReportsOptions
@@ -47,18 +47,19 @@ export class DeliveryReports {
 
   /** @param attempt null to record only the webhook's history position */
   add(webhookId: number, seen: HistoryPosition, attempt: ReportedAttempt | null): void {
-    const before = this.#waiting.get(webhookId)
-    const attempts = [...(before?.attempts ?? []), ...(attempt === null ? [] : [attempt])]
+    const previous = this.#waiting.get(webhookId)
+    const attempts = [...(previous?.attempts ?? []), ...(attempt === null ? [] : [attempt])]
     this.#waiting.set(webhookId, {
       webhookId,
-      seen: before !== undefined && comparePositions(before.seen, seen) > 0 ? before.seen : seen,
-      attempts: attempts.sort((one, other) => comparePositions(one.position, other.position)),
+      seen:
+        previous !== undefined && comparePositions(previous.seen, seen) > 0 ? previous.seen : seen,
+      attempts: attempts.sort((left, right) => comparePositions(left.position, right.position)),
     })
     this.#sending ??= this.#sendAll()
   }
 
   /** Resolves when the queue is empty. If the log accepts no writes, it resolves only after `close`. */
-  async ended(): Promise<void> {
+  async drained(): Promise<void> {
     while (this.#sending !== null) await this.#sending
   }
 
@@ -68,13 +69,13 @@ export class DeliveryReports {
   }
 
   async #sendAll(): Promise<void> {
-    await this.#wait(this.#options.gatherMs)
-    while (this.#waiting.size > 0 && !this.#closed) await this.#send(this.#take())
+    await this.#wait(this.#options.batchMs)
+    while (this.#waiting.size > 0 && !this.#closed) await this.#send(this.#takeBatch())
     this.#sending = null
   }
 
-  #take(): readonly Report[] {
-    const reports = [...this.#waiting.values()].slice(0, WEBHOOKS_OF_COMMAND_MAX)
+  #takeBatch(): readonly Report[] {
+    const reports = [...this.#waiting.values()].slice(0, WEBHOOKS_PER_COMMAND_MAX)
     for (const { webhookId } of reports) this.#waiting.delete(webhookId)
     return reports
   }
@@ -89,26 +90,26 @@ export class DeliveryReports {
       } catch (error) {
         if (!(error instanceof GatewayError)) log.warn({ error: String(error) }, warning)
       }
-      await this.#wait(this.#options.againMs)
+      await this.#wait(this.#options.retryMs)
     }
   }
 
   /** If a batch is refused, its reports are resubmitted singly, so that a bad one does not block the others. */
   async #submit(reports: readonly Report[]): Promise<void> {
-    const { gateway, recorded, refused, log } = this.#dependencies
+    const { gateway, onRecorded, onRefused, log } = this.#dependencies
     const outcome = await gateway.submit({ type: 'deliveries.record', reports }, stepContext)
-    const [only, ...others] = reports
-    if (outcome.ok || only === undefined) return recorded(reports)
+    const [first, ...others] = reports
+    if (outcome.ok || first === undefined) return onRecorded(reports)
     if (others.length > 0) {
       for (const report of reports) await this.#send([report])
       return
     }
-    const { webhookId } = only
+    const { webhookId } = first
     log.warn(
       { webhookId, refusal: outcome.refusal },
       'a webhook delivery was not recorded: the cluster refused the record',
     )
-    refused(only)
+    onRefused(first)
   }
 
   #wait(durationMs: number): Promise<void> {

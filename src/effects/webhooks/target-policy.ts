@@ -61,10 +61,10 @@ export class TargetPolicy {
 
   /** @param text an IP address without brackets; anything else is refused */
   allows(text: string): boolean {
-    const [bare = ''] = text.split('%', 1)
-    const address = parseAddress(bare)
+    const [withoutZone = ''] = text.split('%', 1)
+    const address = parseAddress(withoutZone)
     if (address === null) return false
-    return [address, ...embeddedIn(address)].every(each => this.#allowsOne(each))
+    return [address, ...embeddedIn(address)].every(candidate => this.#allowsOne(candidate))
   }
 
   #allowsOne(address: Address): boolean {
@@ -95,8 +95,8 @@ function containsCidr(outer: Cidr, inner: Cidr): boolean {
 
 /** @throws when it is neither an address nor a CIDR */
 function cidrOf(text: string): Cidr {
-  const whole = text.includes(':') ? '128' : '32'
-  const cidr = parseCidr(text.includes('/') ? text : `${text}/${whole}`)
+  const hostPrefixLength = text.includes(':') ? '128' : '32'
+  const cidr = parseCidr(text.includes('/') ? text : `${text}/${hostPrefixLength}`)
   if ('reason' in cidr) throw new Error(`${text} is not an address range: ${cidr.reason}`)
   return cidr
 }

@@ -17,21 +17,21 @@ export type PayloadContext = {
 }
 
 /** Depends only on the change, except for the country's code. */
-export function bodyOf(change: Change, told: WebhookPayload, context: PayloadContext): Buffer {
+export function bodyOf(change: Change, payload: WebhookPayload, context: PayloadContext): Buffer {
   const { userId } = change.origin
   const body = {
-    event_type: told.event,
+    event_type: payload.event,
     timestamp: `${new Date(change.timeMs).toISOString().slice(0, 'YYYY-MM-DDThh:mm:ss'.length)}Z`,
     user_id: userId === undefined ? 'system' : `user_${userId}`,
-    data: dataOf(told.data, context),
+    data: dataOf(payload.data, context),
   }
   return Buffer.from(JSON.stringify(body))
 }
 
-/** `about.secret` is the full secret, exactly as shown to the webhook's owner. */
+/** `delivery.secret` is the full secret, exactly as shown to the webhook's owner. */
 export function headersOf(
   body: Buffer,
-  about: {
+  delivery: {
     readonly event: string
     readonly secret: string
     readonly deliveryId: string
@@ -42,10 +42,10 @@ export function headersOf(
     'Content-Type': 'application/json',
     'Content-Length': String(body.length),
     'User-Agent': `ipam/${programVersion}`,
-    'X-IPAM-Event': about.event,
-    'X-IPAM-Signature': `sha256=${createHmac('sha256', about.secret).update(body).digest('hex')}`,
-    'X-IPAM-Delivery': about.deliveryId,
-    'X-IPAM-Attempt': String(about.attempt),
+    'X-IPAM-Event': delivery.event,
+    'X-IPAM-Signature': `sha256=${createHmac('sha256', delivery.secret).update(body).digest('hex')}`,
+    'X-IPAM-Delivery': delivery.deliveryId,
+    'X-IPAM-Attempt': String(delivery.attempt),
   }
 }
 

@@ -5,11 +5,11 @@ import type { LookupFunction, Socket } from 'node:net'
 import { NoAnswerError } from './delivery-errors.js'
 
 /** The response is read and discarded, up to this length. */
-const ANSWER_BYTES_MAX = 64 * 1024
+const RESPONSE_BYTES_MAX = 64 * 1024
 /** Node accepts any three digits. A 1xx status other than 101 is only an interim response (RFC 9110, 15). */
 const STATUS_MIN = 100
-const HALF = 'the connection was closed before the end of the answer'
-const TOO_MUCH = 'more was sent than an answer may be long'
+const TRUNCATED_MESSAGE = 'the connection was closed before the end of the answer'
+const TOO_LONG_MESSAGE = 'more was sent than an answer may be long'
 
 /** Node's client for http or https. */
 export type ProtocolClient = {
@@ -17,7 +17,7 @@ export type ProtocolClient = {
   readonly request: (url: URL, options: RequestOptions) => ClientRequest
 }
 
-export type Sending = {
+export type OutgoingRequest = {
   readonly url: URL
   readonly headers: Readonly<Record<string, string>>
   readonly body: Buffer
@@ -30,59 +30,65 @@ export type Sending = {
  * @throws request errors, or the abort reason of `signal`
  */
 export async function exchange(
-  way: ProtocolClient,
-  sending: Sending,
+  client: ProtocolClient,
+  outgoing: OutgoingRequest,
   signal: AbortSignal,
 ): Promise<number> {
-  const { url, headers, lookup, body } = sending
+  const { url, headers, lookup, body } = outgoing
   for (;;) {
     signal.throwIfAborted()
-    const sent = way.request(url, { method: 'POST', agent: way.agent, headers, lookup })
+    const request = client.request(url, { method: 'POST', agent: client.agent, headers, lookup })
     try {
-      return await answerOf(sent, body, signal)
+      return await sendAndReadStatus(request, body, signal)
     } catch (error) {
-      if (!sent.reusedSocket || (error as { code?: string }).code !== 'ECONNRESET') throw error
+      if (!request.reusedSocket || (error as { code?: string }).code !== 'ECONNRESET') throw error
     } finally {
       // A no-op if the socket is back in the agent's pool; otherwise the socket cannot be reused anyway.
-      sent.destroy()
+      request.destroy()
     }
   }
 }
 
 /** Settles on whichever event fires first. */
-function answerOf(sent: ClientRequest, body: Buffer, signal: AbortSignal): Promise<number> {
-  return new Promise((done, fail) => {
+function sendAndReadStatus(
+  request: ClientRequest,
+  body: Buffer,
+  signal: AbortSignal,
+): Promise<number> {
+  return new Promise((resolve, reject) => {
     let status: number | null = null
-    sent.on('error', fail)
+    request.on('error', reject)
     // An unwanted upgrade. Without a listener the connection would close and the request never settle.
-    sent.on('upgrade', ({ statusCode = 0 }: IncomingMessage, socket: Socket) => {
+    request.on('upgrade', ({ statusCode = 0 }: IncomingMessage, socket: Socket) => {
       socket.destroy()
-      done(statusCode)
+      resolve(statusCode)
     })
-    sent.on('response', answer => {
-      const { statusCode = 0 } = answer
+    request.on('response', response => {
+      const { statusCode = 0 } = response
       status = statusCode
       if (statusCode < STATUS_MIN)
-        fail(new NoAnswerError(`the answer has no status of HTTP: ${statusCode}`))
-      answer.on('error', () => fail(new NoAnswerError(HALF)))
-      answer.on('end', () => done(statusCode))
-      answer.resume()
+        reject(new NoAnswerError(`the answer has no status of HTTP: ${statusCode}`))
+      response.on('error', () => reject(new NoAnswerError(TRUNCATED_MESSAGE)))
+      response.on('end', () => resolve(statusCode))
+      response.resume()
     })
-    boundBytes(sent, () => (status === null ? fail(new NoAnswerError(TOO_MUCH)) : done(status)))
-    signal.addEventListener('abort', () => fail(signal.reason), { once: true })
-    sent.end(body)
+    limitResponseBytes(request, () =>
+      status === null ? reject(new NoAnswerError(TOO_LONG_MESSAGE)) : resolve(status),
+    )
+    signal.addEventListener('abort', () => reject(signal.reason), { once: true })
+    request.end(body)
   })
 }
 
 /** Counts all bytes on the socket during the request, including interim responses and framing. */
-function boundBytes(sent: ClientRequest, exceeded: () => void): void {
-  sent.on('socket', (socket: Socket) => {
+function limitResponseBytes(request: ClientRequest, onExceeded: () => void): void {
+  request.on('socket', (socket: Socket) => {
     let bytes = 0
     const count = (chunk: Buffer): void => {
       bytes += chunk.length
-      if (bytes > ANSWER_BYTES_MAX) exceeded()
+      if (bytes > RESPONSE_BYTES_MAX) onExceeded()
     }
     socket.on('data', count)
-    sent.on('close', () => socket.off('data', count))
+    request.on('close', () => socket.off('data', count))
   })
 }

@@ -31,9 +31,9 @@ export type WebhookJobOptions = {
   readonly syncMs: number
   /** How long a new leader waits for the one before it to record what it has just sent, ms. */
   readonly settleMs: number
-  /** How long finished attempts are batched before recording, ms. `recordAgainMs` is the retry delay. */
-  readonly gatherMs: number
-  readonly recordAgainMs: number
+  /** How long finished attempts are batched before recording, ms. `recordRetryMs` is the retry delay. */
+  readonly batchMs: number
+  readonly recordRetryMs: number
   /** How long shutdown waits for running attempts, and then again for them to be recorded, ms. */
   readonly stopMs: number
   /** Wait before the second attempt, ms; twice that before the third. */
@@ -48,8 +48,8 @@ export const webhookJobDefaults = {
   everyMs: 50,
   syncMs: 1_000,
   settleMs: 2_000,
-  gatherMs: 20,
-  recordAgainMs: 250,
+  batchMs: 20,
+  recordRetryMs: 250,
   stopMs: 2_000,
 } as const
 
@@ -61,7 +61,7 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
   readonly effectsOff: () => boolean
   readonly appliedIndex: () => number
   /** Do not cache: installing a snapshot may replace this object. */
-  readonly reads: WebhookReadsOfJob
+  readonly reads: WebhookJobReads
   /** Called lazily, when the first event is sent. */
   readonly openTransport: () => WebhookTransport
   /** Time stamp that the next entry would get. */
@@ -74,7 +74,7 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
   readonly metrics: { ended(result: 'delivered' | 'failed', seconds: number): void }
 }
 
-export type WebhookReadsOfJob = WebhookQueueReads & {
+export type WebhookJobReads = WebhookQueueReads & {
   cluster(): { readonly clusterUuid: string; readonly idSpace?: string } | null
   readonly regions: { countryOfX(x: number): { readonly code: string } | null }
   readonly webhooks: {
@@ -105,32 +105,32 @@ export class WebhookJob {
   readonly #options: WebhookJobOptions
   readonly #dependencies: WebhookJobDependencies
   readonly #rounds: Rounds
-  readonly #lead: LeaderGracePeriod
+  readonly #gracePeriod: LeaderGracePeriod
   readonly #queues: WebhookQueues
   readonly #reports: DeliveryReports
   readonly #abort = new AbortController()
-  readonly #underWay = new Set<Promise<void>>()
-  #sending: WebhookSenderDependencies | null = null
+  readonly #runningAttempts = new Set<Promise<void>>()
+  #sender: WebhookSenderDependencies | null = null
   #syncAtMs = Number.NEGATIVE_INFINITY
   #syncedTerm: number | null = null
 
   constructor(options: WebhookJobOptions, dependencies: WebhookJobDependencies) {
-    const { gatherMs, recordAgainMs: againMs } = options
+    const { batchMs, recordRetryMs: retryMs } = options
     this.#options = options
     this.#dependencies = dependencies
     // Each running attempt adds a listener.
     setMaxListeners(options.concurrency + 1, this.#abort.signal)
-    this.#lead = new LeaderGracePeriod(options.settleMs, dependencies)
+    this.#gracePeriod = new LeaderGracePeriod(options.settleMs, dependencies)
     this.#queues = new WebhookQueues(
       () => dependencies.reads,
       () => dependencies.clock.monotonicMs(),
     )
     this.#reports = new DeliveryReports(
-      { gatherMs, againMs },
+      { batchMs, retryMs },
       {
         ...dependencies,
-        recorded: reports => this.#recorded(reports),
-        refused: report => this.#refused(report),
+        onRecorded: reports => this.#onRecorded(reports),
+        onRefused: report => this.#onRefused(report),
       },
     )
     this.#rounds = new Rounds(dependencies, {
@@ -141,40 +141,42 @@ export class WebhookJob {
   }
 
   get inFlight(): number {
-    return this.#underWay.size
+    return this.#runningAttempts.size
   }
 
   /** Stops starting attempts, waits for running ones, aborts the rest, and records those that finished. */
   async close(): Promise<void> {
     void this.#rounds.close()
-    await this.#waitBounded(Promise.all(this.#underWay))
+    await this.#waitUpToStopTimeout(Promise.all(this.#runningAttempts))
     this.#abort.abort(new Error('the node stops'))
-    await this.#waitBounded(Promise.all(this.#underWay).then(() => this.#reports.ended()))
+    await this.#waitUpToStopTimeout(
+      Promise.all(this.#runningAttempts).then(() => this.#reports.drained()),
+    )
     this.#reports.close()
-    this.#sending?.transport.close()
+    this.#sender?.transport.close()
   }
 
-  async #waitBounded(ended: Promise<unknown>): Promise<void> {
+  async #waitUpToStopTimeout(work: Promise<unknown>): Promise<void> {
     let cancel = (): void => {}
-    const tooLong = new Promise<void>(resolve => {
+    const timeout = new Promise<void>(resolve => {
       cancel = this.#dependencies.clock.after(this.#options.stopMs, resolve)
     })
-    await Promise.race([ended, tooLong])
+    await Promise.race([work, timeout])
     cancel()
   }
 
   async #poll(): Promise<void> {
-    if (!(await this.#lead.begins()) || this.#term === null) return
+    if (!(await this.#gracePeriod.hasElapsed()) || this.#term === null) return
     this.#sync(this.#term)
     this.#startAttempts()
     await this.#readChanges()
     this.#startAttempts()
-    this.#reportSeen()
+    this.#reportIdleCursors()
   }
 
   /** The term in which this node may deliver; null if it may not. */
   get #term(): number | null {
-    return this.#rounds.isClosed || this.#dependencies.effectsOff() ? null : this.#lead.term
+    return this.#rounds.isClosed || this.#dependencies.effectsOff() ? null : this.#gracePeriod.term
   }
 
   #sync(term: number): void {
@@ -200,10 +202,10 @@ export class WebhookJob {
     const term = this.#term
     if (term === null) return
     const { concurrency } = this.#options
-    for (const queue of this.#queues.inTurn(term)) {
+    for (const queue of this.#queues.roundRobin(term)) {
       if (this.inFlight >= concurrency) return
-      const room = queue.leavesRoom ? Math.ceil(concurrency / 2) : concurrency
-      while (this.inFlight < room && this.#beginNext(queue));
+      const slots = queue.isThrottled ? Math.ceil(concurrency / 2) : concurrency
+      while (this.inFlight < slots && this.#beginNext(queue));
     }
   }
 
@@ -212,15 +214,15 @@ export class WebhookJob {
     const { clock, reads, entryTimeMs } = this.#dependencies
     const times = { entryMs: entryTimeMs(), monotonicMs: clock.monotonicMs() }
     const { retryMs } = this.#options
-    if (times.monotonicMs < queue.waitsUntilMs) return false
+    if (times.monotonicMs < queue.pausedUntilMs) return false
     if (queue.next(times, retryMs) === null) return false
-    // Read again, as somebody may have changed it.
+    // The webhook may have been edited or disabled since the last sync.
     const webhook = reads.webhooks.webhook(queue.id)
     if (!webhook?.isActive || webhook.revision !== queue.revision) this.#queues.refresh(queue.id)
     const delivery = webhook?.isActive ? queue.next(times, retryMs) : null
     if (webhook === null || delivery === null || !this.#hasQuota(queue)) return false
-    this.#sending ??= this.#openSending()
-    const prepared = prepareDelivery(webhook, delivery, this.#sending)
+    this.#sender ??= this.#openSender()
+    const prepared = prepareDelivery(webhook, delivery, this.#sender)
     if (prepared === null) queue.skip()
     else this.#begin(queue, delivery, prepared)
     return true
@@ -228,13 +230,16 @@ export class WebhookJob {
 
   #hasQuota(queue: WebhookQueue): boolean {
     const { reads, entryTimeMs, clock } = this.#dependencies
-    const made = reads.webhooks.attemptsSince(queue.id, Math.max(0, entryTimeMs() - HOUR_MS))
-    if (made + queue.underWay < this.#options.perHour) return true
-    queue.waitsUntilMs = clock.monotonicMs() + QUOTA_WAIT_MS
+    const attemptCount = reads.webhooks.attemptsSince(
+      queue.id,
+      Math.max(0, entryTimeMs() - HOUR_MS),
+    )
+    if (attemptCount + queue.inFlight < this.#options.perHour) return true
+    queue.pausedUntilMs = clock.monotonicMs() + QUOTA_WAIT_MS
     return false
   }
 
-  #openSending(): WebhookSenderDependencies {
+  #openSender(): WebhookSenderDependencies {
     const { openSecret, openTransport, clock } = this.#dependencies
     const reads = () => this.#dependencies.reads
     return {
@@ -255,8 +260,10 @@ export class WebhookJob {
 
   #begin(queue: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): void {
     queue.begin(delivery)
-    const work = this.#send(queue, delivery, prepared).finally(() => this.#underWay.delete(work))
-    this.#underWay.add(work)
+    const work = this.#send(queue, delivery, prepared).finally(() =>
+      this.#runningAttempts.delete(work),
+    )
+    this.#runningAttempts.add(work)
     const next = () => work.then(() => this.#startAttempts())
     void attempt(next, this.#dependencies.log, ROUND_FAILED_WARNING)
   }
@@ -265,65 +272,60 @@ export class WebhookJob {
   async #send(queue: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): Promise<void> {
     const { clock, metrics } = this.#dependencies
     const startMs = clock.monotonicMs()
-    let ended: ReportedAttempt
+    let finished: ReportedAttempt
     try {
-      ended = await this.#attempt(delivery, prepared)
+      finished = await this.#attempt(delivery, prepared)
     } catch {
       // Aborted by shutdown. The next leader repeats this attempt.
-      queue.free(delivery)
+      queue.releaseSlot(delivery)
       return
     }
     const tookMs = clock.monotonicMs() - startMs
-    queue.leavesRoom = ended.error !== null || tookMs > SLOW_MS
-    metrics.ended(ended.error === null ? 'delivered' : 'failed', tookMs / 1000)
-    this.#report(queue, queue.end(delivery), ended)
+    queue.isThrottled = finished.error !== null || tookMs > SLOW_MS
+    metrics.ended(finished.error === null ? 'delivered' : 'failed', tookMs / 1000)
+    this.#report(queue, queue.end(delivery), finished)
   }
 
   #attempt(delivery: Delivery, prepared: PreparedDelivery): Promise<ReportedAttempt> {
-    this.#sending ??= this.#openSending()
-    return sendDelivery(
-      delivery,
-      prepared,
-      this.#options.retryMs,
-      this.#sending,
-      this.#abort.signal,
-    )
+    this.#sender ??= this.#openSender()
+    return sendDelivery(delivery, prepared, this.#options.retryMs, this.#sender, this.#abort.signal)
   }
 
-  #report(queue: WebhookQueue, seen: HistoryPosition, ended: ReportedAttempt | null): void {
+  #report(queue: WebhookQueue, seen: HistoryPosition, finished: ReportedAttempt | null): void {
     queue.reportedAtMs = this.#dependencies.clock.monotonicMs()
-    this.#reports.add(queue.id, seen, ended)
+    this.#reports.add(queue.id, seen, finished)
   }
 
   /** Records the cursors of webhooks that have long had nothing to send. */
-  #reportSeen(): void {
+  #reportIdleCursors(): void {
     const term = this.#term
     if (term === null) return
     const nowMs = this.#dependencies.clock.monotonicMs()
-    for (const queue of this.#queues.of(term)) {
+    for (const queue of this.#queues.ofTerm(term)) {
       queue.reportedAtMs ??= nowMs
-      const sinceMs = nowMs - queue.reportedAtMs
-      const isFarBehind = queue.unreported >= UNREPORTED_MAX && sinceMs >= this.#options.syncMs
-      const isOverdue = queue.unreported > 0 && sinceMs >= UNREPORTED_MS_MAX
+      const elapsedMs = nowMs - queue.reportedAtMs
+      const isFarBehind =
+        queue.unreportedRevisions >= UNREPORTED_MAX && elapsedMs >= this.#options.syncMs
+      const isOverdue = queue.unreportedRevisions > 0 && elapsedMs >= UNREPORTED_MS_MAX
       if (!queue.isBusy && (isFarBehind || isOverdue)) this.#report(queue, queue.seen, null)
     }
   }
 
-  #recorded(reports: Command<'deliveries.record'>['reports']): void {
+  #onRecorded(reports: Command<'deliveries.record'>['reports']): void {
     for (const { webhookId, attempts } of reports) {
-      const queue = this.#queues.line(webhookId)
-      for (const ended of attempts) queue?.free(ended)
+      const queue = this.#queues.get(webhookId)
+      for (const finished of attempts) queue?.releaseSlot(finished)
       this.#queues.refresh(webhookId)
     }
     this.#startAttempts()
   }
 
   /** Only a bug gets a report refused. Pause and reload the webhook, so no event is lost or resent in a tight loop. */
-  #refused({ webhookId, attempts }: Command<'deliveries.record'>['reports'][number]): void {
-    const queue = this.#queues.line(webhookId)
+  #onRefused({ webhookId, attempts }: Command<'deliveries.record'>['reports'][number]): void {
+    const queue = this.#queues.get(webhookId)
     if (queue === null) return
-    for (const ended of attempts) queue.free(ended)
-    queue.waitsUntilMs = this.#dependencies.clock.monotonicMs() + UNRECORDABLE_WAIT_MS
+    for (const finished of attempts) queue.releaseSlot(finished)
+    queue.pausedUntilMs = this.#dependencies.clock.monotonicMs() + UNRECORDABLE_WAIT_MS
     this.#queues.restart(webhookId)
   }
 }

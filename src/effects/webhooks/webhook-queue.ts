@@ -15,7 +15,7 @@ import {
 export type Delivery = { readonly position: HistoryPosition; readonly attempt: number }
 
 /** The current time, by two clocks. */
-export type LineTimes = {
+export type QueueTimes = {
   /** Time stamp that the next entry would get. */
   readonly entryMs: number
   readonly monotonicMs: number
@@ -29,36 +29,36 @@ export class WebhookQueue {
   /** The term in which the webhook was loaded from the state. */
   term = 0
   /** No attempt starts before this monotonic time, for example because the hourly quota is used up. */
-  waitsUntilMs = Number.NEGATIVE_INFINITY
+  pausedUntilMs = Number.NEGATIVE_INFINITY
   /** When `seen` was last recorded, by the monotonic clock; null: not yet. */
   reportedAtMs: number | null = null
-  /** Its last attempt failed or was slow, so it must leave half of the delivery slots to others. */
-  leavesRoom = false
+  /** The last attempt failed or was slow, so this webhook may use only half of the delivery slots. */
+  isThrottled = false
   /** Applied index at which all history had been read. */
   readAllAtIndex = -1
-  /** Turn in which history was last read for it. */
-  readInTurn = 0
+  /** The round-robin turn in which history was last read for this webhook. */
+  lastReadTurn = 0
   #webhook: Webhook
   /** History has been read up to here. Never behind `seen`. */
   #readTo: HistoryPosition
-  #known: HistoryPosition[] = []
+  #queued: HistoryPosition[] = []
   #pending: readonly PendingDelivery[] = []
   /** When this process first saw each waiting event, by the monotonic clock. */
-  #learntMs = new Map<string, number>()
+  #firstSeenMs = new Map<string, number>()
   /** Skip events up to this revision, at which the owner was not allowed to sign in; null = skip none. */
   #skipsTo: number | null = null
   /** At most one first attempt and one retry are in flight. Each holds its slot until it is recorded. */
-  #first: HistoryPosition | null = null
-  #repeat: HistoryPosition | null = null
+  #runningFirstAttempt: HistoryPosition | null = null
+  #runningRetry: HistoryPosition | null = null
   /** Last event whose first attempt has ended, or that needs none. */
-  #triedTo: HistoryPosition
+  #attemptedTo: HistoryPosition
 
   constructor(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number) {
     this.id = webhook.id
     this.#webhook = webhook
     this.#readTo = webhook.seen
-    this.#triedTo = webhook.seen
-    this.#learn(pending, nowMs)
+    this.#attemptedTo = webhook.seen
+    this.#setPending(pending, nowMs)
   }
 
   get readTo(): HistoryPosition {
@@ -70,26 +70,26 @@ export class WebhookQueue {
   }
 
   get isBusy(): boolean {
-    return this.underWay > 0
+    return this.inFlight > 0
   }
 
-  get underWay(): number {
-    return Number(this.#first !== null) + Number(this.#repeat !== null)
+  get inFlight(): number {
+    return Number(this.#runningFirstAttempt !== null) + Number(this.#runningRetry !== null)
   }
 
   get wantsMore(): boolean {
     if (this.#skipsTo !== null && this.#readTo.revision >= this.#skipsTo) return false
-    return this.#known.length <= QUEUE_MAX / 2
+    return this.#queued.length <= QUEUE_MAX / 2
   }
 
   /** The cursor that is safe to record: every event up to it has been attempted. */
   get seen(): HistoryPosition {
-    const isAllTried = this.#known.length === 0 && this.#first === null
-    return isAllTried ? this.#readTo : this.#triedTo
+    const isAllAttempted = this.#queued.length === 0 && this.#runningFirstAttempt === null
+    return isAllAttempted ? this.#readTo : this.#attemptedTo
   }
 
   /** How many revisions `seen` is ahead of the recorded cursor. */
-  get unreported(): number {
+  get unreportedRevisions(): number {
     return this.seen.revision - this.#webhook.seen.revision
   }
 
@@ -97,51 +97,55 @@ export class WebhookQueue {
   refresh(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
     const eventsChanged = webhook.events.join() !== this.#webhook.events.join()
     this.#webhook = webhook
-    this.#learn(pending, nowMs)
-    this.#triedTo = later(this.#triedTo, webhook.seen)
+    this.#setPending(pending, nowMs)
+    this.#attemptedTo = later(this.#attemptedTo, webhook.seen)
     this.#readTo = eventsChanged
-      ? later(this.#triedTo, this.#first ?? this.#triedTo)
+      ? later(this.#attemptedTo, this.#runningFirstAttempt ?? this.#attemptedTo)
       : later(this.#readTo, webhook.seen)
     const { seen } = webhook
-    this.#known = eventsChanged ? [] : this.#known.filter(at => comparePositions(at, seen) > 0)
+    this.#queued = eventsChanged
+      ? []
+      : this.#queued.filter(position => comparePositions(position, seen) > 0)
     if (eventsChanged) this.readAllAtIndex = -1
   }
 
   /** Resets the queue from the replicated state, keeping running attempts. */
   restart(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
     this.#webhook = webhook
-    this.#learn(pending, nowMs)
+    this.#setPending(pending, nowMs)
     this.#readTo = webhook.seen
-    this.#triedTo = webhook.seen
-    this.#known = []
+    this.#attemptedTo = webhook.seen
+    this.#queued = []
     this.readAllAtIndex = -1
   }
 
-  #learn(pending: readonly PendingDelivery[], nowMs: number): void {
-    const known = this.#learntMs
+  #setPending(pending: readonly PendingDelivery[], nowMs: number): void {
+    const previous = this.#firstSeenMs
     this.#pending = pending
-    this.#learntMs = new Map(pending.map(each => [keyOf(each), known.get(keyOf(each)) ?? nowMs]))
+    this.#firstSeenMs = new Map(
+      pending.map(delivery => [keyOf(delivery), previous.get(keyOf(delivery)) ?? nowMs]),
+    )
   }
 
   /** Drops events up to `revision` only: after it, the owner may be allowed to sign in again. */
   skipTo(revision: number | null): void {
     this.#skipsTo = revision
-    if (revision !== null) this.#known = []
+    if (revision !== null) this.#queued = []
   }
 
   /**
    * Queues the next change if the webhook subscribes to one of its `events`.
    * @returns false if the change cannot be accepted yet
    */
-  look(position: HistoryPosition, events: readonly WebhookPayload[]): boolean {
+  offer(position: HistoryPosition, events: readonly WebhookPayload[]): boolean {
     if (comparePositions(position, this.#readTo) <= 0) return true
     if (this.#skipsTo !== null && position.revision > this.#skipsTo) {
       this.#readTo = later(this.#readTo, endOfEntry(this.#skipsTo))
       return false
     }
     if (this.#skipsTo === null && subscribedEvent(events, this.#webhook.events) !== null) {
-      if (this.#known.length === QUEUE_MAX) return false
-      this.#known.push(position)
+      if (this.#queued.length === QUEUE_MAX) return false
+      this.#queued.push(position)
     }
     this.#readTo = position
     return true
@@ -152,35 +156,37 @@ export class WebhookQueue {
    * cluster's clock may have been set back.
    * @param retryMs wait before the second attempt
    */
-  next(times: LineTimes, retryMs: number): Delivery | null {
-    return this.#skipsTo !== null ? null : (this.#nextRepeat(times, retryMs) ?? this.#nextFirst())
+  next(times: QueueTimes, retryMs: number): Delivery | null {
+    return this.#skipsTo !== null
+      ? null
+      : (this.#nextRetry(times, retryMs) ?? this.#nextFirstAttempt())
   }
 
-  #nextRepeat({ entryMs, monotonicMs }: LineTimes, retryMs: number): Delivery | null {
-    if (this.#repeat !== null) return null
+  #nextRetry({ entryMs, monotonicMs }: QueueTimes, retryMs: number): Delivery | null {
+    if (this.#runningRetry !== null) return null
     const hasWaitedEnough = (pending: PendingDelivery) => {
-      const learntMs = this.#learntMs.get(keyOf(pending)) ?? monotonicMs
-      return learntMs + waitMs(retryMs, pending.attempts) <= monotonicMs
+      const firstSeenMs = this.#firstSeenMs.get(keyOf(pending)) ?? monotonicMs
+      return firstSeenMs + retryDelayMs(retryMs, pending.attempts) <= monotonicMs
     }
     const [due] = this.#pending
       .filter(pending => pending.dueMs <= entryMs || hasWaitedEnough(pending))
-      .sort((one, other) => one.dueMs - other.dueMs)
+      .sort((left, right) => left.dueMs - right.dueMs)
     return due === undefined ? null : { position: due.position, attempt: due.attempts + 1 }
   }
 
-  #nextFirst(): Delivery | null {
-    if (this.#first !== null || this.#pending.length >= PENDING_MAX) return null
-    const [position] = this.#known
+  #nextFirstAttempt(): Delivery | null {
+    if (this.#runningFirstAttempt !== null || this.#pending.length >= PENDING_MAX) return null
+    const [position] = this.#queued
     return position === undefined ? null : { position, attempt: 1 }
   }
 
   begin({ position, attempt }: Delivery): void {
     if (attempt > 1) {
-      this.#repeat = position
+      this.#runningRetry = position
       return
     }
-    this.#first = position
-    this.#known.shift()
+    this.#runningFirstAttempt = position
+    this.#queued.shift()
   }
 
   /**
@@ -189,29 +195,29 @@ export class WebhookQueue {
    */
   end({ position, attempt }: Delivery): HistoryPosition {
     if (attempt === 1) {
-      this.#triedTo = later(this.#triedTo, position)
-      if (this.#known.length === 0) return later(this.#readTo, position)
+      this.#attemptedTo = later(this.#attemptedTo, position)
+      if (this.#queued.length === 0) return later(this.#readTo, position)
     }
     return this.seen
   }
 
   /** The attempt was recorded or aborted, so another may start. */
-  free({ attempt }: Pick<Delivery, 'attempt'>): void {
-    if (attempt > 1) this.#repeat = null
-    else this.#first = null
+  releaseSlot({ attempt }: Pick<Delivery, 'attempt'>): void {
+    if (attempt > 1) this.#runningRetry = null
+    else this.#runningFirstAttempt = null
   }
 
   /** Drops the next event without sending it. */
   skip(): void {
-    const [position] = this.#known
+    const [position] = this.#queued
     if (position === undefined) return
-    this.#known.shift()
-    this.#triedTo = later(this.#triedTo, position)
+    this.#queued.shift()
+    this.#attemptedTo = later(this.#attemptedTo, position)
   }
 }
 
 /** The delay before the next attempt, after `attempts` failures. */
-export function waitMs(retryMs: number, attempts: number): number {
+export function retryDelayMs(retryMs: number, attempts: number): number {
   return retryMs * 2 ** (attempts - 1)
 }
 
@@ -219,6 +225,6 @@ function keyOf({ position: { revision, n }, attempts }: PendingDelivery): string
   return `${revision}.${n}.${attempts}`
 }
 
-function later(one: HistoryPosition, other: HistoryPosition): HistoryPosition {
-  return comparePositions(one, other) < 0 ? other : one
+function later(left: HistoryPosition, right: HistoryPosition): HistoryPosition {
+  return comparePositions(left, right) < 0 ? right : left
 }

@@ -26,7 +26,7 @@ const PAGE_ROWS = 100
 export class WebhookQueues {
   readonly #reads: () => WebhookQueueReads
   readonly #nowMs: () => number
-  readonly #lines = new Map<number, WebhookQueue>()
+  readonly #queues = new Map<number, WebhookQueue>()
   #turn = 0
   /** Id of the webhook whose turn it is. */
   #nextId = 0
@@ -38,20 +38,20 @@ export class WebhookQueues {
   }
 
   /** This term's webhooks in round-robin order, starting after the one that was first last time. */
-  inTurn(term: number): readonly WebhookQueue[] {
-    const lines = this.of(term)
-    const at = lines.findIndex(({ id }) => id >= this.#nextId)
-    const turned = at < 0 ? lines : [...lines.slice(at), ...lines.slice(0, at)]
-    this.#nextId = (turned[0]?.id ?? 0) + 1
-    return turned
+  roundRobin(term: number): readonly WebhookQueue[] {
+    const queues = this.ofTerm(term)
+    const start = queues.findIndex(({ id }) => id >= this.#nextId)
+    const rotated = start < 0 ? queues : [...queues.slice(start), ...queues.slice(0, start)]
+    this.#nextId = (rotated[0]?.id ?? 0) + 1
+    return rotated
   }
 
-  of(term: number): readonly WebhookQueue[] {
-    return [...this.#lines.values()].filter(line => line.term === term)
+  ofTerm(term: number): readonly WebhookQueue[] {
+    return [...this.#queues.values()].filter(queue => queue.term === term)
   }
 
-  line(id: number): WebhookQueue | null {
-    return this.#lines.get(id) ?? null
+  get(id: number): WebhookQueue | null {
+    return this.#queues.get(id) ?? null
   }
 
   /** Adds new webhooks, drops those switched off, and reads all again in a new term. */
@@ -61,56 +61,56 @@ export class WebhookQueues {
     for (const { webhook, isMuted } of active)
       this.#syncOne(webhook, term).skipTo(isMuted ? appliedIndex : null)
     const ids = new Set(active.map(({ webhook }) => webhook.id))
-    for (const id of this.#lines.keys()) if (!ids.has(id)) this.drop(id)
+    for (const id of this.#queues.keys()) if (!ids.has(id)) this.drop(id)
   }
 
   #syncOne(webhook: Webhook, term: number): WebhookQueue {
     const { webhooks } = this.#reads()
     const nowMs = this.#nowMs()
-    const line = this.#lines.get(webhook.id)
-    if (line === undefined) return this.#add(webhook, term)
-    if (line.term !== term) line.restart(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
-    else if (line.revision !== webhook.revision)
-      line.refresh(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
-    line.term = term
-    return line
+    const queue = this.#queues.get(webhook.id)
+    if (queue === undefined) return this.#add(webhook, term)
+    if (queue.term !== term) queue.restart(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
+    else if (queue.revision !== webhook.revision)
+      queue.refresh(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
+    queue.term = term
+    return queue
   }
 
   #add(webhook: Webhook, term: number): WebhookQueue {
     const pending = this.#reads().webhooks.pendingDeliveries(webhook.id)
-    const line = new WebhookQueue(webhook, pending, this.#nowMs())
-    line.term = term
-    this.#lines.set(webhook.id, line)
+    const queue = new WebhookQueue(webhook, pending, this.#nowMs())
+    queue.term = term
+    this.#queues.set(webhook.id, queue)
     // Keep the map sorted by id, which is the round-robin order.
-    const sorted = [...this.#lines].sort(([one], [other]) => one - other)
-    this.#lines.clear()
-    for (const [id, each] of sorted) this.#lines.set(id, each)
-    return line
+    const sorted = [...this.#queues].sort(([left], [right]) => left - right)
+    this.#queues.clear()
+    for (const [id, sortedQueue] of sorted) this.#queues.set(id, sortedQueue)
+    return queue
   }
 
   /** After an attempt has ended: reads the webhook from the state again. */
   refresh(id: number): void {
-    this.#renew(id, 'refresh')
+    this.#reload(id, 'refresh')
   }
 
   /** Resets the webhook's queue from the replicated state. */
   restart(id: number): void {
-    this.#renew(id, 'restart')
+    this.#reload(id, 'restart')
   }
 
-  #renew(id: number, how: 'refresh' | 'restart'): void {
+  #reload(id: number, method: 'refresh' | 'restart'): void {
     const { webhooks } = this.#reads()
     const webhook = webhooks.webhook(id)
     if (webhook?.isActive)
-      this.#lines.get(id)?.[how](webhook, webhooks.pendingDeliveries(id), this.#nowMs())
+      this.#queues.get(id)?.[method](webhook, webhooks.pendingDeliveries(id), this.#nowMs())
     else this.drop(id)
   }
 
   /** Starts no more attempts for the webhook, and removes it once its running attempts have ended. */
   drop(id: number): void {
-    const line = this.#lines.get(id)
-    if (line?.isBusy) line.term = 0
-    else this.#lines.delete(id)
+    const queue = this.#queues.get(id)
+    if (queue?.isBusy) queue.term = 0
+    else this.#queues.delete(id)
   }
 
   /**
@@ -119,38 +119,41 @@ export class WebhookQueues {
    * @returns false if there was nothing to read
    */
   readPage(term: number, appliedIndex: number): boolean {
-    const waiting = this.of(term).filter(
-      line => line.wantsMore && line.readAllAtIndex !== appliedIndex,
+    const waiting = this.ofTerm(term).filter(
+      queue => queue.wantsMore && queue.readAllAtIndex !== appliedIndex,
     )
-    const [first] = waiting.sort(byTurnAndPlace)
+    const [first] = waiting.sort(byTurnAndPosition)
     if (first === undefined) return false
     this.#turn += 1
     const from = first.readTo
     const changes = this.#reads().changesAfter(from, PAGE_ROWS)
-    const served = this.of(term).filter(({ readTo }) => comparePositions(readTo, from) >= 0)
-    const stopped = feed(served, changes)
-    for (const line of served) {
-      if (stopped.has(line)) continue
-      line.readInTurn = this.#turn
-      if (changes.length < PAGE_ROWS) line.readAllAtIndex = appliedIndex
+    const served = this.ofTerm(term).filter(({ readTo }) => comparePositions(readTo, from) >= 0)
+    const stopped = offerChanges(served, changes)
+    for (const queue of served) {
+      if (stopped.has(queue)) continue
+      queue.lastReadTurn = this.#turn
+      if (changes.length < PAGE_ROWS) queue.readAllAtIndex = appliedIndex
     }
-    first.readInTurn = this.#turn
+    first.lastReadTurn = this.#turn
     return true
   }
 }
 
 /** @returns the queues that could not accept all the changes */
-function feed(lines: readonly WebhookQueue[], changes: readonly Change[]): Set<WebhookQueue> {
+function offerChanges(
+  queues: readonly WebhookQueue[],
+  changes: readonly Change[],
+): Set<WebhookQueue> {
   const stopped = new Set<WebhookQueue>()
   for (const change of changes) {
     const events = webhookEventsOf(change)
     const position = { revision: change.revision, n: change.n }
-    for (const line of lines)
-      if (!stopped.has(line) && !line.look(position, events)) stopped.add(line)
+    for (const queue of queues)
+      if (!stopped.has(queue) && !queue.offer(position, events)) stopped.add(queue)
   }
   return stopped
 }
 
-function byTurnAndPlace(one: WebhookQueue, other: WebhookQueue): number {
-  return one.readInTurn - other.readInTurn || comparePositions(one.readTo, other.readTo)
+function byTurnAndPosition(left: WebhookQueue, right: WebhookQueue): number {
+  return left.lastReadTurn - right.lastReadTurn || comparePositions(left.readTo, right.readTo)
 }

@@ -14,7 +14,7 @@ import {
 } from '../../ledger/index.js'
 import { deliveryUuid } from '../../lib/index.js'
 import { bodyOf, headersOf, type PayloadContext } from './webhook-body.js'
-import { type Delivery, waitMs } from './webhook-queue.js'
+import { type Delivery, retryDelayMs } from './webhook-queue.js'
 import type { WebhookAnswer, WebhookPost, WebhookTransport } from './webhook-transport.js'
 
 export type WebhookSenderDependencies = {
@@ -36,7 +36,7 @@ export type PreparedDelivery = { readonly event: WebhookEvent } & (
 
 const SECRET_LOST =
   'its secret was sealed with another cluster secret; delete the webhook and register it anew'
-const CHANGE_GONE = 'history does not reach back to the event any more'
+const CHANGE_PRUNED = 'history does not reach back to the event any more'
 /** How many past attempts are searched for the name of an event whose change was pruned. */
 const ATTEMPTS_SEARCHED = 1000
 
@@ -49,39 +49,43 @@ export function prepareDelivery(
   const change = dependencies.changeAt(delivery.position)
   const events = change === null ? [] : webhookEventsOf(change)
   // A retry is sent even if the webhook no longer subscribes to the event.
-  const told = subscribedEvent(events, webhook.events) ?? events.at(-1) ?? null
-  if (change === null || told === null) return lostDelivery(webhook, delivery, dependencies)
+  const payload = subscribedEvent(events, webhook.events) ?? events.at(-1) ?? null
+  if (change === null || payload === null) return prunedDelivery(webhook, delivery, dependencies)
   const secret = dependencies.openSecret(webhook.secret)
-  if (secret === null) return { event: told.event, error: SECRET_LOST }
+  if (secret === null) return { event: payload.event, error: SECRET_LOST }
   return {
-    event: told.event,
-    post: postOf(webhook, delivery, { change, told, secret }, dependencies),
+    event: payload.event,
+    post: postOf(webhook, delivery, { change, payload, secret }, dependencies),
   }
 }
 
 /** The change was pruned between two attempts: gives up, under the event's name if it is still known. */
-function lostDelivery(
+function prunedDelivery(
   webhook: Webhook,
   { position, attempt }: Delivery,
   { attemptsOf }: WebhookSenderDependencies,
 ): PreparedDelivery | null {
   if (attempt === 1) return null
-  const known = attemptsOf(webhook.id, ATTEMPTS_SEARCHED).find(
-    made => comparePositions(made.position, position) === 0,
+  const earlier = attemptsOf(webhook.id, ATTEMPTS_SEARCHED).find(
+    recorded => comparePositions(recorded.position, position) === 0,
   )
-  const event = known?.event ?? webhook.events[0]
-  return event === undefined ? null : { event, error: CHANGE_GONE }
+  const event = earlier?.event ?? webhook.events[0]
+  return event === undefined ? null : { event, error: CHANGE_PRUNED }
 }
 
 function postOf(
   { id, url }: Webhook,
   { position, attempt }: Delivery,
-  { change, told, secret }: { change: Change; told: WebhookPayload; secret: string },
+  { change, payload, secret }: { change: Change; payload: WebhookPayload; secret: string },
   { context }: WebhookSenderDependencies,
 ): WebhookPost {
-  const body = bodyOf(change, told, context)
+  const body = bodyOf(change, payload, context)
   const deliveryId = deliveryUuid(context.idSpace, id, position)
-  return { url, body, headers: headersOf(body, { event: told.event, secret, deliveryId, attempt }) }
+  return {
+    url,
+    body,
+    headers: headersOf(body, { event: payload.event, secret, deliveryId, attempt }),
+  }
 }
 
 /**
@@ -108,6 +112,6 @@ export async function sendDelivery(
     statusCode,
     error,
     responseMs: statusCode === null ? null : Math.round(clock.monotonicMs() - startMs),
-    retryMs: error === null || attempt === ATTEMPTS_MAX ? 0 : waitMs(retryMs, attempt),
+    retryMs: error === null || attempt === ATTEMPTS_MAX ? 0 : retryDelayMs(retryMs, attempt),
   }
 }

@@ -9,7 +9,7 @@ import {
   RefusedTargetError,
 } from './delivery-errors.js'
 import type { TargetPolicy } from './target-policy.js'
-import { exchange, type ProtocolClient, type Sending } from './webhook-exchange.js'
+import { exchange, type OutgoingRequest, type ProtocolClient } from './webhook-exchange.js'
 
 export type WebhookPost = {
   readonly url: string
@@ -38,21 +38,21 @@ const IDLE_SOCKETS_MAX = 4
 
 /** Loads and opens nothing before the first post. */
 export function openWebhookTransport(options: WebhookTransportOptions): WebhookTransport {
-  const ways = new Map<string, Promise<ProtocolClient>>()
+  const clients = new Map<string, Promise<ProtocolClient>>()
   const { timeoutMs, policy } = options
-  const wayOf = (protocol: string): Promise<ProtocolClient> => {
-    const way = ways.get(protocol) ?? openWay(protocol)
-    ways.set(protocol, way)
-    return way
+  const clientFor = (protocol: string): Promise<ProtocolClient> => {
+    const client = clients.get(protocol) ?? openClient(protocol)
+    clients.set(protocol, client)
+    return client
   }
   return {
     async post({ url: text, headers, body }, signal) {
       try {
         const url = checkedUrl(text, policy)
-        const way = await wayOf(url.protocol)
-        const request: Sending = { url, headers, body, lookup: lookupWith(policy) }
-        const statusCode = await withDeadline(signal, timeoutMs, within =>
-          exchange(way, request, within),
+        const client = await clientFor(url.protocol)
+        const request: OutgoingRequest = { url, headers, body, lookup: lookupWith(policy) }
+        const statusCode = await withDeadline(signal, timeoutMs, deadline =>
+          exchange(client, request, deadline),
         )
         return { statusCode, error: describeAnswer(statusCode) }
       } catch (error) {
@@ -61,12 +61,12 @@ export function openWebhookTransport(options: WebhookTransportOptions): WebhookT
       }
     },
     close() {
-      for (const way of ways.values()) void way.then(({ agent }) => agent.destroy())
+      for (const client of clients.values()) void client.then(({ agent }) => agent.destroy())
     },
   }
 }
 
-async function openWay(protocol: string): Promise<ProtocolClient> {
+async function openClient(protocol: string): Promise<ProtocolClient> {
   const { Agent, request } =
     protocol === 'https:' ? await import('node:https') : await import('node:http')
   const agent = new Agent({ keepAlive: true, maxFreeSockets: IDLE_SOCKETS_MAX, timeout: IDLE_MS })
@@ -81,7 +81,7 @@ function checkedUrl(text: string, policy: TargetPolicy): URL {
     throw new RefusedTargetError('only http and https URLs are sent to')
   // IP literals bypass the DNS lookup, so they are checked here.
   const host = url.hostname.replace(/^\[|\]$/g, '')
-  if (isIP(host) !== 0 && !policy.allows(host)) throw refused(host, [host])
+  if (isIP(host) !== 0 && !policy.allows(host)) throw refusedTargetError(host, [host])
   return url
 }
 
@@ -94,7 +94,7 @@ function lookupWith(policy: TargetPolicy): LookupFunction {
       const [first] = allowed
       if (first === undefined)
         return done(
-          refused(
+          refusedTargetError(
             hostname,
             found.map(({ address }) => address),
           ),
@@ -105,25 +105,25 @@ function lookupWith(policy: TargetPolicy): LookupFunction {
   }
 }
 
-function refused(host: string, addresses: readonly string[]): RefusedTargetError {
+function refusedTargetError(host: string, addresses: readonly string[]): RefusedTargetError {
   const [address = 'no address'] = addresses
-  const named = address === host ? host : `${host} (${address})`
-  return new RefusedTargetError(`webhooks are not sent to ${named}`)
+  const target = address === host ? host : `${host} (${address})`
+  return new RefusedTargetError(`webhooks are not sent to ${target}`)
 }
 
 /** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
 async function withDeadline<Result>(
   signal: AbortSignal,
   timeoutMs: number,
-  work: (within: AbortSignal) => Promise<Result>,
+  work: (deadline: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
   signal.throwIfAborted()
-  const within = new AbortController()
-  const abort = (): void => within.abort(signal.reason)
-  const timer = setTimeout(() => within.abort(new DeadlineError(timeoutMs)), timeoutMs)
+  const deadline = new AbortController()
+  const abort = (): void => deadline.abort(signal.reason)
+  const timer = setTimeout(() => deadline.abort(new DeadlineError(timeoutMs)), timeoutMs)
   signal.addEventListener('abort', abort)
   try {
-    return await work(within.signal)
+    return await work(deadline.signal)
   } finally {
     clearTimeout(timer)
     signal.removeEventListener('abort', abort)

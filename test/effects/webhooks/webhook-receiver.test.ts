@@ -26,7 +26,7 @@ t.test('every event ends delivered, or failed three times; signatures are good',
   const policy = new TargetPolicy({ deny: [], allow: [] })
   const job = world.start(
     t,
-    { everyMs: 10, settleMs: 0, gatherMs: 2, retryMs: 400 },
+    { everyMs: 10, settleMs: 0, batchMs: 2, retryMs: 400 },
     {
       clock: systemClock,
       // Time of the log and time of the rows are one here.

@@ -254,8 +254,8 @@ export const mutations: readonly Mutation[] = [
     module: 'src/effects/webhooks/webhook-queue',
     edits: [
       {
-        find: 'this.#known.length === 0 && this.#first === null',
-        replace: 'this.#known.length === 0',
+        find: 'this.#queued.length === 0 && this.#runningFirstAttempt === null',
+        replace: 'this.#queued.length === 0',
       },
     ],
   },

@@ -35,13 +35,13 @@ export function startJobs(node: SimulatedNode, company: Company): void {
     isLeader: () => driver.status().role === 'leader',
     effectsOff: () => store.reads.cluster()?.effects === 'off',
     nextDueMs: () => store.reads.nextDueMs(),
-    deletionsWait: () => store.reads.deletionsWait(),
+    hasPendingDeletions: () => store.reads.deletionsWait(),
     openJobs: limit => store.reads.jobs.openJobs(limit),
-    tidyWaits: before => store.reads.personal.tidyWaits(before),
+    hasDataToTidy: before => store.reads.personal.tidyWaits(before),
     kept: () => store.reads.kept(),
     past: {
       // In the end every claim that was acknowledged is looked for.
-      canForget: () => false,
+      canDelete: () => false,
       oldestRevision: () => store.reads.oldestRevision(),
       search: (range, limit) => store.reads.searchPast(range, limit),
       pause: () => Promise.resolve(),
@@ -56,8 +56,8 @@ export function startJobs(node: SimulatedNode, company: Company): void {
   new MemberJob(memberJobOptions, {
     gateway,
     raft: driver,
-    book: () => store.reads.cluster()?.members ?? null,
-    met: () => company.nodes().flatMap(metAs),
+    addressBook: () => store.reads.cluster()?.members ?? null,
+    connected: () => company.nodes().flatMap(metAs),
     clock,
     log,
   })

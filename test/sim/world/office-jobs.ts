@@ -5,7 +5,7 @@ import type { Command } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
 /** Shorter than the daemon's, as a world lives for seconds. */
-const alertJobOptions = { everyMs: 400, lookMs: 100 } as const
+const alertJobOptions = { everyMs: 400, pollMs: 100 } as const
 const mailJobOptions = { everyMs: 200, settleMs: 200, stopMs: 0, locale: 'en' } as const
 
 /** With these somebody is to be mailed to. */

@@ -6,7 +6,7 @@ import type { SimulatedNode } from './sim-node.js'
 /** Shorter than the daemon's, as a world lives for seconds. */
 const webhookJobOptions = {
   ...webhookJobDefaults,
-  ...{ everyMs: 20, syncMs: 100, settleMs: 100, gatherMs: 5, stopMs: 0, retryMs: 100 },
+  ...{ everyMs: 20, syncMs: 100, settleMs: 100, batchMs: 5, stopMs: 0, retryMs: 100 },
   ...{ concurrency: 8, perHour: 100_000 },
 } as const
 
