@@ -33,22 +33,22 @@ export type ForwardFrame =
     }
 
 /** Splits commands, in order, into frames. */
-export function frameParts<C extends ForwardedCommand>(commands: readonly C[]): C[][] {
-  const parts: C[][] = []
-  let part: C[] = []
+export function splitIntoFrames<C extends ForwardedCommand>(commands: readonly C[]): C[][] {
+  const frames: C[][] = []
+  let frame: C[] = []
   let bytes = 0
   for (const command of commands) {
     const isFull = bytes + command.bytes.length > FORWARD_BYTES_MAX
-    if (part.length === FORWARD_COMMANDS_MAX || (isFull && part.length > 0)) {
-      parts.push(part)
-      part = []
+    if (frame.length === FORWARD_COMMANDS_MAX || (isFull && frame.length > 0)) {
+      frames.push(frame)
+      frame = []
       bytes = 0
     }
-    part.push(command)
+    frame.push(command)
     bytes += command.bytes.length
   }
-  if (part.length > 0) parts.push(part)
-  return parts
+  if (frame.length > 0) frames.push(frame)
+  return frames
 }
 
 /** `start` identifies the forwarding node's session, so that it can ignore replies meant for an earlier run. */
@@ -71,7 +71,7 @@ export function decodeForwardFrame(bytes: Uint8Array): ForwardFrame | null {
   if (!isCount(start)) return null
   if (type === FORWARD) return decodeForward(start, third, fourth)
   if (type !== REFUSED || !isCounts(fourth)) return null
-  const reason = refusalReasons.find(each => each === third)
+  const reason = refusalReasons.find(candidate => candidate === third)
   return reason === undefined ? null : { type: 'refused', start, reason, sequences: fourth }
 }
 

@@ -20,8 +20,8 @@ import {
   decodeForwardFrame,
   encodeForwardFrame,
   type ForwardedCommand,
-  frameParts,
   type RefusalReason,
+  splitIntoFrames,
 } from './forward-frame.js'
 import { LeaderViews } from './leader-view.js'
 import { MemberFacts, type MemberFactsDependencies } from './member-facts.js'
@@ -69,9 +69,9 @@ export class Gateway implements GatewayView {
   readonly #options: GatewayOptions
   readonly #dependencies: GatewayDependencies
   readonly #pending = new PendingCommands()
-  readonly #views: LeaderViews
+  readonly #leaderViews: LeaderViews
   readonly memberFacts: GatewayView['memberFacts']
-  readonly #facts: MemberFacts
+  readonly #memberFacts: MemberFacts
   readonly #unsubscribe: (() => void)[]
   /** Commands to forward to the leader at the end of this turn, if they are still pending. */
   readonly #outbox = new Set<PendingCommand>()
@@ -82,9 +82,9 @@ export class Gateway implements GatewayView {
   constructor(options: GatewayOptions, dependencies: GatewayDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#views = new LeaderViews(options, dependencies)
-    this.#facts = new MemberFacts(options, dependencies)
-    this.memberFacts = (nodeIds, timeoutMs) => this.#facts.ask(nodeIds, timeoutMs)
+    this.#leaderViews = new LeaderViews(options, dependencies)
+    this.#memberFacts = new MemberFacts(options, dependencies)
+    this.memberFacts = (nodeIds, timeoutMs) => this.#memberFacts.ask(nodeIds, timeoutMs)
     this.#unsubscribe = [
       dependencies.store.onApplied(requests => this.#onApplied(requests)),
       dependencies.raft.onStatus(status => this.#onStatus(status)),
@@ -94,7 +94,7 @@ export class Gateway implements GatewayView {
 
   async submit(command: Command, context: SubmitContext): Promise<Outcome> {
     this.#assertAvailable()
-    this.#assertApplies()
+    this.#assertDiskNotStalled()
     if (this.#pending.size >= this.#options.pendingMax) {
       throw new GatewayError('overloaded', 'known', 'too many requests are under way on this node')
     }
@@ -115,7 +115,7 @@ export class Gateway implements GatewayView {
     const bytes = encodeRequest(request)
     const pending = this.#pending.add(sequence, { bytes, version, deadlineMs })
     this.#dispatch(pending)
-    return pending.answer.promise
+    return pending.outcome.promise
   }
 
   async read(context: ReadContext): Promise<number> {
@@ -123,10 +123,10 @@ export class Gateway implements GatewayView {
     const { raft, store, clock } = this.#dependencies
     const deadlineMs = clock.monotonicMs() + context.timeoutMs
     try {
-      const level = await this.#indexOfLevel(context, deadlineMs)
-      const index = Math.max(context.minRevision, level)
+      const levelIndex = await this.#requiredIndex(context, deadlineMs)
+      const index = Math.max(context.minRevision, levelIndex)
       if (index > store.appliedIndex()) {
-        this.#assertApplies()
+        this.#assertDiskNotStalled()
         await raft.waitApplied(index, deadlineMs)
       }
       return store.appliedIndex()
@@ -137,17 +137,17 @@ export class Gateway implements GatewayView {
 
   async leaderView(timeoutMs: number): Promise<LeaderView> {
     this.#assertAvailable()
-    return this.#views.ask(timeoutMs)
+    return this.#leaderViews.ask(timeoutMs)
   }
 
   /** Messages from other nodes' gateways. */
   onFrame(from: NodeId, bytes: Uint8Array): void {
-    if (this.#views.onFrame(from, bytes) || this.#facts.onFrame(from, bytes)) return
+    if (this.#leaderViews.onFrame(from, bytes) || this.#memberFacts.onFrame(from, bytes)) return
     const frame = decodeForwardFrame(bytes)
     if (frame === null) {
       this.#dependencies.log.warn({ from, bytes: bytes.length }, 'unreadable frame for the gateway')
     } else if (frame.type === 'forward') {
-      this.#takeForwarded(from, frame.start, frame.commands)
+      this.#onForwarded(from, frame.start, frame.commands)
     } else if (frame.start === this.#options.sessionStart) {
       for (const sequence of frame.sequences) this.#onRefused(sequence, frame.reason)
     }
@@ -170,14 +170,14 @@ export class Gateway implements GatewayView {
     this.#availability = 'stopping'
     this.#cancelSweep()
     this.#outbox.clear()
-    this.#views.close()
+    this.#leaderViews.close()
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
     this.#rejectAll('stopping', availabilityMessage.stopping)
   }
 
   #rejectAll(code: 'stopping' | 'removed' | 'diverged', message: string): void {
     for (const command of [...this.#pending.all()])
-      this.#pending.reject(command, unanswered(code, command, message))
+      this.#pending.reject(command, noOutcomeError(code, command, message))
   }
 
   #assertAvailable(): void {
@@ -189,7 +189,7 @@ export class Gateway implements GatewayView {
    * A follower applies only what is on its own disk, so it refuses requests while the disk is stalled. A leader still
    * accepts them: it keeps leading only if no other node can, and its disk may recover.
    */
-  #assertApplies(): void {
+  #assertDiskNotStalled(): void {
     const { raft } = this.#dependencies
     if (!raft.diskStalled || raft.roleStatus().role === 'leader') return
     const message = 'the disk of this node does not answer; ask another node'
@@ -200,15 +200,15 @@ export class Gateway implements GatewayView {
    * The index that must be applied locally before the read is served. With `freshness`, a node that has not heard from
    * a leader since startup waits for one.
    */
-  async #indexOfLevel(context: ReadContext, deadlineMs: number): Promise<number> {
+  async #requiredIndex(context: ReadContext, deadlineMs: number): Promise<number> {
     const { level, freshnessMs } = context
     const { raft } = this.#dependencies
     if (level !== 'none') return raft.readIndex(level === 'linearizable', deadlineMs)
     if (freshnessMs === null) return 0
-    const heardMs = raft.status().leaderHeardMs
-    if (heardMs === null) return raft.readIndex(false, deadlineMs)
-    if (heardMs <= freshnessMs) return 0
-    const message = `this node last heard from a leader ${Math.round(heardMs)} ms ago`
+    const leaderAgeMs = raft.status().leaderHeardMs
+    if (leaderAgeMs === null) return raft.readIndex(false, deadlineMs)
+    if (leaderAgeMs <= freshnessMs) return 0
+    const message = `this node last heard from a leader ${Math.round(leaderAgeMs)} ms ago`
     throw new GatewayError('too-stale', 'known', message)
   }
 
@@ -243,16 +243,18 @@ export class Gateway implements GatewayView {
 
   #dispatch(command: PendingCommand): void {
     const { raft, clock } = this.#dependencies
-    const doublings = Math.min(command.handed, RESEND_DOUBLINGS_MAX)
+    const doublings = Math.min(command.sendCount, RESEND_DOUBLINGS_MAX)
     command.resendAtMs = clock.monotonicMs() + this.#options.resendMs * 2 ** doublings
     const { role, leaderId } = raft.roleStatus()
     if (role !== 'leader') {
       if (leaderId !== 0) this.#enqueue(command)
       return
     }
-    command.handed += 1
-    const answer = this.#mayLog(command.version) ? raft.propose(command.bytes) : 'too-new'
-    if (answer !== 'accepted') this.#onRefused(command.sequence, answer)
+    command.sendCount += 1
+    const result = this.#isVersionSupported(command.version)
+      ? raft.propose(command.bytes)
+      : 'too-new'
+    if (result !== 'accepted') this.#onRefused(command.sequence, result)
   }
 
   #enqueue(command: PendingCommand): void {
@@ -269,20 +271,23 @@ export class Gateway implements GatewayView {
     if (role === 'leader') for (const command of commands) this.#dispatch(command)
     if (role === 'leader' || leaderId === 0) return
     const start = this.#options.sessionStart
-    for (const part of frameParts(commands)) {
-      for (const command of part) command.handed += 1
-      raft.sendApplication(leaderId, encodeForwardFrame({ type: 'forward', start, commands: part }))
+    for (const batch of splitIntoFrames(commands)) {
+      for (const command of batch) command.sendCount += 1
+      raft.sendApplication(
+        leaderId,
+        encodeForwardFrame({ type: 'forward', start, commands: batch }),
+      )
     }
   }
 
-  #takeForwarded(from: NodeId, start: number, commands: readonly ForwardedCommand[]): void {
+  #onForwarded(from: NodeId, start: number, commands: readonly ForwardedCommand[]): void {
     const { raft } = this.#dependencies
     const refused = new Map<RefusalReason, number[]>()
     for (const { sequence, bytes } of commands) {
-      const answer = this.#proposeForwarded(from, bytes)
-      if (answer === 'accepted') continue
-      const sequences = refused.get(answer)
-      if (sequences === undefined) refused.set(answer, [sequence])
+      const result = this.#proposeForwarded(from, bytes)
+      if (result === 'accepted') continue
+      const sequences = refused.get(result)
+      if (sequences === undefined) refused.set(result, [sequence])
       else sequences.push(sequence)
     }
     for (const [reason, sequences] of refused) {
@@ -301,11 +306,11 @@ export class Gateway implements GatewayView {
       log.warn({ from, reason }, 'a forwarded command cannot be read here and is refused')
       return 'unreadable'
     }
-    return this.#mayLog(version) ? raft.propose(bytes) : 'too-new'
+    return this.#isVersionSupported(version) ? raft.propose(bytes) : 'too-new'
   }
 
   /** An entry that a member cannot apply stops that member. */
-  #mayLog(version: number): boolean {
+  #isVersionSupported(version: number): boolean {
     const { versionLimit } = this.#dependencies
     // Every release supports version 1, which nearly all commands use.
     return version === 1 || version <= (versionLimit?.() ?? COMMAND_VERSION)
@@ -315,8 +320,8 @@ export class Gateway implements GatewayView {
   #onRefused(sequence: number, reason: RefusalReason): void {
     const command = this.#pending.get(sequence)
     if (command === undefined) return
-    if (command.handed === 1) command.handed = 0
-    if (reason === 'not-leader' || command.handed > 0) return
+    if (command.sendCount === 1) command.sendCount = 0
+    if (reason === 'not-leader' || command.sendCount > 0) return
     const { code, message } = refusals[reason]
     this.#pending.reject(command, new GatewayError(code, 'known', message))
   }
@@ -330,11 +335,11 @@ export class Gateway implements GatewayView {
 
   #sweep(): void {
     const now = this.#dependencies.clock.monotonicMs()
-    this.#views.sweep(now)
+    this.#leaderViews.sweep(now)
     for (const command of [...this.#pending.all()]) {
       if (now >= command.deadlineMs) {
         const message = 'no outcome was known before the deadline'
-        this.#pending.reject(command, unanswered('timeout', command, message))
+        this.#pending.reject(command, noOutcomeError('timeout', command, message))
       } else if (now >= command.resendAtMs) {
         this.#dispatch(command)
       }
@@ -365,12 +370,12 @@ const refusals = {
   },
 } as const
 
-function unanswered(
+function noOutcomeError(
   code: 'timeout' | 'stopping' | 'removed' | 'diverged',
   command: PendingCommand,
   message: string,
 ): GatewayError {
-  if (command.handed > 0) return new GatewayError(code, 'unknown', message)
+  if (command.sendCount > 0) return new GatewayError(code, 'unknown', message)
   return code === 'timeout'
     ? new GatewayError('no-leader', 'known', 'the cluster had no leader before the deadline')
     : new GatewayError(code, 'known', message)

@@ -10,12 +10,12 @@ export type LeaderViewsOptions = {
   readonly resendMs: number
 }
 
-type Question = Deferred<LeaderView> & { readonly deadlineMs: number; askAgainMs: number }
+type PendingRequest = Deferred<LeaderView> & { readonly deadlineMs: number; resendAtMs: number }
 
-const ASK = 3
-const ANSWER = 4
+const VIEW_REQUEST = 3
+const VIEW_RESPONSE = 4
 /** Limit on pending requests. Only operators trigger them, so there are few. */
-const QUESTIONS_MAX = 1_000
+const PENDING_REQUESTS_MAX = 1_000
 /** Older versions accept only this many fields in an answer, and send no field count in their request. */
 const LEGACY_FIELDS = 7
 const FIELDS = 8
@@ -24,7 +24,7 @@ const STATES = ['probe', 'replicate', 'snapshot'] as const
 export class LeaderViews {
   readonly #options: LeaderViewsOptions
   readonly #dependencies: { readonly raft: Raft; readonly clock: Clock }
-  readonly #questions = new Map<number, Question>()
+  readonly #requests = new Map<number, PendingRequest>()
   #nextId = 1
 
   constructor(
@@ -37,65 +37,71 @@ export class LeaderViews {
 
   /** @throws GatewayError no-leader, overloaded, stopping */
   async ask(timeoutMs: number): Promise<LeaderView> {
-    const own = this.#localView()
-    if (own !== null) return own
-    if (this.#questions.size >= QUESTIONS_MAX)
+    const localView = this.#localView()
+    if (localView !== null) return localView
+    if (this.#requests.size >= PENDING_REQUESTS_MAX)
       throw new GatewayError('overloaded', 'known', 'too many questions are under way on this node')
     const nowMs = this.#dependencies.clock.monotonicMs()
-    const question = { ...deferred<LeaderView>(), deadlineMs: nowMs + timeoutMs, askAgainMs: 0 }
+    const request = { ...deferred<LeaderView>(), deadlineMs: nowMs + timeoutMs, resendAtMs: 0 }
     const id = this.#nextId++
-    this.#questions.set(id, question)
-    this.#send(id, question)
-    return question.promise
+    this.#requests.set(id, request)
+    this.#send(id, request)
+    return request.promise
   }
 
   /** @returns false if the frame is for another module */
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
-    const frame = decode(bytes)
+    const frame = decodeFrame(bytes)
     if (frame === null) return false
     const [type, start, id, body] = frame
-    if (type === ASK) {
-      const own = this.#localView()
-      const fields = isCount(body) ? body : LEGACY_FIELDS
-      const answer = own === null ? null : [ANSWER, start, id, write(own).slice(0, fields)]
-      if (answer !== null) this.#dependencies.raft.sendApplication(from, packr.pack(answer))
+    if (type === VIEW_REQUEST) {
+      const localView = this.#localView()
+      const fieldCount = isCount(body) ? body : LEGACY_FIELDS
+      const response =
+        localView === null
+          ? null
+          : [VIEW_RESPONSE, start, id, encodeView(localView).slice(0, fieldCount)]
+      if (response !== null) this.#dependencies.raft.sendApplication(from, packr.pack(response))
       return true
     }
-    const question = start === this.#options.sessionStart ? this.#questions.get(id) : undefined
-    const view = question === undefined ? null : read(body)
+    const request = start === this.#options.sessionStart ? this.#requests.get(id) : undefined
+    const view = request === undefined ? null : decodeView(body)
     if (view !== null) {
-      this.#questions.delete(id)
-      question?.resolve(view)
+      this.#requests.delete(id)
+      request?.resolve(view)
     }
     return true
   }
 
   sweep(nowMs: number): void {
-    for (const [id, question] of this.#questions) {
-      const own = this.#localView()
-      if (own !== null) {
-        this.#questions.delete(id)
-        question.resolve(own)
-      } else if (nowMs >= question.deadlineMs) {
-        this.#questions.delete(id)
+    for (const [id, request] of this.#requests) {
+      const localView = this.#localView()
+      if (localView !== null) {
+        this.#requests.delete(id)
+        request.resolve(localView)
+      } else if (nowMs >= request.deadlineMs) {
+        this.#requests.delete(id)
         const message = 'no leader answered before the deadline'
-        question.reject(new GatewayError('no-leader', 'known', message))
-      } else if (nowMs >= question.askAgainMs) this.#send(id, question)
+        request.reject(new GatewayError('no-leader', 'known', message))
+      } else if (nowMs >= request.resendAtMs) this.#send(id, request)
     }
   }
 
   close(): void {
-    for (const question of this.#questions.values())
-      question.reject(new GatewayError('stopping', 'known', 'this node is stopping'))
-    this.#questions.clear()
+    for (const request of this.#requests.values())
+      request.reject(new GatewayError('stopping', 'known', 'this node is stopping'))
+    this.#requests.clear()
   }
 
-  #send(id: number, question: Question): void {
+  #send(id: number, request: PendingRequest): void {
     const { raft, clock } = this.#dependencies
     const { leaderId } = raft.roleStatus()
-    question.askAgainMs = clock.monotonicMs() + this.#options.resendMs
+    request.resendAtMs = clock.monotonicMs() + this.#options.resendMs
     if (leaderId === 0) return
-    raft.sendApplication(leaderId, packr.pack([ASK, this.#options.sessionStart, id, FIELDS]))
+    raft.sendApplication(
+      leaderId,
+      packr.pack([VIEW_REQUEST, this.#options.sessionStart, id, FIELDS]),
+    )
   }
 
   #localView(): LeaderView | null {
@@ -120,23 +126,24 @@ export class LeaderViews {
 
 type Frame = readonly [type: number, start: number, id: number, body: unknown]
 
-function decode(bytes: Uint8Array): Frame | null {
+function decodeFrame(bytes: Uint8Array): Frame | null {
   const fields = unpackFrame(bytes)
   if (fields === null) return null
   const [type, start, id] = fields
-  if (type !== ASK && type !== ANSWER) return null
+  if (type !== VIEW_REQUEST && type !== VIEW_RESPONSE) return null
   return isCount(start) && isCount(id) ? (fields as unknown as Frame) : null
 }
 
-function write({
+function encodeView({
   leaderId,
   term,
   lastIndex,
   progress,
   clocksAheadMs,
-  ...lists
+  voters,
+  votersOutgoing,
+  learners,
 }: LeaderView): unknown[] {
-  const { voters, votersOutgoing, learners } = lists
   const peers = progress.map(({ nodeId, state, match, active }) => {
     return [nodeId, STATES.indexOf(state), match, active]
   })
@@ -144,7 +151,7 @@ function write({
 }
 
 /** Returns null if the body is malformed. */
-function read(body: unknown): LeaderView | null {
+function decodeView(body: unknown): LeaderView | null {
   if (!Array.isArray(body) || body.length < LEGACY_FIELDS) return null
   const [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, ahead] =
     body as unknown[]
@@ -160,6 +167,5 @@ function read(body: unknown): LeaderView | null {
     progress.push({ nodeId, state, match, active: active === true })
   }
   const clocksAheadMs = typeof ahead === 'number' ? ahead : null
-  const lists = { voters, votersOutgoing, learners }
-  return { leaderId, term, lastIndex, ...lists, progress, clocksAheadMs }
+  return { leaderId, term, lastIndex, voters, votersOutgoing, learners, progress, clocksAheadMs }
 }

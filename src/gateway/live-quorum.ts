@@ -15,13 +15,13 @@ export function quorumRisk(
 
 /** The quorum risk of removing a node; null if there is none or the node is not a voter. */
 export function riskWithout(
-  gone: number,
+  removedId: number,
   voters: readonly number[],
   isActive: (nodeId: number) => boolean,
 ): QuorumRisk | null {
-  if (!voters.includes(gone)) return null
-  const rest = voters.filter(nodeId => nodeId !== gone)
-  return quorumRisk(rest, isActive)
+  if (!voters.includes(removedId)) return null
+  const remaining = voters.filter(nodeId => nodeId !== removedId)
+  return quorumRisk(remaining, isActive)
 }
 
 /** `the voters would be 1, 2, and the leader hears only 1 of them: no majority` */

@@ -4,12 +4,12 @@ import type { Clock, NodeId, Raft } from '../raft/index.js'
 import { isCount, packr, unpackFrame } from './frame-fields.js'
 import type { MachineFacts, NodeFacts } from './types.js'
 
-type Found = ReadonlyMap<NodeId, NodeFacts>
-type Question = {
-  readonly answer: Deferred<Found>
-  readonly askedMs: number
-  readonly found: Map<NodeId, NodeFacts>
-  readonly waitsFor: Set<NodeId>
+type FactsByNode = ReadonlyMap<NodeId, NodeFacts>
+type PendingRequest = {
+  readonly result: Deferred<FactsByNode>
+  readonly sentMs: number
+  readonly facts: Map<NodeId, NodeFacts>
+  readonly awaitedNodes: Set<NodeId>
 }
 
 export type MemberFactsDependencies = {
@@ -20,15 +20,15 @@ export type MemberFactsDependencies = {
 }
 
 /** Frame types. Lower numbers belong to LeaderViews and forwarded commands. */
-const ASK = 5
-const ANSWER = 6
+const FACTS_REQUEST = 5
+const FACTS_RESPONSE = 6
 const NAME_CHARACTERS_MAX = 255
-const NOTHING: MachineFacts = { name: null, diskUsedBytes: null, diskTotalBytes: null }
+const UNKNOWN_MACHINE: MachineFacts = { name: null, diskUsedBytes: null, diskTotalBytes: null }
 
 export class MemberFacts {
   readonly #options: { readonly nodeId: NodeId; readonly sessionStart: number }
   readonly #dependencies: MemberFactsDependencies
-  readonly #questions = new Map<number, Question>()
+  readonly #requests = new Map<number, PendingRequest>()
   #nextId = 1
 
   constructor(
@@ -40,71 +40,72 @@ export class MemberFacts {
   }
 
   /** Returns the facts of the nodes that answer in time. Releases before command version 7 do not answer. */
-  async ask(nodeIds: readonly NodeId[], timeoutMs: number): Promise<Found> {
+  async ask(nodeIds: readonly NodeId[], timeoutMs: number): Promise<FactsByNode> {
     const { nodeId, sessionStart } = this.#options
     const { raft, clock } = this.#dependencies
-    const others = nodeIds.filter(id => id !== nodeId)
-    const answer = deferred<Found>()
+    const peerIds = nodeIds.filter(id => id !== nodeId)
+    const result = deferred<FactsByNode>()
     const id = this.#nextId++
-    const question = {
-      answer,
-      askedMs: clock.wallMs(),
-      found: new Map<NodeId, NodeFacts>(),
-      waitsFor: new Set(others),
+    const request = {
+      result,
+      sentMs: clock.wallMs(),
+      facts: new Map<NodeId, NodeFacts>(),
+      awaitedNodes: new Set(peerIds),
     }
-    this.#questions.set(id, question)
-    for (const other of others)
-      raft.sendApplication(other, packr.pack([ASK, sessionStart, id, null]))
-    const cancel = clock.after(timeoutMs, () => answer.resolve(question.found))
-    const own = await this.#machine()
-    if (nodeIds.includes(nodeId)) question.found.set(nodeId, { ...own, clockAheadMs: 0 })
-    if (question.waitsFor.size === 0) answer.resolve(question.found)
+    this.#requests.set(id, request)
+    for (const peerId of peerIds)
+      raft.sendApplication(peerId, packr.pack([FACTS_REQUEST, sessionStart, id, null]))
+    const cancel = clock.after(timeoutMs, () => result.resolve(request.facts))
+    const localFacts = await this.#readLocalFacts()
+    if (nodeIds.includes(nodeId)) request.facts.set(nodeId, { ...localFacts, clockAheadMs: 0 })
+    if (request.awaitedNodes.size === 0) result.resolve(request.facts)
     try {
-      return await answer.promise
+      return await result.promise
     } finally {
       cancel()
-      this.#questions.delete(id)
+      this.#requests.delete(id)
     }
   }
 
   /** @returns false if the frame is for another module */
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
     const [type, start, id, body] = unpackFrame(bytes) ?? []
-    if ((type !== ASK && type !== ANSWER) || !isCount(start) || !isCount(id)) return false
-    if (type === ASK) void this.#respond(from, start, id)
+    if ((type !== FACTS_REQUEST && type !== FACTS_RESPONSE) || !isCount(start) || !isCount(id))
+      return false
+    if (type === FACTS_REQUEST) void this.#respond(from, start, id)
     else if (start === this.#options.sessionStart) this.#onResponse(from, id, body)
     return true
   }
 
   async #respond(from: NodeId, start: number, id: number): Promise<void> {
     const { raft, clock } = this.#dependencies
-    const { name, diskUsedBytes, diskTotalBytes } = await this.#machine()
+    const { name, diskUsedBytes, diskTotalBytes } = await this.#readLocalFacts()
     const body = [clock.wallMs(), name, diskUsedBytes, diskTotalBytes]
-    raft.sendApplication(from, packr.pack([ANSWER, start, id, body]))
+    raft.sendApplication(from, packr.pack([FACTS_RESPONSE, start, id, body]))
   }
 
   #onResponse(from: NodeId, id: number, body: unknown): void {
-    const question = this.#questions.get(id)
-    if (question === undefined || !question.waitsFor.delete(from) || !Array.isArray(body)) return
+    const request = this.#requests.get(id)
+    if (request === undefined || !request.awaitedNodes.delete(from) || !Array.isArray(body)) return
     const [wallMs, name, used, total] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
-    const halfwayMs = (question.askedMs + this.#dependencies.clock.wallMs()) / 2
-    question.found.set(from, {
+    const halfwayMs = (request.sentMs + this.#dependencies.clock.wallMs()) / 2
+    request.facts.set(from, {
       name: typeof name === 'string' ? name.slice(0, NAME_CHARACTERS_MAX) : null,
       diskUsedBytes: isCount(used) ? used : null,
       diskTotalBytes: isCount(total) ? total : null,
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
-    if (question.waitsFor.size === 0) question.answer.resolve(question.found)
+    if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)
   }
 
   /** Reports every field as unknown if the lookup fails. */
-  async #machine(): Promise<MachineFacts> {
+  async #readLocalFacts(): Promise<MachineFacts> {
     try {
-      return (await this.#dependencies.machine?.()) ?? NOTHING
+      return (await this.#dependencies.machine?.()) ?? UNKNOWN_MACHINE
     } catch {
-      return NOTHING
+      return UNKNOWN_MACHINE
     }
   }
 }

@@ -9,9 +9,9 @@ export type PendingCommand = {
   readonly version: number
   /** Monotonic time at which the caller stops waiting, ms. */
   readonly deadlineMs: number
-  readonly answer: Deferred<Outcome>
+  readonly outcome: Deferred<Outcome>
   /** Number of times it was sent to a leader. 0 guarantees that it is in no log. */
-  handed: number
+  sendCount: number
   /** Monotonic time at which it is resent if still pending, ms. */
   resendAtMs: number
 }
@@ -38,8 +38,8 @@ export class PendingCommands {
       bytes,
       version,
       deadlineMs,
-      answer: deferred<Outcome>(),
-      handed: 0,
+      outcome: deferred<Outcome>(),
+      sendCount: 0,
       resendAtMs: 0,
     }
     this.#bySequence.set(sequence, command)
@@ -63,10 +63,10 @@ export class PendingCommands {
     const command = this.#bySequence.get(sequence)
     if (command === undefined) return
     this.#bySequence.delete(sequence)
-    command.answer.resolve(outcome)
+    command.outcome.resolve(outcome)
   }
 
   reject(command: PendingCommand, error: Error): void {
-    if (this.#bySequence.delete(command.sequence)) command.answer.reject(error)
+    if (this.#bySequence.delete(command.sequence)) command.outcome.reject(error)
   }
 }

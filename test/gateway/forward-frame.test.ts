@@ -8,7 +8,7 @@ import {
   FORWARD_BYTES_MAX,
   FORWARD_COMMANDS_MAX,
   type ForwardFrame,
-  frameParts,
+  splitIntoFrames,
 } from '../../src/gateway/forward-frame.js'
 
 const count = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
@@ -98,7 +98,7 @@ t.test('parts keep the order, lose nothing, and stay within their bounds', async
   fc.assert(
     fc.property(sizes, sizes => {
       const commands = sizes.map((size, sequence) => ({ sequence, bytes: new Uint8Array(size) }))
-      const parts = frameParts(commands)
+      const parts = splitIntoFrames(commands)
       assert.ok(parts.flat().every((command, at) => command === commands[at]))
       assert.equal(parts.flat().length, commands.length)
       for (const part of parts) {
