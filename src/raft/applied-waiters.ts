@@ -30,7 +30,7 @@ export class AppliedWaiters {
     const { promise, resolve, reject } = deferred<void>()
     const waiter = { promise, resolve, reject, index, deadlineMs }
     this.#waiters.splice(this.#upperBound(index), 0, waiter)
-    this.#deadlines.note(deadlineMs)
+    this.#deadlines.add(deadlineMs)
     return waiter.promise
   }
 
@@ -42,8 +42,8 @@ export class AppliedWaiters {
   }
 
   expire(nowMs: number): void {
-    if (!this.#deadlines.due(nowMs)) return
-    this.#deadlines.restart()
+    if (!this.#deadlines.isDue(nowMs)) return
+    this.#deadlines.reset()
     this.#waiters = this.#deadlines.expire(
       this.#waiters,
       nowMs,

@@ -54,7 +54,7 @@ export class ApplyLoop {
     const index = slice.at(-1)?.index ?? 0
     core.applied(index)
     const tookMs = clock.monotonicMs() - startedMs
-    this.#fitSlice(slice.length, tookMs)
+    this.#adjustSliceSize(slice.length, tookMs)
     metrics.applySeconds?.(tookMs / 1000)
     metrics.applyEntries?.(slice.length)
     for (const entry of slice) onEntry(entry)
@@ -63,7 +63,7 @@ export class ApplyLoop {
   }
 
   /** Only halves or doubles the size, since one slow slice says little about the next. */
-  #fitSlice(entryCount: number, tookMs: number): void {
+  #adjustSliceSize(entryCount: number, tookMs: number): void {
     if (tookMs > SLICE_MS) this.#sliceEntries = Math.max(1, Math.floor(entryCount / 2))
     else if (entryCount === this.#sliceEntries && tookMs < SLICE_MS / 2) {
       this.#sliceEntries = Math.min(this.#entriesMax, 2 * this.#sliceEntries)

@@ -20,21 +20,22 @@ export type CompactionOptions = {
 }
 
 /** Above this size the log is compacted early, since entries from imports and bulk operations are large. */
-const HEAVY_BYTES = 32 << 20
+const LARGE_LOG_BYTES = 32 << 20
 
 /** Returns the index to compact up to, or null if it is not worthwhile yet. */
 export function compactionCut(facts: CompactionFacts, options: CompactionOptions): Index | null {
   const { firstIndex, applied, durable, held } = facts
-  const cut = Math.min(applied, durable, held ?? applied) - fewerIfHeavy(options.tailEntries, facts)
-  const worthwhile = Math.max(1, fewerIfHeavy(options.compactEntries, facts))
-  return cut - firstIndex + 1 >= worthwhile ? cut : null
+  const cut =
+    Math.min(applied, durable, held ?? applied) - capForLargeLog(options.tailEntries, facts)
+  const entriesMin = Math.max(1, capForLargeLog(options.compactEntries, facts))
+  return cut - firstIndex + 1 >= entriesMin ? cut : null
 }
 
 /** Limits a configured number of entries to a third of a heavy log. */
-export function fewerIfHeavy(
+export function capForLargeLog(
   entries: number,
   { firstIndex, applied, bytes }: Pick<CompactionFacts, 'firstIndex' | 'applied' | 'bytes'>,
 ): number {
-  if (bytes <= HEAVY_BYTES) return entries
+  if (bytes <= LARGE_LOG_BYTES) return entries
   return Math.min(entries, Math.ceil((applied - firstIndex + 1) / 3))
 }

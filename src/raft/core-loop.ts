@@ -78,7 +78,7 @@ export class CoreLoop {
   readonly #logWriter: LogWriter
   readonly #applyLoop: ApplyLoop
   readonly #entryClock: EntryClock
-  /** Gives entries their time stamps. */
+  /** Issues the timestamps of log entries. */
   readonly ledgerClock: LedgerClock
   readonly #campaigns: Campaigns
   readonly contact = new LeaderContact()
@@ -87,7 +87,7 @@ export class CoreLoop {
 
   #running = false
   #failed = false
-  #turnAsked = false
+  #isTurnScheduled = false
   #inbox: { readonly from: NodeId; readonly messages: readonly Message[] }[] = []
   #ticksDue = 0
   #compactionDue = false
@@ -109,7 +109,7 @@ export class CoreLoop {
     const onTicks = (count: number) => this.#onTicks(count)
     this.#ticker = new Ticker(options, { clock, log, metrics, onTicks })
     const wallMs = () => clock.wallMs()
-    this.#outbox = new Outbox({ transport, wallMs, compactable: () => this.#heldByAll() })
+    this.#outbox = new Outbox({ transport, wallMs, compactable: () => this.#replicatedToAll() })
     const onError = (error: Error) => this.#fail(error)
     this.#diskWatch = new DiskWatch(options, { core, log, metrics, guard })
     this.#logWriter = new LogWriter({ logStore, clock, metrics, watch: this.#diskWatch, onError })
@@ -134,10 +134,10 @@ export class CoreLoop {
     const heartbeatMs = core.options.heartbeatTicks * tickMs
     const onCampaign = () => this.schedule()
     this.#campaigns = new Campaigns({ heartbeatMs }, { core, clock, random, guard, onCampaign })
-    this.#snapshots = this.#snapshotDuties()
+    this.#snapshots = this.#createSnapshotCoordinator()
   }
 
-  #snapshotDuties(): SnapshotCoordinator | null {
+  #createSnapshotCoordinator(): SnapshotCoordinator | null {
     const { snapshots } = this.#dependencies
     if (snapshots === undefined) return null
     return new SnapshotCoordinator(this.#options, {
@@ -201,10 +201,10 @@ export class CoreLoop {
 
   /** Schedules a turn to run after messages that have already arrived are queued. */
   schedule(): void {
-    if (this.#turnAsked || !this.#running) return
-    this.#turnAsked = true
+    if (this.#isTurnScheduled || !this.#running) return
+    this.#isTurnScheduled = true
     this.#dependencies.clock.soon(() => {
-      this.#turnAsked = false
+      this.#isTurnScheduled = false
       this.guard(() => this.#turn())
     })
   }
@@ -333,7 +333,7 @@ export class CoreLoop {
     this.#outbox.add(this.#snapshots?.divert(ready.messages) ?? ready.messages)
     this.#outbox.send()
     if (ready.status !== null) {
-      if (ready.status.role !== 'leader') this.#snapshots?.follow()
+      if (ready.status.role !== 'leader') this.#snapshots?.abortSends()
       this.#events.onRole(ready.status)
     }
     if (ready.write !== null) this.#write(ready.write)
@@ -368,7 +368,7 @@ export class CoreLoop {
     this.#compactionDue = false
     const { firstIndex, applied } = this.#core.status()
     const durable = this.#dependencies.stateMachine.durableIndex()
-    const held = this.#snapshots === null ? this.#heldByAll() : this.#snapshots.held()
+    const held = this.#snapshots === null ? this.#replicatedToAll() : this.#snapshots.held()
     const bytes = this.#core.logBytes
     const cut = compactionCut({ firstIndex, applied, durable, held, bytes }, this.#options)
     if (cut === null) return
@@ -383,7 +383,7 @@ export class CoreLoop {
   }
 
   /** The last index that every member has. The leader computes it; followers learn it from heartbeats. */
-  #heldByAll(): Index {
+  #replicatedToAll(): Index {
     const { role, term, leaderId, progress } = this.#core.status()
     if (role !== 'leader') return this.contact.compactable(leaderId, term)
     return progress.reduce((least, { match }) => Math.min(least, match), Number.MAX_SAFE_INTEGER)

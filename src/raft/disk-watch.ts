@@ -38,11 +38,11 @@ export class DiskWatch {
     return (this.#ticks ?? 0) * this.#options.tickMs
   }
 
-  callBegun(): void {
+  callStarted(): void {
     this.#ticks = 0
   }
 
-  callOver(): void {
+  callEnded(): void {
     const { core, log, guard } = this.#dependencies
     const waitedMs = this.waitMs
     this.#ticks = null

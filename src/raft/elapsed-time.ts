@@ -25,22 +25,22 @@ export class ElapsedTime {
   }
 
   /** Checks whether the machine slept; call about once a second. */
-  look(): void {
+  detectSuspend(): void {
     const [last, now] = [this.#last, this.#read()]
     this.#last = now
     if (last === null || now === null) return
     const awakeMs = now.monotonicMs - last.monotonicMs
     const sleptMs = now.uptimeMs - last.uptimeMs - awakeMs
     // Some containers report another machine's uptime, so cap the sleep at how far the wall clock advanced.
-    const mostMs = now.wallMs - last.wallMs - awakeMs
-    if (sleptMs > SLEEP_MIN_MS) this.#sleptMs += Math.max(0, Math.min(sleptMs, mostMs))
+    const sleptMsMax = now.wallMs - last.wallMs - awakeMs
+    if (sleptMs > SLEEP_MIN_MS) this.#sleptMs += Math.max(0, Math.min(sleptMs, sleptMsMax))
   }
 
-  /** Calls `look` only if the wall clock has jumped ahead, since reading the uptime costs a file read. */
-  lookIfLeapt(): void {
+  /** Calls `detectSuspend` only if the wall clock has jumped ahead, since reading the uptime costs a file read. */
+  detectSuspendIfClockJumped(): void {
     if (this.#last === null) return
     const awakeMs = this.#clock.monotonicMs() - this.#last.monotonicMs
-    if (this.#clock.wallMs() - this.#last.wallMs - awakeMs > SLEEP_MIN_MS) this.look()
+    if (this.#clock.wallMs() - this.#last.wallMs - awakeMs > SLEEP_MIN_MS) this.detectSuspend()
   }
 
   #read(): Reading | null {

@@ -2,12 +2,12 @@
 import { type Membership, memberIds, type NodeId } from './core/index.js'
 import type { Clock } from './ports.js'
 
-type HeardClock = { readonly clockMs: number; readonly heardMs: number }
+type ClockSample = { readonly clockMs: number; readonly heardMs: number }
 
 export class EntryClock {
   readonly #nodeId: NodeId
   readonly #clock: Clock
-  readonly #heard = new Map<NodeId, HeardClock>()
+  readonly #samples = new Map<NodeId, ClockSample>()
 
   constructor(nodeId: NodeId, clock: Clock) {
     this.#nodeId = nodeId
@@ -17,7 +17,7 @@ export class EntryClock {
   /** Records a peer's wall clock. A `clockMs` that is 0 or missing is ignored. */
   heard(nodeId: NodeId, clockMs: number | undefined): void {
     if (clockMs === undefined || !Number.isFinite(clockMs) || clockMs <= 0) return
-    this.#heard.set(nodeId, { clockMs, heardMs: this.#clock.monotonicMs() })
+    this.#samples.set(nodeId, { clockMs, heardMs: this.#clock.monotonicMs() })
   }
 
   /**
@@ -28,7 +28,8 @@ export class EntryClock {
     if (!this.#knowsMajority(membership)) return
     // Learners stay: their clocks count once they vote.
     const members = new Set(memberIds(membership))
-    for (const nodeId of this.#heard.keys()) if (!members.has(nodeId)) this.#heard.delete(nodeId)
+    for (const nodeId of this.#samples.keys())
+      if (!members.has(nodeId)) this.#samples.delete(nodeId)
   }
 
   /**
@@ -36,52 +37,52 @@ export class EntryClock {
    * stall but never runs ahead.
    */
   timeMs(membership: Membership): number {
-    const all = new Set([this.#nodeId, ...this.#heard.keys()])
-    const chosen = this.majorityMs(membership) ?? this.#known(all)[0]
-    return Math.floor(chosen ?? this.#clock.wallMs())
+    const nodeIds = new Set([this.#nodeId, ...this.#samples.keys()])
+    const clockMs = this.majorityMs(membership) ?? this.#knownClocks(nodeIds)[0]
+    return Math.floor(clockMs ?? this.#clock.wallMs())
   }
 
   /** The lower median; null until the clocks of a majority are known. */
   majorityMs(membership: Membership): number | null {
     if (!this.#knowsMajority(membership)) return null
-    const known = this.#known(votersOf(membership))
-    return known[Math.floor((known.length - 1) / 2)] ?? null
+    const clocks = this.#knownClocks(votersOf(membership))
+    return clocks[Math.floor((clocks.length - 1) / 2)] ?? null
   }
 
   /** How far the upper median is ahead of the lower one: 0 if an odd number of clocks is known. */
   tieMs(membership: Membership): number {
-    const known = this.#known(votersOf(membership))
-    const middle = (known.length - 1) / 2
-    return (known[Math.ceil(middle)] ?? 0) - (known[Math.floor(middle)] ?? 0)
+    const clocks = this.#knownClocks(votersOf(membership))
+    const middle = (clocks.length - 1) / 2
+    return (clocks[Math.ceil(middle)] ?? 0) - (clocks[Math.floor(middle)] ?? 0)
   }
 
   /** Whether the clock of every voter is known. */
   knowsAll(membership: Membership): boolean {
     const voters = votersOf(membership)
-    return this.#known(voters).length === voters.size
+    return this.#knownClocks(voters).length === voters.size
   }
 
   /** Difference between the fastest and slowest known clock of a voter. */
   skewMs(membership: Membership): number {
-    const known = this.#known(votersOf(membership))
-    return (known.at(-1) ?? 0) - (known[0] ?? 0)
+    const clocks = this.#knownClocks(votersOf(membership))
+    return (clocks.at(-1) ?? 0) - (clocks[0] ?? 0)
   }
 
   #knowsMajority(membership: Membership): boolean {
     const voters = votersOf(membership)
-    return this.#known(voters).length > voters.size / 2
+    return this.#knownClocks(voters).length > voters.size / 2
   }
 
   /** The estimated current readings of those nodes' clocks, ascending. Unknown clocks are omitted. */
-  #known(nodeIds: ReadonlySet<NodeId>): number[] {
+  #knownClocks(nodeIds: ReadonlySet<NodeId>): number[] {
     const nowMs = this.#clock.monotonicMs()
-    const known: number[] = []
+    const clocks: number[] = []
     for (const nodeId of nodeIds) {
-      const heard = this.#heard.get(nodeId)
-      if (nodeId === this.#nodeId) known.push(this.#clock.wallMs())
-      else if (heard !== undefined) known.push(heard.clockMs + nowMs - heard.heardMs)
+      const sample = this.#samples.get(nodeId)
+      if (nodeId === this.#nodeId) clocks.push(this.#clock.wallMs())
+      else if (sample !== undefined) clocks.push(sample.clockMs + nowMs - sample.heardMs)
     }
-    return known.sort((one, other) => one - other)
+    return clocks.sort((a, b) => a - b)
   }
 }
 

@@ -1,4 +1,4 @@
-// What this node last heard from a leader: when, and what it said.
+// Tracks when this node last heard from a leader, and the indexes that the leader reported.
 import type { Index, Message, NodeId, Term } from './core/index.js'
 
 export class LeaderContact {
@@ -7,17 +7,17 @@ export class LeaderContact {
   #heardMs: number | null = null
   #commit: Index = 0
   /** The highest commit index from this leader in this term. */
-  #ownCommit: Index = 0
+  #commitInTerm: Index = 0
   #compactable: Index = 0
 
-  /** Only messages that leaders send count, and none of an older term. */
+  /** Ignores messages from older terms, and types that only followers and candidates send. */
   heard(message: Message, nowMs: number): void {
     if (message.type !== 'append' && message.type !== 'heartbeat' && message.type !== 'snapshot')
       return
     if (message.term < this.#term) return
     if (message.term > this.#term) {
       this.#compactable = 0
-      this.#ownCommit = 0
+      this.#commitInTerm = 0
     }
     this.#nodeId = message.from
     this.#term = message.term
@@ -26,7 +26,7 @@ export class LeaderContact {
     // far behind it is.
     const commit = message.type === 'snapshot' ? message.snapshot.index : message.commit
     this.#commit = Math.max(this.#commit, commit)
-    this.#ownCommit = Math.max(this.#ownCommit, commit)
+    this.#commitInTerm = Math.max(this.#commitInTerm, commit)
     if (message.type === 'heartbeat') this.#compactable = message.compactable
   }
 
@@ -42,7 +42,7 @@ export class LeaderContact {
 
   /** Highest commit index heard from this leader in this term; 0 when none. */
   commitOf(leaderId: NodeId, term: Term): Index {
-    return this.#nodeId === leaderId && this.#term === term ? this.#ownCommit : 0
+    return this.#nodeId === leaderId && this.#term === term ? this.#commitInTerm : 0
   }
 
   /** The last entry that every member has, according to this leader; 0 when it has not said. */

@@ -12,9 +12,9 @@ export const CLOCK_STEP_MS = 600_000
 /** The slew rate is at most 1% of elapsed time. */
 const SLEW_DIVISOR = 100
 /** An idle leader writes an entry after this long, so that the log shows when the cluster last ran. */
-const BEAT_MS = 60_000
+const IDLE_ENTRY_MS = 60_000
 /** A larger gap at startup is treated as a clock error, past or present, rather than as downtime. */
-const STANDSTILL_MAX_MS = 365 * 24 * HOUR_MS
+const DOWNTIME_MAX_MS = 365 * 24 * HOUR_MS
 /** Within this long of a backward step, clocks that are ahead at startup count as undoing it, not as downtime. */
 const SET_BACK_MS = HOUR_MS
 /** 2020-01-01. A clock earlier than this has not been set since boot. */
@@ -24,7 +24,7 @@ const PAUSE_MIN_MS = 5 * SECOND_MS
 /** The socket backlog is assumed to have drained after this long. */
 const DRAINED_MS = 10 * SECOND_MS
 
-/** At a start with clocks that disagree, the leader waits this long for a voter that can break the tie. */
+/** If the known clocks disagree at startup, the leader waits this long for a voter that can break the tie. */
 const TIE_WAIT_MS = 10 * SECOND_MS
 
 /** What the leader knows about time. */
@@ -52,11 +52,11 @@ export class LedgerClock {
   #lastIndex: number
   /** The last entry was read from disk, so its age is unknown. */
   #isFromDisk = true
-  #lead: { readonly isStart: boolean; readonly standstillMs: number } | null = null
+  #leadership: { readonly isStart: boolean; readonly standstillMs: number } | null = null
   /** When this node, as leader, began to wait for another voter's clock. */
   #tiedSinceMs: number | null = null
-  #checkedMs: number
-  #followedMs: number
+  #lastTickMs: number
+  #lastTurnMs: number
   /** Until `untilMs`, incoming messages may be up to `ageMaxMs` old. */
   #backlog = { ageMaxMs: 0, untilMs: 0 }
 
@@ -66,9 +66,9 @@ export class LedgerClock {
     this.#elapsed = new ElapsedTime(clock)
     const { index, timeMs } = core.lastEntry
     this.#lastIndex = index
-    this.#checkedMs = this.#elapsed.nowMs()
-    this.#followedMs = this.#checkedMs
-    this.#anchor = { stampMs: timeMs, atMs: this.#checkedMs }
+    this.#lastTickMs = this.#elapsed.nowMs()
+    this.#lastTurnMs = this.#lastTickMs
+    this.#anchor = { stampMs: timeMs, atMs: this.#lastTickMs }
   }
 
   /** Called once per turn. A follower syncs to the leader's entries; a new leader starts issuing timestamps. */
@@ -77,9 +77,9 @@ export class LedgerClock {
     const { index, timeMs } = core.lastEntry
     this.#detectPause()
     if (core.role === 'leader') {
-      if (this.#lead === null) this.#begin(index)
+      if (this.#leadership === null) this.#beginLeadership(index)
     } else {
-      this.#lead = null
+      this.#leadership = null
       this.#tiedSinceMs = null
       if (index !== this.#lastIndex) {
         const atMs = this.#elapsed.nowMs()
@@ -91,10 +91,10 @@ export class LedgerClock {
   }
 
   #detectPause(): void {
-    this.#elapsed.lookIfLeapt()
+    this.#elapsed.detectSuspendIfClockJumped()
     const nowMs = this.#elapsed.nowMs()
-    const gapMs = nowMs - this.#followedMs
-    this.#followedMs = nowMs
+    const gapMs = nowMs - this.#lastTurnMs
+    this.#lastTurnMs = nowMs
     if (gapMs <= PAUSE_MIN_MS) return
     const { ageMaxMs, untilMs } = this.#backlog
     const olderMs = nowMs <= untilMs ? ageMaxMs : 0
@@ -111,26 +111,26 @@ export class LedgerClock {
   /** Called on every tick, but acts only once a second. */
   tick(): void {
     const nowMs = this.#elapsed.nowMs()
-    const passedMs = nowMs - this.#checkedMs
-    if (passedMs < SECOND_MS) return
-    this.#checkedMs = nowMs
-    this.#elapsed.look()
-    if (this.#lead === null) return
+    const elapsedMs = nowMs - this.#lastTickMs
+    if (elapsedMs < SECOND_MS) return
+    this.#lastTickMs = nowMs
+    this.#elapsed.detectSuspend()
+    if (this.#leadership === null) return
     const { core } = this.#dependencies
     const differenceMs = this.#differenceMs()
     if (differenceMs !== null && Math.abs(differenceMs) <= CLOCK_STEP_MS) {
-      const mostMs = passedMs / SLEW_DIVISOR
-      this.#advance(Math.max(-mostMs, Math.min(mostMs, differenceMs)))
+      const slewMsMax = elapsedMs / SLEW_DIVISOR
+      this.#advance(Math.max(-slewMsMax, Math.min(slewMsMax, differenceMs)))
     }
     const lastMs = core.lastEntry.timeMs
     // 0: no entry has a time yet.
-    if (lastMs > 0 && this.#stampMs() - lastMs >= BEAT_MS) core.beat(this.stampMs())
+    if (lastMs > 0 && this.#stampMs() - lastMs >= IDLE_ENTRY_MS) core.beat(this.stampMs())
   }
 
   /** Whether this node leads and can issue timestamps. Until then its time may not account for downtime. */
-  get isGiven(): boolean {
-    if (this.#lead === null) this.follow()
-    return this.#lead !== null
+  get canStamp(): boolean {
+    if (this.#leadership === null) this.follow()
+    return this.#leadership !== null
   }
 
   /** Stamp of the next entry, in milliseconds; on a follower, an estimate of the leader's. */
@@ -142,18 +142,18 @@ export class LedgerClock {
   timeMs(): number {
     const timeMs = this.stampMs() + this.#addedMs
     // The downtime is not known yet, so the wall clock is the best estimate.
-    return this.#isFromDisk ? Math.max(timeMs, this.#standstillEndMs(timeMs)) : timeMs
+    return this.#isFromDisk ? Math.max(timeMs, this.#timeAfterDowntimeMs(timeMs)) : timeMs
   }
 
   /** null on a node that does not lead. */
   reading(): ClockReading | null {
-    return this.#lead && { ...this.#lead, differenceMs: this.#differenceMs() }
+    return this.#leadership && { ...this.#leadership, differenceMs: this.#differenceMs() }
   }
 
   #stampMs(): number {
     const { stampMs, atMs } = this.#anchor
     // With an empty log, start from the voters' clocks.
-    return stampMs === 0 ? this.#clocksMs() : stampMs + this.#elapsed.nowMs() - atMs
+    return stampMs === 0 ? this.#votersClockMs() : stampMs + this.#elapsed.nowMs() - atMs
   }
 
   get #addedMs(): number {
@@ -161,17 +161,17 @@ export class LedgerClock {
   }
 
   /** After a restart, waits until the whole log is applied, since it may contain a time adjustment. */
-  #begin(lastIndex: number): void {
+  #beginLeadership(lastIndex: number): void {
     const { stateMachine } = this.#dependencies
     const isNew = this.#anchor.stampMs === 0
     if ((isNew || this.#isFromDisk) && this.#awaitsTieBreak()) return
-    if (isNew) this.#anchor = { stampMs: this.#clocksMs(), atMs: this.#elapsed.nowMs() }
+    if (isNew) this.#anchor = { stampMs: this.#votersClockMs(), atMs: this.#elapsed.nowMs() }
     const isStart = this.#isFromDisk && !isNew
     if (isStart && stateMachine.time !== undefined && stateMachine.applied.index < lastIndex) return
-    const standstillMs = isStart ? this.#standstillMs() : 0
+    const standstillMs = isStart ? this.#downtimeMs() : 0
     this.#advance(standstillMs)
     this.#isFromDisk = false
-    this.#lead = { isStart, standstillMs: standstillMs > CLOCK_STEP_MS ? standstillMs : 0 }
+    this.#leadership = { isStart, standstillMs: standstillMs > CLOCK_STEP_MS ? standstillMs : 0 }
   }
 
   /** Nodes start one after another, so the first leader often knows two clocks of three. One of them may be wrong. */
@@ -190,29 +190,29 @@ export class LedgerClock {
   }
 
   /** Cluster downtime according to the voters' clocks; 0 if they are unknown or implausible. */
-  #standstillMs(): number {
+  #downtimeMs(): number {
     const { setBackMs = null } = this.#dependencies.stateMachine.time ?? {}
     const differenceMs = Math.floor(this.#differenceMs() ?? 0)
-    if (differenceMs <= 0 || differenceMs > STANDSTILL_MAX_MS) return 0
+    if (differenceMs <= 0 || differenceMs > DOWNTIME_MAX_MS) return 0
     const wasSetBack = setBackMs !== null && this.#stampMs() - setBackMs < SET_BACK_MS
     return wasSetBack && differenceMs > CLOCK_STEP_MS ? 0 : differenceMs
   }
 
-  #standstillEndMs(timeMs: number): number {
-    const wallMs = this.#clocksMs()
-    return wallMs - timeMs <= STANDSTILL_MAX_MS ? Math.floor(wallMs) : timeMs
+  #timeAfterDowntimeMs(timeMs: number): number {
+    const wallMs = this.#votersClockMs()
+    return wallMs - timeMs <= DOWNTIME_MAX_MS ? Math.floor(wallMs) : timeMs
   }
 
   #differenceMs(): number | null {
     const { entryClock } = this.#dependencies
-    const clocksMs = entryClock.majorityMs(this.#membership)
-    if (clocksMs === null || clocksMs < CLOCK_IS_SET_MS) return null
-    const lowerMs = clocksMs - this.#stampMs() - this.#addedMs
-    // In a tie the cluster's own time has the deciding vote: it stays while it lies between the two groups.
+    const votersClockMs = entryClock.majorityMs(this.#membership)
+    if (votersClockMs === null || votersClockMs < CLOCK_IS_SET_MS) return null
+    const lowerMs = votersClockMs - this.#stampMs() - this.#addedMs
+    // In a tie, the cluster's time is left alone as long as it lies between the two groups of clocks.
     return Math.max(lowerMs, Math.min(0, lowerMs + this.#tieMs()))
   }
 
-  #clocksMs(): number {
+  #votersClockMs(): number {
     return this.#dependencies.entryClock.timeMs(this.#membership)
   }
 

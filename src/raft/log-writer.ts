@@ -16,14 +16,14 @@ export type LogWriterDependencies = {
 
 export class LogWriter {
   readonly #dependencies: LogWriterDependencies
-  #underWay: Promise<void> | null = null
+  #inFlight: Promise<void> | null = null
 
   constructor(dependencies: LogWriterDependencies) {
     this.#dependencies = dependencies
   }
 
   get busy(): boolean {
-    return this.#underWay !== null
+    return this.#inFlight !== null
   }
 
   /** @param done called when the Write is on disk; never after an error */
@@ -66,7 +66,7 @@ export class LogWriter {
 
   /** Resolves when no call is running; never rejects. */
   async settled(): Promise<void> {
-    await this.#underWay
+    await this.#inFlight
   }
 
   /**
@@ -75,22 +75,22 @@ export class LogWriter {
    */
   #runWatched(work: () => Promise<void>, done: () => void): void {
     const { watch } = this.#dependencies
-    watch.callBegun()
+    watch.callStarted()
     this.#run(work, () => {
-      watch.callOver()
+      watch.callEnded()
       done()
     })
   }
 
   #run(work: () => Promise<void>, done: () => void): void {
-    assert(this.#underWay === null, 'calls to the log store never overlap')
-    this.#underWay = work().then(
+    assert(this.#inFlight === null, 'calls to the log store never overlap')
+    this.#inFlight = work().then(
       () => {
-        this.#underWay = null
+        this.#inFlight = null
         done()
       },
       error => {
-        this.#underWay = null
+        this.#inFlight = null
         const reason = error instanceof Error ? error : new Error(String(error))
         this.#dependencies.onError(reason)
       },

@@ -22,9 +22,9 @@ export class Outbox {
   add(messages: readonly Message[]): void {
     if (this.#closed) return
     for (const message of messages) {
-      const waiting = this.#byPeer.get(message.to)
-      if (waiting === undefined) this.#byPeer.set(message.to, [message])
-      else waiting.push(message)
+      const queue = this.#byPeer.get(message.to)
+      if (queue === undefined) this.#byPeer.set(message.to, [message])
+      else queue.push(message)
     }
   }
 
@@ -32,7 +32,7 @@ export class Outbox {
     for (const [peer, messages] of this.#byPeer)
       this.#dependencies.transport.send(
         peer,
-        messages.map(message => this.#filled(message)),
+        messages.map(message => this.#withDriverFields(message)),
       )
     this.#byPeer.clear()
   }
@@ -43,7 +43,7 @@ export class Outbox {
     this.#byPeer.clear()
   }
 
-  #filled(message: Message): Message {
+  #withDriverFields(message: Message): Message {
     switch (message.type) {
       case 'heartbeat':
         return { ...message, compactable: this.#dependencies.compactable() }

@@ -17,13 +17,13 @@ export class PendingChanges {
   #changes: Change[] = []
 
   /**
-   * @param at where the leader appended the change.
+   * @param entryId where the leader appended the change.
    * @throws RaftError no-leader, deadline, stopped
    */
-  wait(at: { readonly index: Index; readonly term: Term }, deadlineMs: number): Promise<void> {
-    const change = { ...deferred<void>(), ...at, deadlineMs }
+  wait(entryId: { readonly index: Index; readonly term: Term }, deadlineMs: number): Promise<void> {
+    const change = { ...deferred<void>(), ...entryId, deadlineMs }
     this.#changes.push(change)
-    this.#deadlines.note(deadlineMs)
+    this.#deadlines.add(deadlineMs)
     return change.promise
   }
 
@@ -45,8 +45,8 @@ export class PendingChanges {
   }
 
   expire(nowMs: number): void {
-    if (!this.#deadlines.due(nowMs)) return
-    this.#deadlines.restart()
+    if (!this.#deadlines.isDue(nowMs)) return
+    this.#deadlines.reset()
     const message = 'the change was not applied before the deadline, and may still be'
     this.#changes = this.#deadlines.expire(
       this.#changes,

@@ -13,7 +13,7 @@ import { PendingChanges } from './pending-changes.js'
 import { Reads } from './reads.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 
-/** The driver sets the transport's handlers; its creator starts it, tells it its peers and closes it. */
+/** The driver sets the transport's handlers; the caller starts the transport, sets its peers and closes it. */
 export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
   readonly metrics?: RaftMetrics
   /** Enables history reports, which stop a node whose disk was rolled back. If omitted, there is no such check. */
@@ -35,7 +35,7 @@ export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
 /** Maximum callers waiting for a read index. The same limit applies separately to an applied index. */
 const WAITING_READS_MAX = 10_000
 /** Maximum ReadIndex requests in flight, for each kind of read. */
-const READ_QUESTIONS_MAX = 16
+const READ_REQUESTS_MAX = 16
 /** A ReadIndex request is retried after this many heartbeats without a response. */
 const READ_RETRY_HEARTBEATS = 4
 
@@ -45,11 +45,11 @@ export class RaftDriver implements Raft {
   readonly #loop: CoreLoop
   readonly #reads: Reads
   readonly #appliedWaiters: AppliedWaiters
-  /** null when nodes do not exchange their histories. */
+  /** null if history reports are disabled. */
   readonly #history: HistoryWatch | null
   readonly #changes = new PendingChanges()
   readonly #listeners = new Set<(status: RoleStatus) => void>()
-  #life: 'new' | 'started' | 'stopped' = 'new'
+  #state: 'new' | 'started' | 'stopped' = 'new'
   #role: RoleStatus
   #announced: RoleStatus
 
@@ -68,11 +68,11 @@ export class RaftDriver implements Raft {
       { ...dependencies, metrics },
       {
         onTurn: () => {
-          if (core.contradictedAt !== null) this.#contradicted(core.status().leaderId)
+          if (core.contradictedAt !== null) this.#onContradicted(core.status().leaderId)
           this.#reads.flush()
         },
         onTime: nowMs => this.#expire(nowMs),
-        onRole: role => this.#takeRole(role),
+        onRole: role => this.#onRole(role),
         onReadState: readState => this.#reads.answer(readState),
         onEntry: entry => this.#changes.applied(entry),
         onApplied: index => this.#appliedWaiters.advance(index),
@@ -84,7 +84,7 @@ export class RaftDriver implements Raft {
       {
         retryMs: READ_RETRY_HEARTBEATS * heartbeatTicks * options.tickMs,
         callersMax: WAITING_READS_MAX,
-        questionsMax: READ_QUESTIONS_MAX,
+        requestsMax: READ_REQUESTS_MAX,
       },
       { ask: (context, quorum) => core.readIndex(context, quorum), clock, random },
     )
@@ -116,7 +116,7 @@ export class RaftDriver implements Raft {
       ...this.#dependencies,
       metrics,
       reports: history.reports,
-      commitToldBy: (nodeId, term) => this.#loop.contact.commitOf(nodeId, term),
+      commitHeardFrom: (nodeId, term) => this.#loop.contact.commitOf(nodeId, term),
       guard: work => void this.#loop.guard(work),
       onConflict: conflict => this.#withdraw(conflict),
     })
@@ -124,15 +124,15 @@ export class RaftDriver implements Raft {
 
   /** Starts to tick, answer and apply. A node that is the only voter leads after its first write. */
   start(): void {
-    assert(this.#life === 'new', 'a driver starts once')
-    this.#life = 'started'
+    assert(this.#state === 'new', 'a driver starts once')
+    this.#state = 'started'
     this.#loop.start()
   }
 
   /** Rejects all waiting callers, waits for the current write, and closes the log store. */
   async stop(): Promise<void> {
-    if (this.#life === 'stopped') return
-    this.#life = 'stopped'
+    if (this.#state === 'stopped') return
+    this.#state = 'stopped'
     this.#history?.close()
     const settled = this.#loop.end()
     this.#rejectAll(new RaftError('stopped', 'this node is stopping'))
@@ -146,11 +146,11 @@ export class RaftDriver implements Raft {
   /** Calls the core synchronously so that the result is accurate. Proposals in one turn are still sent together. */
   propose(command: Uint8Array): 'accepted' | 'not-leader' | 'overloaded' {
     const { core } = this.#dependencies
-    const answer = this.#loop.attempt(() =>
-      this.#clock.isGiven ? core.propose([command], this.#clock.stampMs()) : null,
+    const result = this.#loop.attempt(() =>
+      this.#clock.canStamp ? core.propose([command], this.#clock.stampMs()) : null,
     )
     this.#loop.schedule()
-    return answer ?? 'not-leader'
+    return result ?? 'not-leader'
   }
 
   async changeMembership(change: MembershipChange, deadlineMs: number): Promise<void> {
@@ -245,7 +245,7 @@ export class RaftDriver implements Raft {
     this.#dependencies.history?.onConflict(conflict)
   }
 
-  #contradicted(leaderId: NodeId): void {
+  #onContradicted(leaderId: NodeId): void {
     if (this.#history !== null) this.#history.contradictedBy(leaderId)
     else throw new Error(`leader ${leaderId} contradicts what is committed here`)
   }
@@ -261,7 +261,7 @@ export class RaftDriver implements Raft {
     this.#changes.expire(nowMs)
   }
 
-  #takeRole(role: RoleStatus): void {
+  #onRole(role: RoleStatus): void {
     const { leaderId, term } = this.#role
     this.#role = role
     if (role.leaderId === leaderId && role.term === term) return
@@ -276,7 +276,7 @@ export class RaftDriver implements Raft {
    */
   #announce(): void {
     if (this.#announced === this.#role) return
-    if (this.#role.role === 'leader' && !this.#clock.isGiven) return
+    if (this.#role.role === 'leader' && !this.#clock.canStamp) return
     this.#announced = this.#role
     const { role, term, leaderId } = this.#role
     this.#dependencies.log.info({ role, term, leaderId }, 'role, term or leader changed')

@@ -18,7 +18,7 @@ function machine(hasUptime = true) {
   const pass = (clocks: Partial<typeof now>) => {
     for (const name of ['monotonicMs', 'uptimeMs', 'wallMs'] as const)
       now[name] += clocks[name] ?? 0
-    elapsed.look()
+    elapsed.detectSuspend()
     return elapsed.nowMs() - beganMs
   }
   const together = (ms: number) => ({ monotonicMs: ms, uptimeMs: ms, wallMs: ms })

@@ -3,16 +3,14 @@ import t from 'tap'
 import { Reads } from '../../src/raft/reads.js'
 import { SimClock, settle } from '../support/sim-clock.js'
 
-function createReads(
-  options: { callersMax?: number; questionsMax?: number; random?: number } = {},
-) {
+function createReads(options: { callersMax?: number; requestsMax?: number; random?: number } = {}) {
   const clock = new SimClock()
   const asked: { context: number; quorum: boolean }[] = []
   const reads = new Reads(
     {
       retryMs: 200,
       callersMax: options.callersMax ?? 100,
-      questionsMax: options.questionsMax ?? 2,
+      requestsMax: options.requestsMax ?? 2,
     },
     {
       ask: (context, quorum) => asked.push({ context, quorum }),
@@ -126,7 +124,7 @@ t.test('a new leader is asked at once, also what the old one had refused', async
 })
 
 t.test('questions under way are bounded; later callers gather for the next', async t => {
-  const { asked, reads, context } = createReads({ questionsMax: 2 })
+  const { asked, reads, context } = createReads({ requestsMax: 2 })
   reads.leaderChanged(2)
   const waiting: Promise<number>[] = []
   for (let turn = 0; turn < 5; turn++) {

@@ -14,19 +14,19 @@ import {
   type OwnData,
 } from './decide.js'
 
-export type ClusterBeginningDependencies = {
+export type ClusterBootstrapDependencies = {
   /** Writes the members to disk. A rejection is final: `begun` rejects with it. */
   readonly record: (members: readonly BootstrapMember[]) => Promise<void>
   readonly log: Log
 }
 
 /** Maximum peers tracked, far above any real cluster size. */
-const PEERS_MET_MAX = 1_000
+const KNOWN_PEERS_MAX = 1_000
 
 export class ClusterBootstrap {
   readonly #config: BootstrapConfig
-  readonly #dependencies: ClusterBeginningDependencies
-  readonly #met = new Map<NodeId, KnownPeer>()
+  readonly #dependencies: ClusterBootstrapDependencies
+  readonly #knownPeers = new Map<NodeId, KnownPeer>()
   readonly #listeners = new Set<() => void>()
   readonly #begun: Deferred<readonly BootstrapMember[]> = deferred()
   #own: OwnData
@@ -35,7 +35,7 @@ export class ClusterBootstrap {
   #recording: readonly BootstrapMember[] | null = null
   #lastSummary = ''
 
-  constructor(config: BootstrapConfig, own: OwnData, dependencies: ClusterBeginningDependencies) {
+  constructor(config: BootstrapConfig, own: OwnData, dependencies: ClusterBootstrapDependencies) {
     this.#config = config
     this.#own = own
     this.#dependencies = dependencies
@@ -71,10 +71,10 @@ export class ClusterBootstrap {
     const addresses = new Map<NodeId, string>()
     const listed = beginning ?? this.#config.listed
     for (const node of listed) addresses.set(node.nodeId, node.raftAddress)
-    for (const { peer, refusal } of this.#met.values()) {
-      const known = addresses.get(peer.nodeId) ?? ''
-      if (refusal !== null || (known !== '' && beginning === null)) continue
-      if (known === '' || isNamed(peer)) addresses.set(peer.nodeId, peer.raftAddress)
+    for (const { peer, refusal } of this.#knownPeers.values()) {
+      const knownAddress = addresses.get(peer.nodeId) ?? ''
+      if (refusal !== null || (knownAddress !== '' && beginning === null)) continue
+      if (knownAddress === '' || listsOwnAddress(peer)) addresses.set(peer.nodeId, peer.raftAddress)
     }
     addresses.delete(nodeId)
     return [...addresses]
@@ -85,35 +85,37 @@ export class ClusterBootstrap {
 
   /** Connected peers, as they describe themselves. `named` means the address is in the peer's own `nodes` list. */
   met(): readonly (NodeIdentity & { readonly named: boolean })[] {
-    return [...this.#met.values()]
+    return [...this.#knownPeers.values()]
       .filter(({ present, refusal }) => present && refusal === null)
-      .map(({ peer }) => ({ ...peer, named: isNamed(peer) }))
+      .map(({ peer }) => ({ ...peer, named: listsOwnAddress(peer) }))
   }
 
   /** The latest identity of every peer accepted since startup, including disconnected ones. */
   heard(): readonly NodeIdentity[] {
-    return [...this.#met.values()].filter(({ refusal }) => refusal === null).map(met => met.peer)
+    return [...this.#knownPeers.values()]
+      .filter(({ refusal }) => refusal === null)
+      .map(known => known.peer)
   }
 
   /** A member's permanent refusal of this node (removed, wrong data directory or too old), if any. */
   refusal(): Refusal | null {
-    return finalRefusal([...this.#met.values()])
+    return finalRefusal([...this.#knownPeers.values()])
   }
 
   onPeer(peer: NodeIdentity): void {
-    this.#meet({ peer, present: true, refusal: null })
+    this.#updatePeer({ peer, present: true, refusal: null })
   }
 
   onPeerRefused(peer: NodeIdentity, refusal: Refusal, by: 'us' | 'them'): void {
     // The dialer expected a different node at this address, so the refusal says nothing about membership.
-    if (refusal.code === 'wrong-node' && this.#met.get(peer.nodeId)?.refusal === null) return
-    this.#meet({ peer, present: true, refusal: { ...refusal, by } })
+    if (refusal.code === 'wrong-node' && this.#knownPeers.get(peer.nodeId)?.refusal === null) return
+    this.#updatePeer({ peer, present: true, refusal: { ...refusal, by } })
   }
 
   onPeerLost(nodeId: NodeId): void {
-    const met = this.#met.get(nodeId)
-    if (met === undefined) return
-    this.#met.set(nodeId, { ...met, present: false })
+    const known = this.#knownPeers.get(nodeId)
+    if (known === undefined) return
+    this.#knownPeers.set(nodeId, { ...known, present: false })
     this.#evaluate()
   }
 
@@ -123,30 +125,30 @@ export class ClusterBootstrap {
     return () => this.#listeners.delete(listener)
   }
 
-  #meet(met: KnownPeer): void {
-    if (this.#met.size >= PEERS_MET_MAX && !this.#met.has(met.peer.nodeId)) return
-    const before = this.#met.get(met.peer.nodeId)?.peer
+  #updatePeer(known: KnownPeer): void {
+    if (this.#knownPeers.size >= KNOWN_PEERS_MAX && !this.#knownPeers.has(known.peer.nodeId)) return
+    const previous = this.#knownPeers.get(known.peer.nodeId)?.peer
     // A peer's two connections may deliver updates out of order. One that would undo its bootstrap is stale.
     const stale =
-      before?.dataUuid === met.peer.dataUuid &&
-      before.beginning !== null &&
-      met.peer.beginning === null
-    this.#met.set(met.peer.nodeId, stale ? { ...met, peer: before } : met)
+      previous?.dataUuid === known.peer.dataUuid &&
+      previous.beginning !== null &&
+      known.peer.beginning === null
+    this.#knownPeers.set(known.peer.nodeId, stale ? { ...known, peer: previous } : known)
     this.#evaluate()
   }
 
   #evaluate(): void {
-    const decision = decide(this.#config, this.#own, this.#met)
+    const decision = decide(this.#config, this.#own, this.#knownPeers)
     if (decision.type === 'record') {
       if (this.#recording === null) void this.#record(decision.members)
       return
     }
-    const same = JSON.stringify(decision) === JSON.stringify(this.#state)
+    const isSameState = JSON.stringify(decision) === JSON.stringify(this.#state)
     const summary = JSON.stringify([decision, this.peers(), this.refusal()])
     if (summary === this.#lastSummary) return
     this.#state = decision
     this.#lastSummary = summary
-    if (!same) this.#reportState(decision)
+    if (!isSameState) this.#reportState(decision)
     for (const listener of this.#listeners) listener()
   }
 
@@ -188,7 +190,7 @@ export class ClusterBootstrap {
 }
 
 /** Whether the peer's address is in its own list. With --join it has no list and reports only its listen address. */
-function isNamed(peer: NodeIdentity): boolean {
+function listsOwnAddress(peer: NodeIdentity): boolean {
   return peer.listed.some(
     ({ nodeId, raftAddress }) => nodeId === peer.nodeId && raftAddress === peer.raftAddress,
   )

@@ -21,21 +21,21 @@ export type AddressBook = {
 
 export function createPeerPolicy(
   own: Pick<NodeIdentity, 'clusterId' | 'program' | 'commandVersion'>,
-  beginning: ClusterBootstrap,
+  bootstrap: ClusterBootstrap,
   addressBook: AddressBook,
 ): PeerPolicy {
   return {
-    self: () => ({ ...own, clusterUuid: addressBook.clusterUuid(), ...beginning.own() }),
-    judge: peer => judgePeer(beginning.own().beginning, addressBook, peer),
-    accepted: peer => beginning.onPeer(peer),
-    refused: (peer, refusal, by) => beginning.onPeerRefused(peer, refusal, by),
-    lost: nodeId => beginning.onPeerLost(nodeId),
+    self: () => ({ ...own, clusterUuid: addressBook.clusterUuid(), ...bootstrap.own() }),
+    judge: peer => judgePeer(bootstrap.own().beginning, addressBook, peer),
+    accepted: peer => bootstrap.onPeer(peer),
+    refused: (peer, refusal, by) => bootstrap.onPeerRefused(peer, refusal, by),
+    lost: nodeId => bootstrap.onPeerLost(nodeId),
   }
 }
 
-/** @param begun the recorded initial members; if null, any node that was not removed is accepted */
+/** @param initialMembers the recorded initial members; if null, any node that was not removed is accepted */
 export function judgePeer(
-  begun: readonly BootstrapMember[] | null,
+  initialMembers: readonly BootstrapMember[] | null,
   addressBook: Pick<AddressBook, 'members' | 'isRemoved' | 'commandVersion'>,
   peer: NodeIdentity,
 ): Refusal | null {
@@ -45,21 +45,21 @@ export function judgePeer(
       'removed',
       `node ${nodeId} was removed from the cluster; an id is never used again, so add it under a new one`,
     )
-  if (begun === null) return null
-  const needed = addressBook.commandVersion()
-  if (peer.commandVersion < needed)
+  if (initialMembers === null) return null
+  const requiredVersion = addressBook.commandVersion()
+  if (peer.commandVersion < requiredVersion)
     return refuse(
       'program-too-old',
-      `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster is at version ${needed}; start node ${nodeId} with a newer program`,
+      `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster is at version ${requiredVersion}; start node ${nodeId} with a newer program`,
     )
-  const members = addressBook.members() ?? begun
+  const members = addressBook.members() ?? initialMembers
   const known = members.find(member => member.nodeId === nodeId)
   if (known !== undefined) {
-    const same = known.dataUuid === null || known.dataUuid === peer.dataUuid
-    return same ? null : refuse('other-data', otherDataReason(nodeId))
+    const isSameData = known.dataUuid === null || known.dataUuid === peer.dataUuid
+    return isSameData ? null : refuse('other-data', otherDataReason(nodeId))
   }
   // Our state may be too far behind to list this member. It has our bootstrap record, so a member has accepted it.
-  if (peer.beginning !== null && sameMembers(peer.beginning, begun)) return null
+  if (peer.beginning !== null && sameMembers(peer.beginning, initialMembers)) return null
   return refuse(
     'unknown-node',
     `node ${nodeId} is not a member of the cluster; add it first: ipam cluster add ${nodeId} ADDRESS`,

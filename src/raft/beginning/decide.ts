@@ -62,14 +62,14 @@ export type Decision =
 export function decide(
   config: BootstrapConfig,
   own: OwnData,
-  met: ReadonlyMap<NodeId, KnownPeer>,
+  knownPeers: ReadonlyMap<NodeId, KnownPeer>,
 ): Decision {
   if (own.beginning !== null) return { type: 'member', members: own.beginning }
   if (!own.logEmpty)
     return waiting(`this node has a log but no record of how its cluster began. ${rejoinRemedy}`)
   return (
-    heedExistingCluster(own, [...met.values()]) ??
-    (config.join ? waiting(JOIN_REASON) : gather(config.listed, own, met))
+    decideForExistingCluster(own, [...knownPeers.values()]) ??
+    (config.join ? waiting(JOIN_REASON) : decideForNewCluster(config.listed, own, knownPeers))
   )
 }
 
@@ -77,39 +77,46 @@ const JOIN_REASON =
   'this node was started with --join and waits to be added: on a member, ipam cluster add ID ADDRESS'
 
 /** Decides based on peers that already belong to a cluster. Returns null if there are none. */
-function heedExistingCluster(own: OwnData, met: readonly KnownPeer[]): Decision | null {
-  const final = finalRefusal(met)
-  if (final !== null) return waiting(final.message)
-  const begun = met.filter(({ peer }) => peer.beginning !== null)
-  for (const { peer } of begun) {
+function decideForExistingCluster(own: OwnData, knownPeers: readonly KnownPeer[]): Decision | null {
+  const permanentRefusal = finalRefusal(knownPeers)
+  if (permanentRefusal !== null) return waiting(permanentRefusal.message)
+  const bootstrapped = knownPeers.filter(({ peer }) => peer.beginning !== null)
+  for (const { peer } of bootstrapped) {
     const binding = peer.beginning?.find(member => member.nodeId === own.nodeId)
     if (binding !== undefined && binding.dataUuid !== own.dataUuid)
       return waiting(otherDataReason(own.nodeId))
   }
   // Members accept only initial nodes and nodes added since, so use the records of the peers that accepted us.
-  const lists = begun.flatMap(({ peer, refusal }) => (refusal === null ? [peer.beginning] : []))
-  const members = lists[0]
+  const records = bootstrapped.flatMap(({ peer, refusal }) =>
+    refusal === null ? [peer.beginning] : [],
+  )
+  const members = records[0]
   if (members) {
-    const agreed = lists.every(list => list !== null && sameMembers(list, members))
+    const agreed = records.every(record => record !== null && sameMembers(record, members))
     if (agreed) return { type: 'record', members }
     return waiting(
       'the peers belong to different clusters; correct the addresses of this node’s peers',
     )
   }
-  const foreign = met.find(({ peer }) => peer.beginning !== null || !peer.logEmpty)
-  if (foreign === undefined) return null
+  const peerWithData = knownPeers.find(({ peer }) => peer.beginning !== null || !peer.logEmpty)
+  if (peerWithData === undefined) return null
   return waiting(
-    `node ${foreign.peer.nodeId} has data, so the cluster exists; add this node to it: ipam cluster add ID ADDRESS`,
+    `node ${peerWithData.peer.nodeId} has data, so the cluster exists; add this node to it: ipam cluster add ID ADDRESS`,
   )
 }
 
-const FINAL: ReadonlySet<string> = new Set(['other-data', 'removed', 'program-too-old'])
+const PERMANENT_REFUSALS: ReadonlySet<string> = new Set([
+  'other-data',
+  'removed',
+  'program-too-old',
+])
 
 /** A member's refusal that will not change while this data directory and program stay the same. */
-export function finalRefusal(met: readonly KnownPeer[]): Refusal | null {
-  for (const { refusal } of met) {
+export function finalRefusal(knownPeers: readonly KnownPeer[]): Refusal | null {
+  for (const { refusal } of knownPeers) {
     if (refusal?.by !== 'them') continue
-    if (FINAL.has(refusal.code)) return { code: refusal.code, message: refusal.message }
+    if (PERMANENT_REFUSALS.has(refusal.code))
+      return { code: refusal.code, message: refusal.message }
   }
   return null
 }
@@ -119,36 +126,40 @@ export function otherDataReason(nodeId: NodeId): string {
 }
 
 /** Handles a new cluster, in which no peer seen so far has data. */
-function gather(
+function decideForNewCluster(
   listed: readonly ListedNode[],
   own: OwnData,
-  met: ReadonlyMap<NodeId, KnownPeer>,
+  knownPeers: ReadonlyMap<NodeId, KnownPeer>,
 ): Decision {
   if (!listed.some(node => node.nodeId === own.nodeId))
     return waiting(`node ${own.nodeId} is not on the nodes list; to be added, start it with --join`)
   const problems = [
-    ...[...met.values()].flatMap(({ peer }) => differencesOf(own.nodeId, listed, peer)),
-    ...copiesOf(own, met),
+    ...[...knownPeers.values()].flatMap(({ peer }) => differencesOf(own.nodeId, listed, peer)),
+    ...copiedDirectoryProblems(own, knownPeers),
   ]
   const missing: NodeId[] = []
   const members: BootstrapMember[] = []
   for (const { nodeId, raftAddress, apiAddress } of listed) {
-    const peer = met.get(nodeId)
+    const peer = knownPeers.get(nodeId)
     const isOwn = nodeId === own.nodeId
     if (!isOwn && (!peer?.present || peer.refusal !== null)) missing.push(nodeId)
     const dataUuid = isOwn ? own.dataUuid : peer?.peer.dataUuid
     if (dataUuid !== undefined) members.push({ nodeId, raftAddress, apiAddress, dataUuid })
   }
-  const decides = listed[0]?.nodeId === own.nodeId
-  if (decides && missing.length === 0 && problems.length === 0) return { type: 'record', members }
+  const isLowestId = listed[0]?.nodeId === own.nodeId
+  if (isLowestId && missing.length === 0 && problems.length === 0)
+    return { type: 'record', members }
   return { type: 'gathering', missing, problems }
 }
 
 /** One data directory under two ids: it was copied, and must not vote twice. */
-function copiesOf(own: OwnData, met: ReadonlyMap<NodeId, KnownPeer>): string[] {
+function copiedDirectoryProblems(
+  own: OwnData,
+  knownPeers: ReadonlyMap<NodeId, KnownPeer>,
+): string[] {
   const owners = new Map([[own.dataUuid, own.nodeId]])
   const problems: string[] = []
-  for (const { peer } of met.values()) {
+  for (const { peer } of knownPeers.values()) {
     const owner = owners.get(peer.dataUuid)
     if (owner === undefined) owners.set(peer.dataUuid, peer.nodeId)
     else

@@ -7,8 +7,8 @@ export function sameMembers(
 ): boolean {
   return (
     left.length === right.length &&
-    left.every((member, place) => {
-      const other = right[place]
+    left.every((member, index) => {
+      const other = right[index]
       return (
         member.nodeId === other?.nodeId &&
         member.dataUuid === other.dataUuid &&

@@ -45,7 +45,10 @@ export const OWN_SECRET_FILE = 'secret'
 
 /** Files allowed in an unused directory: the lock, unfinished first writes, a secret and lost+found. */
 const namesWithoutData = new Set([
-  ...['lock', `${identityFile}.new`, OWN_SECRET_FILE, `${OWN_SECRET_FILE}.new`],
+  'lock',
+  `${identityFile}.new`,
+  OWN_SECRET_FILE,
+  `${OWN_SECRET_FILE}.new`,
   'lost+found',
 ])
 
@@ -54,7 +57,7 @@ export class DataDirectory {
   readonly #lock: DirectoryLock
   #identity: Identity
   /** The latest queued write. Writes run one at a time. */
-  #turn: Promise<void> = Promise.resolve()
+  #lastWrite: Promise<void> = Promise.resolve()
   /** Set permanently by the first failed write, after which the contents of the disk are unknown. */
   #failure: Error | null = null
 
@@ -70,25 +73,25 @@ export class DataDirectory {
    */
   static async open(directory: string, options: DataDirectoryOptions): Promise<DataDirectory> {
     const path = resolve(directory)
-    const made = await mkdir(path, { recursive: true, mode: 0o700 })
-    if (made !== undefined) await syncDirectory(dirname(made))
+    const firstCreated = await mkdir(path, { recursive: true, mode: 0o700 })
+    if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
     const lock = await DirectoryLock.take(path)
     try {
-      const found = (await readIdentity(path)) ?? newIdentity(options.nodeId)
-      if (found.nodeId !== options.nodeId) {
-        const detail = `it belongs to node ${found.nodeId}, and this is node ${options.nodeId}. Correct the node id or the directory.`
+      const stored = (await readIdentity(path)) ?? newIdentity(options.nodeId)
+      if (stored.nodeId !== options.nodeId) {
+        const detail = `it belongs to node ${stored.nodeId}, and this is node ${options.nodeId}. Correct the node id or the directory.`
         throw new DataDirectoryError('another-node', path, detail)
       }
-      if (found.recovering !== undefined) {
+      if (stored.recovering !== undefined) {
         const detail = `a recovery was begun in it and not finished. Finish it: ipam cluster recover --data-dir ${path} --yes`
         throw new DataDirectoryError('recovering', path, detail)
       }
-      if (found.diverged !== undefined) {
-        const { index, why } = found.diverged
+      if (stored.diverged !== undefined) {
+        const { index, why } = stored.diverged
         const detail = `its state differs from that of the majority at entry ${index}. ${rejoinRemedy}`
         throw new DataDirectoryError('diverged', path, why ?? detail)
       }
-      const identity = { ...found, startCount: found.startCount + 1 }
+      const identity = { ...stored, startCount: stored.startCount + 1 }
       await writeIdentity(path, identity)
       return new DataDirectory(path, lock, identity)
     } catch (error) {
@@ -153,7 +156,7 @@ export class DataDirectory {
   }
 
   #update(change: (identity: Identity) => Identity): Promise<void> {
-    const result = this.#turn.then(async () => {
+    const result = this.#lastWrite.then(async () => {
       if (this.#failure !== null) throw this.#failure
       const next = change(this.#identity)
       if (encodeIdentity(next) === encodeIdentity(this.#identity)) return
@@ -166,14 +169,14 @@ export class DataDirectory {
       }
       this.#identity = next
     })
-    const next = (): void => {}
-    this.#turn = result.then(next, next)
+    const ignore = (): void => {}
+    this.#lastWrite = result.then(ignore, ignore)
     return result
   }
 
   /** Waits for running writes, then unlocks the directory; later calls reject. */
   async close(): Promise<void> {
-    await this.#turn
+    await this.#lastWrite
     this.#failure ??= new Error(`The data directory ${this.directory} is closed.`)
     await this.#lock.release()
   }

@@ -12,7 +12,7 @@ export type BootstrapMember = {
 
 export type Identity = {
   readonly nodeId: NodeId
-  /** Made once for each data directory; the membership binds it to the node id. */
+  /** Generated once per data directory; the membership binds it to the node id. */
   readonly dataUuid: string
   /** Set by the cluster's first entry; null until this node has applied it. */
   readonly clusterUuid: string | null

@@ -12,7 +12,7 @@ export type RefusalCode =
   | 'log-differs-from-state'
   | 'hole-below-log'
 
-/** The log lacks something that this node promised: it must not vote or start. */
+/** The log has lost a term, vote or entry that this node had persisted, so the node must not vote or start. */
 export class RefusalToVote extends Error {
   override readonly name = 'RefusalToVote'
 
@@ -41,8 +41,8 @@ export type StartupState = {
  * the caller clears `identity.installing`.
  * @throws RefusalToVote
  */
-export function verifyLogAtStartup(marks: StartupState): 'sound' | 'finish-install' {
-  const { loaded, identity, applied, clusterUuid } = marks
+export function verifyLogAtStartup(startup: StartupState): 'sound' | 'finish-install' {
+  const { loaded, identity, applied, clusterUuid } = startup
   if (
     clusterUuid !== null &&
     identity.clusterUuid !== null &&
@@ -62,13 +62,13 @@ function checkVote(
   const { term, vote } = hardState
   const lastTerm = entries[entries.length - 1]?.term ?? 0
   if (term < identity.term || term < lastTerm) {
-    const seen = Math.max(identity.term, lastTerm)
-    const detail = `its log says term ${term}, but it has been in term ${seen}, so part of the log is lost.`
+    const highestTerm = Math.max(identity.term, lastTerm)
+    const detail = `its log says term ${term}, but it has been in term ${highestTerm}, so part of the log is lost.`
     throw new RefusalToVote('term-behind', detail)
   }
   if (term === identity.term && identity.vote !== 0 && vote !== identity.vote) {
-    const now = vote === 0 ? 'no vote' : `a vote for node ${vote}`
-    const detail = `in term ${term} it voted for node ${identity.vote}, but its log says ${now}.`
+    const loggedVote = vote === 0 ? 'no vote' : `a vote for node ${vote}`
+    const detail = `in term ${term} it voted for node ${identity.vote}, but its log says ${loggedVote}.`
     throw new RefusalToVote('vote-differs', detail)
   }
 }

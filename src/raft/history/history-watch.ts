@@ -17,7 +17,7 @@ export type HistoryWatchDependencies = {
   /** Whether that node is known to run a version that supports history reports. */
   readonly reports: (nodeId: NodeId) => boolean
   /** Highest commit index that this node heard from that leader in that term. */
-  readonly commitToldBy: (nodeId: NodeId, term: Term) => number
+  readonly commitHeardFrom: (nodeId: NodeId, term: Term) => number
   /** Runs work that changes the core. */
   readonly guard: (work: () => void) => void
   /** Called when this node must stop participating, and send and answer nothing more. */
@@ -29,8 +29,8 @@ type Peer = {
   /** Whether the peer supports reports. Rechecked on every connection. */
   reports: boolean
   /** Whether a report has arrived since the link last broke. */
-  heard: boolean
-  askedMs: number
+  hasReported: boolean
+  requestedMs: number
   /** The highest term and applied entry the peer has reported. */
   term: Term
   applied: EntryId
@@ -39,25 +39,25 @@ type Peer = {
   /** Its history was compared with ours, and differs. */
   differs: boolean
   /** The histories differ, whichever side found out: neither accepts the other's messages. */
-  isStranger: boolean
+  hasConflict: boolean
   /** Whether the conflict has been logged. */
-  wasNamed: boolean
+  isConflictLogged: boolean
 }
 
 /** Known history conflicts by node id, including this node's own. */
 export type SeenConflicts = ReadonlyMap<NodeId, HistoryConflict['type']>
 
-const REPORT_EVERY_MS = 1_000
+const REPORT_INTERVAL_MS = 1_000
 /** Minimum interval between report requests, since a peer may send many messages before its report. */
-const ASK_EVERY_MS = 50
+const REQUEST_INTERVAL_MS = 50
 
 export class HistoryWatch {
   readonly #dependencies: HistoryWatchDependencies
   readonly #peers = new Map<NodeId, Peer>()
-  readonly #seen = new Map<NodeId, HistoryConflict['type']>()
+  readonly #conflicts = new Map<NodeId, HistoryConflict['type']>()
   #reportedMs = Number.NEGATIVE_INFINITY
   /** Why this node has stopped taking part. */
-  #verdict: HistoryConflict['type'] | null = null
+  #stopReason: HistoryConflict['type'] | null = null
   #closed = false
 
   constructor(dependencies: HistoryWatchDependencies) {
@@ -69,7 +69,7 @@ export class HistoryWatch {
   }
 
   get seen(): SeenConflicts {
-    return this.#seen
+    return this.#conflicts
   }
 
   onPeer(nodeId: NodeId, state: 'connected' | 'disconnected'): void {
@@ -78,12 +78,12 @@ export class HistoryWatch {
     peer.reports = this.#dependencies.reports(nodeId)
     // The report goes first on a new link.
     if (peer.connected) this.#send(nodeId, peer)
-    else peer.heard = false
+    else peer.hasReported = false
   }
 
   /** Called on every tick. Sends a report to all connected peers once a second. */
   onTime(nowMs: number): void {
-    if (nowMs - this.#reportedMs < REPORT_EVERY_MS) return
+    if (nowMs - this.#reportedMs < REPORT_INTERVAL_MS) return
     this.#reportedMs = nowMs
     for (const [nodeId, peer] of this.#peers) if (peer.connected) this.#send(nodeId, peer)
   }
@@ -95,15 +95,15 @@ export class HistoryWatch {
    */
   admits(from: NodeId, messages: readonly Message[]): boolean {
     const peer = this.#peer(from)
-    if (peer.reports && !peer.heard) {
-      this.#ask(from, peer)
+    if (peer.reports && !peer.hasReported) {
+      this.#requestReport(from, peer)
       return false
     }
-    if (peer.isStranger) return false
+    if (peer.hasConflict) return false
     for (const message of messages) {
-      if (message.term > peer.term && isOnDisk(message)) peer.term = message.term
+      if (message.term > peer.term && isTermDurable(message)) peer.term = message.term
       if (message.type === 'vote-response' && message.commit > peer.committed.index)
-        this.#committed(peer, { index: message.commit, term: message.commitTerm })
+        this.#recordCommitted(peer, { index: message.commit, term: message.commitTerm })
     }
     return true
   }
@@ -135,44 +135,44 @@ export class HistoryWatch {
       return
     }
     const peer = this.#peer(from)
-    const finding = this.#judge(from, report)
+    const finding = this.#checkReport(from, report)
     if (typeof finding === 'object') {
       this.forgot(finding.forgot)
       return
     }
-    peer.heard = true
+    peer.hasReported = true
     peer.term = Math.max(peer.term, report.term)
     if (report.applied.index > peer.applied.index) peer.applied = report.applied
-    const isNews = finding === 'another-history' && !peer.differs
+    const isNewConflict = finding === 'another-history' && !peer.differs
     peer.differs = finding === 'another-history'
     if (peer.differs || report.contradicts) {
       if (report.leads && !this.#dependencies.core.leadsMajority) {
         this.#yieldToLeader(from)
         return
       }
-      if (!peer.isStranger) this.#dependencies.metrics.historyConflictsTotal?.()
+      if (!peer.hasConflict) this.#dependencies.metrics.historyConflictsTotal?.()
       this.#logConflict(from, peer, report)
-      peer.isStranger = true
-      this.#seen.set(from, 'another-history')
+      peer.hasConflict = true
+      this.#conflicts.set(from, 'another-history')
       this.#learnCommitted()
     } else {
-      this.#seen.delete(from)
-      peer.isStranger = false
-      peer.wasNamed = false
-      this.#committed(peer, report.applied)
+      this.#conflicts.delete(from)
+      peer.hasConflict = false
+      peer.isConflictLogged = false
+      this.#recordCommitted(peer, report.applied)
     }
     // A peer that is behind cannot detect the conflict itself, so tell it.
-    if (report.asks || isNews) this.#send(from, peer)
+    if (report.asks || isNewConflict) this.#send(from, peer)
   }
 
-  #judge(from: NodeId, report: HistoryReport): Finding {
-    const { core, stateMachine, commitToldBy } = this.#dependencies
+  #checkReport(from: NodeId, report: HistoryReport): Finding {
+    const { core, stateMachine, commitHeardFrom } = this.#dependencies
     const { term, lastIndex } = core.status()
     return judge(report, {
       term,
       lastIndex,
       applied: stateMachine.applied.index,
-      toldCommit: commitToldBy(from, report.term),
+      leaderCommit: commitHeardFrom(from, report.term),
       holds: entry => core.holds(entry),
       historyAt: index => stateMachine.historyAt(index),
     })
@@ -180,8 +180,8 @@ export class HistoryWatch {
 
   /** Logs why the peer went silent, for operators reading this node's log. */
   #logRolledBackPeer(from: NodeId): void {
-    if (this.#seen.get(from) === 'forgot') return
-    this.#seen.set(from, 'forgot')
+    if (this.#conflicts.get(from) === 'forgot') return
+    this.#conflicts.set(from, 'forgot')
     const message = `node ${from} has stopped: its disk was rolled back to an older copy, or lost writes. It must be replaced`
     this.#dependencies.log.error({ peer: from }, message)
   }
@@ -191,19 +191,19 @@ export class HistoryWatch {
     const { core, log } = this.#dependencies
     const { nodeId, leaderId, applied } = core.status()
     const fields = { peer: from, applied: index }
-    if (peer.wasNamed) return
+    if (peer.isConflictLogged) return
     if (core.leadsMajority)
       log.error(
         fields,
         `node ${from} has committed entries up to ${index} that this cluster lacks: acknowledged changes may be missing here. Look at node ${from} before it is deleted`,
       )
-    else if (leaderId === 0 && peer.isStranger)
+    else if (leaderId === 0 && peer.hasConflict)
       log.warn(
         fields,
         `the histories of nodes ${nodeId} and ${from} differ from entry ${Math.min(applied, index)} or earlier, and no leader has a majority: start the other nodes; if none is elected, stop all and make the one with the newest data the cluster: ipam cluster recover`,
       )
     else return
-    peer.wasNamed = true
+    peer.isConflictLogged = true
   }
 
   /** Stops this node because its history conflicts with that of a leader backed by a majority. */
@@ -217,15 +217,15 @@ export class HistoryWatch {
    * entries that only it has.
    */
   #stop(conflict: HistoryConflict): void {
-    if (this.#closed || this.#verdict !== null) return
-    this.#verdict = conflict.type
-    this.#seen.set(this.#dependencies.core.status().nodeId, conflict.type)
+    if (this.#closed || this.#stopReason !== null) return
+    this.#stopReason = conflict.type
+    this.#conflicts.set(this.#dependencies.core.status().nodeId, conflict.type)
     for (const [nodeId, peer] of this.#peers) this.#send(nodeId, peer)
     this.#dependencies.metrics.historyConflictsTotal?.()
     this.#dependencies.onConflict(conflict)
   }
 
-  #committed(peer: Peer, entry: EntryId): void {
+  #recordCommitted(peer: Peer, entry: EntryId): void {
     if (!isLater(entry, peer.committed)) return
     peer.committed = entry
     this.#learnCommitted()
@@ -235,15 +235,15 @@ export class HistoryWatch {
   #learnCommitted(): void {
     const { core, guard } = this.#dependencies
     let latest = NO_ENTRY
-    for (const { isStranger, committed } of this.#peers.values())
-      if (!isStranger && isLater(committed, latest)) latest = committed
+    for (const { hasConflict, committed } of this.#peers.values())
+      if (!hasConflict && isLater(committed, latest)) latest = committed
     guard(() => core.learnCommitted(latest))
   }
 
-  #ask(nodeId: NodeId, peer: Peer): void {
+  #requestReport(nodeId: NodeId, peer: Peer): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
-    if (nowMs - peer.askedMs < ASK_EVERY_MS) return
-    peer.askedMs = nowMs
+    if (nowMs - peer.requestedMs < REQUEST_INTERVAL_MS) return
+    peer.requestedMs = nowMs
     this.#send(nodeId, peer, true)
   }
 
@@ -259,12 +259,12 @@ export class HistoryWatch {
       term: core.durableTerm,
       applied: { index, term },
       history,
-      leads: core.leadsMajority && this.#verdict === null,
+      leads: core.leadsMajority && this.#stopReason === null,
       lastIndex,
-      told: { term: peer.term, applied: peer.applied },
-      promised: { index: match, term: core.termAt(match) ?? 0 },
-      contradicts: peer.differs || this.#verdict === 'another-history',
-      forgot: this.#verdict === 'forgot',
+      remembered: { term: peer.term, applied: peer.applied },
+      acknowledged: { index: match, term: core.termAt(match) ?? 0 },
+      contradicts: peer.differs || this.#stopReason === 'another-history',
+      forgot: this.#stopReason === 'forgot',
       asks,
     }
     transport.sendApplication(to, encodeReport(report))
@@ -283,22 +283,22 @@ export class HistoryWatch {
 
 const UNKNOWN_PEER: Omit<Peer, 'reports'> = {
   connected: false,
-  heard: false,
-  askedMs: Number.NEGATIVE_INFINITY,
+  hasReported: false,
+  requestedMs: Number.NEGATIVE_INFINITY,
   term: 0,
   applied: NO_ENTRY,
   committed: NO_ENTRY,
   differs: false,
-  isStranger: false,
-  wasNamed: false,
+  hasConflict: false,
+  isConflictLogged: false,
 }
 
-function isLater(one: EntryId, other: EntryId): boolean {
-  return one.term !== other.term ? one.term > other.term : one.index > other.index
+function isLater(entry: EntryId, other: EntryId): boolean {
+  return entry.term !== other.term ? entry.term > other.term : entry.index > other.index
 }
 
 /** Whether the sender had the message's term on disk before it sent it. */
-function isOnDisk(message: Message): boolean {
+function isTermDurable(message: Message): boolean {
   switch (message.type) {
     case 'append':
     case 'append-response':

@@ -16,33 +16,34 @@ export type OwnHistory = {
   readonly applied: Index
   readonly lastIndex: Index
   /** Highest commit index heard from the sender as leader of the term in its report. */
-  readonly toldCommit: Index
+  readonly leaderCommit: Index
   holds(entry: EntryId): boolean
   /** null when unknown. */
   historyAt(index: Index): Uint8Array | null
 }
 
 export function judge(report: HistoryReport, own: OwnHistory): Finding {
-  const { told, promised } = report
-  if (own.term < told.term) return { forgot: { what: 'term', term: told.term } }
-  if (!own.holds(told.applied)) return { forgot: { what: 'applied', index: told.applied.index } }
+  const { remembered, acknowledged } = report
+  if (own.term < remembered.term) return { forgot: { what: 'term', term: remembered.term } }
+  if (!own.holds(remembered.applied))
+    return { forgot: { what: 'applied', index: remembered.applied.index } }
   // Only check within the same term, since a later leader may legitimately overwrite the entry.
-  if (own.term === report.term && lacks(promised, own))
-    return { forgot: { what: 'acknowledged', index: promised.index } }
-  return lacksCommitted(report, own) || differs(report, own) ? 'another-history' : 'sound'
+  if (own.term === report.term && lacksEntry(acknowledged, own))
+    return { forgot: { what: 'acknowledged', index: acknowledged.index } }
+  return lacksCommitted(report, own) || historyDiffers(report, own) ? 'another-history' : 'sound'
 }
 
 /** If the leader has compacted the entry (term 0), only its index can be compared. */
-function lacks(promised: EntryId, own: OwnHistory): boolean {
-  return promised.term === 0 ? promised.index > own.lastIndex : !own.holds(promised)
+function lacksEntry(acknowledged: EntryId, own: OwnHistory): boolean {
+  return acknowledged.term === 0 ? acknowledged.index > own.lastIndex : !own.holds(acknowledged)
 }
 
 /** A leader must have every committed entry. Reports can arrive late, so its latest commit index counts too. */
 function lacksCommitted({ leads, term, lastIndex }: HistoryReport, own: OwnHistory): boolean {
-  return leads && term >= own.term && Math.max(lastIndex, own.toldCommit) < own.applied
+  return leads && term >= own.term && Math.max(lastIndex, own.leaderCommit) < own.applied
 }
 
-function differs({ applied, history }: HistoryReport, own: OwnHistory): boolean {
+function historyDiffers({ applied, history }: HistoryReport, own: OwnHistory): boolean {
   if (own.applied < applied.index) return false
   const ours = own.historyAt(applied.index)
   return ours !== null && Buffer.compare(ours, history) !== 0

@@ -15,9 +15,9 @@ export type HistoryReport = {
   /** End of the sender's log. */
   readonly lastIndex: Index
   /** The highest term and applied entry the receiver has reported since the sender started. */
-  readonly told: { readonly term: Term; readonly applied: EntryId }
+  readonly remembered: { readonly term: Term; readonly applied: EntryId }
   /** From a leader: the last entry the receiver acknowledged in this term. Its term is 0 if it was compacted. */
-  readonly promised: EntryId
+  readonly acknowledged: EntryId
   /** The sender found that the receiver's history differs from its own. */
   readonly contradicts: boolean
   /** The sender has lost something it once reported, and has stopped participating. */
@@ -31,19 +31,29 @@ export const NO_ENTRY: EntryId = { index: 0, term: 0 }
 /** Frame type. Lower numbers belong to the gateway and to state comparison. */
 const REPORT = 13
 /** High nibble of a msgpack fixarray header (fewer than 16 elements). */
-const SHORT_ARRAY = 0x90
+const FIXARRAY = 0x90
 const HASH_BYTES = 32
 
 const packr = new Packr({ useRecords: false })
 
 /** Must be cheap: every frame of the gateway passes here. */
 export function isReport(frame: Uint8Array): boolean {
-  return ((frame[0] ?? 0) & 0xf0) === SHORT_ARRAY && frame[1] === REPORT
+  return ((frame[0] ?? 0) & 0xf0) === FIXARRAY && frame[1] === REPORT
 }
 
 export function encodeReport(report: HistoryReport): Uint8Array {
-  const { term, applied, history, leads, lastIndex, told, promised, contradicts, asks, forgot } =
-    report
+  const {
+    term,
+    applied,
+    history,
+    leads,
+    lastIndex,
+    remembered,
+    acknowledged,
+    contradicts,
+    asks,
+    forgot,
+  } = report
   return packr.pack([
     REPORT,
     term,
@@ -52,11 +62,11 @@ export function encodeReport(report: HistoryReport): Uint8Array {
     history,
     leads,
     lastIndex,
-    told.term,
-    told.applied.index,
-    told.applied.term,
-    promised.index,
-    promised.term,
+    remembered.term,
+    remembered.applied.index,
+    remembered.applied.term,
+    acknowledged.index,
+    acknowledged.term,
     contradicts,
     asks,
     forgot,
@@ -73,18 +83,27 @@ export function decodeReport(frame: Uint8Array): HistoryReport | null {
   }
   const history = fields[4]
   if (!(history instanceof Uint8Array) || history.length !== HASH_BYTES) return null
-  const counts = [1, 2, 3, 6, 7, 8, 9, 10, 11].map(at => fields[at])
+  const counts = [1, 2, 3, 6, 7, 8, 9, 10, 11].map(position => fields[position])
   if (!counts.every(isCount)) return null
   const [term, index, indexTerm, lastIndex, ...others] = counts
-  const [toldTerm, toldIndex, toldIndexTerm, promisedIndex, promisedTerm] = others
+  const [
+    rememberedTerm,
+    rememberedIndex,
+    rememberedIndexTerm,
+    acknowledgedIndex,
+    acknowledgedTerm,
+  ] = others
   return {
     term,
     applied: { index, term: indexTerm },
     history,
     leads: fields[5] === true,
     lastIndex,
-    told: { term: toldTerm, applied: { index: toldIndex, term: toldIndexTerm } },
-    promised: { index: promisedIndex, term: promisedTerm },
+    remembered: {
+      term: rememberedTerm,
+      applied: { index: rememberedIndex, term: rememberedIndexTerm },
+    },
+    acknowledged: { index: acknowledgedIndex, term: acknowledgedTerm },
     contradicts: fields[12] === true,
     asks: fields[13] === true,
     forgot: fields[14] === true,

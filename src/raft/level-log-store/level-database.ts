@@ -63,7 +63,7 @@ export type Operation =
   | { readonly type: 'del'; readonly key: Uint8Array }
 
 /** The private method that every abstract-level implementation provides. */
-type Implementation = {
+type RawBatchWriter = {
   _batch(operations: readonly Operation[], options: { readonly sync: boolean }): Promise<void>
 }
 
@@ -77,13 +77,13 @@ export function writeBatch(
   sync: boolean,
 ): Promise<void> {
   assert(database.status === 'open', 'The log is open.')
-  return (database as unknown as Implementation)._batch(operations, { sync })
+  return (database as unknown as RawBatchWriter)._batch(operations, { sync })
 }
 
 /** Returns true if there is no database yet. Left to itself, LevelDB would create one if only CURRENT were lost. */
 async function prepareDirectory(directory: string): Promise<boolean> {
-  const made = await mkdir(directory, { recursive: true, mode: 0o700 })
-  if (made !== undefined) await syncDirectory(dirname(made))
+  const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
+  if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
   const files = await readdir(directory)
   return !files.some(file => file === 'CURRENT' || file.endsWith('.log') || file.endsWith('.ldb'))
 }

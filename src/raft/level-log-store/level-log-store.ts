@@ -34,11 +34,11 @@ const deletesPerBatch = 512
 
 type Mark = { readonly index: Index; readonly term: number; readonly timeMs: number }
 /** A planned truncation: the resulting tail, and the LevelDB operations that produce it. */
-type Cut = {
+type Truncation = {
   readonly tail: LogPoint
   readonly operations: Operation[]
   /** Number of groups left untouched. `rewritten` is the group that the truncation splits. */
-  readonly kept: number
+  readonly keptGroups: number
   readonly rewritten: GroupRef | null
 }
 
@@ -58,8 +58,8 @@ export class LevelLogStore implements LogStore {
   /** As on disk after the last write that succeeded. */
   #head: Head
   /** The latest queued call. Overlapping calls run in order. */
-  #turn: Promise<void> = Promise.resolve()
-  #callsOpen = 0
+  #lastCall: Promise<void> = Promise.resolve()
+  #pendingCalls = 0
   /** Never cleared once set. */
   #failure: LogDamagedError | LogStoreFailedError | null = null
 
@@ -125,7 +125,7 @@ export class LevelLogStore implements LogStore {
   }
 
   append(batch: LogBatch): Promise<void> {
-    return this.#inTurn('written', () => this.#append(batch))
+    return this.#enqueue('written', () => this.#append(batch))
   }
 
   async #append({ hardState, entries, sync }: LogBatch): Promise<void> {
@@ -142,19 +142,20 @@ export class LevelLogStore implements LogStore {
     const { last, compacted } = this.#head
     assert(first.index > compacted.index, 'Nothing is written below the compaction mark.')
     assert(first.index <= last.index + 1, 'Entries are appended without a gap.')
-    const cut = first.index > last.index ? this.#uncut() : await this.#cutAt(first.index)
-    assert(first.term >= cut.tail.term, 'Terms never fall along the log.')
-    const added = cut.rewritten === null ? [] : [cut.rewritten]
-    let tail = cut.tail
+    const truncation =
+      first.index > last.index ? this.#noTruncation() : await this.#planTruncation(first.index)
+    assert(first.term >= truncation.tail.term, 'Terms never fall along the log.')
+    const added = truncation.rewritten === null ? [] : [truncation.rewritten]
+    let tail = truncation.tail
     for (const group of splitGroups(entries, this.#bounds)) {
       added.push({ first: tail.index + 1, previousTerm: tail.term, previousCrc: tail.crc })
       const { value, lastCrc } = encodeGroup(group, tail.crc)
-      cut.operations.push({ type: 'put', key: groupKey(tail.index + 1), value })
+      truncation.operations.push({ type: 'put', key: groupKey(tail.index + 1), value })
       const term = group[group.length - 1]?.term ?? tail.term
       tail = { index: tail.index + group.length, term, crc: lastCrc }
     }
-    await this.#commit(cut.operations, { ...this.#head, hardState, last: tail }, true)
-    this.#groups.replaceFrom(cut.kept, added)
+    await this.#commit(truncation.operations, { ...this.#head, hardState, last: tail }, true)
+    this.#groups.replaceFrom(truncation.keptGroups, added)
   }
 
   async #commit(operations: readonly Operation[], head: Head, sync: boolean): Promise<void> {
@@ -163,15 +164,20 @@ export class LevelLogStore implements LogStore {
     this.#head = head
   }
 
-  #uncut(): Cut {
-    return { tail: this.#head.last, operations: [], kept: this.#groups.count, rewritten: null }
+  #noTruncation(): Truncation {
+    return {
+      tail: this.#head.last,
+      operations: [],
+      keptGroups: this.#groups.count,
+      rewritten: null,
+    }
   }
 
   /** Plans a truncation from `index` onward. Reads from disk only if that splits a group, which is then rewritten. */
-  async #cutAt(index: Index): Promise<Cut> {
+  async #planTruncation(index: Index): Promise<Truncation> {
     const { compacted } = this.#head
     if (index === compacted.index + 1) {
-      return { tail: compacted, operations: this.#deletions(0), kept: 0, rewritten: null }
+      return { tail: compacted, operations: this.#deletions(0), keptGroups: 0, rewritten: null }
     }
     const position = this.#groups.positionOf(index)
     const operations = this.#deletions(position)
@@ -179,7 +185,7 @@ export class LevelLogStore implements LogStore {
     assert(ref !== undefined, 'An index of the log lies in one of its groups.')
     if (ref.first === index) {
       const tail = { index: index - 1, term: ref.previousTerm, crc: ref.previousCrc }
-      return { tail, operations, kept: position, rewritten: null }
+      return { tail, operations, keptGroups: position, rewritten: null }
     }
     const group = await this.#readGroup(position)
     const entries = group.filter(entry => entry.index < index)
@@ -187,7 +193,7 @@ export class LevelLogStore implements LogStore {
     operations.push({ type: 'put', key: groupKey(ref.first), value })
     const term = entries[entries.length - 1]?.term ?? ref.previousTerm
     const tail = { index: index - 1, term, crc: lastCrc }
-    return { tail, operations, kept: position, rewritten: ref }
+    return { tail, operations, keptGroups: position, rewritten: ref }
   }
 
   #deletions(position: number): Operation[] {
@@ -201,7 +207,7 @@ export class LevelLogStore implements LogStore {
    * writing it. A mark at or below the current one is a no-op.
    */
   async compact(mark: Mark): Promise<void> {
-    await this.#inTurn('compacted', () => this.#compact(mark))
+    await this.#enqueue('compacted', () => this.#compact(mark))
   }
 
   async #compact(mark: Mark): Promise<void> {
@@ -223,8 +229,10 @@ export class LevelLogStore implements LogStore {
 
   /** A crash here leaves groups below the mark. `walkLog` skips them and the next compaction deletes them. */
   async #deleteBelow(markIndex: Index): Promise<void> {
-    const whole = markIndex === this.#head.last.index
-    let count = whole ? this.#groups.count : Math.max(this.#groups.positionOf(markIndex + 1), 0)
+    const coversWholeLog = markIndex === this.#head.last.index
+    let count = coversWholeLog
+      ? this.#groups.count
+      : Math.max(this.#groups.positionOf(markIndex + 1), 0)
     while (count > 0) {
       const firsts = this.#groups.dropLowest(Math.min(count, deletesPerBatch))
       const operations = firsts.map(first => ({ type: 'del' as const, key: groupKey(first) }))
@@ -258,7 +266,7 @@ export class LevelLogStore implements LogStore {
 
   /** The range is inclusive and must be within the log. Entry data are views into the groups read. */
   async read(first: Index, last: Index): Promise<Entry[]> {
-    return this.#inTurn('read', () => this.#read(first, last))
+    return this.#enqueue('read', () => this.#read(first, last))
   }
 
   async #read(first: Index, last: Index): Promise<Entry[]> {
@@ -285,35 +293,35 @@ export class LevelLogStore implements LogStore {
   }
 
   /** Serializes calls. If none is queued, the step starts synchronously, so that I/O overlaps with applying entries. */
-  #inTurn<T>(done: string, step: () => Promise<T>): Promise<T> {
+  #enqueue<T>(pastTenseVerb: string, step: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
       if (this.#failure !== null) throw this.#failure
       try {
         return await step()
       } catch (error) {
-        this.#failure = this.#asFailure(done, error)
+        this.#failure = this.#asFailure(pastTenseVerb, error)
         throw this.#failure
       }
     }
-    const result = this.#callsOpen++ === 0 ? run() : this.#turn.then(run)
-    const next = (): void => {
-      this.#callsOpen--
+    const result = this.#pendingCalls++ === 0 ? run() : this.#lastCall.then(run)
+    const onSettled = (): void => {
+      this.#pendingCalls--
     }
-    this.#turn = result.then(next, next)
+    this.#lastCall = result.then(onSettled, onSettled)
     return result
   }
 
   /** After a failed write or fsync the disk state is unknown, so every error is fatal. */
-  #asFailure(done: string, error: unknown): LogDamagedError | LogStoreFailedError {
+  #asFailure(pastTenseVerb: string, error: unknown): LogDamagedError | LogStoreFailedError {
     if (error instanceof LogDamagedError || error instanceof LogStoreFailedError) return error
     const reason = error instanceof Error ? error.message : String(error)
-    const message = `The Raft log in ${this.#directory} could not be ${done}: ${reason}`
+    const message = `The Raft log in ${this.#directory} could not be ${pastTenseVerb}: ${reason}`
     return new LogStoreFailedError(message, { cause: error })
   }
 
   /** Waits for pending calls; later calls reject. */
   async close(): Promise<void> {
-    await this.#turn
+    await this.#lastCall
     this.#failure ??= new LogStoreFailedError(`The Raft log in ${this.#directory} is closed.`)
     await this.#database.close()
   }

@@ -24,18 +24,18 @@ export type WalkedGroup = { readonly ref: GroupRef; readonly entries: readonly E
 
 /** Verifies forward from a trusted point: the compaction mark or a position held in memory. */
 export class LogWalk {
-  #at: LogPoint
+  #verified: LogPoint
 
   constructor(
     readonly directory: string,
     start: LogPoint,
   ) {
-    this.#at = start
+    this.#verified = start
   }
 
   /** The last verified entry. */
-  get at(): LogPoint {
-    return this.#at
+  get verified(): LogPoint {
+    return this.#verified
   }
 
   /**
@@ -44,16 +44,17 @@ export class LogWalk {
    * @throws LogDamagedError
    */
   accept(first: Index, value: Uint8Array): readonly Entry[] {
-    const expected = this.#at.index + 1
-    if (first > expected) throw this.#damage('entries-missing', expected, gap(expected, first))
+    const expected = this.#verified.index + 1
+    if (first > expected)
+      throw this.#damage('entries-missing', expected, describeGap(expected, first))
     if (first < expected) {
       const detail = `A group of entries begins at ${first}, inside the one before it.`
       throw this.#damage('group-out-of-place', first, detail)
     }
     const group = decode(this.directory, first, value)
-    if (group.previousCrc !== this.#at.crc) throw this.#chainBroken(first)
-    this.#followTerms(group.entries)
-    this.#at = lastPoint(group)
+    if (group.previousCrc !== this.#verified.crc) throw this.#chainBroken(first)
+    this.#checkTerms(group.entries)
+    this.#verified = lastPoint(group)
     return group.entries
   }
 
@@ -66,26 +67,26 @@ export class LogWalk {
     const position = mark.index - first
     if (group.crcs[position] !== mark.crc) throw this.#chainBroken(mark.index)
     const entries = group.entries.slice(position + 1)
-    this.#followTerms(entries)
-    this.#at = lastPoint(group)
+    this.#checkTerms(entries)
+    this.#verified = lastPoint(group)
     return { ref: { first, previousTerm: 0, previousCrc: group.previousCrc }, entries }
   }
 
   /** Checks that the walk ended exactly at `last`. */
   finish(last: LogPoint): void {
-    if (this.#at.index < last.index) {
-      const expected = this.#at.index + 1
-      throw this.#damage('entries-missing', expected, gap(expected, last.index + 1))
+    if (this.#verified.index < last.index) {
+      const expected = this.#verified.index + 1
+      throw this.#damage('entries-missing', expected, describeGap(expected, last.index + 1))
     }
-    if (this.#at.index > last.index) {
-      const detail = `Entries up to ${this.#at.index} are there, but the log ended at ${last.index}.`
+    if (this.#verified.index > last.index) {
+      const detail = `Entries up to ${this.#verified.index} are there, but the log ended at ${last.index}.`
       throw this.#damage('group-out-of-place', last.index + 1, detail)
     }
-    if (this.#at.crc !== last.crc) throw this.#chainBroken(last.index)
+    if (this.#verified.crc !== last.crc) throw this.#chainBroken(last.index)
   }
 
-  #followTerms(entries: readonly Entry[]): void {
-    let term = this.#at.term
+  #checkTerms(entries: readonly Entry[]): void {
+    let term = this.#verified.term
     for (const entry of entries) {
       if (entry.term < term) {
         const detail = `Entry ${entry.index} has term ${entry.term}, and the one before it ${term}.`
@@ -144,12 +145,12 @@ export async function* walkLog(
   const mark = head.compacted
   const walk = new LogWalk(directory, mark)
   for await (const [first, value] of groupsBetween(directory, database, 0, Infinity)) {
-    if (walk.at.index === mark.index && first <= mark.index) {
+    if (walk.verified.index === mark.index && first <= mark.index) {
       const lastIndex = first + groupEntryCount(value) - 1
       if (lastIndex > mark.index) yield walk.acceptAcross(mark, first, value)
       else yield { ref: { first, previousTerm: 0, previousCrc: 0 }, entries: [] }
     } else {
-      const ref = { first, previousTerm: walk.at.term, previousCrc: walk.at.crc }
+      const ref = { first, previousTerm: walk.verified.term, previousCrc: walk.verified.crc }
       yield { ref, entries: walk.accept(first, value) }
     }
   }
@@ -173,7 +174,7 @@ export async function* groupsBetween(
     for (;;) {
       const pairs = await iterator.nextv(readAheadGroups)
       if (pairs.length === 0) return
-      for (const [key, value] of pairs) yield [namedIndex(directory, key), value]
+      for (const [key, value] of pairs) yield [firstIndexOfKey(directory, key), value]
     }
   } catch (error) {
     throw readError(directory, error)
@@ -195,7 +196,7 @@ function decode(directory: string, first: Index, value: Uint8Array): Group {
   }
 }
 
-function namedIndex(directory: string, key: Uint8Array): Index {
+function firstIndexOfKey(directory: string, key: Uint8Array): Index {
   const first = groupFirstIndex(key)
   if (first !== null && first > 0) return first
   const detail = `A key is malformed: ${Buffer.from(key).toString('hex')}.`
@@ -210,7 +211,7 @@ function lastPoint(group: Group): LogPoint {
   return { index: entry.index, term: entry.term, crc }
 }
 
-function gap(first: Index, next: Index): string {
+function describeGap(first: Index, next: Index): string {
   const last = next - 1
   return first === last ? `Entry ${first} is missing.` : `Entries ${first} to ${last} are missing.`
 }

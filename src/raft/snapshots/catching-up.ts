@@ -17,9 +17,9 @@ export class CatchingUp {
    * The lowest match index among these followers; null if there are none.
    * @param tailStart the index at which a follower counts as caught up
    */
-  least(progress: readonly PeerProgress[], tailStart: Index): Index | null {
+  lowestMatch(progress: readonly PeerProgress[], tailStart: Index): Index | null {
     for (const nodeId of this.#peers) {
-      const peer = progress.find(each => each.nodeId === nodeId)
+      const peer = progress.find(candidate => candidate.nodeId === nodeId)
       if (peer === undefined || !peer.active || peer.match >= tailStart) this.#peers.delete(nodeId)
     }
     const matches = progress.filter(peer => this.#peers.has(peer.nodeId)).map(peer => peer.match)

@@ -7,9 +7,9 @@ import type { SnapshotHeader } from '../ports.js'
 import { isCount } from '../ws-transport/identity.js'
 import {
   decodeMessage,
+  type Endpoints,
   encodeMessage,
   MalformedFrame,
-  type Sides,
 } from '../ws-transport/message-codec.js'
 
 /** First element of every frame. Numbers are never reused. */
@@ -49,10 +49,10 @@ export function encodeOffer(message: SnapshotMessage, header: SnapshotHeader): U
 }
 
 /** @throws MalformedFrame */
-export function decodeOffer(frame: Uint8Array, sides: Sides): Offer {
+export function decodeOffer(frame: Uint8Array, endpoints: Endpoints): Offer {
   const [type, wire, bytes, sha256] = unpack(frame)
   if (type !== OFFER) throw new MalformedFrame('a snapshot stream begins with an offer')
-  const message = decodeMessage(wire, sides)
+  const message = decodeMessage(wire, endpoints)
   if (message.type !== 'snapshot') throw new MalformedFrame('an offer is of a snapshot')
   if (!isCount(bytes)) throw new MalformedFrame('a snapshot has a size')
   if (typeof sha256 !== 'string' || !SHA256.test(sha256)) {

@@ -31,15 +31,15 @@ export class Installs {
   /** Passes the snapshot to the core. Resolves once it is installed or found unnecessary; rejects if it is refused. */
   async deliver(message: SnapshotMessage): Promise<void> {
     const { guard, schedule } = this.#dependencies
-    const answer = guard(() => this.#step(message))
+    const result = guard(() => this.#step(message))
     schedule()
-    if (answer === undefined) throw new Error('this node is stopping')
-    if (answer === 'ignored') {
+    if (result === undefined) throw new Error('this node is stopping')
+    if (result === 'ignored') {
       throw new Error(
         'the sender is no longer the leader, or the snapshot does not list this node as a member',
       )
     }
-    if (answer === 'installing') await this.#delivered?.promise
+    if (result === 'installing') await this.#delivered?.promise
   }
 
   take(write: Write): void {

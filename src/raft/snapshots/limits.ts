@@ -7,10 +7,10 @@ export const CHUNK_BYTES = 256 * KIB
 export const WINDOW_CHUNKS = 4
 /** Maximum concurrent sends; other followers wait. */
 export const SENDS_MAX = 2
-/** The retry delay starts here and doubles up to RETRY_LAST_MS. */
-export const RETRY_FIRST_MS = 250
-export const RETRY_LAST_MS = 10_000
-/** After this long without an answer the other side counts as gone. */
-export const SILENCE_MS = 30_000
+/** The retry delay starts here and doubles up to RETRY_MAX_MS. */
+export const RETRY_MIN_MS = 250
+export const RETRY_MAX_MS = 10_000
+/** A transfer fails if no frame arrives for this long. */
+export const RECEIVE_TIMEOUT_MS = 30_000
 /** Keepalive interval while the receiver is verifying or installing. */
-export const WORKING_MS = 5_000
+export const KEEPALIVE_MS = 5_000

@@ -3,7 +3,7 @@ import type { NodeId, SnapshotMessage } from '../core/index.js'
 import type { Clock, PeerStream, SnapshotStore } from '../ports.js'
 import { MalformedFrame } from '../ws-transport/message-codec.js'
 import { type Answer, decodeChunk, decodeOffer, encodeAnswer, type Offer } from './frames.js'
-import { SILENCE_MS, WORKING_MS } from './limits.js'
+import { KEEPALIVE_MS, RECEIVE_TIMEOUT_MS } from './limits.js'
 
 export type ReceiveDependencies = {
   readonly nodeId: NodeId
@@ -26,14 +26,14 @@ export async function receiveSnapshot(
   dependencies: ReceiveDependencies,
 ): Promise<void> {
   const { nodeId, isNeeded, deliver } = dependencies
-  const answer = (reply: Answer) => stream.send(encodeAnswer(reply))
+  const respond = (reply: Answer) => stream.send(encodeAnswer(reply))
   try {
-    const offer = decodeOffer(await stream.receive(SILENCE_MS), { from, to: nodeId })
+    const offer = decodeOffer(await stream.receive(RECEIVE_TIMEOUT_MS), { from, to: nodeId })
     if (isNeeded(offer.message)) await receiveOffered(offer, stream, dependencies)
     else await deliver(offer.message)
-    answer({ type: 'done' })
+    respond({ type: 'done' })
   } catch (error) {
-    answer({ type: 'refused', reason: (error as Error).message })
+    respond({ type: 'refused', reason: (error as Error).message })
     throw error
   }
 }
@@ -44,20 +44,20 @@ async function receiveOffered(
   { store, clock, deliver, onReceived }: ReceiveDependencies,
 ): Promise<void> {
   const sink = await store.receive({ mark: message.snapshot, bytes, sha256 })
-  const answer = (reply: Answer) => stream.send(encodeAnswer(reply))
-  const received = () => {
+  const respond = (reply: Answer) => stream.send(encodeAnswer(reply))
+  const acknowledge = () => {
     onReceived?.({ bytes: sink.received, bytesTotal: bytes })
-    answer({ type: 'received', bytes: sink.received })
+    respond({ type: 'received', bytes: sink.received })
   }
   try {
-    received()
+    acknowledge()
     while (sink.received < bytes) {
-      const { offset, data } = decodeChunk(await stream.receive(SILENCE_MS))
+      const { offset, data } = decodeChunk(await stream.receive(RECEIVE_TIMEOUT_MS))
       if (offset !== sink.received) throw new MalformedFrame('a chunk is out of place')
       await sink.write(data)
-      received()
+      acknowledge()
     }
-    const stopKeepalive = repeatedly(clock, () => answer({ type: 'working' }))
+    const stopKeepalive = startKeepalive(clock, () => respond({ type: 'working' }))
     try {
       await sink.finish()
       await deliver(message)
@@ -70,12 +70,12 @@ async function receiveOffered(
 }
 
 /** @returns a function that stops it */
-function repeatedly(clock: Clock, work: () => void): () => void {
+function startKeepalive(clock: Clock, work: () => void): () => void {
   let cancel = () => {}
-  const again = () => {
+  const repeat = () => {
     work()
-    cancel = clock.after(WORKING_MS, again)
+    cancel = clock.after(KEEPALIVE_MS, repeat)
   }
-  again()
+  repeat()
   return () => cancel()
 }

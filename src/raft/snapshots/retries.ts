@@ -1,14 +1,17 @@
 // Exponential backoff for failed snapshots, so that a follower with a full disk is not retried constantly.
 import type { NodeId } from '../core/index.js'
-import { RETRY_FIRST_MS, RETRY_LAST_MS } from './limits.js'
+import { RETRY_MAX_MS, RETRY_MIN_MS } from './limits.js'
 
 export class Retries {
   readonly #byPeer = new Map<NodeId, { readonly atMs: number; readonly delayMs: number }>()
 
   /** @returns how long to wait, ms */
   failed(peer: NodeId, nowMs: number): number {
-    const before = this.#byPeer.get(peer)?.delayMs
-    const delayMs = Math.min(before === undefined ? RETRY_FIRST_MS : 2 * before, RETRY_LAST_MS)
+    const previousDelayMs = this.#byPeer.get(peer)?.delayMs
+    const delayMs = Math.min(
+      previousDelayMs === undefined ? RETRY_MIN_MS : 2 * previousDelayMs,
+      RETRY_MAX_MS,
+    )
     this.#byPeer.set(peer, { atMs: nowMs + delayMs, delayMs })
     return delayMs
   }

@@ -1,7 +1,7 @@
 // The core loop's interface to snapshots: sends those the core asks for, installs incoming ones, and reports how much
 // of the log followers still need.
 
-import { fewerIfHeavy } from '../compaction.js'
+import { capForLargeLog } from '../compaction.js'
 import type {
   Index,
   Message,
@@ -102,8 +102,8 @@ export class SnapshotCoordinator {
     const { core } = this.#dependencies
     const { firstIndex, applied, progress } = core.status()
     const log = { firstIndex, applied, bytes: core.logBytes }
-    const tailStart = applied - fewerIfHeavy(this.#options.tailEntries, log)
-    let held = this.#catchingUp.least(progress, tailStart)
+    const tailStart = applied - capForLargeLog(this.#options.tailEntries, log)
+    let held = this.#catchingUp.lowestMatch(progress, tailStart)
     for (const { index } of this.#traffic.held()) held = Math.min(held ?? index, index)
     if (held === null || core.logBytes <= this.#options.logBytesMax) return held
     this.#traffic.stopAll('the log has grown too large to wait for the transfer')
@@ -115,8 +115,8 @@ export class SnapshotCoordinator {
     this.#traffic.peerLost(nodeId)
   }
 
-  /** Aborts all sends when this node is no longer leader. */
-  follow(): void {
+  /** Called when this node is no longer leader. */
+  abortSends(): void {
     this.#traffic.stopAll('this node is no longer the leader')
     this.#catchingUp.clear()
   }

@@ -20,16 +20,16 @@ export type SnapshotTrafficDependencies = SnapshotPorts &
     readonly onReported: (to: NodeId, result: 'sent' | 'failed') => void
   }
 
-type Sending = {
+type OutgoingTransfer = {
   /** The follower will need the log after this index. */
   index: Index
   stream: PeerStream | null
   /** null while the snapshot is still being made. */
   progress: SnapshotProgress | null
   /** Why this side aborted the transfer, if it did. */
-  stopped: string | null
+  stopReason: string | null
 }
-type Receiving = {
+type IncomingTransfer = {
   readonly stream: PeerStream
   readonly done: Promise<void>
 }
@@ -42,10 +42,10 @@ export type SnapshotsUnderWay = {
 
 export class SnapshotTraffic {
   readonly #dependencies: SnapshotTrafficDependencies
-  readonly #sending = new Map<NodeId, Sending>()
+  readonly #sending = new Map<NodeId, OutgoingTransfer>()
   readonly #retries = new Retries()
-  #receiving: Receiving | null = null
-  #received: SnapshotProgress | null = null
+  #receiving: IncomingTransfer | null = null
+  #receiveProgress: SnapshotProgress | null = null
   #isClosed = false
 
   constructor(dependencies: SnapshotTrafficDependencies) {
@@ -62,7 +62,7 @@ export class SnapshotTraffic {
     const sending = [...this.#sending].map(([nodeId, { progress }]) => {
       return { nodeId, ...(progress ?? { bytes: 0, bytesTotal: 0 }) }
     })
-    return { sending, receiving: this.#received }
+    return { sending, receiving: this.#receiveProgress }
   }
 
   /** @param leastIndex the last compacted index; an older snapshot would leave a gap */
@@ -77,15 +77,20 @@ export class SnapshotTraffic {
       onReported(to, 'failed')
       return
     }
-    const sending: Sending = { index: leastIndex, stream: null, progress: null, stopped: null }
+    const sending: OutgoingTransfer = {
+      index: leastIndex,
+      stream: null,
+      progress: null,
+      stopReason: null,
+    }
     this.#sending.set(to, sending)
     void this.#send(message, leastIndex, sending)
   }
 
   stop(to: NodeId, reason: string): void {
     const sending = this.#sending.get(to)
-    if (sending === undefined || sending.stopped !== null) return
-    sending.stopped = reason
+    if (sending === undefined || sending.stopReason !== null) return
+    sending.stopReason = reason
     sending.stream?.close()
   }
 
@@ -106,7 +111,11 @@ export class SnapshotTraffic {
     this.#receiving?.stream.close()
   }
 
-  async #send(message: SnapshotMessage, leastIndex: Index, sending: Sending): Promise<void> {
+  async #send(
+    message: SnapshotMessage,
+    leastIndex: Index,
+    sending: OutgoingTransfer,
+  ): Promise<void> {
     const { clock, log, metrics, onReported } = this.#dependencies
     const { to } = message
     const startedMs = clock.monotonicMs()
@@ -120,8 +129,9 @@ export class SnapshotTraffic {
       log.info({ peer: to, index: mark.index, bytes, seconds }, 'snapshot sent and installed')
     } catch (error) {
       metrics.snapshotsFailedTotal?.()
-      const reason = sending.stopped ?? String(error)
-      const retryMs = sending.stopped === null ? this.#retries.failed(to, clock.monotonicMs()) : 0
+      const reason = sending.stopReason ?? String(error)
+      const retryMs =
+        sending.stopReason === null ? this.#retries.failed(to, clock.monotonicMs()) : 0
       log.warn({ peer: to, reason, retryMs }, 'a snapshot could not be sent; will retry')
     }
     this.#sending.delete(to)
@@ -131,7 +141,7 @@ export class SnapshotTraffic {
   async #transfer(
     message: SnapshotMessage,
     leastIndex: Index,
-    sending: Sending,
+    sending: OutgoingTransfer,
   ): Promise<SnapshotSource['header']> {
     const { streams } = this.#dependencies
     const source = await this.#take(message.to, leastIndex)
@@ -172,29 +182,29 @@ export class SnapshotTraffic {
       stream.close()
       return
     }
-    const before = this.#receiving
-    before?.stream.close()
-    const done = this.#receive(from, stream, before?.done ?? Promise.resolve())
+    const previous = this.#receiving
+    previous?.stream.close()
+    const done = this.#receive(from, stream, previous?.done ?? Promise.resolve())
     this.#receiving = { stream, done }
   }
 
-  async #receive(from: NodeId, stream: PeerStream, before: Promise<void>): Promise<void> {
+  async #receive(from: NodeId, stream: PeerStream, previous: Promise<void>): Promise<void> {
     const { log } = this.#dependencies
-    await before
+    await previous
     try {
       const onReceived = (progress: SnapshotProgress) => {
-        this.#received = progress
+        this.#receiveProgress = progress
       }
       await receiveSnapshot(from, stream, { ...this.#dependencies, onReceived })
     } catch (error) {
       if (!this.#isClosed) log.warn({ from, error: String(error) }, 'a snapshot did not arrive')
     }
     stream.close()
-    this.#received = null
+    this.#receiveProgress = null
     if (this.#receiving?.stream === stream) this.#receiving = null
   }
 }
 
-function throwIfStopped({ stopped }: Sending): void {
-  if (stopped !== null) throw new Error(stopped)
+function throwIfStopped({ stopReason }: OutgoingTransfer): void {
+  if (stopReason !== null) throw new Error(stopReason)
 }

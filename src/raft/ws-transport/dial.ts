@@ -56,7 +56,7 @@ export function dialPeer(
     socket.off('message', onMessage)
     if (step.type === 'done') return settle(() => callbacks.onOpen(socket, step.peer))
     settle(() => {
-      refused(context, target, socket, step)
+      closeRefused(context, target, socket, step)
       callbacks.onFailed(step.refusal.message)
     })
   }
@@ -77,7 +77,7 @@ function openSocket({ limits, tls }: LinkContext, target: DialTarget): WebSocket
   })
 }
 
-function refused(
+function closeRefused(
   context: LinkContext,
   target: DialTarget,
   socket: WebSocket,

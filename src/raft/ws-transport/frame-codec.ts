@@ -2,7 +2,7 @@
 import { Packr, Unpackr } from 'msgpackr'
 import type { Message } from '../core/index.js'
 import { FRAME_ITEMS_MAX } from './limits.js'
-import { decodeMessage, MalformedFrame, type Sides, type WireMessage } from './message-codec.js'
+import { decodeMessage, type Endpoints, MalformedFrame, type WireMessage } from './message-codec.js'
 
 /** An encoded message, or the gateway's own bytes. */
 export type FrameItem = WireMessage | Uint8Array
@@ -21,14 +21,14 @@ export function encodeFrame(items: readonly FrameItem[]): Uint8Array {
 }
 
 /** @throws MalformedFrame on anything that `encodeFrame` does not write */
-export function decodeFrame(bytes: Uint8Array, sides: Sides): FramePart[] {
+export function decodeFrame(bytes: Uint8Array, endpoints: Endpoints): FramePart[] {
   const items = unpackItems(bytes)
   const parts: FramePart[] = []
   let messages: Message[] = []
   for (const item of items) {
     if (!(item instanceof Uint8Array)) {
       if (messages.length === 0) parts.push({ type: 'messages', messages })
-      messages.push(decodeMessage(item, sides))
+      messages.push(decodeMessage(item, endpoints))
       continue
     }
     parts.push({ type: 'application', frame: item })

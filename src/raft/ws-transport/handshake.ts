@@ -17,7 +17,7 @@ import {
   type RefusalCode,
   refuse,
 } from './peer-policy.js'
-import { isProof, makeNonce, prove } from './proof.js'
+import { makeNonce, proofMatches, prove } from './proof.js'
 
 /** Supported range of protocol versions. The highest version both sides support is used. */
 export const PROTOCOL_LOWEST = 1
@@ -70,13 +70,13 @@ export class DialerHandshake implements Handshake {
   receive(text: string): HandshakeStep {
     const frame = parse(text)
     if (frame?.type === 'refusal') return refusedByThem(frame, null)
-    if (this.#challenge === null) return this.#sayHello(text, frame)
-    return this.#hearAnswer(frame)
+    if (this.#challenge === null) return this.#onChallenge(text, frame)
+    return this.#onAnswer(frame)
   }
 
-  #sayHello(text: string, frame: Fields | null): HandshakeStep {
+  #onChallenge(text: string, frame: Fields | null): HandshakeStep {
     if (frame?.type !== 'challenge' || typeof frame.nonce !== 'string') return malformed()
-    const refusal = judgeVersions(frame)
+    const refusal = checkVersions(frame)
     if (refusal !== null) return refusedByUs(refusal, null)
     this.#challenge = text
     const body = JSON.stringify({
@@ -92,16 +92,16 @@ export class DialerHandshake implements Handshake {
     return { type: 'continue', send: this.#hello }
   }
 
-  #hearAnswer(frame: Fields | null): HandshakeStep {
+  #onAnswer(frame: Fields | null): HandshakeStep {
     if (frame?.type !== 'answer' || typeof frame.body !== 'string') return malformed()
     const transcript = [this.#challenge ?? '', this.#hello, frame.body]
-    if (!isProof(prove(this.#context.key, 'acceptor', transcript), frame.proof))
+    if (!proofMatches(prove(this.#context.key, 'acceptor', transcript), frame.proof))
       return refusedByUs(WRONG_SECRET, null)
     const body = parse(frame.body)
     const peer = readIdentity(body?.identity)
     if (body === null || peer === null) return malformed()
     if (body.refusal !== null) return refusedByThem(body.refusal, peer)
-    const refusal = judgeAnswering(this.#context.policy, this.#expected, peer)
+    const refusal = checkAcceptor(this.#context.policy, this.#expected, peer)
     if (refusal !== null) return refusedByUs(refusal, peer)
     return { type: 'done', send: JSON.stringify({ type: 'ready' }), peer, channel: this.#channel }
   }
@@ -125,7 +125,7 @@ export class AcceptorHandshake implements Handshake {
   receive(text: string): HandshakeStep {
     const frame = parse(text)
     if (frame?.type === 'refusal') return refusedByThem(frame, this.#dialer?.peer ?? null)
-    if (this.#dialer === null) return this.#hearHello(text, frame)
+    if (this.#dialer === null) return this.#onHello(text, frame)
     if (frame?.type !== 'ready') return malformed()
     // Check again, as membership may have changed since our answer. The dialer learns the reason when it retries.
     const { peer } = this.#dialer
@@ -134,13 +134,13 @@ export class AcceptorHandshake implements Handshake {
     return { type: 'done', send: null, ...this.#dialer }
   }
 
-  #hearHello(text: string, frame: Fields | null): HandshakeStep {
+  #onHello(text: string, frame: Fields | null): HandshakeStep {
     if (frame?.type !== 'hello' || typeof frame.body !== 'string') return malformed()
     const body = parse(frame.body)
-    const version = body === null ? null : judgeVersions(body)
-    if (version !== null) return refusedByUs(version, null)
+    const versionRefusal = body === null ? null : checkVersions(body)
+    if (versionRefusal !== null) return refusedByUs(versionRefusal, null)
     const proof = prove(this.#context.key, 'dialer', [this.challenge, frame.body])
-    if (!isProof(proof, frame.proof)) return refusedByUs(WRONG_SECRET, null)
+    if (!proofMatches(proof, frame.proof)) return refusedByUs(WRONG_SECRET, null)
     const peer = readIdentity(body?.identity)
     if (peer === null || typeof body?.nonce !== 'string' || !isNodeId(body.expected))
       return malformed()
@@ -179,16 +179,16 @@ export function writeAnnouncement(identity: NodeIdentity): string {
   return JSON.stringify({ type: 'identity', identity })
 }
 
-function judgeAnswering(policy: PeerPolicy, expected: NodeId, peer: NodeIdentity): Refusal | null {
+function checkAcceptor(policy: PeerPolicy, expected: NodeId, peer: NodeIdentity): Refusal | null {
   const refusal = judgeCluster(policy.self(), peer)
   if (refusal !== null) return refusal
   return peer.nodeId === expected ? policy.judge(peer) : wrongNode(expected, peer.nodeId)
 }
 
-function wrongNode(expected: NodeId, answering: NodeId): Refusal {
+function wrongNode(expected: NodeId, actual: NodeId): Refusal {
   return refuse(
     'wrong-node',
-    `node ${answering} answers where node ${expected} was expected; correct the raft addresses, or, if its disk was lost: ipam cluster replace ${expected} ${answering} ADDRESS`,
+    `node ${actual} answers where node ${expected} was expected; correct the raft addresses, or, if its disk was lost: ipam cluster replace ${expected} ${actual} ADDRESS`,
   )
 }
 
@@ -197,7 +197,7 @@ const WRONG_SECRET = refuse(
   'the other node does not know this cluster’s secret; compare secret_file on both nodes',
 )
 
-function judgeVersions(theirs: Fields): Refusal | null {
+function checkVersions(theirs: Fields): Refusal | null {
   if (!isCount(theirs.lowest) || !isCount(theirs.highest))
     return refuse('malformed', 'a handshake frame holds no protocol versions')
   if (theirs.lowest <= PROTOCOL_HIGHEST && theirs.highest >= PROTOCOL_LOWEST) return null

@@ -16,7 +16,7 @@ export type NodeIdentity = {
   /** null until the node has applied the cluster's first entry. */
   readonly clusterUuid: string | null
   readonly nodeId: NodeId
-  /** Made once for each data directory. */
+  /** Generated once per data directory. */
   readonly dataUuid: string
   readonly raftAddress: string
   readonly apiAddress: string

@@ -21,7 +21,7 @@ export class IncomingLink {
   readonly #context: LinkContext
   readonly #events: IncomingLinkEvents
   readonly #traffic: PeerTraffic
-  #beatsSilent = 0
+  #silentIntervals = 0
   #closed = false
   /** False after an invalid frame, since a closing socket may still deliver buffered frames. */
   #reading = true
@@ -44,7 +44,7 @@ export class IncomingLink {
     this.#events = events
     this.#socket.on('message', (data: Buffer, isBinary) => this.#receive(data, isBinary))
     this.#socket.on('ping', () => {
-      this.#beatsSilent = 0
+      this.#silentIntervals = 0
     })
     this.#socket.on('close', () => {
       if (!this.#closed) this.#events.onBroken()
@@ -54,8 +54,8 @@ export class IncomingLink {
 
   /** Called every `pingMs`. The peer pings at the same rate, so several silent intervals mean the link is dead. */
   beat(): void {
-    this.#beatsSilent += 1
-    if (this.#beatsSilent > this.#context.limits.pingsMissedMax) this.#socket.terminate()
+    this.#silentIntervals += 1
+    if (this.#silentIntervals > this.#context.limits.pingsMissedMax) this.#socket.terminate()
   }
 
   /** Rechecks the peer against the policy and closes the link if it is refused. Returns whether the link stays open. */
@@ -66,7 +66,7 @@ export class IncomingLink {
     if (refusal === null) return true
     refusals.report({ refusal, by: 'us', direction: 'accepted', peer: `node ${peer.nodeId}` })
     policy.refused(peer, refusal, 'us')
-    this.#cutOff()
+    this.#terminate()
     return false
   }
 
@@ -79,12 +79,12 @@ export class IncomingLink {
   #receive(data: Buffer, isBinary: boolean): void {
     if (this.#closed || !this.#reading) return
     const { counters, clock } = this.#context
-    this.#beatsSilent = 0
+    this.#silentIntervals = 0
     this.#traffic.heardMs = clock.monotonicMs()
     counters.framesReceived += 1
     counters.frameBytesReceived += data.byteLength
     if (!isBinary) {
-      this.#hearAnnouncement(data.toString())
+      this.#onAnnouncement(data.toString())
       return
     }
     this.#traffic.framesReceived += 1
@@ -111,31 +111,31 @@ export class IncomingLink {
       return decodeFrame(data, { from: this.#peer.nodeId, to: this.#self })
     } catch (error) {
       if (!(error instanceof MalformedFrame)) throw error
-      this.#malformed(error.message)
+      this.#onMalformed(error.message)
       return []
     }
   }
 
-  #hearAnnouncement(text: string): void {
+  #onAnnouncement(text: string): void {
     const { policy, limits } = this.#context
-    const within = text.length <= limits.handshakeBytesMax
-    const peer = within ? readAnnouncement(text, this.#peer) : null
+    const isWithinLimit = text.length <= limits.handshakeBytesMax
+    const peer = isWithinLimit ? readAnnouncement(text, this.#peer) : null
     if (peer === null) {
-      this.#malformed('an announcement was not understood')
+      this.#onMalformed('an announcement was not understood')
       return
     }
     this.#peer = peer
     if (this.judge()) policy.accepted(peer)
   }
 
-  #malformed(reason: string): void {
+  #onMalformed(reason: string): void {
     const { counters, log } = this.#context
     counters.framesMalformed += 1
     log.warn({ peer: this.#peer.nodeId, reason }, 'malformed frame, connection closed')
-    this.#cutOff()
+    this.#terminate()
   }
 
-  #cutOff(): void {
+  #terminate(): void {
     this.#reading = false
     this.#socket.terminate()
   }

@@ -22,7 +22,7 @@ export class PeerListener {
   readonly #servers: Server[] = []
   readonly #sockets = new Set<Socket>()
   /** Unauthenticated connections, oldest first, each with a function that cancels its timeout. */
-  readonly #pending = new Map<Socket, () => void>()
+  readonly #unauthenticated = new Map<Socket, () => void>()
 
   constructor(context: LinkContext, onAuthenticated: OnAuthenticated) {
     this.#context = context
@@ -85,7 +85,7 @@ export class PeerListener {
             handshakeTimeout: limits.handshakeMs,
           })
     server.maxConnections = limits.acceptedMax
-    server.on('connection', (socket: Socket) => this.#keep(socket))
+    server.on('connection', (socket: Socket) => this.#track(socket))
     server.on(tls === null ? 'connection' : 'secureConnection', (socket: Socket) =>
       this.#admit(socket),
     )
@@ -114,7 +114,7 @@ export class PeerListener {
   }
 
   /** Remembers the connection, so that closing the listener ends it. */
-  #keep(socket: Socket): void {
+  #track(socket: Socket): void {
     this.#sockets.add(socket)
     socket.on('close', () => this.#sockets.delete(socket))
     socket.on('error', () => socket.destroy())
@@ -123,35 +123,36 @@ export class PeerListener {
   /** Starts the handshake timeout, and evicts the oldest unauthenticated connection if there are too many. */
   #admit(socket: Socket): void {
     const { clock, limits, counters } = this.#context
-    const turnAway = (stranger: Socket) => {
+    const reject = (unauthenticated: Socket) => {
       counters.strangersClosed += 1
-      stranger.destroy()
+      unauthenticated.destroy()
     }
-    const oldest = this.#pending.keys().next().value
-    if (oldest !== undefined && this.#pending.size >= limits.unauthenticatedMax) turnAway(oldest)
-    this.#pending.set(
+    const oldest = this.#unauthenticated.keys().next().value
+    if (oldest !== undefined && this.#unauthenticated.size >= limits.unauthenticatedMax)
+      reject(oldest)
+    this.#unauthenticated.set(
       socket,
-      clock.after(limits.handshakeMs, () => turnAway(socket)),
+      clock.after(limits.handshakeMs, () => reject(socket)),
     )
     socket.on('close', () => this.#release(socket))
     socket.on('error', () => socket.destroy())
   }
 
   #release(socket: Socket): void {
-    this.#pending.get(socket)?.()
-    this.#pending.delete(socket)
+    this.#unauthenticated.get(socket)?.()
+    this.#unauthenticated.delete(socket)
   }
 
   #handshake(ws: WebSocket, socket: Socket): void {
     const { limits, counters } = this.#context
     let bytesLeft = limits.handshakeBytesMax
-    const count = (chunk: Buffer) => {
+    const countBytes = (chunk: Buffer) => {
       bytesLeft -= chunk.byteLength
       if (bytesLeft >= 0) return
       counters.strangersClosed += 1
       socket.destroy()
     }
-    socket.on('data', count)
+    socket.on('data', countBytes)
     // Never removed: an unhandled 'error' would crash the process. The 'close' that follows notifies the owner.
     ws.on('error', error => this.#onError(error, socket))
     const handshake = new AcceptorHandshake(this.#context)
@@ -162,7 +163,7 @@ export class PeerListener {
       // Removing the listener is not enough: it still receives the current chunk, which may hold much more than the
       // last handshake frame.
       bytesLeft = Number.POSITIVE_INFINITY
-      socket.off('data', count)
+      socket.off('data', countBytes)
       this.#release(socket)
       this.#onAuthenticated(ws, step.peer, step.channel)
     }

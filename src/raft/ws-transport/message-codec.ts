@@ -22,7 +22,7 @@ const TRANSFER = 12
 
 export type WireValue = number | boolean | null | Uint8Array | readonly WireValue[]
 export type WireMessage = readonly WireValue[]
-export type Sides = { readonly from: NodeId; readonly to: NodeId }
+export type Endpoints = { readonly from: NodeId; readonly to: NodeId }
 
 /** A frame that is invalid in this protocol version. */
 export class MalformedFrame extends Error {
@@ -72,25 +72,25 @@ function encodeMark({ index, term, timeMs, membership }: SnapshotMark): WireMess
 }
 
 /** @throws MalformedFrame */
-export function decodeMessage(wire: unknown, { from, to }: Sides): Message {
+export function decodeMessage(wire: unknown, { from, to }: Endpoints): Message {
   const fields = new Fields(wire)
   const type = fields.count()
-  const sides = { from, to, term: fields.count() }
-  const message = decodeBody(type, sides, fields)
+  const envelope = { from, to, term: fields.count() }
+  const message = decodeBody(type, envelope, fields)
   fields.end()
   return message
 }
 
-type Addressed = Sides & { readonly term: Term }
+type Envelope = Endpoints & { readonly term: Term }
 
 // Fields are read in the order of the object literals below, which is the order on the wire.
-function decodeBody(type: number, sides: Addressed, fields: Fields): Message {
+function decodeBody(type: number, envelope: Envelope, fields: Fields): Message {
   switch (type) {
     case VOTE: {
       const [pre, force] = [fields.boolean(), fields.boolean()]
       return {
         type: 'vote',
-        ...sides,
+        ...envelope,
         pre,
         force,
         lastIndex: fields.count(),
@@ -102,49 +102,49 @@ function decodeBody(type: number, sides: Addressed, fields: Fields): Message {
       const committed = { commit: fields.count(), commitTerm: fields.count() }
       const clockMs = fields.countOrNull()
       const clock = clockMs === null ? {} : { clockMs }
-      return { type: 'vote-response', ...sides, ...answer, ...committed, ...clock }
+      return { type: 'vote-response', ...envelope, ...answer, ...committed, ...clock }
     }
     case APPEND:
-      return decodeAppend(sides, fields)
+      return decodeAppend(envelope, fields)
     case APPEND_ACCEPTED:
-      return { type: 'append-response', ...sides, accepted: true, matchIndex: fields.count() }
+      return { type: 'append-response', ...envelope, accepted: true, matchIndex: fields.count() }
     case APPEND_REJECTED: {
       const [rejectedIndex, hintIndex] = [fields.count(), fields.count()]
       const hint = { rejectedIndex, hintIndex, hintTerm: fields.count() }
-      return { type: 'append-response', ...sides, accepted: false, ...hint }
+      return { type: 'append-response', ...envelope, accepted: false, ...hint }
     }
     case HEARTBEAT: {
       const [commit, round] = [fields.count(), fields.count()]
-      return { type: 'heartbeat', ...sides, commit, round, compactable: fields.count() }
+      return { type: 'heartbeat', ...envelope, commit, round, compactable: fields.count() }
     }
     case HEARTBEAT_RESPONSE:
       return {
         type: 'heartbeat-response',
-        ...sides,
+        ...envelope,
         round: fields.count(),
         clockMs: fields.count(),
       }
     case SNAPSHOT:
-      return { type: 'snapshot', ...sides, snapshot: decodeMark(fields) }
+      return { type: 'snapshot', ...envelope, snapshot: decodeMark(fields) }
     case TIMEOUT_NOW:
-      return { type: 'timeout-now', ...sides }
+      return { type: 'timeout-now', ...envelope }
     case READ_INDEX:
-      return { type: 'read-index', ...sides, context: fields.count(), quorum: fields.boolean() }
+      return { type: 'read-index', ...envelope, context: fields.count(), quorum: fields.boolean() }
     case READ_INDEX_RESPONSE:
       return {
         type: 'read-index-response',
-        ...sides,
+        ...envelope,
         context: fields.count(),
         index: fields.count(),
       }
     case TRANSFER:
-      return { type: 'transfer', ...sides, target: fields.nodeId() }
+      return { type: 'transfer', ...envelope, target: fields.nodeId() }
     default:
       throw new MalformedFrame(`there is no message type ${type}`)
   }
 }
 
-function decodeAppend(sides: Addressed, fields: Fields): Message {
+function decodeAppend(envelope: Envelope, fields: Fields): Message {
   const [previousIndex, previousTerm, commit] = [fields.count(), fields.count(), fields.count()]
   const packed = fields.bytesOrNull()
   const entries = packed === null ? [] : decodeEntriesStrictly(packed)
@@ -152,10 +152,10 @@ function decodeAppend(sides: Addressed, fields: Fields): Message {
   const [first, last] = [entries[0], entries.at(-1)]
   if (first && (first.index !== previousIndex + 1 || first.term < previousTerm))
     throw new MalformedFrame(`entry ${first.index} does not follow entry ${previousIndex}`)
-  if (last && last.term > sides.term)
+  if (last && last.term > envelope.term)
     throw new MalformedFrame(`entry ${last.index} is of a later term than its message`)
   const quiet = fields.boolean()
-  return { type: 'append', ...sides, previousIndex, previousTerm, entries, commit, quiet }
+  return { type: 'append', ...envelope, previousIndex, previousTerm, entries, commit, quiet }
 }
 
 function decodeEntriesStrictly(packed: Uint8Array): readonly Entry[] {
@@ -171,8 +171,7 @@ function decodeMark(fields: Fields): SnapshotMark {
   const [voters, votersOutgoing] = [fields.nodeIds(), fields.nodeIds()]
   const [learners, learnersNext] = [fields.nodeIds(), fields.nodeIds()]
   const autoLeave = fields.boolean()
-  const lists = { voters, votersOutgoing, learners, learnersNext }
-  const membership: Membership = { ...lists, autoLeave }
+  const membership: Membership = { voters, votersOutgoing, learners, learnersNext, autoLeave }
   return { index, term, timeMs, membership }
 }
 
@@ -214,14 +213,14 @@ class Fields {
     if (this.#next !== this.#values.length) throw new MalformedFrame('a message is too long')
   }
 
-  #take<T>(is: (value: unknown) => value is T, what: string): T {
+  #take<T>(isValid: (value: unknown) => value is T, expected: string): T {
     const value = this.#values[this.#next++]
-    if (!is(value)) throw new MalformedFrame(`field ${this.#next - 1} is not ${what}`)
+    if (!isValid(value)) throw new MalformedFrame(`field ${this.#next - 1} is not ${expected}`)
     return value
   }
 }
 
 function isNodeIds(value: unknown): value is readonly NodeId[] {
   if (!Array.isArray(value) || value.length > MEMBERS_MAX) return false
-  return value.every((id, place) => isNodeId(id) && (place === 0 || id > value[place - 1]))
+  return value.every((id, index) => isNodeId(id) && (index === 0 || id > value[index - 1]))
 }

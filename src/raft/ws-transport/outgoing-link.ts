@@ -27,7 +27,7 @@ const NUMBER_BYTES = 9
 export class OutgoingLink {
   #target: PeerAddress
   /** Selects the peer address that is in use or will be tried next. */
-  #tried = 0
+  #addressIndex = 0
   /** When the peer became unreachable; null if it is connected or no dial has failed yet. */
   #unreachableSinceMs: number | null = null
   #hasWarned = false
@@ -58,7 +58,7 @@ export class OutgoingLink {
   /** The address currently connected to or being tried. */
   get address(): { readonly nodeId: number; readonly raftAddress: string } {
     const addresses = this.#addresses
-    const raftAddress = addresses[this.#tried % addresses.length] as string
+    const raftAddress = addresses[this.#addressIndex % addresses.length] as string
     return { nodeId: this.#target.nodeId, raftAddress }
   }
 
@@ -70,12 +70,12 @@ export class OutgoingLink {
   /** Updates the peer's addresses. Returns false if the link must be replaced instead. */
   retarget(target: PeerAddress): boolean {
     const { raftAddress } = this.address
-    const before = this.#target
+    const previous = this.#target
     this.#target = target
-    const at = this.#addresses.indexOf(raftAddress)
-    if (before.raftAddress !== target.raftAddress && (at < 0 || !this.isOpen)) return false
-    if (at < 0 && this.isOpen) return false
-    this.#tried = Math.max(0, at)
+    const index = this.#addresses.indexOf(raftAddress)
+    if (previous.raftAddress !== target.raftAddress && (index < 0 || !this.isOpen)) return false
+    if (index < 0 && this.isOpen) return false
+    this.#addressIndex = Math.max(0, index)
     return true
   }
 
@@ -156,7 +156,7 @@ export class OutgoingLink {
     this.#hasWarned = false
     this.#pingsMissed = 0
     counters.linksOpened += 1
-    socket.on('close', () => this.#broken(socket))
+    socket.on('close', () => this.#onClose(socket))
     socket.on('pong', () => {
       this.#pingsMissed = 0
       this.#traffic.heardMs = clock.monotonicMs()
@@ -172,7 +172,7 @@ export class OutgoingLink {
     this.#events.onOpen(peer)
   }
 
-  #broken(socket: WebSocket): void {
+  #onClose(socket: WebSocket): void {
     if (this.#socket !== socket) return
     const { clock, counters, limits } = this.#context
     this.#socket = null
@@ -195,7 +195,7 @@ export class OutgoingLink {
     this.#attempts += 1
     log.debug({ peer: this.address, reason, retryMs }, 'peer unreachable')
     this.#warnIfUnreachable(reason)
-    this.#tried += 1
+    this.#addressIndex += 1
     this.#cancelRetry = clock.after(retryMs, () => {
       this.#cancelRetry = null
       this.dial()

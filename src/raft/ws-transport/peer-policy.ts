@@ -20,7 +20,7 @@ export type RefusalCode =
 export type Refusal = { readonly code: RefusalCode; readonly message: string }
 
 export type PeerPolicy = {
-  /** Asked again for each handshake. */
+  /** This node's current identity. Called for each handshake. */
   readonly self: () => NodeIdentity
   /** Called for an authenticated peer that, as far as either side knows, is in the same cluster. */
   readonly judge: (peer: NodeIdentity) => Refusal | null

@@ -33,7 +33,7 @@ export function prove(
 }
 
 /** Compares in constant time. */
-export function isProof(expected: string, given: unknown): boolean {
+export function proofMatches(expected: string, given: unknown): boolean {
   if (typeof given !== 'string') return false
   const [left, right] = [Buffer.from(expected), Buffer.from(given)]
   return left.length === right.length && timingSafeEqual(left, right)

@@ -43,30 +43,30 @@ class WsStream implements PeerStream {
   readonly #clock: Clock
   readonly #frames: Uint8Array[] = []
   #reader: Deferred<void> | null = null
-  #broken: Error | null = null
+  #failure: Error | null = null
 
   constructor(socket: WebSocket, clock: Clock) {
     this.#socket = socket
     this.#clock = clock
     socket.on('message', (data: Buffer, isBinary: boolean) => this.#onMessage(data, isBinary))
-    socket.on('error', error => this.#break(error))
-    socket.on('close', () => this.#break(new Error('the connection was closed')))
+    socket.on('error', error => this.#fail(error))
+    socket.on('close', () => this.#fail(new Error('the connection was closed')))
   }
 
   /** A no-op on a broken stream; `receive` reports the error. */
   send(frame: Uint8Array): void {
-    if (this.#broken === null) this.#socket.send(frame)
+    if (this.#failure === null) this.#socket.send(frame)
   }
 
   async receive(timeoutMs: number): Promise<Uint8Array> {
-    if (this.#frames.length === 0 && this.#broken === null) await this.#wait(timeoutMs)
+    if (this.#frames.length === 0 && this.#failure === null) await this.#wait(timeoutMs)
     const frame = this.#frames.shift()
     if (frame !== undefined) return frame
-    throw this.#broken ?? new Error('a stream has one reader')
+    throw this.#failure ?? new Error('a stream has one reader')
   }
 
   close(): void {
-    this.#break(new Error('the stream was closed'))
+    this.#fail(new Error('the stream was closed'))
     if (this.#socket.readyState === this.#socket.CLOSED) return
     // Allow time for the last frame to be flushed.
     const cancel = this.#clock.after(CLOSE_MS, () => this.#socket.terminate())
@@ -78,7 +78,7 @@ class WsStream implements PeerStream {
     const reader = deferred<void>()
     this.#reader = reader
     const cancel = this.#clock.after(timeoutMs, () => {
-      this.#break(new Error(`nothing came for ${timeoutMs} ms`))
+      this.#fail(new Error(`nothing came for ${timeoutMs} ms`))
       this.#socket.terminate()
     })
     await reader.promise
@@ -86,9 +86,9 @@ class WsStream implements PeerStream {
   }
 
   #onMessage(data: Buffer, isBinary: boolean): void {
-    if (this.#broken !== null) return
+    if (this.#failure !== null) return
     if (!isBinary || this.#frames.length >= WAITING_FRAMES_MAX) {
-      this.#break(new Error('the peer sent a text frame or too many frames'))
+      this.#fail(new Error('the peer sent a text frame or too many frames'))
       this.#socket.terminate()
       return
     }
@@ -96,8 +96,8 @@ class WsStream implements PeerStream {
     this.#wake()
   }
 
-  #break(error: Error): void {
-    this.#broken ??= error
+  #fail(error: Error): void {
+    this.#failure ??= error
     this.#wake()
   }
 

@@ -45,7 +45,7 @@ export type PeerLinkStatus = {
   readonly incoming: boolean
 }
 
-type Peer = { readonly link: OutgoingLink; reported: boolean }
+type Peer = { readonly link: OutgoingLink; isReportedConnected: boolean }
 
 /** One peer of the address book, as metrics show it. */
 export type PeerLinkTraffic = Readonly<PeerTraffic> & { readonly connected: boolean }
@@ -63,7 +63,7 @@ export class WsTransport implements Transport {
   readonly #streamDials = new Set<() => void>()
   #state: 'new' | 'started' | 'closed' = 'new'
   #handlers: TransportHandlers = UNSET
-  #cancelBeat: () => void = () => {}
+  #cancelLivenessCheck: () => void = () => {}
 
   constructor(options: WsTransportOptions, dependencies: WsTransportDependencies) {
     assert(options.secret.byteLength > 0, 'a cluster of several nodes has a secret')
@@ -97,7 +97,7 @@ export class WsTransport implements Transport {
     this.#context.clock.soon(() => {
       if (this.#handlers !== handlers || this.#state !== 'started') return
       for (const [nodeId, peer] of this.#peers)
-        if (peer.reported) handlers.onPeer(nodeId, 'connected')
+        if (peer.isReportedConnected) handlers.onPeer(nodeId, 'connected')
     })
   }
 
@@ -121,8 +121,8 @@ export class WsTransport implements Transport {
 
   /** Covers only peers in the address book, so removed nodes drop out. */
   get traffic(): readonly PeerLinkTraffic[] {
-    return [...this.#peers].map(([nodeId, { reported }]) => {
-      return { ...this.#trafficOf(nodeId), connected: reported }
+    return [...this.#peers].map(([nodeId, { isReportedConnected }]) => {
+      return { ...this.#trafficOf(nodeId), connected: isReportedConnected }
     })
   }
 
@@ -131,7 +131,7 @@ export class WsTransport implements Transport {
     assert(this.#handlers !== UNSET, 'the handlers are set before the transport starts')
     await this.#listener.listen(this.#options.listen)
     this.#state = 'started'
-    this.#beat()
+    this.#checkLiveness()
     for (const { link } of this.#peers.values()) link.dial()
   }
 
@@ -142,11 +142,11 @@ export class WsTransport implements Transport {
 
   async close(): Promise<void> {
     this.#state = 'closed'
-    this.#cancelBeat()
+    this.#cancelLivenessCheck()
     const links = [...[...this.#peers.values()].map(peer => peer.link), ...this.#incoming.values()]
     this.#peers.clear()
     this.#incoming.clear()
-    for (const giveUp of this.#streamDials) giveUp()
+    for (const abort of this.#streamDials) abort()
     await this.#listener.close(Promise.all(links.map(link => link.close())))
   }
 
@@ -191,19 +191,19 @@ export class WsTransport implements Transport {
       const fail = (reason: string) => reject(new Error(`no stream to node ${to}: ${reason}`))
       const cancel = dialPeer(this.#context, target, {
         onOpen: socket => {
-          this.#streamDials.delete(giveUp)
+          this.#streamDials.delete(abort)
           resolve(socket)
         },
         onFailed: reason => {
-          this.#streamDials.delete(giveUp)
+          this.#streamDials.delete(abort)
           fail(reason)
         },
       })
-      const giveUp = () => {
+      const abort = () => {
         cancel()
         fail('the transport was closed')
       }
-      this.#streamDials.add(giveUp)
+      this.#streamDials.add(abort)
     })
   }
 
@@ -218,20 +218,20 @@ export class WsTransport implements Transport {
         policy.accepted(identity)
         this.#report(nodeId, true)
       },
-      onBroken: () => this.#lost(nodeId),
+      onBroken: () => this.#onLost(nodeId),
       onAlive: () => this.#report(nodeId, true),
     })
-    this.#peers.set(nodeId, { link, reported: false })
+    this.#peers.set(nodeId, { link, isReportedConnected: false })
     if (this.#state === 'started') link.dial()
   }
 
-  /** @param gone true if the peer was removed rather than moved; its incoming link is then closed too */
-  #drop(nodeId: NodeId, gone: boolean): void {
+  /** @param isRemoved true if the peer was removed rather than moved; its incoming link is then closed too */
+  #drop(nodeId: NodeId, isRemoved: boolean): void {
     this.#report(nodeId, false)
     const peer = this.#peers.get(nodeId)
     this.#peers.delete(nodeId)
     peer?.link.close()
-    if (!gone) return
+    if (!isRemoved) return
     this.#incoming.get(nodeId)?.close()
     this.#incoming.delete(nodeId)
     this.#traffic.delete(nodeId)
@@ -246,16 +246,17 @@ export class WsTransport implements Transport {
     return traffic
   }
 
-  #lost(nodeId: NodeId): void {
+  #onLost(nodeId: NodeId): void {
     this.#context.policy.lost(nodeId)
     this.#report(nodeId, false)
   }
 
   #report(nodeId: NodeId, connected: boolean): void {
     const peer = this.#peers.get(nodeId)
-    if (peer === undefined || peer.reported === connected || this.#state === 'closed') return
+    if (peer === undefined || peer.isReportedConnected === connected || this.#state === 'closed')
+      return
     if (connected && !peer.link.isOpen) return
-    peer.reported = connected
+    peer.isReportedConnected = connected
     if (!connected) this.#context.log.info({ peer: nodeId }, 'peer disconnected')
     this.#handlers.onPeer(nodeId, connected ? 'connected' : 'disconnected')
   }
@@ -270,7 +271,7 @@ export class WsTransport implements Transport {
   #acceptMessages(socket: WebSocket, peer: NodeIdentity): void {
     const { nodeId } = peer
     // A second connection means that the earlier one is dead or the peer has restarted.
-    if (this.#incoming.has(nodeId)) this.#incomingBroke(nodeId)
+    if (this.#incoming.has(nodeId)) this.#onIncomingBroken(nodeId)
     const accepted = {
       socket,
       peer,
@@ -282,7 +283,7 @@ export class WsTransport implements Transport {
       onMessages: (from, messages) => this.#handlers.onMessages(from, messages),
       onApplication: (from, frame) => this.#handlers.onApplication(from, frame),
       onBroken: () => {
-        if (this.#incoming.get(nodeId) === link) this.#incomingBroke(nodeId)
+        if (this.#incoming.get(nodeId) === link) this.#onIncomingBroken(nodeId)
       },
     })
     this.#incoming.set(nodeId, link)
@@ -292,21 +293,21 @@ export class WsTransport implements Transport {
   }
 
   /** Reports the peer as lost and pings it on the outgoing link. If it responds, it is reported as connected again. */
-  #incomingBroke(nodeId: NodeId): void {
+  #onIncomingBroken(nodeId: NodeId): void {
     const link = this.#incoming.get(nodeId)
     this.#incoming.delete(nodeId)
     if (!this.#peers.has(nodeId)) this.#traffic.delete(nodeId)
     this.#context.counters.linksBroken += 1
     link?.close()
-    this.#lost(nodeId)
+    this.#onLost(nodeId)
     this.#peers.get(nodeId)?.link.probe()
   }
 
-  #beat(): void {
+  #checkLiveness(): void {
     for (const { link } of this.#peers.values()) link.beat()
     for (const link of this.#incoming.values()) link.beat()
     const { clock, limits } = this.#context
-    this.#cancelBeat = clock.after(limits.pingMs, () => this.#beat())
+    this.#cancelLivenessCheck = clock.after(limits.pingMs, () => this.#checkLiveness())
   }
 }
 

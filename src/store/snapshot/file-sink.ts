@@ -14,7 +14,7 @@ export type FileSinkDependencies = { readonly signal: AbortSignal; readonly room
 export class FileSink implements SnapshotSink {
   readonly #file: FileHandle
   readonly #signal: AbortSignal
-  readonly #room: DiskSpace
+  readonly #diskSpace: DiskSpace
   #received = 0
   #state: 'receiving' | 'verified' | 'gone' = 'receiving'
 
@@ -26,7 +26,7 @@ export class FileSink implements SnapshotSink {
   ) {
     this.#file = file
     this.#signal = signal
-    this.#room = room
+    this.#diskSpace = room
   }
 
   /** Deletes any previously received data. */
@@ -60,7 +60,7 @@ export class FileSink implements SnapshotSink {
     const { path, header } = this
     const bytes = header.bytes - this.#received
     try {
-      await assertRoom(this.#room, { what: 'the snapshot', path, bytes })
+      await assertRoom(this.#diskSpace, { what: 'the snapshot', path, bytes })
     } catch (error) {
       await this.discard()
       throw error
@@ -76,10 +76,11 @@ export class FileSink implements SnapshotSink {
     }
     await this.assertRoomForRest()
     try {
-      for (let done = 0; done < bytes.length; ) {
+      for (let written = 0; written < bytes.length; ) {
         // A nearly full disk can cause a short write.
-        const left = bytes.length - done
-        done += (await this.#file.write(bytes, done, left, offset + done)).bytesWritten
+        const remaining = bytes.length - written
+        written += (await this.#file.write(bytes, written, remaining, offset + written))
+          .bytesWritten
       }
     } catch (error) {
       await this.discard()

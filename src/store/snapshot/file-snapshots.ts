@@ -19,7 +19,7 @@ import { runSnapshotJob } from './snapshot-job.js'
 import { TakenSnapshot } from './taken-snapshot.js'
 
 /** How long an unused snapshot is kept, for a resumed transfer or another follower. */
-const KEPT_MS = 60_000
+const UNUSED_TTL_MS = 60_000
 
 export type FileSnapshotsDependencies = {
   readonly clock: Clock
@@ -49,11 +49,11 @@ export class FileSnapshots {
   }
 
   async take(leastIndex: Index): Promise<SnapshotSource> {
-    const kept = this.#taken
-    if (kept !== null && (await kept).header.mark.index < leastIndex) {
-      if (this.#taken === kept) this.#drop()
+    const cached = this.#taken
+    if (cached !== null && (await cached).header.mark.index < leastIndex) {
+      if (this.#taken === cached) this.#drop()
     }
-    this.#taken ??= this.#make()
+    this.#taken ??= this.#startCopy()
     const taken = await this.#taken
     this.#cancelDrop()
     assert(taken.header.mark.index >= leastIndex, 'what is asked for was applied before')
@@ -61,9 +61,9 @@ export class FileSnapshots {
   }
 
   async receive(header: SnapshotHeader): Promise<SnapshotSink> {
-    const known = this.#sink
-    if (known === null || known.isGone || !isSameHeader(known.header, header)) {
-      await known?.discard()
+    const existing = this.#sink
+    if (existing === null || existing.isGone || !isSameHeader(existing.header, header)) {
+      await existing?.discard()
       const { signal } = this.#closing
       const { room } = this.#dependencies
       this.#sink = await FileSink.create(this.#directory, header, { signal, room })
@@ -78,7 +78,7 @@ export class FileSnapshots {
    * @param open opens the state at a path
    * @returns the opened state, once CURRENT durably points to it
    */
-  async install<State extends { close(how: 'as-it-is'): Promise<void> }>(
+  async install<State extends { close(mode: 'as-it-is'): Promise<void> }>(
     mark: SnapshotMark,
     open: (path: string) => Promise<State>,
   ): Promise<State> {
@@ -120,27 +120,27 @@ export class FileSnapshots {
     await this.#sink?.discard()
   }
 
-  #make(): Promise<TakenSnapshot> {
-    const making = this.#copy()
-    making.catch(() => {
-      if (this.#taken === making) this.#taken = null
+  #startCopy(): Promise<TakenSnapshot> {
+    const copying = this.#copy()
+    copying.catch(() => {
+      if (this.#taken === copying) this.#taken = null
     })
-    return making
+    return copying
   }
 
   /** Copies under a temporary name, because the last index and term are known only afterwards. */
   async #copy(): Promise<TakenSnapshot> {
     const folder = takenFolder(this.#directory)
     await makeFolder(folder)
-    const making = join(folder, 'making.db')
+    const temporary = join(folder, 'making.db')
     try {
-      const header = await this.#copyTo(making)
+      const header = await this.#copyTo(temporary)
       const path = join(folder, `${nameOf(header.mark)}.db`)
-      await rename(making, path)
+      await rename(temporary, path)
       return new TakenSnapshot(header, path, () => this.#dropLater())
     } catch (error) {
       // The disk is probably full, so free the partial copy's space.
-      await rm(making, { force: true })
+      await rm(temporary, { force: true })
       throw asNoRoomError(error)
     }
   }
@@ -156,7 +156,7 @@ export class FileSnapshots {
   #dropLater(): void {
     this.#cancelDrop()
     if (this.#closing.signal.aborted) return
-    this.#cancelDrop = this.#dependencies.clock.after(KEPT_MS, () => this.#drop())
+    this.#cancelDrop = this.#dependencies.clock.after(UNUSED_TTL_MS, () => this.#drop())
   }
 
   #drop(): void {

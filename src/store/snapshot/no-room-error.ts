@@ -38,11 +38,11 @@ export async function assertRoom(
   { freeBytes, spareBytes }: DiskSpace,
   { what, path, bytes }: { readonly what: string; readonly path: string; readonly bytes: number },
 ): Promise<void> {
-  const wanted = bytes + spareBytes
+  const needed = bytes + spareBytes
   const free = await freeBytes(path)
-  if (free >= wanted) return
+  if (free >= needed) return
   throw new NoRoomError(
-    `There is no room for ${what}: ${wanted} bytes are needed, some to spare for the log, and ${free} are free.`,
+    `There is no room for ${what}: ${needed} bytes are needed, some to spare for the log, and ${free} are free.`,
   )
 }
 

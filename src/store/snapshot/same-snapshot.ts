@@ -24,29 +24,29 @@ export function readMark(db: Database): SnapshotMark {
 type Bytes = Pick<SnapshotHeader, 'bytes' | 'sha256'>
 
 /** @throws a readable error */
-export function assertSameBytes(found: Bytes, said: Bytes): void {
-  if (found.sha256 === said.sha256 && found.bytes === said.bytes) return
+export function assertSameBytes(found: Bytes, announced: Bytes): void {
+  if (found.sha256 === announced.sha256 && found.bytes === announced.bytes) return
   throw new Error('The snapshot is damaged: its SHA-256 is not the one that was announced.')
 }
 
 /** Whether both headers describe the same snapshot, so a partial transfer can be resumed. */
-export function isSameHeader(one: SnapshotHeader, other: SnapshotHeader): boolean {
+export function isSameHeader(left: SnapshotHeader, right: SnapshotHeader): boolean {
   return (
-    one.sha256 === other.sha256 && one.bytes === other.bytes && isSameMark(one.mark, other.mark)
+    left.sha256 === right.sha256 && left.bytes === right.bytes && isSameMark(left.mark, right.mark)
   )
 }
 
 /** @throws a readable error */
-export function assertSameMark(found: SnapshotMark, said: SnapshotMark): void {
-  if (isSameMark(found, said)) return
+export function assertSameMark(found: SnapshotMark, announced: SnapshotMark): void {
+  if (isSameMark(found, announced)) return
   throw new Error('The snapshot holds a different state from the one that was announced.')
 }
 
-function isSameMark(one: SnapshotMark, other: SnapshotMark): boolean {
-  return JSON.stringify(sorted(one)) === JSON.stringify(sorted(other))
+function isSameMark(left: SnapshotMark, right: SnapshotMark): boolean {
+  return JSON.stringify(markFields(left)) === JSON.stringify(markFields(right))
 }
 
-function sorted({ index, term, timeMs, membership }: SnapshotMark): readonly unknown[] {
+function markFields({ index, term, timeMs, membership }: SnapshotMark): readonly unknown[] {
   const { voters, votersOutgoing, learners, learnersNext, autoLeave } = membership
   return [index, term, timeMs, voters, votersOutgoing, learners, learnersNext, autoLeave]
 }

@@ -22,9 +22,9 @@ export class TakenSnapshot {
     assert(!this.#isDropped, 'a dropped snapshot is not read')
     this.#readers++
     try {
-      return new FileSource(this.header, await open(this.path, 'r'), () => this.#left())
+      return new FileSource(this.header, await open(this.path, 'r'), () => this.#releaseReader())
     } catch (error) {
-      this.#left()
+      this.#releaseReader()
       throw error
     }
   }
@@ -35,7 +35,7 @@ export class TakenSnapshot {
     if (this.#readers === 0) this.#remove()
   }
 
-  #left(): void {
+  #releaseReader(): void {
     this.#readers--
     if (this.#readers > 0) return
     if (this.#isDropped) this.#remove()

@@ -18,8 +18,8 @@ const report: HistoryReport = {
   history: hash(100),
   leads: false,
   lastIndex: 100,
-  told: { term: 0, applied: NO_ENTRY },
-  promised: NO_ENTRY,
+  remembered: { term: 0, applied: NO_ENTRY },
+  acknowledged: NO_ENTRY,
   contradicts: false,
   asks: false,
   forgot: false,
@@ -30,7 +30,7 @@ const own: OwnHistory = {
   term: 5,
   applied: 110,
   lastIndex: 120,
-  toldCommit: 0,
+  leaderCommit: 0,
   holds: ({ index, term }) => index <= 50 || (index <= 120 && term === 5),
   historyAt: index => (index <= 50 ? null : hash(index)),
 }
@@ -39,27 +39,35 @@ t.test('a node that holds less than it has said has forgotten it', async t => {
   const told = (term: number, index: number, of = 5) => ({ term, applied: at(index, of) })
   const rows: [string, Partial<HistoryReport>, unknown][] = [
     ['nothing was told', {}, 'sound'],
-    ['all of it is there', { told: told(5, 110) }, 'sound'],
-    ['it was in a later term', { told: told(6, 110) }, { forgot: { what: 'term', term: 6 } }],
-    ['its log ends earlier', { told: told(5, 121) }, { forgot: { what: 'applied', index: 121 } }],
+    ['all of it is there', { remembered: told(5, 110) }, 'sound'],
+    ['it was in a later term', { remembered: told(6, 110) }, { forgot: { what: 'term', term: 6 } }],
+    [
+      'its log ends earlier',
+      { remembered: told(5, 121) },
+      { forgot: { what: 'applied', index: 121 } },
+    ],
     [
       'the entry there is another one',
-      { told: told(5, 110, 4) },
+      { remembered: told(5, 110, 4) },
       { forgot: { what: 'applied', index: 110 } },
     ],
-    ['what was cut away counts as there', { told: told(5, 30, 2) }, 'sound'],
+    ['what was cut away counts as there', { remembered: told(5, 30, 2) }, 'sound'],
     [
       'it has acknowledged more to this leader',
-      { promised: at(121, 5) },
+      { acknowledged: at(121, 5) },
       { forgot: { what: 'acknowledged', index: 121 } },
     ],
     [
       'and that leader has cut it away since',
-      { promised: at(121, 0) },
+      { acknowledged: at(121, 0) },
       { forgot: { what: 'acknowledged', index: 121 } },
     ],
-    ['all that was cut away there is here', { promised: at(120, 0) }, 'sound'],
-    ['a later leader may have had that overwritten', { term: 4, promised: at(121, 4) }, 'sound'],
+    ['all that was cut away there is here', { acknowledged: at(120, 0) }, 'sound'],
+    [
+      'a later leader may have had that overwritten',
+      { term: 4, acknowledged: at(121, 4) },
+      'sound',
+    ],
   ]
   for (const [why, set, finding] of rows) t.same(judge({ ...report, ...set }, own), finding, why)
 })
@@ -80,7 +88,7 @@ t.test('a leader has everything that is committed', async t => {
   t.equal(judge({ ...report, ...behind }, own), 'another-history')
   t.equal(judge({ ...report, ...behind, leads: false }, own), 'sound', 'others may lack some')
   t.equal(judge({ ...report, ...behind, term: 4 }, own), 'sound', 'it was deposed')
-  const late = { ...own, toldCommit: 110 }
+  const late = { ...own, leaderCommit: 110 }
   t.equal(
     judge({ ...report, ...behind }, late),
     'sound',
@@ -91,8 +99,8 @@ t.test('a leader has everything that is committed', async t => {
 t.test('a report is the same on the other side, and no other frame is taken for one', async t => {
   const full = {
     ...report,
-    told: { term: 4, applied: at(9, 3) },
-    promised: at(8, 5),
+    remembered: { term: 4, applied: at(9, 3) },
+    acknowledged: at(8, 5),
     asks: true,
     forgot: true,
   }

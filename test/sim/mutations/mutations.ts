@@ -151,7 +151,7 @@ export const mutations: readonly Mutation[] = [
     foundAt: 39,
     module: 'src/store/snapshot/same-snapshot',
     edits: [
-      { find: 'if (isSameMark(found, said)) return', replace: 'if (found.index > 0) return' },
+      { find: 'if (isSameMark(found, announced)) return', replace: 'if (found.index > 0) return' },
     ],
   },
   {
@@ -280,7 +280,7 @@ export const mutations: readonly Mutation[] = [
     name: 'follow-the-fastest-clock',
     foundAt: 3,
     module: 'src/raft/entry-clock',
-    edits: [{ find: 'known[Math.floor((known.length - 1) / 2)]', replace: 'known.at(-1)' }],
+    edits: [{ find: 'clocks[Math.floor((clocks.length - 1) / 2)]', replace: 'clocks.at(-1)' }],
   },
   {
     name: 'forget-what-was-slept-through',
@@ -305,8 +305,8 @@ export const mutations: readonly Mutation[] = [
       },
       { find: 'peer.term = Math.max(peer.term, report.term)', replace: '' },
       {
-        find: 'promised: { index: match, term: core.termAt(match) ?? 0 }',
-        replace: 'promised: NO_ENTRY',
+        find: 'acknowledged: { index: match, term: core.termAt(match) ?? 0 }',
+        replace: 'acknowledged: NO_ENTRY',
       },
     ],
   },
@@ -322,7 +322,7 @@ export const mutations: readonly Mutation[] = [
     module: 'src/raft/history/judge',
     edits: [
       {
-        find: "lacksCommitted(report, own) || differs(report, own) ? 'another-history' : 'sound'",
+        find: "lacksCommitted(report, own) || historyDiffers(report, own) ? 'another-history' : 'sound'",
         replace: "'sound'",
       },
     ],
