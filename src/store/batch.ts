@@ -12,7 +12,7 @@ export function applyEntries(
   entries: readonly ApplyEntry[],
   { rows, ledger }: { readonly rows: SqliteRows; readonly ledger: Ledger },
 ): AppliedRequest[] {
-  const decided: AppliedRequest[] = []
+  const applied: AppliedRequest[] = []
   const { state } = rows
   for (const entry of entries) {
     if (entry.index !== state.appliedIndex + 1) {
@@ -25,7 +25,7 @@ export function applyEntries(
         const request = decodeRequest(entry.data)
         const at = { revision: entry.index, timeMs: entry.timeMs }
         const outcome = ledger.execute(request, at)
-        decided.push({ session: request.session, sequence: request.sequence, outcome })
+        applied.push({ session: request.session, sequence: request.sequence, outcome })
         break
       }
       case 'membership':
@@ -41,5 +41,5 @@ export function applyEntries(
     state.appliedTerm = entry.term
     state.appliedTimeMs = entry.timeMs
   }
-  return decided
+  return applied
 }

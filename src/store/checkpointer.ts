@@ -8,7 +8,7 @@ import type { StateWorker } from './scan/state-worker-client.js'
 import type { Transaction } from './transaction.js'
 
 /** Failed resets are retried. Warn once the write-ahead log exceeds this multiple of its limit. */
-const WARN_TIMES = 4
+const WAL_WARNING_FACTOR = 4
 
 export type CheckpointerOptions = {
   readonly intervalMs: number
@@ -55,10 +55,10 @@ export class Checkpointer {
 
   /** Starts a checkpoint, or joins the running one. Never rejects: failures go to `onFailure`. */
   run(): Promise<void> {
-    return this.#runAlone(() => this.#checkpoint())
+    return this.#runExclusive(() => this.#checkpoint())
   }
 
-  #runAlone(work: () => Promise<void>): Promise<void> {
+  #runExclusive(work: () => Promise<void>): Promise<void> {
     this.#running ??= work()
       .catch(error => this.#dependencies.onFailure(error))
       .finally(() => {
@@ -78,19 +78,19 @@ export class Checkpointer {
     this.#cancel = this.#dependencies.clock.after(this.#options.intervalMs, async () => {
       const { appliedIndex, slots } = this.#dependencies
       if (appliedIndex() > this.#durableIndex || slots.isHeld)
-        await this.#runAlone(() => this.#regular())
+        await this.#runExclusive(() => this.#periodicCheckpoint())
       if (!this.#isStopped) this.#schedule()
     })
   }
 
-  async #regular(): Promise<void> {
+  async #periodicCheckpoint(): Promise<void> {
     const { isStarted } = this.#dependencies.worker
     if (isStarted || (await this.#syncWal()) > this.#options.smallWalBytes) await this.#checkpoint()
   }
 
   async #checkpoint(): Promise<void> {
     const { slots, log } = this.#dependencies
-    const { walPages } = await this.#ask(false)
+    const { walPages } = await this.#requestCheckpoint(false)
     if (walPages <= this.#options.walPagesMax) {
       slots.resume()
       return
@@ -98,17 +98,17 @@ export class Checkpointer {
     // A reader prevents the reset, so new scans wait, and running ones end within scanMsMax.
     slots.hold()
     if (slots.active > 0) return
-    await this.#ask(false)
+    await this.#requestCheckpoint(false)
     // Little is left to copy, so commits block only briefly. Commit eagerly, as the worker can take the write lock only
     // between transactions.
     const { transaction } = this.#dependencies
     transaction.isEager = true
-    const { didReset } = await this.#ask(true).finally(() => {
+    const { didReset } = await this.#requestCheckpoint(true).finally(() => {
       transaction.isEager = false
     })
     slots.resume()
     if (didReset) log.debug({ walPages }, 'write-ahead log reset')
-    else if (walPages > this.#options.walPagesMax * WARN_TIMES) {
+    else if (walPages > this.#options.walPagesMax * WAL_WARNING_FACTOR) {
       log.warn({ walPages }, 'write-ahead log grows: another program keeps the state file open')
     }
   }
@@ -124,7 +124,7 @@ export class Checkpointer {
     return (await stat(walPath)).size
   }
 
-  async #ask(reset: boolean): Promise<CheckpointReport> {
+  async #requestCheckpoint(reset: boolean): Promise<CheckpointReport> {
     const report = await this.#dependencies.worker.call({ type: 'checkpoint', reset })
     this.#durableIndex = Math.max(this.#durableIndex, report.durableIndex)
     return report

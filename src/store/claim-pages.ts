@@ -9,22 +9,22 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from './tables/a
 type Selects<Parameters extends unknown[]> = Readonly<
   Record<'all' | 'notDeleted', Statement<Parameters, AllocationRaw>>
 >
-type After = Parameters<Reads['endingPage']>[1]
+type Cursor = Parameters<Reads['endingPage']>[1]
 
-const BEFORE_ALL: NonNullable<After> = { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
+const START_CURSOR: NonNullable<Cursor> = { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
 
 export class ClaimPages {
-  readonly #deletionsWait: () => boolean
-  readonly #ending: Selects<[number, number, number, number]>
+  readonly #hasPendingDeletions: () => boolean
+  readonly #expiring: Selects<[number, number, number, number]>
   readonly #conflicts: Selects<[number, number]>
 
-  constructor(db: Database, deletionsWait: () => boolean) {
-    this.#deletionsWait = deletionsWait
+  constructor(db: Database, hasPendingDeletions: () => boolean) {
+    this.#hasPendingDeletions = hasPendingDeletions
     const select = <P extends unknown[]>(where: string, order: string): Selects<P> => {
-      const prepare = (hidden: string) =>
+      const prepare = (extraCondition: string) =>
         db
           .prepare<P, AllocationRaw>(
-            `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${hidden} ORDER BY ${order} LIMIT ?`,
+            `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${extraCondition} ORDER BY ${order} LIMIT ?`,
           )
           .raw() as Statement<P, AllocationRaw>
       return {
@@ -32,7 +32,7 @@ export class ClaimPages {
         notDeleted: prepare('AND network_id NOT IN (SELECT id FROM deletions WHERE kind = 0)'),
       }
     }
-    this.#ending = select(
+    this.#expiring = select(
       `INDEXED BY claims_by_expiry WHERE status = 0 AND expires_ms IS NOT NULL
          AND (expires_ms, id) > (?, ?) AND expires_ms <= ?`,
       'expires_ms, id',
@@ -43,16 +43,16 @@ export class ClaimPages {
     )
   }
 
-  ending(untilMs: number, after: After, limit: number): Allocation[] {
-    const { expiresMs, id } = after ?? BEFORE_ALL
-    return this.#of(this.#ending).all(expiresMs, id, untilMs, limit).map(allocationOf)
+  ending(untilMs: number, after: Cursor, limit: number): Allocation[] {
+    const { expiresMs, id } = after ?? START_CURSOR
+    return this.#choose(this.#expiring).all(expiresMs, id, untilMs, limit).map(allocationOf)
   }
 
   inConflict({ afterId, limit }: PageRequest): Allocation[] {
-    return this.#of(this.#conflicts).all(afterId, limit).map(allocationOf)
+    return this.#choose(this.#conflicts).all(afterId, limit).map(allocationOf)
   }
 
-  #of<P extends unknown[]>(selects: Selects<P>): Statement<P, AllocationRaw> {
-    return this.#deletionsWait() ? selects.notDeleted : selects.all
+  #choose<P extends unknown[]>(selects: Selects<P>): Statement<P, AllocationRaw> {
+    return this.#hasPendingDeletions() ? selects.notDeleted : selects.all
   }
 }

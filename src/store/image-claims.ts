@@ -16,7 +16,7 @@ type Claim = ReturnType<LedgerImage['claims']> extends Iterable<infer Item> ? It
 /** `ids` and `others` are JSON; `firsts` holds the start addresses, concatenated. */
 type Page = { readonly ids: string; readonly firsts: Buffer | null; readonly others: string }
 /** Extra fields for any claim other than a single live untagged address. `last` is hex, or null if equal to `first`. */
-type Other = readonly [
+type ExtraFields = readonly [
   id: number,
   last: string | null,
   kind: number,
@@ -24,7 +24,7 @@ type Other = readonly [
   tags: readonly string[],
 ]
 
-const PLAIN: Other = [0, null, 0, 0, []]
+const NO_EXTRA_FIELDS: ExtraFields = [0, null, 0, 0, []]
 
 /** Pages by (network, address), which is unique because claims in a network never overlap. */
 export function* readClaims(db: Database): Generator<Claim> {
@@ -54,20 +54,21 @@ function unpack(networkId: number, page: Page): Claim[] {
   const { firsts } = page
   if (firsts === null) return []
   const ids: number[] = JSON.parse(page.ids)
-  const others: Other[] = JSON.parse(page.others)
+  const extras: ExtraFields[] = JSON.parse(page.others)
   assert(firsts.length === ids.length * ADDRESS_BYTES, 'an address blob has 16 bytes')
-  let nextOther = 0
-  return ids.map((id, at) => {
-    const other = others[nextOther]?.[0] === id ? (others[nextOther++] as Other) : PLAIN
-    const first = addressAt(firsts, at * ADDRESS_BYTES)
+  let nextExtra = 0
+  return ids.map((id, index) => {
+    const extra =
+      extras[nextExtra]?.[0] === id ? (extras[nextExtra++] as ExtraFields) : NO_EXTRA_FIELDS
+    const first = addressAt(firsts, index * ADDRESS_BYTES)
     return {
       id,
       networkId,
       first,
-      last: other[1] === null ? first : BigInt(`0x${other[1]}`),
-      kind: allocationKinds.nameOf(other[2]),
-      status: allocationStatuses.nameOf(other[3]),
-      tags: other[4],
+      last: extra[1] === null ? first : BigInt(`0x${extra[1]}`),
+      kind: allocationKinds.nameOf(extra[2]),
+      status: allocationStatuses.nameOf(extra[3]),
+      tags: extra[4],
     }
   })
 }

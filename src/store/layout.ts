@@ -25,10 +25,10 @@ const STATE_NAME = /^state\/\d+-\d+$/
 export function currentState(directory: string): string | null {
   const pointer = join(directory, POINTER_FILE)
   if (!existsSync(pointer)) {
-    const found = readStates(directory)
-    if (found.some(name => name !== FRESH_STATE)) {
+    const states = readStates(directory)
+    if (states.some(name => name !== FRESH_STATE)) {
       throw new Error(
-        `${pointer} is missing, and there is state beside it (${found.join(', ')}): restore the file from a backup, or remove the node and add it under a new id.`,
+        `${pointer} is missing, and there is state beside it (${states.join(', ')}): restore the file from a backup, or remove the node and add it under a new id.`,
       )
     }
     return null
@@ -64,8 +64,8 @@ export async function pointAt(
   await syncPathAsync(folder)
   await syncPathAsync(dirname(folder))
   onStep('write-pointer')
-  const beside = join(directory, `${POINTER_FILE}.new`)
-  const file = await open(beside, 'w', 0o600)
+  const temporary = join(directory, `${POINTER_FILE}.new`)
+  const file = await open(temporary, 'w', 0o600)
   try {
     await file.writeFile(`${name}\n`)
     await file.sync()
@@ -73,7 +73,7 @@ export async function pointAt(
     await file.close()
   }
   onStep('rename-pointer')
-  await rename(beside, join(directory, POINTER_FILE))
+  await rename(temporary, join(directory, POINTER_FILE))
   onStep('sync-pointer')
   await syncPathAsync(directory)
 }

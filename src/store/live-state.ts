@@ -136,9 +136,9 @@ export class LiveState {
   apply(entries: readonly ApplyEntry[]): AppliedRequest[] {
     try {
       this.#transaction.open()
-      const decided = applyEntries(entries, { rows: this.#rows, ledger: this.#ledger })
-      this.#transaction.added(entries.length)
-      return decided
+      const applied = applyEntries(entries, { rows: this.#rows, ledger: this.#ledger })
+      this.#transaction.countEntries(entries.length)
+      return applied
     } catch (error) {
       this.#transaction.rollback()
       throw error
@@ -172,16 +172,16 @@ export class LiveState {
     await this.close('as-it-is')
   }
 
-  /** @param how `whole` makes everything durable first; `as-it-is` is for a failed or obsolete state */
-  close(how: 'whole' | 'as-it-is'): Promise<void> {
-    this.#closed ??= this.#close(how)
+  /** @param mode `whole` makes everything durable first; `as-it-is` is for a failed or obsolete state */
+  close(mode: 'whole' | 'as-it-is'): Promise<void> {
+    this.#closed ??= this.#close(mode)
     return this.#closed
   }
 
-  async #close(how: 'whole' | 'as-it-is'): Promise<void> {
+  async #close(mode: 'whole' | 'as-it-is'): Promise<void> {
     try {
       await this.background?.close()
-      if (how === 'as-it-is') this.#transaction.rollback()
+      if (mode === 'as-it-is') this.#transaction.rollback()
       else {
         this.#transaction.commit()
         if (this.background !== null) this.#db.pragma('wal_checkpoint(TRUNCATE)')

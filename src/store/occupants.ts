@@ -30,8 +30,8 @@ export function occupantsOf(
   })
   // A reserved CIDR that yields no part contains at least two reserved addresses, so this many rows fill the page.
   const reservations = rows.reservationsIn(network.id, first, last, 2 * limit + 2)
-  const isCut = reservations.length === 2 * limit + 2
-  const end = isCut ? (reservations.at(-1) as Reservation).first : last
+  const isTruncated = reservations.length === 2 * limit + 2
+  const end = isTruncated ? (reservations.at(-1) as Reservation).first : last
   occupants.push(...reservedParts(reservations, { first, last: end }))
   const address = gatewayOf(network)
   if (address !== null && rangeContains({ first, last }, { first: address, last: address })) {
@@ -58,29 +58,29 @@ export function rangeOfOccupant(occupant: Occupant): AddressRange {
 /** @param reservations those that overlap the range, each CIDR before the addresses inside it */
 function reservedParts(reservations: readonly Reservation[], range: AddressRange): Occupant[] {
   const parts: Occupant[] = []
-  let around: Reservation | null = null
+  let outerCidr: Reservation | null = null
   // The first address in the range that has not been emitted yet.
   let next = range.first
-  const close = (before: bigint) => {
-    if (around === null) return
-    const end = lastAddress(around)
+  const emitUpTo = (before: bigint) => {
+    if (outerCidr === null) return
+    const end = lastAddress(outerCidr)
     const last = end < before ? end : before - 1n
     if (next <= last) {
-      parts.push({ kind: 'reservation', reservation: around, part: { first: next, last } })
+      parts.push({ kind: 'reservation', reservation: outerCidr, part: { first: next, last } })
     }
-    if (end < before) around = null
+    if (end < before) outerCidr = null
     else next = before + 1n
   }
   for (const reservation of reservations) {
-    close(reservation.first)
+    emitUpTo(reservation.first)
     if (isSingleAddress(reservation)) {
       parts.push({ kind: 'reservation', reservation })
     } else {
-      around = reservation
+      outerCidr = reservation
       if (next < reservation.first) next = reservation.first
     }
   }
-  close(range.last + 1n)
+  emitUpTo(range.last + 1n)
   return parts
 }
 

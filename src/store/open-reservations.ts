@@ -6,7 +6,7 @@ import { type ActiveRaw, activeOf, RESERVATION_COLUMNS } from './tables/reservat
 
 export class OpenReservations {
   readonly #byId: Statement<[number, number], ActiveRaw>
-  readonly #ending: Statement<[number, number, number, number], ActiveRaw>
+  readonly #expiring: Statement<[number, number, number, number], ActiveRaw>
 
   constructor(db: Database) {
     const select = <P extends unknown[]>(rest: string) =>
@@ -14,7 +14,7 @@ export class OpenReservations {
         .prepare<P, ActiveRaw>(`SELECT ${RESERVATION_COLUMNS} FROM reservations ${rest}`)
         .raw() as Statement<P, ActiveRaw>
     this.#byId = select('WHERE id > ? ORDER BY id LIMIT ?')
-    this.#ending = select(
+    this.#expiring = select(
       `INDEXED BY reservations_by_expiry WHERE expires_ms IS NOT NULL
          AND (expires_ms, id) > (?, ?) AND expires_ms <= ? ORDER BY expires_ms, id LIMIT ?`,
     )
@@ -24,9 +24,9 @@ export class OpenReservations {
     return this.#byId.all(afterId, limit).map(activeOf)
   }
 
-  ending(...[untilMs, after, limit]: Parameters<Reads['endingPage']>): Reservation[] {
+  ending(untilMs: number, after: Parameters<Reads['endingPage']>[1], limit: number): Reservation[] {
     const { expiresMs, id } = after ?? { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
-    return this.#ending.all(expiresMs, id, untilMs, limit).map(activeOf)
+    return this.#expiring.all(expiresMs, id, untilMs, limit).map(activeOf)
   }
 }
 
@@ -40,5 +40,7 @@ export function isReserved(rows: LedgerRows, { vrfId, cidr, network }: Site): bo
     network === null
       ? rows.reservationsOutside({ vrfId, family, first, last: first }, 2)
       : rows.reservationsIn(network.id, first, first, 2)
-  return found.some(one => one.first === first && one.prefixLength === prefixLength)
+  return found.some(
+    reservation => reservation.first === first && reservation.prefixLength === prefixLength,
+  )
 }

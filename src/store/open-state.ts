@@ -17,16 +17,16 @@ export async function openState(options: OpenStoreOptions): Promise<Database> {
   return db
 }
 
-let empty: Uint8Array | null = null
+let cachedEmptyImage: Uint8Array | null = null
 
-/** Made once: the simulator opens thousands of states, and running all migrations takes longer than most of them live. */
+/** Cached, because the simulator opens thousands of short-lived states and running the migrations would dominate. */
 function emptyImage(): Uint8Array {
-  if (empty !== null) return empty
+  if (cachedEmptyImage !== null) return cachedEmptyImage
   const db = openDatabase(IN_MEMORY, { mode: 'create', cacheBytes: MIGRATION_CACHE_BYTES })
   migrate(db)
-  empty = db.serialize()
+  cachedEmptyImage = db.serialize()
   db.close()
-  return empty
+  return cachedEmptyImage
 }
 
 async function openStateFile(directory: string, cacheBytes: number): Promise<Database> {

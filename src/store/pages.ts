@@ -41,7 +41,7 @@ export class Pages {
   constructor(db: Database) {
     const prepare = <P extends unknown[], Row>(sql: string) =>
       db.prepare<P, Row>(sql).raw() as Statement<P, Row>
-    const counted = (rows: string) =>
+    const prepareCount = (rows: string) =>
       db.prepare<[number], number>(`SELECT count(*) FROM ${rows}`).pluck() as Statement<
         [number],
         number
@@ -81,7 +81,7 @@ export class Pages {
       `${select} claims INDEXED BY claims_by_block
        WHERE network_id = ? AND kind = 2 AND status = 0 AND block_id > ? ORDER BY block_id LIMIT ?`,
     )
-    this.#blockCount = counted(
+    this.#blockCount = prepareCount(
       `claims INDEXED BY claims_by_block
        WHERE network_id = ? AND kind = 2 AND status = 0 AND block_id > 0`,
     )
@@ -102,7 +102,9 @@ export class Pages {
       `SELECT ${NUMBER_COLUMNS} FROM number_claims INDEXED BY number_claims_by_value
        WHERE pool_id = ? AND value = ?`,
     )
-    this.#numberCount = counted('number_claims INDEXED BY number_claims_by_pool WHERE pool_id = ?')
+    this.#numberCount = prepareCount(
+      'number_claims INDEXED BY number_claims_by_pool WHERE pool_id = ?',
+    )
   }
 
   networks(vrfId: number, { afterId, limit }: PageRequest): Network[] {
@@ -141,8 +143,11 @@ export class Pages {
   }
 
   numberPools(kinds: readonly NumberKind[], { afterId, limit }: PageRequest): NumberPool[] {
-    const asked = [...new Set(kinds)].map(kind => numberKinds.codeOf(kind))
-    const codes = Array.from({ length: NUMBER_KIND_COUNT }, (_, at) => asked[at] ?? NO_KIND)
+    const kindCodes = [...new Set(kinds)].map(kind => numberKinds.codeOf(kind))
+    const codes = Array.from(
+      { length: NUMBER_KIND_COUNT },
+      (_, index) => kindCodes[index] ?? NO_KIND,
+    )
     const parameters = codes.flatMap(code => [code, afterId])
     return this.#numberPools.all(...parameters, limit)
   }

@@ -87,7 +87,7 @@ export class SqlitePersonalReads implements PersonalReads {
     const rows: Notification[] = []
     let total = 0
     for (const notification of this.#candidates(filter)) {
-      if (!isWanted(notification, filter)) continue
+      if (!matchesFilter(notification, filter)) continue
       if (total >= skip && rows.length < limit) rows.push(notification)
       total += 1
     }
@@ -111,7 +111,7 @@ export class SqlitePersonalReads implements PersonalReads {
   }
 
   tidyWaits(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean {
-    return this.#tidy.waits({
+    return this.#tidy.hasWork({
       notificationsMs: before.notificationsBeforeMs,
       sharesMs: before.sharesBeforeMs,
       deliveriesMs: before.deliveriesBeforeMs,
@@ -124,7 +124,7 @@ export class SqlitePersonalReads implements PersonalReads {
   }
 }
 
-function isWanted({ readMs, ...rest }: Notification, { isRead, severity }: NotificationFilter) {
-  if (isRead !== null && isRead !== (readMs !== null)) return false
-  return severity === null || severity === rest.severity
+function matchesFilter(notification: Notification, { isRead, severity }: NotificationFilter) {
+  if (isRead !== null && isRead !== (notification.readMs !== null)) return false
+  return severity === null || severity === notification.severity
 }

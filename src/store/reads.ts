@@ -187,7 +187,7 @@ export interface Reads {
     limit: number,
   ): readonly Allocation[]
   /** Active reservations, paged like `endingPage`. `activeReservations` pages them by id. */
-  endingReservations(...asked: Parameters<Reads['endingPage']>): readonly Reservation[]
+  endingReservations(...page: Parameters<Reads['endingPage']>): readonly Reservation[]
   activeReservations(page: PageRequest): readonly Reservation[]
   /** Live claims with former MACs in id order. */
   conflictPage(page: PageRequest): readonly Allocation[]
@@ -214,7 +214,7 @@ export interface Reads {
   numberAt(poolId: number, value: number): NumberClaim | null
   /** Live claims of a pool in id order. */
   numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
-  /** Whether claims of a deleted pool wait for `sweep`. */
+  /** Whether a deleted network or pool still has claims for `sweep` to release. */
   deletionsWait(): boolean
   /** Changes after a position in order (watch, history). */
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[]
@@ -242,7 +242,7 @@ export type Found<Row> = {
 }
 
 export type SearchField = 'ip_address' | 'hostname' | 'mac_address' | 'description'
-/** Fields of an address as the office surface names them. */
+/** Sort keys for addresses, named as in the HTTP API. */
 export const addressOrders = [
   'ip_address',
   'hostname',
@@ -311,7 +311,6 @@ export type DayCount = {
   readonly networkId: number
   /** Days since 1970-01-01. */
   readonly day: number
-  /** These count allocations, whatever their size. */
   readonly allocated: number
   readonly released: number
   readonly addressesAllocated: number

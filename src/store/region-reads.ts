@@ -18,7 +18,7 @@ import { RecordReader, type Selection } from './records/record-table.js'
 import { stored } from './records/stored.js'
 import { ReservationPages } from './reservation-pages.js'
 
-type About = Pick<Comment, 'resourceType' | 'resourceId'>
+type Resource = Pick<Comment, 'resourceType' | 'resourceId'>
 
 export class SqliteRegionReads implements RegionReads {
   readonly #ledger: Ledger
@@ -70,7 +70,7 @@ export class SqliteRegionReads implements RegionReads {
     return this.#view.nextHost(regionId)
   }
 
-  commentPage({ resourceType, resourceId }: About, { skip, limit }: Window): Counted<Comment> {
+  commentPage({ resourceType, resourceId }: Resource, { skip, limit }: Window): Counted<Comment> {
     const type = resourceTypes.codeOf(resourceType)
     const rows = this.#comments.all(type, resourceId, limit, skip)
     return { rows, total: this.#ledger.rows.regions.commentCount(resourceType, resourceId) }

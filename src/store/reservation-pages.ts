@@ -20,7 +20,7 @@ import {
 
 type Kind = ReservationFilter['kind']
 type Status = ReservationFilter['status']
-type Named = Readonly<Record<string, number | Uint8Array>>
+type NamedParameters = Readonly<Record<string, number | Uint8Array>>
 
 /** 10.0.0.0/8. */
 const [TEN_FIRST, TEN_LAST] = [0x0a000000n, 0x0affffffn]
@@ -32,13 +32,16 @@ const LENGTHS: Readonly<Record<'region' | 'host', string>> = {
 const ENDED_MS = ACTIVE_FIELDS + 1
 const CANCELLED = reservationStatuses.codeOf('cancelled')
 /** NULLs for the columns that only ended reservations have. */
-const NO_END = PAST_RESERVATION_COLUMNS.slice(RESERVATION_COLUMNS.length).replaceAll(/\w+/g, 'NULL')
+const NULL_END_COLUMNS = PAST_RESERVATION_COLUMNS.slice(RESERVATION_COLUMNS.length).replaceAll(
+  /\w+/g,
+  'NULL',
+)
 
 export class ReservationPages {
   readonly #db: Database
   readonly #activeByUid: Statement<[string], ActiveRaw>
   readonly #pastByUid: Statement<[string], PastRaw>
-  readonly #statements = new Map<string, Statement<[Named], unknown[]>>()
+  readonly #statements = new Map<string, Statement<[NamedParameters], unknown[]>>()
 
   constructor(db: Database) {
     const byUid = (table: string, columns: string) =>
@@ -61,24 +64,27 @@ export class ReservationPages {
 
   page(filter: ReservationFilter, { skip, limit }: Window): Counted<Reservation> {
     const { holderId } = filter
-    const named = {
+    const parameters = {
       first: addressToBytes(TEN_FIRST),
       last: addressToBytes(TEN_LAST),
       ...(holderId === null ? {} : { holder: holderId }),
     }
     const arms = armsOf(filter)
     const count = arms.map(({ from }) => `(SELECT count(*) FROM ${from})`).join(' + ')
-    const [total] = this.#prepared(`SELECT ${count}`).get(named) as [number]
+    const [total] = this.#prepared(`SELECT ${count}`).get(parameters) as [number]
     const rows = arms.map(({ columns, from }) => `SELECT ${columns} FROM ${from}`)
     const page = `${rows.join(' UNION ALL ')} ORDER BY id DESC LIMIT $limit OFFSET $skip`
-    const found = this.#prepared(page).all({ ...named, limit, skip }) as PastRaw[]
+    const found = this.#prepared(page).all({ ...parameters, limit, skip }) as PastRaw[]
     return { rows: found.map(reservationOf), total }
   }
 
-  #prepared(text: string): Statement<[Named], unknown[]> {
-    const known = this.#statements.get(text)
-    if (known !== undefined) return known
-    const statement = this.#db.prepare(text).raw() as unknown as Statement<[Named], unknown[]>
+  #prepared(text: string): Statement<[NamedParameters], unknown[]> {
+    const cached = this.#statements.get(text)
+    if (cached !== undefined) return cached
+    const statement = this.#db.prepare(text).raw() as unknown as Statement<
+      [NamedParameters],
+      unknown[]
+    >
     this.#statements.set(text, statement)
     return statement
   }
@@ -93,28 +99,36 @@ type Arm = { readonly columns: string; readonly from: string }
 
 /** One SELECT for each table that may have matches. */
 function armsOf({ holderId, status, kind }: ReservationFilter): Arm[] {
-  const shown = [...inTen(kind), ...(holderId === null ? [] : ['holder_id = $holder'])]
+  const conditions = [
+    ...addressConditions(kind),
+    ...(holderId === null ? [] : ['holder_id = $holder']),
+  ]
   const index = (table: string) => (holderId === null ? '' : `INDEXED BY ${table}_by_holder`)
   const arm = (table: string, columns: string, where: readonly string[]): Arm => {
-    return { columns, from: `${table} ${index(table)} WHERE ${[...shown, ...where].join(' AND ')}` }
+    return {
+      columns,
+      from: `${table} ${index(table)} WHERE ${[...conditions, ...where].join(' AND ')}`,
+    }
   }
   const arms: Arm[] = []
   if (status === null || status === 'active') {
-    arms.push(arm('reservations', `${RESERVATION_COLUMNS}${NO_END}`, []))
+    arms.push(arm('reservations', `${RESERVATION_COLUMNS}${NULL_END_COLUMNS}`, []))
   }
   if (status !== 'active') {
-    arms.push(arm('past_reservations', PAST_RESERVATION_COLUMNS, ['hidden = 0', ended(status)]))
+    arms.push(
+      arm('past_reservations', PAST_RESERVATION_COLUMNS, ['hidden = 0', endedCondition(status)]),
+    )
   }
   return arms
 }
 
-function ended(status: Status): string {
+function endedCondition(status: Status): string {
   return status === null
     ? `status <> ${CANCELLED}`
     : `status = ${reservationStatuses.codeOf(status)}`
 }
 
-function inTen(kind: Kind): readonly string[] {
+function addressConditions(kind: Kind): readonly string[] {
   const lengths = kind === null ? Object.values(LENGTHS) : [LENGTHS[kind]]
   const place = `vrf_id = ${DEFAULT_VRF_ID} AND family = 4 AND first BETWEEN $first AND $last`
   return [place, `(${lengths.join(' OR ')})`]

@@ -246,7 +246,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   dateIdempotency(latestMs: number): void {
-    this.#idempotency.date(latestMs)
+    this.#idempotency.capTimes(latestMs)
   }
 
   pastAllocations(range: PastRange, limit: number): PastAllocation[] {
@@ -266,15 +266,15 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   atomically(run: () => boolean): void {
-    const { sequences, ...others } = this.state
-    const numbers = { ...sequences }
+    const { sequences, ...savedState } = this.state
+    const savedSequences = { ...sequences }
     const undoSessions = this.#sessions.mark()
     this.#savepoint.begin.run()
     if (!run()) {
       this.#savepoint.undo.run()
       undoSessions()
-      Object.assign(this.state, others)
-      Object.assign(sequences, numbers)
+      Object.assign(this.state, savedState)
+      Object.assign(sequences, savedSequences)
     }
     this.#savepoint.keep.run()
   }

@@ -263,8 +263,8 @@ export class SqliteReads implements Reads {
     return this.#claimPages.ending(untilMs, after, limit)
   }
 
-  endingReservations(...asked: Parameters<Reads['endingPage']>): readonly Reservation[] {
-    return this.#openReservations.ending(...asked)
+  endingReservations(...page: Parameters<Reads['endingPage']>): readonly Reservation[] {
+    return this.#openReservations.ending(...page)
   }
 
   activeReservations(page: PageRequest): readonly Reservation[] {
@@ -371,8 +371,8 @@ export class SqliteReads implements Reads {
     const { anchorPosition } = this.#state
     if (anchorPosition === 0) return 0
     const oldest = this.#oldest.get()
-    const whole = oldest !== undefined && numberOf(oldest) === 0
-    return whole ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
+    const isComplete = oldest !== undefined && numberOf(oldest) === 0
+    return isComplete ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
   }
 
   searchPast(range: PastRange, limit: number): PastSearch {

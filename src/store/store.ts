@@ -103,14 +103,14 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   apply(entries: readonly ApplyEntry[]): void {
     this.#assertUsable()
     const { appliedIndex } = this.#live
-    const fresh = entries.filter(entry => entry.index > appliedIndex)
-    if (fresh.length === 0) return
+    const unapplied = entries.filter(entry => entry.index > appliedIndex)
+    if (unapplied.length === 0) return
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
-    const cut = this.#wantedHash.cut(fresh)
-    const decided = this.#applyFresh(fresh.slice(0, cut))
+    const splitAt = this.#wantedHash.splitPoint(unapplied)
+    const applied = this.#applyBatch(unapplied.slice(0, splitAt))
     this.#wantedHash.reached(this.appliedIndex(), () => this.#live.scans.hashNow())
-    for (const listener of this.#listeners) listener(decided)
-    if (cut < fresh.length) this.apply(fresh.slice(cut))
+    for (const listener of this.#listeners) listener(applied)
+    if (splitAt < unapplied.length) this.apply(unapplied.slice(splitAt))
   }
 
   /** Hashes the state when exactly that index is applied; null if that was not possible. One request at a time. */
@@ -194,7 +194,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#wantedHash.giveUp()
+    this.#wantedHash.cancel()
     await this.#finder.close()
     if (this.#snapshots instanceof FileSnapshots) await this.#snapshots.close()
     for (const [state, retired] of this.#retiring) {
@@ -230,7 +230,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   #retire(state: LiveState): void {
     const { log } = this.#dependencies
     const retired = this.#finder
-      .change()
+      .onStateReplaced()
       .then(() => state.retire())
       // A state in memory has no folder: its "path" would name the working directory.
       .then(() => (state.background === null ? undefined : removeReplaced(state.databasePath)))
@@ -255,7 +255,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return background.whileReading(() => work(databasePath), signal)
   }
 
-  #applyFresh(entries: readonly ApplyEntry[]): readonly AppliedRequest[] {
+  #applyBatch(entries: readonly ApplyEntry[]): readonly AppliedRequest[] {
     try {
       return this.#live.apply(entries)
     } catch (error) {

@@ -52,7 +52,7 @@ export class Transaction {
   }
 
   /** Counts the entries that were added, and commits when there are enough. */
-  added(entries: number): void {
+  countEntries(entries: number): void {
     this.#entries += entries
     if (this.isEager || this.#entries >= OPEN_ENTRIES_MAX) this.commit()
   }

@@ -7,41 +7,42 @@ import type { StateHash } from './scan/state-hash.js'
 export type HashNow = () => Promise<StateHash> | null
 
 export class WantedHash {
-  #wanted: { readonly index: Index; readonly answer: Deferred<string | null> } | null = null
+  #request: { readonly index: Index; readonly result: Deferred<string | null> } | null = null
 
   /** Replaces any earlier request. @returns null if the state could not be hashed at exactly that index */
   at(index: Index, appliedIndex: Index, hashNow: HashNow): Promise<string | null> {
-    this.giveUp()
+    this.cancel()
     if (appliedIndex > index) return Promise.resolve(null)
-    const answer = deferred<string | null>()
-    this.#wanted = { index, answer }
+    const result = deferred<string | null>()
+    this.#request = { index, result }
     this.reached(appliedIndex, hashNow)
-    return answer.promise
+    return result.promise
   }
 
   /** How many of the next entries to apply at once: up to the wanted index. */
-  cut(entries: readonly { readonly index: Index }[]): number {
-    const index = this.#wanted?.index
-    const at = index === undefined ? -1 : entries.findIndex(entry => entry.index === index)
-    return at === -1 ? entries.length : at + 1
+  splitPoint(entries: readonly { readonly index: Index }[]): number {
+    const index = this.#request?.index
+    const position = index === undefined ? -1 : entries.findIndex(entry => entry.index === index)
+    return position === -1 ? entries.length : position + 1
   }
 
-  /** Call after applying the entries up to `cut`, before applying any more. */
+  /** Call after applying the entries up to `splitPoint`, before applying any more. */
   reached(appliedIndex: Index, hashNow: HashNow): void {
-    const wanted = this.#wanted
-    if (wanted === null || appliedIndex < wanted.index) return
-    this.#wanted = null
-    const hashing = appliedIndex === wanted.index ? hashNow() : null
-    if (hashing === null) wanted.answer.resolve(null)
+    const request = this.#request
+    if (request === null || appliedIndex < request.index) return
+    this.#request = null
+    const hashing = appliedIndex === request.index ? hashNow() : null
+    if (hashing === null) request.result.resolve(null)
     else
       hashing.then(
-        found => wanted.answer.resolve(found.appliedIndex === wanted.index ? found.hash : null),
-        error => wanted.answer.reject(error),
+        stateHash =>
+          request.result.resolve(stateHash.appliedIndex === request.index ? stateHash.hash : null),
+        error => request.result.reject(error),
       )
   }
 
-  giveUp(): void {
-    this.#wanted?.answer.resolve(null)
-    this.#wanted = null
+  cancel(): void {
+    this.#request?.result.resolve(null)
+    this.#request = null
   }
 }

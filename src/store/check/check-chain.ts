@@ -13,12 +13,12 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
   const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
   for (const row of select.iterate()) {
     if (row.position <= state.anchorPosition) {
-      findings.add('chain', `Change ${nameOf(row.position)} is older than the anchor.`)
+      findings.add('chain', `Change ${formatPosition(row.position)} is older than the anchor.`)
     }
     if (!sameBytes(nextHash(hash, row.line), row.hash)) {
       findings.add(
         'chain',
-        `Change ${nameOf(row.position)} does not follow from the one before it (${nameOf(position)}): one of them was edited, or one between them is missing.`,
+        `Change ${formatPosition(row.position)} does not follow from the one before it (${formatPosition(position)}): one of them was edited, or one between them is missing.`,
       )
     }
     checkLine(row, findings)
@@ -30,31 +30,31 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
   if (position !== state.headPosition || !sameBytes(hash, state.headHash)) {
     findings.add(
       'chain',
-      `The history ends with Change ${nameOf(position)}, and the state says ${nameOf(state.headPosition)}: Changes at the end are missing or were edited.`,
+      `The history ends with Change ${formatPosition(position)}, and the state says ${formatPosition(state.headPosition)}: Changes at the end are missing or were edited.`,
     )
   }
   if (revisionOf(state.headPosition) > state.appliedIndex) {
     findings.add(
       'counters',
-      `The newest Change is ${nameOf(state.headPosition)}, beyond the applied index ${state.appliedIndex}.`,
+      `The newest Change is ${formatPosition(state.headPosition)}, beyond the applied index ${state.appliedIndex}.`,
     )
   }
   return count
 }
 
 /** Formats a position as `revision.n`. */
-export function nameOf(position: number): string {
+export function formatPosition(position: number): string {
   return `${revisionOf(position)}.${numberOf(position)}`
 }
 
 function checkLine(row: ChangeRaw, findings: Findings): void {
   try {
     if (positionOf(changeOf(row.line)) === row.position) return
-    findings.add('chain', `Change ${nameOf(row.position)} says that it is another one.`)
+    findings.add('chain', `Change ${formatPosition(row.position)} says that it is another one.`)
   } catch (error) {
     findings.add(
       'chain',
-      `Change ${nameOf(row.position)} cannot be read: ${(error as Error).message}.`,
+      `Change ${formatPosition(row.position)} cannot be read: ${(error as Error).message}.`,
     )
   }
 }

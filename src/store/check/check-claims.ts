@@ -62,9 +62,9 @@ class SpaceWalk {
   /** Index of the first network that starts after the current claim's first address. */
   #next = 0
   /** Networks that contain the claim's first address, outermost first. */
-  #around: Span[] = []
+  #enclosingNetworks: Span[] = []
   /** Live claims that contain it, outermost first: all but the last are blocks. */
-  #enclosing: Allocation[] = []
+  #enclosingClaims: Allocation[] = []
 
   constructor(networks: readonly Network[], findings: Findings) {
     this.#findings = findings
@@ -77,21 +77,21 @@ class SpaceWalk {
   visit(claim: Allocation): void {
     const span = this.#byId.get(claim.networkId)
     if (span === undefined) {
-      this.#findings.add('placement', `${textOf(claim)} lies in no network.`)
+      this.#findings.add('placement', `${describeClaim(claim)} lies in no network.`)
       return
     }
     this.#checkOverlap(claim, span)
-    this.#enclosing.push(claim)
+    this.#enclosingClaims.push(claim)
     this.#moveTo(claim)
-    this.#checkPlace(claim, span)
+    this.#checkPlacement(claim, span)
   }
 
   #checkOverlap(claim: Allocation, span: Span): void {
     const isPast = (other: Allocation) => !sameSpace(other, claim) || other.last < claim.first
-    while (this.#enclosing.length > 0 && isPast(this.#enclosing.at(-1) as Allocation)) {
-      this.#enclosing.pop()
+    while (this.#enclosingClaims.length > 0 && isPast(this.#enclosingClaims.at(-1) as Allocation)) {
+      this.#enclosingClaims.pop()
     }
-    const outer = this.#enclosing.at(-1)
+    const outer = this.#enclosingClaims.at(-1)
     if (outer === undefined) return
     // A block may contain networks and their claims.
     if (
@@ -101,7 +101,7 @@ class SpaceWalk {
     ) {
       return
     }
-    this.#findings.add('overlap', `${textOf(claim)} overlaps ${textOf(outer)}.`)
+    this.#findings.add('overlap', `${describeClaim(claim)} overlaps ${describeClaim(outer)}.`)
   }
 
   #moveTo(claim: Allocation): void {
@@ -109,26 +109,26 @@ class SpaceWalk {
       const span = this.#spans[this.#next] as Span
       if (compareSpaces(span.network, claim) > 0) break
       if (sameSpace(span.network, claim) && span.first > claim.first) break
-      this.#around = this.#around.filter(other => encloses(other, span))
-      this.#around.push(span)
+      this.#enclosingNetworks = this.#enclosingNetworks.filter(other => encloses(other, span))
+      this.#enclosingNetworks.push(span)
     }
-    this.#around = this.#around.filter(
+    this.#enclosingNetworks = this.#enclosingNetworks.filter(
       other => sameSpace(other.network, claim) && other.last >= claim.first,
     )
   }
 
-  #checkPlace(claim: Allocation, span: Span): void {
-    const depth = this.#around.indexOf(span)
+  #checkPlacement(claim: Allocation, span: Span): void {
+    const depth = this.#enclosingNetworks.indexOf(span)
     if (depth === -1 || claim.last > span.last) {
-      this.#placed(claim, `lies outside its network ${formatCidr(span.network)}`)
+      this.#addPlacementFinding(claim, `lies outside its network ${formatCidr(span.network)}`)
       return
     }
     if (!isPoolBlock(claim, span) && !rangeContains(usableRange(span.network), claim)) {
-      this.#placed(claim, `is not usable in its network ${formatCidr(span.network)}`)
+      this.#addPlacementFinding(claim, `is not usable in its network ${formatCidr(span.network)}`)
     }
-    for (const inner of this.#around.slice(depth + 1)) this.#checkInner(claim, inner)
-    for (let at = this.#next; at < this.#spans.length; at++) {
-      const inner = this.#spans[at] as Span
+    for (const inner of this.#enclosingNetworks.slice(depth + 1)) this.#checkInner(claim, inner)
+    for (let index = this.#next; index < this.#spans.length; index++) {
+      const inner = this.#spans[index] as Span
       if (!sameSpace(inner.network, claim) || inner.first > claim.last) return
       this.#checkInner(claim, inner)
     }
@@ -137,11 +137,14 @@ class SpaceWalk {
   /** A more specific network may overlap a claim only if the claim is a block that fully contains it. */
   #checkInner(claim: Allocation, inner: Span): void {
     if (claim.kind === 'block' && rangeContains(claim, inner)) return
-    this.#placed(claim, `lies in the more specific network ${formatCidr(inner.network)}`)
+    this.#addPlacementFinding(
+      claim,
+      `lies in the more specific network ${formatCidr(inner.network)}`,
+    )
   }
 
-  #placed(claim: Allocation, how: string): void {
-    this.#findings.add('placement', `${textOf(claim)} ${how}.`)
+  #addPlacementFinding(claim: Allocation, problem: string): void {
+    this.#findings.add('placement', `${describeClaim(claim)} ${problem}.`)
   }
 }
 
@@ -170,6 +173,6 @@ function encloses(outer: Span, inner: Span): boolean {
   return sameSpace(outer.network, inner.network) && rangeContains(outer, inner)
 }
 
-function textOf({ id, vrfId, family, first, last }: Allocation): string {
+function describeClaim({ id, vrfId, family, first, last }: Allocation): string {
   return `Allocation ${id} (${formatAddress(family, first)}-${formatAddress(family, last)} in VRF ${vrfId})`
 }

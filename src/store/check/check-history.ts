@@ -1,9 +1,9 @@
 // Verifies the history: each change's `before` equals its entity's previous `after`, and each row matches its latest
 // change.
 import type { Database } from '../open.js'
-import { nameOf } from './check-chain.js'
+import { formatPosition } from './check-chain.js'
 import type { Findings } from './findings.js'
-import { type Facts, type KindOfRow, readRowFacts } from './row-facts.js'
+import { type RowImage, type RowSource, rowSources } from './row-facts.js'
 
 type HistoryRow = {
   readonly position: number
@@ -11,9 +11,9 @@ type HistoryRow = {
   readonly id: number
   readonly before: string | null
 }
-type Newest = Omit<HistoryRow, 'before'> & { readonly after: string | null }
+type LatestChange = Omit<HistoryRow, 'before'> & { readonly after: string | null }
 /** Keeps only the position of each entity's latest change, as there may be millions. Images are re-read. */
-type NewestPositions = ReadonlyMap<string, ReadonlyMap<number, number>>
+type LatestPositions = ReadonlyMap<string, ReadonlyMap<number, number>>
 
 /** @param pruned whether old changes were pruned, so an entity's oldest change need not be its creation */
 export function checkHistory(db: Database, pruned: boolean, findings: Findings): void {
@@ -27,7 +27,7 @@ export function checkHistory(db: Database, pruned: boolean, findings: Findings):
   checkRows(db, { pruned, readAfter, newest }, findings)
 }
 
-type Past = {
+type HistoryContext = {
   readonly pruned: boolean
   /** The `after` image of the change at that position, as JSON text. */
   readonly readAfter: (position: number) => string | null
@@ -39,9 +39,9 @@ type Past = {
  */
 function checkContinuity(
   db: Database,
-  { pruned, readAfter }: Past,
+  { pruned, readAfter }: HistoryContext,
   findings: Findings,
-): NewestPositions {
+): LatestPositions {
   const newest = new Map<string, Map<number, number>>()
   const changes = db.prepare<[], HistoryRow>(
     `SELECT position, json_extract(line, '$[7]') AS entity, json_extract(line, '$[8]') AS id,
@@ -58,7 +58,7 @@ function checkContinuity(
     if (before === previous || (last === undefined && pruned)) continue
     findings.add(
       'history',
-      `Change ${nameOf(position)} of ${entity} ${id} does not begin where the one before it ended.`,
+      `Change ${formatPosition(position)} of ${entity} ${id} does not begin where the one before it ended.`,
     )
   }
   return newest
@@ -66,32 +66,33 @@ function checkContinuity(
 
 function checkRows(
   db: Database,
-  { pruned, readAfter, newest }: Past & { readonly newest: NewestPositions },
+  { pruned, readAfter, newest }: HistoryContext & { readonly newest: LatestPositions },
   findings: Findings,
 ): void {
-  for (const [entity, kind] of Object.entries(readRowFacts(db))) {
-    let kept = 0
+  for (const [entity, kind] of Object.entries(rowSources(db))) {
+    let rowsWithHistory = 0
     for (const [id, position] of newest.get(entity) ?? []) {
       const after = readAfter(position)
       const row = kind.image(id)
-      if (row !== null) kept += 1
-      else if (after !== null && kind.mayBeGone?.(JSON.parse(after)) === true) continue
+      if (row !== null) rowsWithHistory += 1
+      else if (after !== null && kind.mayBeMissing?.(JSON.parse(after)) === true) continue
       checkRow({ position, entity, id, after }, { kind, row }, findings)
     }
-    const without = pruned ? 0 : kind.count() - kept
-    if (without > 0) findings.add('history', `${without} rows of kind ${entity} have no history.`)
+    const rowsWithoutHistory = pruned ? 0 : kind.count() - rowsWithHistory
+    if (rowsWithoutHistory > 0)
+      findings.add('history', `${rowsWithoutHistory} rows of kind ${entity} have no history.`)
   }
 }
 
-type Found = {
-  readonly kind: KindOfRow
+type CurrentRow = {
+  readonly kind: RowSource
   /** null if the row does not exist. */
-  readonly row: Facts | null
+  readonly row: RowImage | null
 }
 
-function checkRow(newest: Newest, { kind, row }: Found, findings: Findings): void {
+function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Findings): void {
   const { position, entity, id, after } = newest
-  const change = `Change ${nameOf(position)}`
+  const change = `Change ${formatPosition(position)}`
   if (after === null) {
     if (row === null) return
     findings.add('history', `${entity} ${id} is there, and ${change} deleted it.`)
@@ -103,28 +104,32 @@ function checkRow(newest: Newest, { kind, row }: Found, findings: Findings): voi
     if (field === undefined) return
     findings.add(
       'history',
-      `${entity} ${id} has ${field} ${shown(row[field])}, and ${change} left ${shown(image[field])}.`,
+      `${entity} ${id} has ${field} ${formatValue(row[field])}, and ${change} left ${formatValue(image[field])}.`,
     )
   }
 }
 
 /** Times are not compared: they move with the cluster's clock. */
-const TIME = /(?:_at|_until|^last_login)$/
+const TIME_FIELD = /(?:_at|_until|^last_login)$/
 
-function comparedFields({ silent = [], isPart }: KindOfRow, row: Facts, image: Facts): string[] {
-  const fields = new Set([...Object.keys(row), ...(isPart ? [] : Object.keys(image))])
-  return [...fields].filter(name => !TIME.test(name) && !silent.includes(name))
+function comparedFields(
+  { untrackedFields = [], isPartial }: RowSource,
+  row: RowImage,
+  image: RowImage,
+): string[] {
+  const fields = new Set([...Object.keys(row), ...(isPartial ? [] : Object.keys(image))])
+  return [...fields].filter(name => !TIME_FIELD.test(name) && !untrackedFields.includes(name))
 }
 
 /** History prefixes a number with its pool's administrator field, while the row stores the bare number. */
-function imageOf(entity: string, text: string): Facts {
-  const image = JSON.parse(text) as Facts
+function imageOf(entity: string, text: string): RowImage {
+  const image = JSON.parse(text) as RowImage
   if (entity !== 'number') return image
   const value = String(image.value)
   return { ...image, value: Number(value.slice(value.lastIndexOf(':') + 1)) }
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   return value === undefined ? 'unset' : JSON.stringify(value)
 }
 

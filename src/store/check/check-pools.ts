@@ -35,27 +35,27 @@ function checkAddressPools(networks: readonly Network[], findings: Findings): vo
 }
 
 function checkBlocks(db: Database, findings: Findings): void {
-  const twice = db.prepare<[], number>(
+  const duplicateIds = db.prepare<[], number>(
     `SELECT block_id FROM (SELECT block_id FROM claims WHERE block_id IS NOT NULL
        UNION ALL SELECT block_id FROM past_allocations WHERE block_id IS NOT NULL)
      GROUP BY block_id HAVING count(*) > 1`,
   )
-  for (const id of twice.pluck().iterate()) {
+  for (const id of duplicateIds.pluck().iterate()) {
     findings.add('pools', `Two blocks have the number ${id}.`)
   }
-  const without = db.prepare<[], number>(
+  const blocksWithoutId = db.prepare<[], number>(
     `SELECT claims.id FROM claims JOIN networks ON networks.id = claims.network_id
      WHERE claims.kind = 2 AND claims.status = 0 AND claims.block_id IS NULL
        AND networks.pool_id IS NOT NULL`,
   )
-  for (const id of without.pluck().iterate()) {
+  for (const id of blocksWithoutId.pluck().iterate()) {
     findings.add('pools', `Allocation ${id} is a block of a pool and has no number of its own.`)
   }
-  const others = db.prepare<[], number>(
+  const nonBlocksWithId = db.prepare<[], number>(
     `SELECT id FROM claims WHERE kind <> 2 AND block_id IS NOT NULL
      UNION ALL SELECT id FROM past_allocations WHERE kind <> 2 AND block_id IS NOT NULL`,
   )
-  for (const id of others.pluck().iterate()) {
+  for (const id of nonBlocksWithId.pluck().iterate()) {
     findings.add('pools', `Allocation ${id} has the number of a block and is none.`)
   }
 }
@@ -68,18 +68,18 @@ function checkDeletions(
   const networkIds = new Set(live.networks.map(({ id }) => id))
   const poolIds = new Set(live.numberPools.map(({ id }) => id))
   for (const deletion of deletions) {
-    const [what, id, isThere] =
+    const [noun, id, exists] =
       deletion.kind === 'network'
         ? ['Network', deletion.networkId, networkIds.has(deletion.networkId)]
         : ['Number pool', deletion.pool.id, poolIds.has(deletion.pool.id)]
-    if (isThere) findings.add('pools', `${what} ${id} is there, and its deletion is under way.`)
+    if (exists) findings.add('pools', `${noun} ${id} is there, and its deletion is under way.`)
   }
 }
 
 /** @param pools includes deleted pools that still have numbers */
 function checkNumbers(db: Database, pools: readonly NumberPool[], findings: Findings): void {
-  const known = pools.map(pool => [pool.id, spaceOf(pool), pool.rangeStart, pool.rangeEnd])
-  const wrong = db.prepare<[string], NumberFact>(
+  const poolRanges = pools.map(pool => [pool.id, spaceOf(pool), pool.rangeStart, pool.rangeEnd])
+  const violations = db.prepare<[string], NumberViolation>(
     `WITH pools AS MATERIALIZED (
        SELECT json_extract(value, '$[0]') AS id, json_extract(value, '$[1]') AS space,
               json_extract(value, '$[2]') AS range_start, json_extract(value, '$[3]') AS range_end
@@ -93,11 +93,12 @@ function checkNumbers(db: Database, pools: readonly NumberPool[], findings: Find
      SELECT id, pool_id AS poolId, number, space, inside, other FROM numbers
      WHERE space IS NULL OR inside = 0 OR other IS NOT NULL ORDER BY id`,
   )
-  for (const fact of wrong.iterate(JSON.stringify(known))) addNumber(fact, findings)
+  for (const violation of violations.iterate(JSON.stringify(poolRanges)))
+    reportNumber(violation, findings)
 }
 
 /** `space` is null if the pool does not exist. `other` is the id of another claim on the same number. */
-type NumberFact = {
+type NumberViolation = {
   readonly id: number
   readonly poolId: number
   readonly number: number
@@ -106,11 +107,14 @@ type NumberFact = {
   readonly other: number | null
 }
 
-function addNumber({ id, poolId, number, space, inside, other }: NumberFact, findings: Findings) {
-  const named = `Number ${id} (${number} of number pool ${poolId})`
-  if (space === null) findings.add('placement', `${named} lies in no pool.`)
-  else if (other !== null) findings.add('overlap', `${named} is taken by number ${other} too.`)
-  if (inside === 0) findings.add('placement', `${named} lies outside its pool.`)
+function reportNumber(
+  { id, poolId, number, space, inside, other }: NumberViolation,
+  findings: Findings,
+) {
+  const subject = `Number ${id} (${number} of number pool ${poolId})`
+  if (space === null) findings.add('placement', `${subject} lies in no pool.`)
+  else if (other !== null) findings.add('overlap', `${subject} is taken by number ${other} too.`)
+  if (inside === 0) findings.add('placement', `${subject} lies outside its pool.`)
 }
 
 function spaceOf({ kind, format, administrator }: NumberPool): string {
@@ -118,21 +122,20 @@ function spaceOf({ kind, format, administrator }: NumberPool): string {
 }
 
 function checkNames(
-  what: string,
+  noun: string,
   pools: readonly { readonly name: string }[],
   findings: Findings,
 ): void {
   findDuplicates(
     pools.map(({ name }) => name),
-    name => findings.add('pools', `Two ${what} have the name ${JSON.stringify(name)}.`),
+    name => findings.add('pools', `Two ${noun} have the name ${JSON.stringify(name)}.`),
   )
 }
 
-/** Calls `found` with each repeated value. */
-function findDuplicates<T>(values: readonly T[], found: (value: T) => void): void {
+function findDuplicates<T>(values: readonly T[], onDuplicate: (value: T) => void): void {
   const seen = new Set<T>()
   for (const value of values) {
-    if (seen.has(value)) found(value)
+    if (seen.has(value)) onDuplicate(value)
     seen.add(value)
   }
 }

@@ -25,7 +25,7 @@ import { readActiveReservations, SqliteReservationRows } from '../tables/reserva
 import type { Findings } from './findings.js'
 import { NetworkIndex } from './network-index.js'
 
-type Found = (fault: string) => void
+type ReportProblem = (problem: string) => void
 type Space = { readonly vrfId: number; readonly family: Family }
 
 export function checkReservations(db: Database, findings: Findings): void {
@@ -33,46 +33,48 @@ export function checkReservations(db: Database, findings: Findings): void {
   const claims = new ClaimRows(db)
   const walk = new ReservationWalk()
   for (const reservation of readActiveReservations(db)) {
-    const named = `Reservation ${reservation.id} (${reservationText(reservation)} in VRF ${reservation.vrfId})`
-    const placed: Found = fault => findings.add('placement', `${named} ${fault}.`)
-    const overlaps: Found = what => findings.add('overlap', `${named} is taken by ${what} too.`)
-    checkPlace(reservation, networks, placed)
+    const subject = `Reservation ${reservation.id} (${reservationText(reservation)} in VRF ${reservation.vrfId})`
+    const reportPlacement: ReportProblem = problem =>
+      findings.add('placement', `${subject} ${problem}.`)
+    const reportOverlap: ReportProblem = occupant =>
+      findings.add('overlap', `${subject} is taken by ${occupant} too.`)
+    checkPlacement(reservation, networks, reportPlacement)
     const { networkId } = reservation
     const { first, last } = networkRange(reservation)
     const claim = networkId === null ? undefined : claims.claimsIn(networkId, first, last, 1)[0]
-    if (claim !== undefined) overlaps(`allocation ${claim.id}`)
+    if (claim !== undefined) reportOverlap(`allocation ${claim.id}`)
     const other = walk.visit(reservation)
-    if (other !== null) overlaps(`reservation ${other.id}`)
+    if (other !== null) reportOverlap(`reservation ${other.id}`)
   }
   checkGateways(networks, new SqliteReservationRows(db), findings)
 }
 
 /** Takes reservations in address order, and finds forbidden overlaps with earlier ones. */
 class ReservationWalk {
-  #around: Reservation | null = null
-  #address: Reservation | null = null
+  #lastCidr: Reservation | null = null
+  #lastAddress: Reservation | null = null
 
   visit(reservation: Reservation): Reservation | null {
-    const other = [this.#address, this.#around].find(
-      before => before !== null && overlap(before, reservation) && !mayNest(before, reservation),
+    const other = [this.#lastAddress, this.#lastCidr].find(
+      previous =>
+        previous !== null && overlap(previous, reservation) && !mayNest(previous, reservation),
     )
-    if (isSingleAddress(reservation)) this.#address = reservation
-    else this.#around = furthest(this.#around, reservation)
+    if (isSingleAddress(reservation)) this.#lastAddress = reservation
+    else this.#lastCidr = lastEnding(this.#lastCidr, reservation)
     return other ?? null
   }
 }
 
 /** The CIDR that ends last: only it can contain later addresses. */
-function furthest(before: Reservation | null, next: Reservation): Reservation {
-  if (before === null || !isSameSpace(before, next)) return next
-  return lastAddress(before) > lastAddress(next) ? before : next
+function lastEnding(previous: Reservation | null, next: Reservation): Reservation {
+  if (previous === null || !isSameSpace(previous, next)) return next
+  return lastAddress(previous) > lastAddress(next) ? previous : next
 }
 
-function mayNest(around: Reservation, inner: Reservation): boolean {
+function mayNest(outer: Reservation, inner: Reservation): boolean {
   const isSameHolder =
-    around.holderId === inner.holderId &&
-    (around.holderId !== null || around.holder === inner.holder)
-  return isSameHolder && !isSingleAddress(around) && isSingleAddress(inner)
+    outer.holderId === inner.holderId && (outer.holderId !== null || outer.holder === inner.holder)
+  return isSameHolder && !isSingleAddress(outer) && isSingleAddress(inner)
 }
 
 function overlap(a: Reservation, b: Reservation): boolean {
@@ -83,18 +85,22 @@ function isSameSpace(a: Space, b: Space): boolean {
   return a.vrfId === b.vrfId && a.family === b.family
 }
 
-function checkPlace(reservation: Reservation, networks: NetworkIndex, found: Found): void {
+function checkPlacement(
+  reservation: Reservation,
+  networks: NetworkIndex,
+  report: ReportProblem,
+): void {
   const { networkId, vrfId } = reservation
   const inside = networks.within(vrfId, reservation)
-  if (inside !== undefined) found(`has the network ${formatCidr(inside)} in it`)
+  if (inside !== undefined) report(`has the network ${formatCidr(inside)} in it`)
   if (networkId === null) {
-    const around = networks.mostSpecific(vrfId, reservation)
-    if (around !== undefined) found(`waits, and lies in the network ${formatCidr(around)}`)
+    const outer = networks.mostSpecific(vrfId, reservation)
+    if (outer !== undefined) report(`waits, and lies in the network ${formatCidr(outer)}`)
     return
   }
   const network = networks.byId.get(networkId)
-  if (network === undefined) found('lies in no network')
-  else checkInNetwork(network, reservation, networks, found)
+  if (network === undefined) report('lies in no network')
+  else checkInNetwork(network, reservation, networks, report)
 }
 
 function checkGateways(
@@ -106,34 +112,34 @@ function checkGateways(
     const first = gatewayOf(network)
     if (first === null) continue
     const { id, vrfId, family } = network
-    const named = `The gateway ${formatAddress(family, first)} of network ${id}`
-    const place = { vrfId, family, first, prefixLength: family === 4 ? 32 : 128 }
-    checkInNetwork(network, place, networks, fault =>
-      findings.add('placement', `${named} ${fault}.`),
+    const subject = `The gateway ${formatAddress(family, first)} of network ${id}`
+    const cidr = { vrfId, family, first, prefixLength: family === 4 ? 32 : 128 }
+    checkInNetwork(network, cidr, networks, problem =>
+      findings.add('placement', `${subject} ${problem}.`),
     )
     const [other] = rows.reservationsIn(id, first, first, 1)
     if (other === undefined) continue
-    findings.add('overlap', `${named} is taken by reservation ${other.id} too.`)
+    findings.add('overlap', `${subject} is taken by reservation ${other.id} too.`)
   }
 }
 
 /** A single address must be in the usable range; a CIDR may include the network's first and last address. */
 function checkInNetwork(
   network: Network,
-  place: Cidr & { readonly vrfId: number },
+  cidr: Cidr & { readonly vrfId: number },
   networks: NetworkIndex,
-  found: Found,
+  report: ReportProblem,
 ): void {
-  const range = networkRange(place)
-  if (!isSameSpace(network, place) || !rangeContains(networkRange(network), range)) {
-    found(`lies outside its network ${formatCidr(network)}`)
+  const range = networkRange(cidr)
+  if (!isSameSpace(network, cidr) || !rangeContains(networkRange(network), range)) {
+    report(`lies outside its network ${formatCidr(network)}`)
     return
   }
-  if (isSingleAddress(place) && !rangeContains(usableRange(network), range)) {
-    found(`is not usable in its network ${formatCidr(network)}`)
+  if (isSingleAddress(cidr) && !rangeContains(usableRange(network), range)) {
+    report(`is not usable in its network ${formatCidr(network)}`)
   }
-  const inner = networks.mostSpecific(place.vrfId, place)
+  const inner = networks.mostSpecific(cidr.vrfId, cidr)
   if (inner !== undefined && inner.prefixLength > network.prefixLength) {
-    found(`lies in the more specific network ${formatCidr(inner)}`)
+    report(`lies in the more specific network ${formatCidr(inner)}`)
   }
 }

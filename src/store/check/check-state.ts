@@ -153,7 +153,7 @@ function countOf(db: Database, table: string): number {
 type Column = readonly [table: string, column: string]
 
 /** The columns that hold each sequence's ids, unless they are in the table named after it. */
-const places: { readonly [Name in Sequence]?: readonly Column[] } = {
+const idColumns: { readonly [Name in Sequence]?: readonly Column[] } = {
   allocation: [
     ['claims', 'id'],
     ['past_allocations', 'id'],
@@ -178,29 +178,31 @@ const places: { readonly [Name in Sequence]?: readonly Column[] } = {
 }
 
 function columnsOf(sequence: Sequence): readonly Column[] {
-  return places[sequence] ?? [[`${sequence.replaceAll('-', '_')}s`, 'id']]
+  return idColumns[sequence] ?? [[`${sequence.replaceAll('-', '_')}s`, 'id']]
 }
 
 /** A sequence that is behind its table would issue duplicate ids. */
 function checkCounters(
   db: Database,
-  { sequences: given, appliedIndex }: State,
+  { sequences: counters, appliedIndex }: State,
   findings: Findings,
 ): void {
   const highest = ([table, column]: Column) =>
     (db.prepare(`SELECT max(${column}) FROM ${table}`).pluck().get() as number | null) ?? 0
   for (const sequence of sequences) {
     const columns = columnsOf(sequence)
-    const last = Math.max(...columns.map(highest))
-    const standsAt = given[sequence]
-    if (last > standsAt) {
+    const highestId = Math.max(...columns.map(highest))
+    const counter = counters[sequence]
+    if (highestId > counter) {
       findings.add(
         'counters',
-        `The highest ${sequence} has id ${last}, and the sequence stands at ${standsAt}.`,
+        `The highest ${sequence} has id ${highestId}, and the sequence stands at ${counter}.`,
       )
     }
-    const named = columns.filter(([table, column]) => column === 'id' && hasRevision(db, table))
-    const revision = Math.max(0, ...named.map(([table]) => highest([table, 'revision'])))
+    const primaryKeys = columns.filter(
+      ([table, column]) => column === 'id' && hasRevision(db, table),
+    )
+    const revision = Math.max(0, ...primaryKeys.map(([table]) => highest([table, 'revision'])))
     if (revision > appliedIndex) {
       findings.add(
         'counters',
@@ -219,13 +221,13 @@ function hasRevision(db: Database, table: string): boolean {
 /** With a wrong count, pruning would delete too much or never run. */
 function checkRowCounts(db: Database, state: State, findings: Findings): void {
   const { changeCount, idempotencyCount } = state
-  for (const [table, kept] of [
+  for (const [table, expected] of [
     ['changes', changeCount],
     ['idempotency', idempotencyCount],
   ] as const) {
-    const found = countOf(db, table)
-    if (found === kept) continue
-    findings.add('counters', `Table ${table} has ${found} rows, and the state counts ${kept}.`)
+    const actual = countOf(db, table)
+    if (actual === expected) continue
+    findings.add('counters', `Table ${table} has ${actual} rows, and the state counts ${expected}.`)
   }
 }
 
@@ -238,10 +240,28 @@ function hashNow(db: Database): string {
 }
 
 function unreadable(databasePath: string, { list }: Findings): CheckReport {
-  const none = { reservations: 0, alerts: 0, countries: 0, comments: 0 }
-  const rows = { vrfs: 0, networks: 0, allocations: 0, numberPools: 0, numbers: 0, ...none }
-  const verified = { changes: 0, ...rows, liveClaims: 0 }
-  const applied = { appliedIndex: null, appliedTerm: null, clusterUuid: null }
-  const nothing = { ...applied, backupsKeptDays: null, stateHash: null, chainHead: null }
-  return { ok: false, findings: list, verified, databasePath, ...nothing }
+  return {
+    ok: false,
+    findings: list,
+    verified: {
+      changes: 0,
+      vrfs: 0,
+      networks: 0,
+      allocations: 0,
+      numberPools: 0,
+      numbers: 0,
+      reservations: 0,
+      alerts: 0,
+      countries: 0,
+      comments: 0,
+      liveClaims: 0,
+    },
+    databasePath,
+    appliedIndex: null,
+    appliedTerm: null,
+    clusterUuid: null,
+    backupsKeptDays: null,
+    stateHash: null,
+    chainHead: null,
+  }
 }

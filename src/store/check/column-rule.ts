@@ -3,13 +3,13 @@
 export type ColumnRule = {
   readonly table: string
   /** The noun before the row's id in messages; derived from the table by default. */
-  readonly named?: string
+  readonly noun?: string
   /** Defaults to `id`. */
   readonly key?: string
   /** An SQL condition that matches invalid rows. */
-  readonly wrong: string
+  readonly violation: string
   /** The message text that follows the row's name. */
-  readonly fault: string
+  readonly message: string
 }
 
 export function notJson(column: string, type: 'object' | 'array'): string {

@@ -10,12 +10,12 @@ const tables = {
   past_numbers: 'Number',
 }
 
-export const detailColumns: readonly ColumnRule[] = Object.entries(tables).map(
-  ([table, named]) => ({
-    ...{ table, named, fault: 'has details that cannot be read' },
-    wrong: `(details_tags IS NULL) <> (details_custom_fields IS NULL)
+export const detailColumns: readonly ColumnRule[] = Object.entries(tables).map(([table, noun]) => ({
+  table,
+  noun,
+  message: 'has details that cannot be read',
+  violation: `(details_tags IS NULL) <> (details_custom_fields IS NULL)
       OR (details_tags IS NULL AND details_title IS NOT NULL)
       OR (${notJson('details_tags', 'array')})
       OR (${notJson('details_custom_fields', 'object')})`,
-  }),
-)
+}))

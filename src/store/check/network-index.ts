@@ -23,14 +23,14 @@ export class NetworkIndex {
     const inOrder = new Map<string, Network[]>()
     for (const network of sorted) {
       const key = spaceKey(network.vrfId, network.family)
-      const others = inOrder.get(key)
-      if (others === undefined) inOrder.set(key, [network])
-      else others.push(network)
+      const inSpace = inOrder.get(key)
+      if (inSpace === undefined) inOrder.set(key, [network])
+      else inSpace.push(network)
     }
     this.#inOrder = inOrder
     const lengths = (family: Family) => {
-      const found = networks.filter(network => network.family === family)
-      return [...new Set(found.map(network => network.prefixLength))].sort((a, b) => b - a)
+      const inFamily = networks.filter(network => network.family === family)
+      return [...new Set(inFamily.map(network => network.prefixLength))].sort((a, b) => b - a)
     }
     this.#lengths = { 4: lengths(4), 6: lengths(6) }
   }
@@ -42,8 +42,8 @@ export class NetworkIndex {
     for (const prefixLength of this.#lengths[family]) {
       if (prefixLength > cidr.prefixLength) continue
       const hostBits = BigInt(bits - prefixLength)
-      const around = { family, first: (first >> hostBits) << hostBits, prefixLength }
-      const network = this.#byCidr.get(cidrKey(vrfId, around))
+      const supernet = { family, first: (first >> hostBits) << hostBits, prefixLength }
+      const network = this.#byCidr.get(cidrKey(vrfId, supernet))
       if (network !== undefined) return network
     }
     return undefined
@@ -56,8 +56,8 @@ export class NetworkIndex {
     if (exact !== undefined) return exact
     const networks = this.#inOrder.get(spaceKey(vrfId, cidr.family)) ?? []
     const last = lastAddress(cidr)
-    for (let at = indexFrom(networks, cidr.first); at < networks.length; at += 1) {
-      const network = networks[at] as Network
+    for (let index = indexFrom(networks, cidr.first); index < networks.length; index += 1) {
+      const network = networks[index] as Network
       if (network.first > last) return undefined
       if (network.prefixLength > cidr.prefixLength) return network
     }

@@ -19,56 +19,56 @@ import { liveNumberOf, NUMBER_COLUMNS, type NumberRaw } from '../tables/number-r
 import { SqliteReservationRows } from '../tables/reservation-rows.js'
 import { readState, timeOf } from '../tables/state-row.js'
 
-export type Facts = Readonly<Record<string, unknown>>
+export type RowImage = Readonly<Record<string, unknown>>
 
-export type KindOfRow = {
+export type RowSource = {
   /** null when there is no such row. */
-  image(id: number): Facts | null
+  image(id: number): RowImage | null
   count(): number
   /** Whether the row may be missing, given the entity's last image. Defaults to never. */
-  mayBeGone?(image: Facts): boolean
+  mayBeMissing?(image: RowImage): boolean
   /** Fields that change without a history entry. */
-  readonly silent?: readonly string[]
+  readonly untrackedFields?: readonly string[]
   /** Set if `image` returns only some of the fields that history records. */
-  readonly isPart?: true
+  readonly isPartial?: true
 }
 
 /** Keyed by entity kind. Excludes the cluster, which has no rows. */
-export function readRowFacts(db: Database): Readonly<Record<string, KindOfRow>> {
+export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
   const user = db.prepare<[unknown], unknown>('SELECT 1 FROM users WHERE id = ?')
-  const hasNoUser = ({ user_id }: Facts) => user.get(user_id) === undefined
+  const hasNoUser = ({ user_id }: RowImage) => user.get(user_id) === undefined
   /** These rows are deleted with their user, and history records only the user's deletion. */
-  const owned = (name: keyof typeof kinds) => ({ ...rowsOf(db, name), mayBeGone: hasNoUser })
+  const userOwned = (name: keyof typeof kinds) => ({ ...rowsOf(db, name), mayBeMissing: hasNoUser })
   const state = readState(db)
   // If the clock was set back, rows already deleted as expired may have expiry times in the future.
   const latestMs = state.cluster?.time === undefined ? timeOf(state) : Number.MAX_SAFE_INTEGER
-  const isOver = ({ expires_at }: Facts) => Date.parse(String(expires_at)) <= latestMs
-  const special: { readonly [Kind in EntityKind]?: KindOfRow } = {
+  const isExpired = ({ expires_at }: RowImage) => Date.parse(String(expires_at)) <= latestMs
+  const special: { readonly [Kind in EntityKind]?: RowSource } = {
     allocation: allocationRows(db),
     number: numberRows(db),
     'number-pool': rowsOf(db, 'numberPools'),
     settings: settingsRow(db),
     reservation: reservationRows(db),
-    alert: { ...rowsOf(db, 'alerts'), mayBeGone: image => image.resolved_at !== null },
-    'api-token': owned('apiTokens'),
-    share: { ...rowsOf(db, 'shares'), mayBeGone: image => isOver(image) || hasNoUser(image) },
-    preferences: owned('preferences'),
-    filter: owned('savedFilters'),
+    alert: { ...rowsOf(db, 'alerts'), mayBeMissing: image => image.resolved_at !== null },
+    'api-token': userOwned('apiTokens'),
+    share: { ...rowsOf(db, 'shares'), mayBeMissing: image => isExpired(image) || hasNoUser(image) },
+    preferences: userOwned('preferences'),
+    filter: userOwned('savedFilters'),
     // Notifications are pruned by age, and the age limit is not stored in the state.
-    notification: { ...rowsOf(db, 'notifications'), mayBeGone: () => true },
-    rule: owned('notificationRules'),
-    webhook: owned('webhooks'),
+    notification: { ...rowsOf(db, 'notifications'), mayBeMissing: () => true },
+    rule: userOwned('notificationRules'),
+    webhook: userOwned('webhooks'),
     job: {
       ...rowsOf(db, 'jobs'),
-      mayBeGone: image => image.completed_at !== null || hasNoUser(image),
-      silent: ['successful', 'failed'],
+      mayBeMissing: image => image.completed_at !== null || hasNoUser(image),
+      untrackedFields: ['successful', 'failed'],
     },
   }
   return { ...plainRows(db), ...special }
 }
 
 /** Entity kinds that need no special handling. */
-function plainRows(db: Database): Readonly<Record<string, KindOfRow>> {
+function plainRows(db: Database): Readonly<Record<string, RowSource>> {
   const names = new Map(Object.entries(kinds).map(([name, kind]) => [kind as unknown, name]))
   const rows = Object.entries(answers).flatMap(([entity, [, , kind]]) => {
     const name = names.get(kind)
@@ -77,7 +77,7 @@ function plainRows(db: Database): Readonly<Record<string, KindOfRow>> {
   return Object.fromEntries(rows)
 }
 
-function rowsOf(db: Database, name: keyof typeof kinds): KindOfRow {
+function rowsOf(db: Database, name: keyof typeof kinds): RowSource {
   const table = stored[name] as StoredTable<unknown>
   const rows = new RecordReader(db, table)
   const byKey = rows.select<[number]>(`WHERE ${table.columns.split(',')[0]} = ?`)
@@ -90,7 +90,7 @@ function rowsOf(db: Database, name: keyof typeof kinds): KindOfRow {
   }
 }
 
-function settingsRow(db: Database): KindOfRow {
+function settingsRow(db: Database): RowSource {
   const settings = readSettings(db)
   return {
     image: id => (settings === null || id !== SETTINGS_ID ? null : imageOf(Settings, settings)),
@@ -98,7 +98,7 @@ function settingsRow(db: Database): KindOfRow {
   }
 }
 
-function allocationRows(db: Database): KindOfRow {
+function allocationRows(db: Database): RowSource {
   const select = ['claims', 'past_allocations'].map(table =>
     db
       .prepare<[number], AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${table} WHERE id = ?`)
@@ -115,7 +115,7 @@ function allocationRows(db: Database): KindOfRow {
   }
 }
 
-function reservationRows(db: Database): KindOfRow {
+function reservationRows(db: Database): RowSource {
   const rows = new SqliteReservationRows(db)
   return {
     image: id => {
@@ -127,7 +127,7 @@ function reservationRows(db: Database): KindOfRow {
 }
 
 /** A partial image: history also has the pool's name and number format, but the pool may have been deleted. */
-function numberRows(db: Database): KindOfRow {
+function numberRows(db: Database): RowSource {
   const select = ['number_claims', 'past_numbers'].map(table =>
     db.prepare<[number], NumberRaw>(`SELECT ${NUMBER_COLUMNS} FROM ${table} WHERE id = ?`).raw(),
   )
@@ -141,7 +141,7 @@ function numberRows(db: Database): KindOfRow {
       return { pool_id, value, description, owner, status, revision }
     },
     count: () => countOf(db, ['number_claims', 'past_numbers']),
-    isPart: true,
+    isPartial: true,
   }
 }
 

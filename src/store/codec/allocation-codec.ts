@@ -29,11 +29,11 @@ export function encodeAllocation(row: Allocation): unknown[] {
     row.releasedMs,
     row.heldUntilMs,
     row.revision,
-    ...encodeLater(row),
+    ...encodeAddedFields(row),
   ]
 }
 
-function encodeLater({ blockId, owner, details }: Allocation): unknown[] {
+function encodeAddedFields({ blockId, owner, details }: Allocation): unknown[] {
   if (details !== null) return [blockId, owner, packedOnly.allocationDetails.pack(details)]
   return blockId === null && owner === null ? [] : [blockId, owner]
 }

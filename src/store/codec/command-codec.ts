@@ -113,13 +113,13 @@ export function decodeCommand(values: unknown): Command {
   else if (code === PRUNE_WITHOUT_LIMITS) command = readPruneWithoutLimits(fields)
   else if (code === REMOVE_FORCED)
     command = { type: 'member.remove', nodeId: fields.count(), forced: true }
-  else if (code === ADD_IN_PLACE) command = { ...readAddition(fields), inPlace: true }
+  else if (code === ADD_IN_PLACE) command = { ...readAddMember(fields), inPlace: true }
   else throw new Error(`A command has the unknown code ${code}.`)
   fields.end()
   return command
 }
 
-function readAddition(fields: Fields): AddMemberCommand {
+function readAddMember(fields: Fields): AddMemberCommand {
   return {
     type: 'member.add',
     nodeId: fields.count(),
@@ -142,7 +142,7 @@ function readCommand(type: Command['type'], fields: Fields): Command {
     case 'effects.switch':
       return { type, on: fields.count() === 1 }
     case 'member.add':
-      return readAddition(fields)
+      return readAddMember(fields)
     case 'member.remove':
       return { type, nodeId: fields.count() }
     case 'allocation.update':

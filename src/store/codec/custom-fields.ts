@@ -22,9 +22,9 @@ export function readCustomFieldChanges(value: unknown): CustomFieldChanges {
 
 /** @throws if the value is not a list of pairs, or a pair's value is null */
 export function readCustomFields(value: unknown): CustomFields {
-  const isWhole =
+  const hasNoNulls =
     isCustomFieldChanges(value) && value.every(([, fieldValue]) => fieldValue !== null)
-  return readCustomFieldChanges(isWhole ? value : null) as CustomFields
+  return readCustomFieldChanges(hasNoNulls ? value : null) as CustomFields
 }
 
 function isPair(pair: unknown): boolean {

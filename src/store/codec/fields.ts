@@ -2,20 +2,20 @@
 
 export class Fields {
   readonly #values: readonly unknown[]
-  readonly #what: string
-  #at = 0
+  readonly #label: string
+  #position = 0
 
-  /** @param what names the value in error messages @throws if `values` is not an array */
-  constructor(values: unknown, what: string) {
-    if (!Array.isArray(values)) throw new Error(`${what} is damaged: it is no list of fields.`)
+  /** @param label names the value in error messages @throws if `values` is not an array */
+  constructor(values: unknown, label: string) {
+    if (!Array.isArray(values)) throw new Error(`${label} is damaged: it is no list of fields.`)
     this.#values = values
-    this.#what = what
+    this.#label = label
   }
 
   /** Any finite number; the ledger validates it further. */
   number(): number {
     const value = this.#next()
-    return Number.isFinite(value) ? (value as number) : this.#refuse('a number', value)
+    return Number.isFinite(value) ? (value as number) : this.#fail('a number', value)
   }
 
   /** A non-negative integer, such as a count or an id. */
@@ -23,17 +23,17 @@ export class Fields {
     const value = this.#next()
     return Number.isSafeInteger(value) && (value as number) >= 0
       ? (value as number)
-      : this.#refuse('a count', value)
+      : this.#fail('a count', value)
   }
 
   text(): string {
     const value = this.#next()
-    return typeof value === 'string' ? value : this.#refuse('a text', value)
+    return typeof value === 'string' ? value : this.#fail('a text', value)
   }
 
   bigint(): bigint {
     const value = this.#next()
-    return typeof value === 'bigint' ? value : this.#refuse('a bigint', value)
+    return typeof value === 'bigint' ? value : this.#fail('a bigint', value)
   }
 
   bigintOrNull(): bigint | null {
@@ -42,26 +42,26 @@ export class Fields {
 
   boolean(): boolean {
     const value = this.#next()
-    return typeof value === 'boolean' ? value : this.#refuse('true or false', value)
+    return typeof value === 'boolean' ? value : this.#fail('true or false', value)
   }
 
   texts(): readonly string[] {
     const value = this.#next()
-    return isTexts(value) ? value : this.#refuse('a list of texts', value)
+    return isTexts(value) ? value : this.#fail('a list of texts', value)
   }
 
   textsOrNulls(): readonly (string | null)[] {
     const value = this.#next()
     return Array.isArray(value) && isTexts(value.filter(item => item !== null))
       ? value
-      : this.#refuse('a list of texts or nulls', value)
+      : this.#fail('a list of texts or nulls', value)
   }
 
   numbers(): readonly number[] {
     const value = this.#next()
     return Array.isArray(value) && value.every(Number.isFinite)
       ? value
-      : this.#refuse('a list of numbers', value)
+      : this.#fail('a list of numbers', value)
   }
 
   numberOrNull(): number | null {
@@ -78,21 +78,21 @@ export class Fields {
 
   /** Skips the next field if it is null, and returns whether it did. */
   skipNull(): boolean {
-    if (this.#values[this.#at] !== null) return false
-    this.#at++
+    if (this.#values[this.#position] !== null) return false
+    this.#position++
     return true
   }
 
   /** Reads a nested list. */
-  fields(what = this.#what): Fields {
-    return new Fields(this.#next(), what)
+  fields(label = this.#label): Fields {
+    return new Fields(this.#next(), label)
   }
 
   /** Reads a list of lists. */
   list<T>(read: (item: Fields) => T): T[] {
     const value = this.#next()
-    if (!Array.isArray(value)) return this.#refuse('a list', value)
-    return value.map(item => read(new Fields(item, this.#what)))
+    if (!Array.isArray(value)) return this.#fail('a list', value)
+    return value.map(item => read(new Fields(item, this.#label)))
   }
 
   /** The next field as it is, to be checked by the caller. */
@@ -102,29 +102,29 @@ export class Fields {
 
   /** Whether any fields remain. Fields added in later versions come last. */
   more(): boolean {
-    return this.#at < this.#values.length
+    return this.#position < this.#values.length
   }
 
   /** @throws when fields are left. */
   end(): void {
-    if (this.#at !== this.#values.length) {
+    if (this.#position !== this.#values.length) {
       throw new Error(
-        `${this.#what} is damaged: it has ${this.#values.length} fields where ${this.#at} are known.`,
+        `${this.#label} is damaged: it has ${this.#values.length} fields where ${this.#position} are known.`,
       )
     }
   }
 
   #next(): unknown {
-    if (this.#at >= this.#values.length) {
-      throw new Error(`${this.#what} is damaged: it ends after ${this.#at} fields.`)
+    if (this.#position >= this.#values.length) {
+      throw new Error(`${this.#label} is damaged: it ends after ${this.#position} fields.`)
     }
-    return this.#values[this.#at++]
+    return this.#values[this.#position++]
   }
 
-  #refuse(wanted: string, found: unknown): never {
-    const shown = typeof found === 'string' ? JSON.stringify(found) : String(found)
+  #fail(expected: string, actual: unknown): never {
+    const shown = typeof actual === 'string' ? JSON.stringify(actual) : String(actual)
     throw new Error(
-      `${this.#what} is damaged: field ${this.#at} should be ${wanted}, not ${shown}.`,
+      `${this.#label} is damaged: field ${this.#position} should be ${expected}, not ${shown}.`,
     )
   }
 }

@@ -22,7 +22,7 @@ import { packAs, unpackAs } from './packed.js'
 
 const OUTCOMES_FORMAT = 1
 
-type Thing = keyof typeof answers
+type EntityType = keyof typeof answers
 
 const resultCodes = {
   none: 0,
@@ -39,14 +39,14 @@ const resultCodes = {
   'region-retired': 41,
   preferences: 51,
   tagged: 61,
-} as const satisfies Record<Exclude<Result['type'], Thing>, number>
+} as const satisfies Record<Exclude<Result['type'], EntityType>, number>
 
-const things = Object.entries(answers).map(([type, [code, name, description]]) => {
+const entityCodecs = Object.entries(answers).map(([type, [code, name, description]]) => {
   const record = new StoredRecord(description as RecordDescription<unknown>)
   return { type, code: code as number, name, record }
 })
-const byType = new Map(things.map(thing => [thing.type, thing]))
-const byCode = new Map(things.map(thing => [thing.code, thing]))
+const byType = new Map(entityCodecs.map(codec => [codec.type, codec]))
+const byCode = new Map(entityCodecs.map(codec => [codec.code, codec]))
 
 /** An outcome with its request's sequence number in the session. */
 export type NumberedOutcome = readonly [sequence: number, outcome: Outcome]
@@ -58,8 +58,8 @@ export function encodeOutcomes(outcomes: readonly NumberedOutcome[]): Uint8Array
 
 /** @throws a readable error if the data is corrupt */
 export function decodeOutcomes(bytes: Uint8Array): NumberedOutcome[] {
-  const what = 'A stored outcome'
-  const list = new Fields([unpackAs(OUTCOMES_FORMAT, bytes, what)], what)
+  const label = 'A stored outcome'
+  const list = new Fields([unpackAs(OUTCOMES_FORMAT, bytes, label)], label)
   return list.list(item => [item.count(), readOutcome(item.fields())])
 }
 
@@ -69,8 +69,8 @@ export function encodeOutcome(outcome: Outcome): Uint8Array {
 
 /** @throws a readable error if the data is corrupt */
 export function decodeOutcome(bytes: Uint8Array): Outcome {
-  const what = 'A stored outcome'
-  return readOutcome(new Fields(unpackAs(OUTCOMES_FORMAT, bytes, what), what))
+  const label = 'A stored outcome'
+  return readOutcome(new Fields(unpackAs(OUTCOMES_FORMAT, bytes, label), label))
 }
 
 /** [revision, original revision, ok, result or refusal]. */
@@ -82,17 +82,17 @@ export function outcomeFields(outcome: Outcome): unknown[] {
 }
 
 function readOutcome(fields: Fields): Outcome {
-  const numbers = { revision: fields.count(), originalRevision: fields.count() }
+  const revisions = { revision: fields.count(), originalRevision: fields.count() }
   const outcome: Outcome = fields.boolean()
-    ? { ...numbers, ok: true, result: readResult(fields.fields()) }
-    : { ...numbers, ok: false, refusal: readRefusal(fields.raw()) }
+    ? { ...revisions, ok: true, result: readResult(fields.fields()) }
+    : { ...revisions, ok: false, refusal: readRefusal(fields.raw()) }
   fields.end()
   return outcome
 }
 
 function resultFields(result: Result): unknown[] {
-  if (isThing(result)) {
-    const { code, name, record } = byType.get(result.type) as (typeof things)[number]
+  if (isEntityResult(result)) {
+    const { code, name, record } = byType.get(result.type) as (typeof entityCodecs)[number]
     return [code, ...record.pack(Reflect.get(result, name))]
   }
   const code = resultCodes[result.type]
@@ -143,7 +143,7 @@ function resultFields(result: Result): unknown[] {
   }
 }
 
-function isThing(result: Result): result is EntityResult {
+function isEntityResult(result: Result): result is EntityResult {
   return Object.hasOwn(answers, result.type)
 }
 
@@ -165,9 +165,9 @@ function readStepResult(fields: Fields): Result {
 }
 
 function readResultOf(code: number, fields: Fields): Result {
-  const thing = byCode.get(code)
-  if (thing !== undefined)
-    return { type: thing.type, [thing.name]: thing.record.read(fields) } as unknown as Result
+  const codec = byCode.get(code)
+  if (codec !== undefined)
+    return { type: codec.type, [codec.name]: codec.record.read(fields) } as unknown as Result
   switch (code) {
     case resultCodes.none:
       return { type: 'none' }
@@ -186,31 +186,35 @@ function readResultOf(code: number, fields: Fields): Result {
     case resultCodes.conversion:
       return {
         type: 'conversion',
-        reservation: readWhole(fields, inner => packedOnly.reservation.read(inner)),
-        network: fields.skipNull() ? null : readWhole(fields, readNetwork),
-        allocation: fields.skipNull() ? null : readWhole(fields, readAllocation),
+        reservation: readNested(fields, inner => packedOnly.reservation.read(inner)),
+        network: fields.skipNull() ? null : readNested(fields, readNetwork),
+        allocation: fields.skipNull() ? null : readNested(fields, readAllocation),
       }
     case resultCodes['region-retired']:
       return { type: 'region-retired', hosts: fields.count() }
     case resultCodes.pool:
-      return { type: 'pool', network: readWhole(fields, readNetwork), figures: readSizes(fields) }
+      return {
+        type: 'pool',
+        network: readNested(fields, readNetwork),
+        figures: readPoolFigures(fields),
+      }
     case resultCodes.block:
       return {
         type: 'block',
-        allocation: readWhole(fields, readAllocation),
-        network: readWhole(fields, readNetwork),
+        allocation: readNested(fields, readAllocation),
+        network: readNested(fields, readNetwork),
       }
     case resultCodes['number-pool']:
       return {
         type: 'number-pool',
-        pool: readWhole(fields, readNumberPool),
-        figures: readCounts(fields),
+        pool: readNested(fields, readNumberPool),
+        figures: readNumberFigures(fields),
       }
     case resultCodes.number:
       return {
         type: 'number',
-        number: readWhole(fields, inner => packedOnly.numberClaim.read(inner)),
-        pool: readWhole(fields, readNumberPool),
+        number: readNested(fields, inner => packedOnly.numberClaim.read(inner)),
+        pool: readNested(fields, readNumberPool),
       }
     default:
       throw new Error(`A stored outcome has the unknown result ${code}.`)
@@ -232,18 +236,18 @@ function readTagOutcome(item: Fields): TagOutcome {
 }
 
 /** Reads a nested record and checks that none of its fields is left over. */
-function readWhole<T>(fields: Fields, read: (fields: Fields) => T): T {
+function readNested<T>(fields: Fields, read: (fields: Fields) => T): T {
   const inner = fields.fields()
   const entity = read(inner)
   inner.end()
   return entity
 }
 
-function readSizes(fields: Fields): PoolFigures {
+function readPoolFigures(fields: Fields): PoolFigures {
   return { total: fields.bigint(), allocated: fields.bigint(), available: fields.bigint() }
 }
 
-function readCounts(fields: Fields): NumberFigures {
+function readNumberFigures(fields: Fields): NumberFigures {
   return { total: fields.count(), allocated: fields.count(), available: fields.count() }
 }
 

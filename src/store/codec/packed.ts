@@ -22,16 +22,18 @@ export function packAs(format: number, value: unknown): Uint8Array {
   return bytes
 }
 
-/** The inverse of `packAs`. @param what names the value in the errors. */
-export function unpackAs(format: number, bytes: Uint8Array, what: string): unknown {
+/** The inverse of `packAs`. @param label names the value in the errors. */
+export function unpackAs(format: number, bytes: Uint8Array, label: string): unknown {
   if (bytes[0] !== format) {
     throw new Error(
-      `${what} has format ${bytes[0] ?? 'none'}, and this program reads format ${format}.`,
+      `${label} has format ${bytes[0] ?? 'none'}, and this program reads format ${format}.`,
     )
   }
   try {
     return unpack(bytes.subarray(1))
   } catch (cause) {
-    throw new Error(`${what} is damaged: ${bytes.length} bytes that cannot be unpacked.`, { cause })
+    throw new Error(`${label} is damaged: ${bytes.length} bytes that cannot be unpacked.`, {
+      cause,
+    })
   }
 }

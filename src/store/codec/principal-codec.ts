@@ -12,12 +12,12 @@ export function principalFields(principal: Principal): unknown[] {
 }
 
 export function readPrincipal(fields: Fields): Principal {
-  const whose = { userId: fields.count(), permission: permissions.nameOf(fields.count()) }
+  const user = { userId: fields.count(), permission: permissions.nameOf(fields.count()) }
   const token = fields.raw()
   const principal: Principal =
     typeof token === 'string'
-      ? { ...whose, kind: 'access', tokenId: token, epoch: fields.count() }
-      : { ...whose, kind: 'api', apiTokenId: asId(token) }
+      ? { ...user, kind: 'access', tokenId: token, epoch: fields.count() }
+      : { ...user, kind: 'api', apiTokenId: asId(token) }
   fields.end()
   return principal
 }

@@ -31,7 +31,7 @@ export function encodeRequest(request: Request): Uint8Array {
   const { principal } = request
   if (principal !== null) fields.push(principalFields(principal))
   readRequest(fields)
-  // Copied out of Node's buffer pool: the log keeps a request for long, and would keep its whole slab with it.
+  // Copied out of Node's buffer pool: a request stays in the log for a long time, and would pin the whole slab.
   return new Uint8Array(packAs(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields))
 }
 
@@ -47,10 +47,10 @@ export function readRequestAhead(bytes: Uint8Array): Request {
 
 /** @throws a readable error if the bytes are corrupt or a newer version wrote them */
 export function decodeRequest(bytes: Uint8Array): Request {
-  const read = readAhead.get(bytes)
-  if (read !== undefined) {
+  const cached = readAhead.get(bytes)
+  if (cached !== undefined) {
     readAhead.delete(bytes)
-    return read
+    return cached
   }
   const format = bytes[0] === PRINCIPAL_FORMAT ? PRINCIPAL_FORMAT : REQUEST_FORMAT
   return readRequest(unpackAs(format, bytes, 'A request in the log'))

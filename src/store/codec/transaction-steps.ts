@@ -70,26 +70,26 @@ export function splitStep(step: TransactionStep): SplitStep {
 export function joinStep({ command, reference }: SplitStep): TransactionStep {
   if (!isStep(command)) throw new Error(`A transaction is damaged: ${command.type} is no step.`)
   if (reference === null) return command
-  const at: StepReference = { step: reference }
+  const earlierStep: StepReference = { step: reference }
   switch (command.type) {
     case 'network.create': {
       const { place } = command
       return 'cidr' in place
-        ? { ...command, place: { cidr: at } }
-        : { ...command, place: { ...place, parentId: at } }
+        ? { ...command, place: { cidr: earlierStep } }
+        : { ...command, place: { ...place, parentId: earlierStep } }
     }
     case 'reservation.add':
     case 'allocation.create':
-      return { ...command, networkId: at }
+      return { ...command, networkId: earlierStep }
     case 'subnet.update':
     case 'allocation.release':
-      return { ...command, id: at }
+      return { ...command, id: earlierStep }
     case 'pool.create':
-      return { ...command, cidr: at }
+      return { ...command, cidr: earlierStep }
     case 'block.allocate':
-      return { ...command, pool: at }
+      return { ...command, pool: earlierStep }
     case 'number.allocate':
-      return { ...command, pool: at }
+      return { ...command, pool: earlierStep }
     default:
       throw new Error(`A transaction is damaged: a ${command.type} names no earlier step.`)
   }
@@ -103,9 +103,9 @@ function isStep(command: Command): command is StepCommand {
 
 function split<T extends string | number>(
   field: T | StepReference,
-  nothing: T,
+  placeholder: T,
 ): { readonly value: T; readonly reference: number | null } {
   return typeof field === 'object'
-    ? { value: nothing, reference: field.step }
+    ? { value: placeholder, reference: field.step }
     : { value: field, reference: null }
 }

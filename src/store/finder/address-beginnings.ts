@@ -6,18 +6,18 @@ export type AddressSpan = {
   readonly first: bigint
   readonly last: bigint
 }
-export type Beginnings = {
+export type AddressMatches = {
   readonly spans: readonly AddressSpan[]
   /** Set for a complete address or CIDR, where larger ranges that contain it also match. */
   readonly covered: AddressSpan | null
 }
 
-const NOTHING: Beginnings = { spans: [], covered: null }
-const IPV4_BEGINNING = /^\d{1,3}(\.\d{1,3}){0,3}\.?$/
+const NO_MATCHES: AddressMatches = { spans: [], covered: null }
+const PARTIAL_IPV4 = /^\d{1,3}(\.\d{1,3}){0,3}\.?$/
 const OCTETS = 4
 const OCTET_BITS = 8
 const OCTET_MAX = 255
-const IPV6_BEGINNING =
+const PARTIAL_IPV6 =
   /^[0-9a-f]{1,4}(::?[0-9a-f]{1,4}){0,7}:{0,2}$|^::([0-9a-f]{1,4}(:[0-9a-f]{1,4}){0,6}:?)?$/
 const GROUPS = 8
 const GROUP_BITS = 16
@@ -26,20 +26,20 @@ const GROUP_MAX = 0xffff
 const ZEROS_MIN = 2
 
 /** @param word in lower case */
-export function partialAddressRanges(word: string): Beginnings {
+export function partialAddressRanges(word: string): AddressMatches {
   const cidr = word.includes('/') ? parseCidr(word) : null
   if (cidr !== null) {
-    if ('reason' in cidr) return NOTHING
-    const whole = { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
-    return { spans: [whole], covered: whole }
+    if ('reason' in cidr) return NO_MATCHES
+    const exact = { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
+    return { spans: [exact], covered: exact }
   }
   const address = parseAddress(word)
-  const whole = address === null ? null : spanOf(address.family, address.value, address.value, 0)
-  const spans = IPV4_BEGINNING.test(word) ? ipv4Spans(word) : []
-  const others = IPV6_BEGINNING.test(word) ? ipv6Spans(word) : []
+  const exact = address === null ? null : spanOf(address.family, address.value, address.value, 0)
+  const spans = PARTIAL_IPV4.test(word) ? ipv4Spans(word) : []
+  const others = PARTIAL_IPV6.test(word) ? ipv6Spans(word) : []
   return {
-    spans: merged([...spans, ...others, ...(whole === null ? [] : [whole])]),
-    covered: whole,
+    spans: mergeSpans([...spans, ...others, ...(exact === null ? [] : [exact])]),
+    covered: exact,
   }
 }
 
@@ -47,14 +47,15 @@ export function partialAddressRanges(word: string): Beginnings {
 function ipv4Spans(word: string): AddressSpan[] {
   const octets = word.split('.')
   if (octets.length > OCTETS) return []
-  const open = octets.pop() ?? ''
+  const partial = octets.pop() ?? ''
   const numbers = octets.map(Number)
-  if (numbers.some((number, at) => number > OCTET_MAX || String(number) !== octets[at])) return []
+  if (numbers.some((number, index) => number > OCTET_MAX || String(number) !== octets[index]))
+    return []
   const bits = (OCTETS - numbers.length) * OCTET_BITS
-  const before = numbers.reduce((value, octet) => value * 256n + BigInt(octet), 0n)
-  if (open === '') return [spanOf(4, before, before, bits)]
-  const shifted = before << BigInt(OCTET_BITS)
-  return beginningNumbers(open, 10, OCTET_MAX).map(([from, to]) =>
+  const leading = numbers.reduce((value, octet) => value * 256n + BigInt(octet), 0n)
+  if (partial === '') return [spanOf(4, leading, leading, bits)]
+  const shifted = leading << BigInt(OCTET_BITS)
+  return numbersStartingWith(partial, 10, OCTET_MAX).map(([from, to]) =>
     spanOf(4, shifted + BigInt(from), shifted + BigInt(to), bits - OCTET_BITS),
   )
 }
@@ -64,12 +65,12 @@ function ipv6Spans(word: string): AddressSpan[] {
   if (parts.length > 2) return []
   const [head = '', tail] = parts
   if (tail === undefined) return groupSpans(groupsOf(head))
-  const before = groupsOf(head)
-  if (tail === '') return groupSpans([...before, ...zeros(ZEROS_MIN), ''])
+  const leading = groupsOf(head)
+  if (tail === '') return groupSpans([...leading, ...zeros(ZEROS_MIN), ''])
   const spans: AddressSpan[] = []
   // Try every number of zero groups that `::` could stand for.
   for (let count = ZEROS_MIN; count < GROUPS; count++) {
-    spans.push(...groupSpans([...before, ...zeros(count), ...groupsOf(tail)]))
+    spans.push(...groupSpans([...leading, ...zeros(count), ...groupsOf(tail)]))
   }
   return spans
 }
@@ -84,20 +85,20 @@ function zeros(count: number): string[] {
 
 /** The last group is a prefix that more digits may follow. If empty, it matches anything. */
 function groupSpans(groups: readonly string[]): AddressSpan[] {
-  const whole = groups.slice(0, -1)
-  const open = groups.at(-1) ?? ''
-  if (whole.length > GROUPS || (whole.length === GROUPS && open !== '')) return []
-  const before = whole.reduce((value, group) => (value << 16n) + BigInt(`0x${group}`), 0n)
-  const bits = (GROUPS - whole.length) * GROUP_BITS
-  if (open === '') return [spanOf(6, before, before, bits)]
-  const shifted = before << BigInt(GROUP_BITS)
-  return beginningNumbers(open, 16, GROUP_MAX).map(([from, to]) =>
+  const complete = groups.slice(0, -1)
+  const partial = groups.at(-1) ?? ''
+  if (complete.length > GROUPS || (complete.length === GROUPS && partial !== '')) return []
+  const leading = complete.reduce((value, group) => (value << 16n) + BigInt(`0x${group}`), 0n)
+  const bits = (GROUPS - complete.length) * GROUP_BITS
+  if (partial === '') return [spanOf(6, leading, leading, bits)]
+  const shifted = leading << BigInt(GROUP_BITS)
+  return numbersStartingWith(partial, 16, GROUP_MAX).map(([from, to]) =>
     spanOf(6, shifted + BigInt(from), shifted + BigInt(to), bits - GROUP_BITS),
   )
 }
 
 /** Ranges of the numbers up to `max` that start with `text`. With a leading zero, only `0` itself matches. */
-function beginningNumbers(text: string, radix: number, max: number): [number, number][] {
+function numbersStartingWith(text: string, radix: number, max: number): [number, number][] {
   const number = Number.parseInt(text, radix)
   if (number.toString(radix) !== text || number > max) return []
   if (number === 0) return [[0, 0]]
@@ -115,7 +116,7 @@ function spanOf(family: Family, from: bigint, to: bigint, bits: number): Address
 }
 
 /** Sorts the spans and merges those that overlap or are adjacent. */
-function merged(spans: readonly AddressSpan[]): AddressSpan[] {
+function mergeSpans(spans: readonly AddressSpan[]): AddressSpan[] {
   const sorted = [...spans].sort((a, b) => a.family - b.family || (a.first < b.first ? -1 : 1))
   const result: AddressSpan[] = []
   for (const next of sorted) {

@@ -5,8 +5,8 @@ import type { AddressOrder, AddressQuery } from '../reads.js'
 import {
   type Condition,
   type FindEnclosing,
-  isNever,
   joined,
+  neverMatches,
   placeChecks,
   type Sources,
   type Sql,
@@ -26,7 +26,7 @@ const COLLECT_MAX = 5000
 /** Counting continues up to this limit only to choose a scan order. */
 const ESTIMATE_MAX = 20_000
 /** The fraction of all rows assumed to match when there are too many to count. */
-const GUESSED_PART = 0.25
+const ASSUMED_SELECTIVITY = 0.25
 /** Rows to scan in the requested order before falling back to sorting all matches. */
 const ORDERED_ROWS_MAX = 20_000
 const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
@@ -39,7 +39,7 @@ const ORDERS: Readonly<Record<AddressOrder, readonly string[]>> = {
   allocated_at: ['o.taken_ms', 'o.id'],
   created_at: ['o.taken_ms', 'o.id'],
   updated_at: ['o.revision', 'o.id'],
-  // Those without an id or user come last.
+  // Occupants without an allocation id sort last.
   id: ['o.kind', 'o.status', 'o.ref', 'o.id'],
   allocated_by: ["coalesce(o.taken_by, '')", 'o.id'],
   subnet_id: ['o.network_id', 'o.first', 'o.id'],
@@ -84,34 +84,34 @@ export class AddressSearch {
     >
   }
 
-  /** @param gone deleted networks: their occupants no longer count */
-  find(query: AddressQuery, gone: readonly number[], tick: Tick): FoundIds {
-    if (query.networkId !== null && gone.includes(query.networkId)) return NONE
+  /** @param deletedNetworks deleted networks: their occupants no longer count */
+  find(query: AddressQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
+    if (query.networkId !== null && deletedNetworks.includes(query.networkId)) return NONE
     const conditions = wordConditions(query, this.#covering)
     if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#facts))
-    if (conditions.some(isNever)) return NONE
+    if (conditions.some(neverMatches)) return NONE
     const check = joined(
-      [...placeChecks(query, gone), ...conditions.map(each => each.check)],
+      [...placeChecks(query, deletedNetworks), ...conditions.map(condition => condition.check)],
       ' AND ',
       '1',
     )
-    const isCounted = conditions.length === 0 && !query.isClaimed
-    const total = isCounted ? this.#counted(query, gone) : null
+    const hasStoredCount = conditions.length === 0 && !query.isClaimed
+    const total = hasStoredCount ? this.#storedCount(query, deletedNetworks) : null
     if (total === 0) return NONE
     const drivers = this.#drivers(query, conditions)
-    const [fewest] = drivers
-    if (fewest?.rows === 0) return NONE
-    if (fewest !== undefined && fewest.rows <= COLLECT_MAX) {
-      return this.#collect(query, check, fewest)
+    const [mostSelective] = drivers
+    if (mostSelective?.rows === 0) return NONE
+    if (mostSelective !== undefined && mostSelective.rows <= COLLECT_MAX) {
+      return this.#collect(query, check, mostSelective)
     }
     const page = { skip: query.skip, limit: query.limit, total }
     const streams = this.#streams(query, check, drivers)
     const hasIndex = ORDER_INDEXES[query.order] !== undefined
-    const isSkewed = hasIndex && fewest !== undefined
-    const rowsMax = isSkewed ? ORDERED_ROWS_MAX + query.skip : null
+    const canFallBackToSort = hasIndex && mostSelective !== undefined
+    const rowsMax = canFallBackToSort ? ORDERED_ROWS_MAX + query.skip : null
     return (
       findIds(streams, { ...page, rowsMax }, tick) ??
-      findIds([this.#sorted(query, check, fewest)], { ...page, rowsMax: null }, tick) ??
+      findIds([this.#sorted(query, check, mostSelective)], { ...page, rowsMax: null }, tick) ??
       NONE
     )
   }
@@ -121,18 +121,18 @@ export class AddressSearch {
     return this.#reference.get(id) as [number, number]
   }
 
-  #counted({ networkId, status }: AddressQuery, gone: readonly number[]): number {
+  #storedCount({ networkId, status }: AddressQuery, deletedNetworks: readonly number[]): number {
     const code = status === null ? null : statusCode(status)
-    const of = (network: number) =>
+    const countIn = (network: number) =>
       this.#counts
         .all(network)
-        .filter(([each]) => code === null || each === code)
+        .filter(([rowStatus]) => code === null || rowStatus === code)
         .reduce((sum, [, count]) => sum + count, 0)
-    if (networkId !== null) return of(networkId)
-    return gone.reduce((left, network) => left - of(network), of(0))
+    if (networkId !== null) return countIn(networkId)
+    return deletedNetworks.reduce((left, network) => left - countIn(network), countIn(0))
   }
 
-  #all(): number {
+  #totalCount(): number {
     return this.#counts.all(0).reduce((sum, [, count]) => sum + count, 0)
   }
 
@@ -140,18 +140,18 @@ export class AddressSearch {
   #drivers(query: AddressQuery, conditions: readonly Condition[]): Driver[] {
     const { networkId, status } = query
     const drivers: Driver[] = []
-    const place = status === null ? [] : [statusCode(status)]
-    const mark = status === null ? '' : ' AND status = ?'
+    const statusValues = status === null ? [] : [statusCode(status)]
+    const statusFilter = status === null ? '' : ' AND status = ?'
     if (networkId !== null) {
-      const text = `SELECT id FROM occupants INDEXED BY occupants_by_network WHERE network_id = ?${mark}`
-      const ids = [sql(text, networkId, ...place)]
-      drivers.push({ kind: 'network', rows: this.#counted(query, []), ids })
+      const text = `SELECT id FROM occupants INDEXED BY occupants_by_network WHERE network_id = ?${statusFilter}`
+      const ids = [sql(text, networkId, ...statusValues)]
+      drivers.push({ kind: 'network', rows: this.#storedCount(query, []), ids })
     } else if (status !== null) {
       const text = 'SELECT id FROM occupants INDEXED BY occupants_by_status WHERE status = ?'
-      const ids = [sql(text, ...place)]
-      drivers.push({ kind: 'status', rows: this.#counted(query, []), ids })
+      const ids = [sql(text, ...statusValues)]
+      drivers.push({ kind: 'status', rows: this.#storedCount(query, []), ids })
     }
-    for (const sources of combined(conditions)) {
+    for (const sources of combineSources(conditions)) {
       const ids = selectsOf(sources)
       drivers.push({ kind: 'indexed', rows: this.#countUpTo(ids), ids })
     }
@@ -161,14 +161,14 @@ export class AddressSearch {
   #countUpTo(ids: readonly Sql[]): number {
     for (const max of [COLLECT_MAX, ESTIMATE_MAX]) {
       const all = sql(
-        ids.map(each => each.text).join(' UNION ALL '),
-        ...ids.flatMap(each => each.values),
+        ids.map(select => select.text).join(' UNION ALL '),
+        ...ids.flatMap(select => select.values),
       )
       const statement = this.#prepare(`SELECT count(*) FROM (${all.text} LIMIT ${max + 1})`)
       const [rows] = statement.get(...all.values) as [number]
       if (rows <= max) return rows
     }
-    return Math.max(ESTIMATE_MAX, this.#all() * GUESSED_PART)
+    return Math.max(ESTIMATE_MAX, this.#totalCount() * ASSUMED_SELECTIVITY)
   }
 
   #collect(query: AddressQuery, check: Sql, driver: Driver): FoundIds {
@@ -181,34 +181,35 @@ export class AddressSearch {
   /** All hits among a driver's rows, sorted. */
   #sorted({ order, descending }: AddressQuery, check: Sql, driver: Driver | undefined): Stream {
     const ids = driver?.ids ?? []
-    const text = `SELECT o.id FROM (${ids.map(each => each.text).join(' UNION ')}) c
+    const text = `SELECT o.id FROM (${ids.map(select => select.text).join(' UNION ')}) c
       CROSS JOIN occupants o ON o.id = c.id WHERE ${check.text}
-      ORDER BY ${ordering(ORDERS[order], descending)}`
+      ORDER BY ${orderBy(ORDERS[order], descending)}`
     return {
       statement: this.#prepare(text),
-      values: [...ids.flatMap(each => each.values), ...check.values],
+      values: [...ids.flatMap(select => select.values), ...check.values],
     }
   }
 
   #streams(query: AddressQuery, check: Sql, drivers: readonly Driver[]): Stream[] {
     const { order, descending } = query
-    const [fewest] = drivers
-    if (fewest?.kind === 'network' && (order === 'ip_address' || order === 'status')) {
+    const [mostSelective] = drivers
+    if (mostSelective?.kind === 'network' && (order === 'ip_address' || order === 'status')) {
       return [this.#networkStream(query, check)]
     }
     if (order !== 'ip_address') {
       const index = ORDER_INDEXES[order]
-      if (index === undefined && fewest !== undefined) return [this.#sorted(query, check, fewest)]
-      const by = index === undefined ? '' : ` INDEXED BY ${index}`
-      return [this.#stream(check, `occupants o${by}`, query)]
+      if (index === undefined && mostSelective !== undefined)
+        return [this.#sorted(query, check, mostSelective)]
+      const indexHint = index === undefined ? '' : ` INDEXED BY ${index}`
+      return [this.#stream(check, `occupants o${indexHint}`, query)]
     }
-    if (fewest?.kind === 'status') {
+    if (mostSelective?.kind === 'status') {
       const from = 'occupants o INDEXED BY occupants_by_status WHERE o.status = ?'
       return [this.#stream(check, from, query, [statusCode(query.status ?? 'allocated')])]
     }
     const ipv4 =
-      fewest?.kind === 'indexed'
-        ? this.#indexedStream(query, check, fewest.ids)
+      mostSelective?.kind === 'indexed'
+        ? this.#indexedStream(query, check, mostSelective.ids)
         : this.#stream(check, `occupants o WHERE o.id < ${IPV6_IDS}`, query, [], ['o.id'])
     const from = 'occupants o INDEXED BY occupants_by_first WHERE o.first IS NOT NULL'
     const streams = [ipv4, this.#stream(check, from, query)]
@@ -222,7 +223,7 @@ export class AddressSearch {
     values: readonly unknown[] = [],
     columns: readonly string[] = ORDERS[order],
   ): Stream {
-    const text = `SELECT ${hit(check)} FROM ${from} ORDER BY ${ordering(columns, descending)}`
+    const text = `SELECT ${hitColumn(check)} FROM ${from} ORDER BY ${orderBy(columns, descending)}`
     return { statement: this.#prepare(text), values: [...check.values, ...values] }
   }
 
@@ -232,13 +233,13 @@ export class AddressSearch {
     const statuses = status === null ? [STATUS_ALLOCATED, STATUS_RESERVED] : [statusCode(status)]
     const columns = order === 'status' ? ['3', '1', '2'] : ['1', '2']
     const arms = statuses.map(
-      () => `SELECT o.first, o.id, o.status, ${hit(check)} FROM occupants o
+      () => `SELECT o.first, o.id, o.status, ${hitColumn(check)} FROM occupants o
         INDEXED BY occupants_by_network WHERE o.network_id = ? AND o.status = ?`,
     )
-    const merged = `${arms.join(' UNION ALL ')} ORDER BY ${ordering(columns, descending)} LIMIT -1`
+    const merged = `${arms.join(' UNION ALL ')} ORDER BY ${orderBy(columns, descending)} LIMIT -1`
     return {
       statement: this.#prepare(`SELECT hit FROM (${merged})`),
-      values: statuses.flatMap(each => [...check.values, networkId, each]),
+      values: statuses.flatMap(code => [...check.values, networkId, code]),
     }
   }
 
@@ -248,11 +249,11 @@ export class AddressSearch {
       const id = text.startsWith('SELECT rowid') ? 'rowid' : 'id'
       return `${text} AND ${id} < ${IPV6_IDS}`
     })
-    const merged = `${arms.join(' UNION ')} ORDER BY ${ordering(['1'], descending)} LIMIT -1`
-    const text = `SELECT ${hit(check)} FROM (${merged}) c CROSS JOIN occupants o ON o.id = c.id`
+    const merged = `${arms.join(' UNION ')} ORDER BY ${orderBy(['1'], descending)} LIMIT -1`
+    const text = `SELECT ${hitColumn(check)} FROM (${merged}) c CROSS JOIN occupants o ON o.id = c.id`
     return {
       statement: this.#prepare(text),
-      values: [...check.values, ...ids.flatMap(each => each.values)],
+      values: [...check.values, ...ids.flatMap(select => select.values)],
     }
   }
 
@@ -261,11 +262,11 @@ export class AddressSearch {
   }
 }
 
-function hit(check: Sql): string {
+function hitColumn(check: Sql): string {
   return `CASE WHEN ${check.text} THEN o.id ELSE 0 END AS hit`
 }
 
-function ordering(columns: readonly string[], descending: boolean): string {
+function orderBy(columns: readonly string[], descending: boolean): string {
   return columns.map(column => (descending ? `${column} DESC` : column)).join(', ')
 }
 
@@ -275,8 +276,8 @@ function selectsOf({ words, ids }: Sources): Sql[] {
 }
 
 /** Combines the conditions that use only the word index into one full-text query. */
-function combined(conditions: readonly Condition[]): Sources[] {
-  const known = conditions.map(each => each.sources).filter(sources => sources !== null)
+function combineSources(conditions: readonly Condition[]): Sources[] {
+  const known = conditions.map(condition => condition.sources).filter(sources => sources !== null)
   const isWordsOnly = ({ words, ids }: Sources) => words !== null && ids.length === 0
   const queries = known.filter(isWordsOnly).map(({ words }) => `(${words})`)
   const others = known.filter(sources => !isWordsOnly(sources))

@@ -96,8 +96,8 @@ export class AddressTable {
       const id = this.#freeId(occupant)
       this.#writeFacts(id, this.#insertRow(id, occupant))
       this.#writeWords(id, wordsOf(occupant))
-    } else if (this.#isAt(old.id, occupant)) {
-      this.#change(old, occupant)
+    } else if (this.#idMatches(old.id, occupant)) {
+      this.#updateRow(old, occupant)
     } else {
       // A gateway moved to another address.
       this.#remove(old)
@@ -123,7 +123,7 @@ export class AddressTable {
     return this.#byRef.get(kind, ref) ?? null
   }
 
-  #isAt(id: number, { family, first, kind, ref }: IndexedOccupant): boolean {
+  #idMatches(id: number, { family, first, kind, ref }: IndexedOccupant): boolean {
     if (family === 6) return kind !== 2 && id === ipv6Id(kind, ref)
     return id >= ipv4Id(first, 0) && id <= lastIdOf(first)
   }
@@ -144,30 +144,30 @@ export class AddressTable {
     const { kind, ref, vrfId, family, first, last, networkId, status, takenMs } = occupant
     const address = family === 4 ? null : keyOf(6, first)
     const { hostname, description, mac } = wordsOf(occupant)
-    const what = [id, kind, ref, networkId, status, address]
+    const identity = [id, kind, ref, networkId, status, address]
     const facts = this.#factsOf(occupant)
     const words = [hostname, description, mac]
     const change = [occupant.revision, occupant.takenBy]
-    this.#insert.run(...what, ...words, takenMs, hostMark(occupant), facts, ...change)
-    this.#countIn(networkId, status, 1)
+    this.#insert.run(...identity, ...words, takenMs, hostFlag(occupant), facts, ...change)
+    this.#adjustCounts(networkId, status, 1)
     if (first !== last) {
-      const ends = [keyOf(family, first), keyOf(family, last)]
-      this.#insertSpan.run(id, spanClass({ vrfId, family }, first, last), ...ends)
+      const bounds = [keyOf(family, first), keyOf(family, last)]
+      this.#insertSpan.run(id, spanClass({ vrfId, family }, first, last), ...bounds)
     }
     return facts
   }
 
-  #change(old: Row, occupant: IndexedOccupant): void {
+  #updateRow(old: Row, occupant: IndexedOccupant): void {
     const { networkId, status, takenMs, revision, takenBy } = occupant
     const words = wordsOf(occupant)
     const { hostname, description, mac } = words
     const facts = this.#factsOf(occupant)
     const { id } = old
-    const host = hostMark(occupant)
+    const host = hostFlag(occupant)
     const values = [hostname, description, mac, takenMs, host, facts, revision, takenBy]
     this.#update.run(networkId, status, ...values, id)
-    this.#countIn(old.networkId, old.status, -1)
-    this.#countIn(networkId, status, 1)
+    this.#adjustCounts(old.networkId, old.status, -1)
+    this.#adjustCounts(networkId, status, 1)
     if (facts !== old.facts) {
       this.#deleteFacts.run(id)
       this.#writeFacts(id, facts)
@@ -182,7 +182,7 @@ export class AddressTable {
     this.#deleteWords.run(id)
     this.#deleteFacts.run(id)
     this.#deleteSpan.run(id)
-    this.#countIn(networkId, status, -1)
+    this.#adjustCounts(networkId, status, -1)
   }
 
   #writeWords(id: number, words: Words): void {
@@ -200,13 +200,13 @@ export class AddressTable {
     return factsText(codes)
   }
 
-  #countIn(networkId: number, status: number, by: number): void {
-    this.#count.run(networkId, status, by)
-    this.#count.run(0, status, by)
+  #adjustCounts(networkId: number, status: number, delta: number): void {
+    this.#count.run(networkId, status, delta)
+    this.#count.run(0, status, delta)
   }
 }
 
-function hostMark({ isHost }: IndexedOccupant): number | null {
+function hostFlag({ isHost }: IndexedOccupant): number | null {
   return isHost ? 1 : null
 }
 
@@ -221,10 +221,10 @@ function textOfRow({ hostname, description, mac }: Words): string {
 
 /** A `key=value` tag can also be found by its key alone. */
 function searchTags(tags: readonly string[]): readonly string[] {
-  const found = new Set(tags)
+  const searchable = new Set(tags)
   for (const tag of tags) {
     const end = tag.indexOf('=')
-    if (end !== -1) found.add(tag.slice(0, end))
+    if (end !== -1) searchable.add(tag.slice(0, end))
   }
-  return [...found]
+  return [...searchable]
 }

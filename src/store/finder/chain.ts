@@ -50,7 +50,8 @@ export class Chain {
 
   /** Whether the change at `position` has this hash. Also works for the last pruned change. */
   has(position: number, hash: Uint8Array, ends: ChainEnds): boolean {
-    const found = position === ends.anchorPosition ? ends.anchorHash : this.#at.get(position)?.hash
-    return found !== undefined && Buffer.compare(found, hash) === 0
+    const storedHash =
+      position === ends.anchorPosition ? ends.anchorHash : this.#at.get(position)?.hash
+    return storedHash !== undefined && Buffer.compare(storedHash, hash) === 0
   }
 }

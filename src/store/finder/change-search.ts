@@ -43,13 +43,13 @@ export class ChangeSearch {
       .raw() as Statement<[number], [position: number, timeMs: number]>
   }
 
-  /** @param kept the retained history: `count` changes after position `after` @returns positions */
+  /** @param retained the retained history: `count` changes after position `after` @returns positions */
   find(
     query: ChangeQuery,
-    kept: { readonly after: number; readonly count: number },
+    retained: { readonly after: number; readonly count: number },
     tick: Tick,
   ): FoundIds {
-    const ranges = this.#ranges(query, kept.after)
+    const ranges = this.#ranges(query, retained.after)
     const [newest, oldest] = [ranges[0], ranges.at(-1)]
     const conditions = this.#conditions(query)
     if (newest === undefined || oldest === undefined) return NONE
@@ -59,22 +59,24 @@ export class ChangeSearch {
       condition,
       rows: this.#countUpTo(condition, all),
     }))
-    const [fewest] = counted.sort((a, b) => a.rows - b.rows)
-    const isAll = conditions.length === 0 && query.fromMs === null && query.beforeMs === null
+    const [mostSelective] = counted.sort((a, b) => a.rows - b.rows)
+    const isUnfiltered = conditions.length === 0 && query.fromMs === null && query.beforeMs === null
     const { skip, limit } = query
-    const page = { skip, limit, total: isAll ? kept.count : null, rowsMax: null }
+    const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
     const others = counted.slice(1).map(({ condition }) => condition.check)
-    const streams = ranges.map(range => this.#stream(fewest?.condition ?? null, others, range))
+    const streams = ranges.map(range =>
+      this.#stream(mostSelective?.condition ?? null, others, range),
+    )
     return findIds(streams, page, tick) ?? NONE
   }
 
   /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
-  #ranges({ fromMs, beforeMs }: ChangeQuery, keptAfter: number): Range[] {
-    const whole = { from: keptAfter + 1, before: Number.MAX_SAFE_INTEGER }
+  #ranges({ fromMs, beforeMs }: ChangeQuery, retainedAfter: number): Range[] {
+    const whole = { from: retainedAfter + 1, before: Number.MAX_SAFE_INTEGER }
     if (fromMs === null && beforeMs === null) return [whole]
-    const ends = [...this.#clockSets.all(keptAfter).map(position => position + 1), whole.before]
-    const ranges = ends.map((before, at) => {
-      const part = { from: ends[at - 1] ?? whole.from, before }
+    const ends = [...this.#clockSets.all(retainedAfter).map(position => position + 1), whole.before]
+    const ranges = ends.map((before, index) => {
+      const part = { from: ends[index - 1] ?? whole.from, before }
       return {
         from: fromMs === null ? part.from : this.#firstAt(fromMs, part),
         before: beforeMs === null ? before : this.#firstAt(beforeMs, part),
@@ -135,7 +137,9 @@ export class ChangeSearch {
     const arms = this.#classes({ vrfId, family }).map(spanClass =>
       sql(
         'SELECT position FROM places WHERE class = ? AND first BETWEEN ? AND ?',
-        ...[spanClass, keyOf(family, first), keyOf(family, last)],
+        spanClass,
+        keyOf(family, first),
+        keyOf(family, last),
       ),
     )
     return placesCondition(arms)
@@ -173,9 +177,9 @@ function placesCondition(arms: readonly Sql[]): Condition {
 }
 
 function columnCondition(column: string, index: string, values: readonly number[]): Condition {
-  const marks = values.map(() => '?').join(', ')
+  const placeholders = values.map(() => '?').join(', ')
   return {
-    check: sql(`a.${column} IN (${marks})`, ...values),
+    check: sql(`a.${column} IN (${placeholders})`, ...values),
     arms: values.map(value =>
       sql(`SELECT position FROM audit INDEXED BY ${index} WHERE ${column} = ?`, value),
     ),

@@ -53,8 +53,8 @@ export class ChangeTable {
     const position = positionOf(change)
     const codes = [this.#codeOf(action), this.#codeOf(entity)]
     this.#insert.run(position, origin.userId ?? null, ...codes, timeMs)
-    for (const { spanClass: at, first, last } of this.#placesOf(change)) {
-      this.#insertPlace.run(at, first, position, last)
+    for (const { spanClass, first, last } of this.#placesOf(change)) {
+      this.#insertPlace.run(spanClass, first, position, last)
     }
     this.#countDay(change)
     this.#regionDays.add(change)
@@ -84,25 +84,25 @@ export class ChangeTable {
   }
 
   #placesOf({ entity, entityId, before, after }: Change): readonly Place[] {
-    if (entity === 'allocation') return present([this.#rows.allocationPlace(entityId)])
-    if (entity === 'reservation') return present([this.#rows.reservationPlace(entityId)])
-    if (entity === 'network') return present([gatewayPlace(before), gatewayPlace(after)])
+    if (entity === 'allocation') return withoutNulls([this.#rows.allocationPlace(entityId)])
+    if (entity === 'reservation') return withoutNulls([this.#rows.reservationPlace(entityId)])
+    if (entity === 'network') return withoutNulls([gatewayPlace(before), gatewayPlace(after)])
     return []
   }
 
   #countDay({ action, timeMs, after }: Change): void {
     if (after === null) return
-    const began = action === 'allocation.created' || action === 'allocation.restored'
-    if (!began && action !== 'allocation.released' && action !== 'allocation.expired') return
+    const isAllocation = action === 'allocation.created' || action === 'allocation.restored'
+    if (!isAllocation && action !== 'allocation.released' && action !== 'allocation.expired') return
     const day = Math.floor(timeMs / DAY_MS)
     const [network, vrf] = [after.network_id as number, after.vrf_id as number]
     const addresses = addressesOf(after)
-    if (began) this.#count.run(day, network, vrf, 1, 0, addresses, 0)
+    if (isAllocation) this.#count.run(day, network, vrf, 1, 0, addresses, 0)
     else this.#count.run(day, network, vrf, 0, 1, 0, addresses)
   }
 }
 
-function present(places: readonly (Place | null)[]): Place[] {
+function withoutNulls(places: readonly (Place | null)[]): Place[] {
   return places.filter(place => place !== null)
 }
 

@@ -38,9 +38,9 @@ export function wordConditions(
       .split(/[\s\0]+/u)
       .filter(word => word !== ''),
   )
-  const asked = new Set<SearchField>(fields)
-  const isAsked = (field: SearchField) => asked.size === 0 || asked.has(field)
-  return [...words].slice(0, WORDS_MAX).map(word => anyOf(alternatives(word, isAsked, covering)))
+  const searchedFields = new Set<SearchField>(fields)
+  const isSearched = (field: SearchField) => searchedFields.size === 0 || searchedFields.has(field)
+  return [...words].slice(0, WORDS_MAX).map(word => anyOf(alternatives(word, isSearched, covering)))
 }
 
 /** Matches any of the tags. */
@@ -53,7 +53,7 @@ export function tagCondition(tags: readonly string[], facts: FactCodes): Conditi
 }
 
 /** Whether the condition can never match. */
-export function isNever({ sources }: Condition): boolean {
+export function neverMatches({ sources }: Condition): boolean {
   return sources !== null && sources.words === null && sources.ids.length === 0
 }
 
@@ -72,13 +72,15 @@ export function factsQuery(groups: readonly (readonly number[])[]): Sql | null {
 }
 
 /** Per-row checks only: network and status have their own counts and indexes to supply candidates. */
-export function placeChecks(query: AddressQuery, gone: readonly number[]): Sql[] {
+export function placeChecks(query: AddressQuery, deletedNetworks: readonly number[]): Sql[] {
   const checks: Sql[] = []
   if (query.networkId !== null) checks.push(sql('o.network_id = ?', query.networkId))
   if (query.status !== null) checks.push(sql('o.status = ?', statusCode(query.status)))
   if (query.isClaimed) checks.push(sql(`o.kind <> ${KIND_GATEWAY}`))
-  if (gone.length > 0) {
-    checks.push(sql(`o.network_id NOT IN (${gone.map(() => '?').join(', ')})`, ...gone))
+  if (deletedNetworks.length > 0) {
+    checks.push(
+      sql(`o.network_id NOT IN (${deletedNetworks.map(() => '?').join(', ')})`, ...deletedNetworks),
+    )
   }
   return checks
 }
@@ -91,27 +93,27 @@ export function sql(text: string, ...values: readonly SqlValue[]): Sql {
   return { text, values }
 }
 
-export function joined(parts: readonly Sql[], between: string, none: string): Sql {
-  if (parts.length === 0) return sql(none)
-  const text = parts.map(part => `(${part.text})`).join(between)
+export function joined(parts: readonly Sql[], separator: string, whenEmpty: string): Sql {
+  if (parts.length === 0) return sql(whenEmpty)
+  const text = parts.map(part => `(${part.text})`).join(separator)
   return sql(text, ...parts.flatMap(part => part.values))
 }
 
 function anyOf(alternatives: readonly Condition[]): Condition {
   const checks = alternatives.map(alternative => alternative.check)
   const sources = alternatives.map(alternative => alternative.sources)
-  const known = sources.filter(each => each !== null)
-  const queries = known.map(each => each.words).filter(words => words !== null)
+  const known = sources.filter(source => source !== null)
+  const queries = known.map(source => source.words).filter(words => words !== null)
   return {
     check: joined(checks, ' OR ', '0'),
     sources:
       known.length < sources.length
         ? null
-        : { words: either(queries), ids: known.flatMap(each => each.ids) },
+        : { words: anyQuery(queries), ids: known.flatMap(source => source.ids) },
   }
 }
 
-function either(queries: readonly string[]): string | null {
+function anyQuery(queries: readonly string[]): string | null {
   return queries.length === 0 ? null : queries.map(query => `(${query})`).join(' OR ')
 }
 
@@ -125,16 +127,16 @@ function wordsOf(query: string | null): Sources | null {
 
 function alternatives(
   word: string,
-  isAsked: (field: SearchField) => boolean,
+  isSearched: (field: SearchField) => boolean,
   covering: FindEnclosing,
 ): Condition[] {
-  const found: Condition[] = []
-  const texts = (['hostname', 'description'] as const).filter(isAsked)
-  if (texts.length > 0) found.push(textCondition(word, texts))
-  if (isAsked('mac_address') && MAC_PART.test(word)) found.push(macCondition(word))
-  if (isAsked('ip_address')) found.push(...addressConditions(word, covering))
-  if (isAsked('ip_address') && ADDRESS_PART.test(word)) found.push(partCondition(word))
-  return found
+  const conditions: Condition[] = []
+  const texts = (['hostname', 'description'] as const).filter(isSearched)
+  if (texts.length > 0) conditions.push(textCondition(word, texts))
+  if (isSearched('mac_address') && MAC_PART.test(word)) conditions.push(macCondition(word))
+  if (isSearched('ip_address')) conditions.push(...addressConditions(word, covering))
+  if (isSearched('ip_address') && ADDRESS_PART.test(word)) conditions.push(partCondition(word))
+  return conditions
 }
 
 function textCondition(word: string, columns: readonly ('hostname' | 'description')[]): Condition {
@@ -152,10 +154,10 @@ function macCondition(word: string): Condition {
 
 function addressConditions(word: string, covering: FindEnclosing): Condition[] {
   const { spans, covered } = partialAddressRanges(word)
-  const found = spans.map(spanCondition)
+  const conditions = spans.map(spanCondition)
   const ids = covered === null ? [] : covering(covered)
-  if (ids.length > 0) found.push(idCondition(ids))
-  return found
+  if (ids.length > 0) conditions.push(idCondition(ids))
+  return conditions
 }
 
 /** Matches a substring of an IPv4 address that starts at a dot. No index applies, so rows are scanned in order. */
@@ -183,9 +185,9 @@ function spanCondition({ family, first, last }: AddressSpan): Condition {
 }
 
 function idCondition(ids: readonly number[]): Condition {
-  const marks = ids.map(() => '?').join(', ')
+  const placeholders = ids.map(() => '?').join(', ')
   return {
-    check: sql(`o.id IN (${marks})`, ...ids),
-    sources: idsOf([sql(`SELECT id FROM occupants WHERE id IN (${marks})`, ...ids)]),
+    check: sql(`o.id IN (${placeholders})`, ...ids),
+    sources: idsOf([sql(`SELECT id FROM occupants WHERE id IN (${placeholders})`, ...ids)]),
   }
 }

@@ -28,10 +28,14 @@ export function classReader(db: Database, table: 'spans' | 'places'): (space: Sp
     .pluck() as Statement<[number, number], number | null>
   return space => {
     const { from, to } = classesOf(space)
-    const found: number[] = []
-    for (let at = next.get(from, to) ?? null; at !== null; at = next.get(at + 1, to) ?? null) {
-      found.push(at)
+    const classes: number[] = []
+    for (
+      let spanClass = next.get(from, to) ?? null;
+      spanClass !== null;
+      spanClass = next.get(spanClass + 1, to) ?? null
+    ) {
+      classes.push(spanClass)
     }
-    return found
+    return classes
   }
 }

@@ -5,12 +5,12 @@ export const FACT_DEVICE = 0
 export const FACT_OWNER = 1
 export const FACT_TAG = 2
 /** Bounds the cache used while writing rows; there can be as many names as hosts. */
-const REMEMBERED_MAX = 10_000
+const CACHE_ENTRIES_MAX = 10_000
 
 export class FactCodes {
   readonly #find: Statement<[number, string], number>
   readonly #insert: Statement<[number, string]>
-  readonly #remembered = new Map<string, number>()
+  readonly #cache = new Map<string, number>()
 
   constructor(db: Database) {
     this.#find = db
@@ -27,11 +27,11 @@ export class FactCodes {
   /** Creates the code if needed. Unused codes are never deleted. */
   codeOf(kind: number, name: string): number {
     const key = `${kind} ${name}`
-    const known = this.#remembered.get(key)
-    if (known !== undefined) return known
+    const cached = this.#cache.get(key)
+    if (cached !== undefined) return cached
     const code = this.find(kind, name) ?? Number(this.#insert.run(kind, name).lastInsertRowid)
-    if (this.#remembered.size >= REMEMBERED_MAX) this.#remembered.clear()
-    this.#remembered.set(key, code)
+    if (this.#cache.size >= CACHE_ENTRIES_MAX) this.#cache.clear()
+    this.#cache.set(key, code)
     return code
   }
 }

@@ -148,7 +148,7 @@ export const OCCUPANT_INDEXES: readonly string[] = [
 
 /** Opens the existing file or creates an empty one. @param path null for an in-memory database */
 export function openFinderDatabase(path: string | null): Database {
-  if (path === null) return prepare(open(MEMORY))
+  if (path === null) return createSchema(open(MEMORY))
   try {
     const db = open(path)
     if (db.pragma('user_version', { simple: true }) === FINDER_VERSION) return db
@@ -157,7 +157,7 @@ export function openFinderDatabase(path: string | null): Database {
     // Corrupt, or not our database. It can be rebuilt from the state.
   }
   removeFinderFile(path)
-  return prepare(open(path))
+  return createSchema(open(path))
 }
 
 export function removeFinderFile(path: string): void {
@@ -180,7 +180,7 @@ function open(path: string): Database {
   return db
 }
 
-function prepare(db: Database): Database {
+function createSchema(db: Database): Database {
   db.pragma(`application_id = ${APPLICATION_ID}`)
   db.exec(TABLES)
   db.pragma(`user_version = ${FINDER_VERSION}`)

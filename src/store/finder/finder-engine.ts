@@ -11,18 +11,18 @@ import { openFinderDatabase, removeFinderFile } from './finder-database.js'
 import type { Tick } from './found-ids.js'
 import { HostSearch } from './host-search.js'
 import { IndexUpdater } from './index-updater.js'
-import type { Answers, FinderRequest, Question, Reply } from './messages.js'
+import type { Answers, FinderQuery, FinderRequest, Reply } from './messages.js'
 import { OccupantRows } from './occupant-rows.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
 import { RegionDaySearch } from './region-day-search.js'
 
 /** Query timeout. */
-export const QUESTION_MS_MAX = 10_000
+export const QUERY_TIMEOUT_MS = 10_000
 const PAGE_MAX = 1000
 
 type Tables = {
   readonly db: Database
-  readonly bringUp: IndexUpdater
+  readonly updater: IndexUpdater
   readonly addresses: AddressSearch
   readonly changes: ChangeSearch
   readonly days: DaySearch
@@ -50,16 +50,16 @@ export class FinderEngine {
   }
 
   /** @throws SQLite errors, after discarding the index so that the next call rebuilds it */
-  call({ question, givenUp }: FinderRequest): Reply {
-    const until = performance.now() + QUESTION_MS_MAX
-    const tick = () => {
-      if (Atomics.load(givenUp, 0) !== 0) throw new Error('The question was given up.')
-      if (performance.now() > until) throw new Error('The question took too long to answer.')
+  call({ question, cancelFlag }: FinderRequest): Reply {
+    const deadlineMs = performance.now() + QUERY_TIMEOUT_MS
+    const checkDeadline = () => {
+      if (Atomics.load(cancelFlag, 0) !== 0) throw new Error('The question was given up.')
+      if (performance.now() > deadlineMs) throw new Error('The question took too long to answer.')
     }
     try {
-      return this.#onState(() => this.#step(question, tick))
+      return this.#inStateTransaction(() => this.#step(question, checkDeadline))
     } catch (error) {
-      if (isSqliteError(error)) this.#throwAway()
+      if (isSqliteError(error)) this.#discardIndex()
       throw error
     }
   }
@@ -70,24 +70,25 @@ export class FinderEngine {
   }
 
   /** An in-memory state needs no transaction: it has one connection, and calls are synchronous. */
-  #onState<T>(work: () => T): T {
+  #inStateTransaction<T>(work: () => T): T {
     return this.#state.memory ? work() : this.#state.transaction(work)()
   }
 
-  #step(question: Question | null, tick: Tick): Reply {
-    const tables = this.#ready()
-    const { bringUp } = tables
-    if (!bringUp.standing().isCurrent) bringUp.advance()
-    const { isCurrent, percent } = bringUp.standing()
-    const isTidy = question !== null || !isCurrent || !bringUp.tidy()
-    const answer = question !== null && isCurrent ? this.#answer(tables, question, tick) : null
+  #step(question: FinderQuery | null, checkDeadline: Tick): Reply {
+    const tables = this.#ensureOpen()
+    const { updater } = tables
+    if (!updater.status().isCurrent) updater.advance()
+    const { isCurrent, percent } = updater.status()
+    const isTidy = question !== null || !isCurrent || !updater.tidy()
+    const answer =
+      question !== null && isCurrent ? this.#answer(tables, question, checkDeadline) : null
     return { answer, isCurrent, isTidy, percent }
   }
 
-  #ready(): Tables {
+  #ensureOpen(): Tables {
     this.#tables ??= this.#open()
-    if (this.#tables.bringUp.fits()) return this.#tables
-    this.#throwAway()
+    if (this.#tables.updater.matchesState()) return this.#tables
+    this.#discardIndex()
     this.#tables = this.#open()
     return this.#tables
   }
@@ -98,7 +99,7 @@ export class FinderEngine {
     return {
       db,
       elsewhere,
-      bringUp: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
+      updater: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
       addresses: new AddressSearch(db),
       changes: new ChangeSearch(db),
       days: new DaySearch(db),
@@ -107,52 +108,64 @@ export class FinderEngine {
     }
   }
 
-  #throwAway(): void {
+  #discardIndex(): void {
     this.close()
     if (this.#path !== null) removeFinderFile(this.#path)
   }
 
-  #answer(tables: Tables, question: Question, tick: Tick): Answers[Question['type']] {
+  #answer(
+    tables: Tables,
+    question: FinderQuery,
+    checkDeadline: Tick,
+  ): Answers[FinderQuery['type']] {
     switch (question.type) {
       case 'addresses':
-        return this.#occupants(tables, question.query, tick)
+        return this.#occupants(tables, question.query, checkDeadline)
       case 'changes':
-        return this.#changes(tables, question.query, tick)
+        return this.#changes(tables, question.query, checkDeadline)
       case 'days':
         return tables.days.find(question.query)
       case 'elsewhere': {
-        const found = tables.elsewhere.find(question.query, tick)
+        const found = tables.elsewhere.find(question.query, checkDeadline)
         return found
           .map(({ kind, ref }) => this.#rows.occupant(kind, ref))
           .filter(row => row !== null)
       }
       case 'hosts':
-        return this.#hosts(tables, question.query, tick)
+        return this.#hosts(tables, question.query, checkDeadline)
       case 'regionDays':
         return tables.regionDays.find(question.query)
     }
   }
 
-  #occupants({ addresses, bringUp }: Tables, query: AddressQuery, tick: Tick): Found<Occupant> {
+  #occupants(
+    { addresses, updater }: Tables,
+    query: AddressQuery,
+    checkDeadline: Tick,
+  ): Found<Occupant> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
-    const { ids, ...found } = addresses.find(bounded, bringUp.gone(), tick)
+    const { ids, ...found } = addresses.find(bounded, updater.deletedNetworks(), checkDeadline)
     const references = ids.map(id => addresses.reference(id))
     const rows = references.map(([kind, ref]) => this.#rows.occupant(kind, ref))
     return { ...found, rows: rows.filter(row => row !== null) }
   }
 
-  #hosts({ hosts, addresses, bringUp }: Tables, query: HostQuery, tick: Tick): Found<Allocation> {
+  #hosts(
+    { hosts, addresses, updater }: Tables,
+    query: HostQuery,
+    checkDeadline: Tick,
+  ): Found<Allocation> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
-    const { ids, ...found } = hosts.find(bounded, bringUp.gone(), tick)
+    const { ids, ...found } = hosts.find(bounded, updater.deletedNetworks(), checkDeadline)
     const rows = ids.map(id => this.#rows.allocation(addresses.reference(id)[1]))
     return { ...found, rows: rows.filter(row => row !== null) }
   }
 
-  #changes({ changes }: Tables, query: ChangeQuery, tick: Tick): Found<ChangeRow> {
+  #changes({ changes }: Tables, query: ChangeQuery, checkDeadline: Tick): Found<ChangeRow> {
     const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
-    const kept = { after: anchorPosition, count: changeCount }
-    const { ids, ...found } = changes.find(bounded, kept, tick)
+    const retained = { after: anchorPosition, count: changeCount }
+    const { ids, ...found } = changes.find(bounded, retained, checkDeadline)
     const rows = ids.map(position => this.#chain.at(position))
     return { ...found, rows: rows.filter(row => row !== null) }
   }

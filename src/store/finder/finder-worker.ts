@@ -18,10 +18,10 @@ port.on('message', (message: ToFinder) => {
     engine.close()
     state.close()
     port.close()
-  } else port.postMessage(answered(message.call, message.request))
+  } else port.postMessage(handleCall(message.call, message.request))
 })
 
-function answered(call: number, request: FinderRequest): FromFinder {
+function handleCall(call: number, request: FinderRequest): FromFinder {
   try {
     return { call, reply: engine.call(request) }
   } catch (error) {

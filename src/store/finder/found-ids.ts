@@ -13,7 +13,7 @@ export type FoundIds = {
   readonly totalIsExact: boolean
 }
 
-export type PageWanted = {
+export type PageOptions = {
   readonly skip: number
   readonly limit: number
   /** null if it has to be counted. */
@@ -34,22 +34,23 @@ export const CHECK_DEADLINE = -1
 /** @returns null when `rowsMax` rows did not fill the page */
 export function findIds(
   streams: readonly (Stream | Ids)[],
-  { skip, limit, total, rowsMax }: PageWanted,
+  { skip, limit, total, rowsMax }: PageOptions,
   tick: Tick,
 ): FoundIds | null {
   const ids: number[] = []
-  let [scanned, hits, fullMs] = [0, 0, 0]
+  let [scanned, hits, pageFullAtMs] = [0, 0, 0]
   for (const stream of streams) {
     for (const id of idsOf(stream)) {
       if (id > 0 && ++hits > skip && ids.length < limit) ids.push(id)
       const isFull = ids.length === limit
       if (isFull && total !== null) return { ids, total, totalIsExact: true }
-      if (isFull && hits > TOTAL_MAX) return cut(ids, skip, TOTAL_MAX)
+      if (isFull && hits > TOTAL_MAX) return withLowerBoundTotal(ids, skip, TOTAL_MAX)
       if (++scanned % ROWS_PER_TICK !== 0 && id !== CHECK_DEADLINE) continue
       tick()
       if (!isFull && rowsMax !== null && scanned > rowsMax) return null
-      if (isFull && fullMs === 0) fullMs = performance.now()
-      else if (isFull && performance.now() - fullMs > COUNT_MS) return cut(ids, skip, hits)
+      if (isFull && pageFullAtMs === 0) pageFullAtMs = performance.now()
+      else if (isFull && performance.now() - pageFullAtMs > COUNT_MS)
+        return withLowerBoundTotal(ids, skip, hits)
     }
   }
   return { ids, total: total ?? hits, totalIsExact: true }
@@ -63,6 +64,6 @@ function* idsOf(stream: Stream | Ids): Ids {
   for (const row of stream.statement.iterate(...stream.values)) yield (row as [number])[0]
 }
 
-function cut(ids: readonly number[], skip: number, counted: number): FoundIds {
+function withLowerBoundTotal(ids: readonly number[], skip: number, counted: number): FoundIds {
   return { ids, total: Math.max(counted, skip + ids.length), totalIsExact: false }
 }

@@ -18,14 +18,14 @@ export type HostCondition = {
 }
 
 /** Appended to a prefix to get the upper bound of a prefix search. */
-export const LAST_LETTER = '\u{10ffff}'
+export const MAX_CODE_POINT = '\u{10ffff}'
 /** A two-letter search that starts more trigrams than this does not use the word index. */
 const TERMS_MAX = 500
 
 /** Lookups needed to translate a query. `terms` lists the word index's terms with a given prefix. */
 export type Vocabulary = {
   readonly facts: FactCodes
-  readonly terms: (beginning: string) => readonly string[]
+  readonly terms: (prefix: string) => readonly string[]
 }
 
 /** @returns null if no host can match */
@@ -35,11 +35,11 @@ export function hostConditions(
   { facts, terms }: Vocabulary,
 ): HostCondition[] | null {
   const conditions: HostCondition[] = []
-  const asked = factsAsked(query, facts)
-  if (asked.length > 0) {
-    const source = factsQuery(asked)
+  const codeGroups = requiredFactCodes(query, facts)
+  if (codeGroups.length > 0) {
+    const source = factsQuery(codeGroups)
     if (source === null) return null
-    conditions.push({ check: factsCheck('h', asked), source, isInOrder: true })
+    conditions.push({ check: factsCheck('h', codeGroups), source, isInOrder: true })
   }
   // A NUL would truncate the full-text query.
   const hostname = fold(query.hostname ?? '').replaceAll('\0', '')
@@ -49,16 +49,16 @@ export function hostConditions(
 }
 
 /** A host must have at least one code from each returned group. */
-function factsAsked(query: HostQuery, facts: FactCodes): number[][] {
+function requiredFactCodes(query: HostQuery, facts: FactCodes): number[][] {
   const { tags, anyTag, owner, deviceType } = query
-  const asked: (readonly [kind: number, names: readonly string[]])[] = []
-  if (anyTag && tags.length > 0) asked.push([FACT_TAG, tags])
-  else for (const tag of tags) asked.push([FACT_TAG, [tag]])
-  if (owner !== null) asked.push([FACT_OWNER, [fold(owner)]])
-  if (deviceType !== null) asked.push([FACT_DEVICE, [fold(deviceType)]])
+  const groups: (readonly [kind: number, names: readonly string[]])[] = []
+  if (anyTag && tags.length > 0) groups.push([FACT_TAG, tags])
+  else for (const tag of tags) groups.push([FACT_TAG, [tag]])
+  if (owner !== null) groups.push([FACT_OWNER, [fold(owner)]])
+  if (deviceType !== null) groups.push([FACT_DEVICE, [fold(deviceType)]])
   const codes = (kind: number, names: readonly string[]) =>
     names.map(name => facts.find(kind, name)).filter(code => code !== null)
-  return asked.map(([kind, names]) => codes(kind, names))
+  return groups.map(([kind, names]) => codes(kind, names))
 }
 
 const BY_NAME = 'SELECT id FROM occupants INDEXED BY occupants_by_hostname WHERE'
@@ -71,9 +71,9 @@ function nameCondition(name: string, match: NameMatch, terms: Vocabulary['terms'
       return { check, source: sql(`${BY_NAME} hostname = ?`, name), isInOrder: true }
     }
     case 'beginning': {
-      const ends = [name, name + LAST_LETTER]
-      const check = sql('h.hostname > ? AND h.hostname < ?', ...ends)
-      const source = sql(`${BY_NAME} hostname > ? AND hostname < ?`, ...ends)
+      const bounds = [name, name + MAX_CODE_POINT]
+      const check = sql('h.hostname > ? AND h.hostname < ?', ...bounds)
+      const source = sql(`${BY_NAME} hostname > ? AND hostname < ?`, ...bounds)
       return { check, source, isInOrder: false }
     }
     case 'behind':
@@ -84,32 +84,37 @@ function nameCondition(name: string, match: NameMatch, terms: Vocabulary['terms'
 }
 
 function wordSource(name: string, terms: Vocabulary['terms']): Sql | null {
-  const all = 'SELECT rowid AS id FROM words WHERE words MATCH ?'
+  const select = 'SELECT rowid AS id FROM words WHERE words MATCH ?'
   const query = wordQuery(name)
-  if (query !== null) return sql(all, query)
+  if (query !== null) return sql(select, query)
   if ([...name].length !== 2) return null
-  const found = terms(name)
-  if (found.length > TERMS_MAX) return null
-  return found.length === 0 ? sql('SELECT 0 AS id WHERE 0') : sql(all, pairQuery(found))
+  const trigrams = terms(name)
+  if (trigrams.length > TERMS_MAX) return null
+  return trigrams.length === 0 ? sql('SELECT 0 AS id WHERE 0') : sql(select, pairQuery(trigrams))
 }
 
 function timeCondition({ fromMs, beforeMs }: HostQuery): HostCondition {
   const parts: Sql[] = []
   if (fromMs !== null) parts.push(sql('taken_ms >= ?', fromMs))
   if (beforeMs !== null) parts.push(sql('taken_ms < ?', beforeMs))
-  const both = joined(parts, ' AND ', '1')
-  const text = `SELECT id FROM occupants INDEXED BY occupants_by_time WHERE ${both.text}`
+  const timeRange = joined(parts, ' AND ', '1')
+  const text = `SELECT id FROM occupants INDEXED BY occupants_by_time WHERE ${timeRange.text}`
   return {
-    check: sql(both.text.replaceAll('taken_ms', 'h.taken_ms'), ...both.values),
-    source: sql(text, ...both.values),
+    check: sql(timeRange.text.replaceAll('taken_ms', 'h.taken_ms'), ...timeRange.values),
+    source: sql(text, ...timeRange.values),
     isInOrder: false,
   }
 }
 
-export function allOf(conditions: readonly HostCondition[], gone: readonly number[]): Sql {
+export function allOf(
+  conditions: readonly HostCondition[],
+  deletedNetworks: readonly number[],
+): Sql {
   const checks = conditions.map(({ check }) => check)
-  if (gone.length > 0) {
-    checks.push(sql(`h.network_id NOT IN (${gone.map(() => '?').join(', ')})`, ...gone))
+  if (deletedNetworks.length > 0) {
+    checks.push(
+      sql(`h.network_id NOT IN (${deletedNetworks.map(() => '?').join(', ')})`, ...deletedNetworks),
+    )
   }
   return joined(checks, ' AND ', '1')
 }

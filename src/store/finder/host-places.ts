@@ -1,7 +1,11 @@
 // Translates a host query's regions, region order and address ranges to id ranges. Ids are in address order (see
 // places.ts).
 import type { HostQuery } from '../reads.js'
-import { type AddressSpan, type Beginnings, partialAddressRanges } from './address-beginnings.js'
+import {
+  type AddressMatches,
+  type AddressSpan,
+  partialAddressRanges,
+} from './address-beginnings.js'
 import type { FindEnclosing } from './conditions.js'
 import { ipv4Id, lastIdOf } from './places.js'
 import { hasBit, REGION_KEYS } from './region-bits.js'
@@ -11,13 +15,13 @@ export type IdRange = { readonly first: number; readonly last: number }
 /** An inclusive address range. */
 type Span = { readonly first: number; readonly last: number }
 
-const NET_TEN = 0x0a00_0000
+const TEN_SLASH_8 = 0x0a00_0000
 const REGION_SIZE = 256
 const IDS_OF_REGION = ipv4Id(BigInt(REGION_SIZE), 0)
-const FIRST_ID = ipv4Id(BigInt(NET_TEN), 0)
+const FIRST_ID = ipv4Id(BigInt(TEN_SLASH_8), 0)
 /** Maximum regions per id range, because each range is read in one go. */
-const REGIONS_AT_ONCE = 64
-const EVERYWHERE: readonly Span[] = [{ first: NET_TEN, last: NET_TEN + 0xff_ffff }]
+const REGIONS_PER_RANGE_MAX = 64
+const ALL_SPANS: readonly Span[] = [{ first: TEN_SLASH_8, last: TEN_SLASH_8 + 0xff_ffff }]
 
 export class HostPlaces {
   /** In address order. */
@@ -36,15 +40,15 @@ export class HostPlaces {
     this.#keys = regions?.keys ?? null
     this.#ranks = regions === undefined ? null : ranksOf(regions)
     this.#wanted = wantedRegions(bits, this.#keys)
-    const beginning = beginningOf(query.beginning, this.#wanted)
-    this.#spans = spansOf(query, beginning)
-    const { covered = null } = beginning ?? {}
+    const partial = matchPartialAddress(query.beginning, this.#wanted)
+    this.#spans = spansOf(query, partial)
+    const { covered = null } = partial ?? {}
     const runs = covered?.family === 4 ? covering(covered) : []
     // A run that starts inside the spans is found there, and must not be listed twice.
-    this.#covering = new Set(runs.filter(id => !isIn(this.#spans ?? EVERYWHERE, addressOf(id))))
-    const extra = [...this.#covering].map(id => ({ first: id, last: id }))
-    const begun = (this.#spans ?? EVERYWHERE).flatMap(span => this.#rangesIn(span))
-    const ranges = [...extra.filter(({ first }) => this.#isWanted(first)), ...begun]
+    this.#covering = new Set(runs.filter(id => !isIn(this.#spans ?? ALL_SPANS, addressOf(id))))
+    const coveringRanges = [...this.#covering].map(id => ({ first: id, last: id }))
+    const spanRanges = (this.#spans ?? ALL_SPANS).flatMap(span => this.#rangesIn(span))
+    const ranges = [...coveringRanges.filter(({ first }) => this.#isWanted(first)), ...spanRanges]
     this.ranges = ranges.sort((a, b) => a.first - b.first)
   }
 
@@ -92,18 +96,22 @@ export class HostPlaces {
   /** @param keys ascending */
   #rangesOf(keys: Uint16Array): IdRange[] {
     const ranges: IdRange[] = []
-    for (let at = 0; at < keys.length; ) {
-      const begin = at
-      while (keys[at + 1] === (keys[at] as number) + 1 && at + 1 - begin < REGIONS_AT_ONCE) at++
+    for (let index = 0; index < keys.length; ) {
+      const begin = index
+      while (
+        keys[index + 1] === (keys[index] as number) + 1 &&
+        index + 1 - begin < REGIONS_PER_RANGE_MAX
+      )
+        index++
       const first = idOfKey(keys[begin] as number)
-      ranges.push(...this.#clipped({ first, last: idOfKey((keys[at] as number) + 1) - 1 }))
-      at++
+      ranges.push(...this.#clipped({ first, last: idOfKey((keys[index] as number) + 1) - 1 }))
+      index++
     }
     return ranges
   }
 
   #clipped(range: IdRange): IdRange[] {
-    const extra = [...this.#covering]
+    const coveringRanges = [...this.#covering]
       .filter(id => id >= range.first && id <= range.last)
       .map(id => ({ first: id, last: id }))
     if (this.#spans === null) return [range]
@@ -111,7 +119,7 @@ export class HostPlaces {
       first: Math.max(range.first, ipv4Id(BigInt(span.first), 0)),
       last: Math.min(range.last, lastIdOf(BigInt(span.last))),
     }))
-    return [...extra, ...parts]
+    return [...coveringRanges, ...parts]
   }
 
   #rangesIn({ first, last }: Span): IdRange[] {
@@ -120,7 +128,8 @@ export class HostPlaces {
     for (let key = from; key <= to; key++) {
       if (this.#wanted[key] !== 1) continue
       const begin = key
-      while (key < to && this.#wanted[key + 1] === 1 && key + 1 - begin < REGIONS_AT_ONCE) key++
+      while (key < to && this.#wanted[key + 1] === 1 && key + 1 - begin < REGIONS_PER_RANGE_MAX)
+        key++
       ranges.push({
         first: Math.max(idOfKey(begin), ipv4Id(BigInt(first), 0)),
         last: Math.min(idOfKey(key + 1) - 1, lastIdOf(BigInt(last))),
@@ -131,7 +140,7 @@ export class HostPlaces {
 }
 
 /** Text that starts with a dot can match at any dot: `.23.1` matches 10.5.23.1 and 10.5.23.10. */
-function beginningOf(text: string | null, wanted: Uint8Array): Beginnings | null {
+function matchPartialAddress(text: string | null, wanted: Uint8Array): AddressMatches | null {
   if (text === null) return null
   if (!text.startsWith('.')) return partialAddressRanges(text)
   const before = text.slice(0, text.lastIndexOf('.') + 1)
@@ -155,7 +164,7 @@ function idOfKey(key: number): number {
 }
 
 function keyOfAddress(address: number): number {
-  return Math.floor((address - NET_TEN) / REGION_SIZE)
+  return Math.floor((address - TEN_SLASH_8) / REGION_SIZE)
 }
 
 function addressOf(id: number): number {
@@ -177,8 +186,8 @@ function ranksOf({ keys, ranks }: NonNullable<HostQuery['regions']>): Uint16Arra
   const [first] = ranks
   if (ranks.every(rank => rank === first)) return null
   const byKey = new Uint16Array(REGION_KEYS)
-  keys.forEach((key, at) => {
-    byKey[key] = ranks[at] ?? 0
+  keys.forEach((key, index) => {
+    byKey[key] = ranks[index] ?? 0
   })
   return byKey
 }
@@ -186,17 +195,18 @@ function ranksOf({ keys, ranks }: NonNullable<HostQuery['regions']>): Uint16Arra
 /** Intersects the query's ranges with the partial address and with 10.0.0.0/8. */
 function spansOf(
   { ranges }: HostQuery,
-  beginning: ReturnType<typeof partialAddressRanges> | null,
+  partial: ReturnType<typeof partialAddressRanges> | null,
 ): readonly Span[] | null {
-  if (ranges.length === 0 && beginning === null) return null
-  const [ten] = EVERYWHERE as [Span]
-  const asked = ranges.length === 0 ? EVERYWHERE : ranges.flatMap(range => spanIn(range, ten))
-  if (beginning === null) return asked
-  const begun = beginning.spans.filter(({ family }) => family === 4)
-  return begun.flatMap(range => asked.flatMap(span => spanIn(range, span)))
+  if (ranges.length === 0 && partial === null) return null
+  const [whole] = ALL_SPANS as [Span]
+  const requested =
+    ranges.length === 0 ? ALL_SPANS : ranges.flatMap(range => intersect(range, whole))
+  if (partial === null) return requested
+  const partialSpans = partial.spans.filter(({ family }) => family === 4)
+  return partialSpans.flatMap(range => requested.flatMap(span => intersect(range, span)))
 }
 
-function spanIn(range: { readonly first: bigint; readonly last: bigint }, within: Span): Span[] {
+function intersect(range: { readonly first: bigint; readonly last: bigint }, within: Span): Span[] {
   const first = Math.max(Number(range.first), within.first)
   const last = Math.min(Number(range.last), within.last)
   return first <= last ? [{ first, last }] : []
@@ -211,8 +221,8 @@ function isIn(spans: readonly Span[], address: number): boolean {
 function overlapping(spans: readonly Span[], { first, last }: IdRange): Span[] {
   const found: Span[] = []
   const [from, to] = [addressOf(first), addressOf(last)]
-  for (let at = firstEndingAt(spans, from); at < spans.length; at++) {
-    const span = spans[at] as Span
+  for (let index = firstEndingAt(spans, from); index < spans.length; index++) {
+    const span = spans[index] as Span
     if (span.first > to) break
     found.push(span)
   }

@@ -9,7 +9,7 @@ import { type FoundIds, findIds, type Ids, type Tick } from './found-ids.js'
 import {
   type HostCondition,
   hostConditions,
-  LAST_LETTER,
+  MAX_CODE_POINT,
   type NameMatch,
   type Vocabulary,
 } from './host-conditions.js'
@@ -37,7 +37,7 @@ const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** One pass of a query. There is one per kind of name match, most relevant first. */
 type Search = {
-  readonly wanted: HostCriteria
+  readonly criteria: HostCriteria
   readonly streams: HostStreams
   readonly pageEnd: number
 }
@@ -58,13 +58,13 @@ export class HostSearch {
       .pluck() as Statement<[string, string], string>
     this.#vocabulary = {
       facts: new FactCodes(db),
-      terms: beginning => terms.all(beginning, beginning + LAST_LETTER),
+      terms: prefix => terms.all(prefix, prefix + MAX_CODE_POINT),
     }
     this.#covering = coveringReader(db)
   }
 
-  /** @param gone deleted networks: their allocations no longer count */
-  find(query: HostQuery, gone: readonly number[], tick: Tick): FoundIds {
+  /** @param deletedNetworks deleted networks: their allocations no longer count */
+  find(query: HostQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
     const places = new HostPlaces(query, this.#bits.read(), this.#covering)
     if (places.ranges.length === 0) return NONE
     const isByName = query.order === 'relevance' && (query.hostname ?? '') !== ''
@@ -74,9 +74,9 @@ export class HostSearch {
     const searches = matches.flatMap(match => {
       const conditions = hostConditions(query, match, this.#vocabulary)
       if (conditions === null) return []
-      const wanted = { order, descending, places, conditions, gone }
-      const streams = new HostStreams(this.#db, wanted, tick)
-      return [{ wanted, streams, pageEnd: query.skip + query.limit }]
+      const criteria = { order, descending, places, conditions, deletedNetworks }
+      const streams = new HostStreams(this.#db, criteria, tick)
+      return [{ criteria, streams, pageEnd: query.skip + query.limit }]
     })
     const page = { skip: query.skip, limit: query.limit, total: query.total, rowsMax: null }
     const ids = searches.map(search => this.#hits(search))
@@ -85,43 +85,45 @@ export class HostSearch {
 
   /** Lazy: no SQL runs until the first id is requested. */
   *#hits(search: Search): Ids {
-    const { streams, wanted } = search
-    const { places, order, conditions } = wanted
+    const { streams, criteria } = search
+    const { places, order, conditions } = criteria
     const smallest = this.#smallestSource(conditions)
     if (smallest?.rows === 0) return
-    if (smallest !== null) yield* streams.gathered(smallest.source)
-    else if (this.#isSmall(places)) yield* streams.gatheredIn(places.ranges)
+    if (smallest !== null) yield* streams.collect(smallest.source)
+    else if (this.#isSmall(places)) yield* streams.collectInRanges(places.ranges)
     else if (places.isOrdered) yield* this.#byRank(search)
     else if (order !== 'ip_address') yield* this.#byColumn(search, order)
     else yield* this.#byAddress(search)
   }
 
-  *#byAddress({ streams, wanted }: Search): Ids {
-    const source = allInOrder(wanted)
-    yield* source === null ? streams.inRanges(wanted.places.ranges) : streams.along(source)
+  *#byAddress({ streams, criteria }: Search): Ids {
+    const source = intersectOrderedSources(criteria)
+    yield* source === null
+      ? streams.inRanges(criteria.places.ranges)
+      : streams.inSourceOrder(source)
   }
 
-  *#byColumn({ streams, wanted, pageEnd }: Search, order: 'hostname' | 'created_at'): Ids {
+  *#byColumn({ streams, criteria, pageEnd }: Search, order: 'hostname' | 'created_at'): Ids {
     let [scanned, yielded] = [0, 0]
     for (const id of streams.byColumn(order)) {
       if (id > 0) yielded += 1
       yield id
       if (++scanned <= this.#limits.orderedRowsMax + pageEnd || yielded >= pageEnd) continue
-      yield* this.#all(streams, wanted).slice(yielded)
+      yield* this.#collectAll(streams, criteria).slice(yielded)
       return
     }
   }
 
-  *#byRank({ streams, wanted, pageEnd }: Search): Ids {
-    const { places, order } = wanted
+  *#byRank({ streams, criteria, pageEnd }: Search): Ids {
+    const { places, order } = criteria
     let [ranges, yielded] = [0, 0]
     for (const group of places.groups()) {
       ranges += group.length
       if (ranges > this.#limits.orderedRangesMax && yielded < pageEnd) {
-        yield* this.#all(streams, wanted).slice(yielded)
+        yield* this.#collectAll(streams, criteria).slice(yielded)
         return
       }
-      const ids = order === 'ip_address' ? streams.inRanges(group) : streams.gatheredIn(group)
+      const ids = order === 'ip_address' ? streams.inRanges(group) : streams.collectInRanges(group)
       for (const id of ids) {
         if (id > 0) yielded += 1
         yield id
@@ -129,9 +131,11 @@ export class HostSearch {
     }
   }
 
-  #all(streams: HostStreams, wanted: HostCriteria): number[] {
-    const source = allInOrder(wanted)
-    return source === null ? streams.gatheredIn(wanted.places.ranges) : streams.gathered(source)
+  #collectAll(streams: HostStreams, criteria: HostCriteria): number[] {
+    const source = intersectOrderedSources(criteria)
+    return source === null
+      ? streams.collectInRanges(criteria.places.ranges)
+      : streams.collect(source)
   }
 
   /** The most selective source, if it is small enough to collect. */
@@ -139,7 +143,7 @@ export class HostSearch {
     conditions: readonly HostCondition[],
   ): { readonly source: Sql; readonly rows: number } | null {
     const tooMany = this.#limits.gatherMax + 1
-    let fewest: { source: Sql; rows: number } | null = null
+    let smallest: { source: Sql; rows: number } | null = null
     for (const { source } of conditions) {
       if (source === null) continue
       const text = `SELECT count(*) FROM (${source.text} LIMIT ${tooMany})`
@@ -147,9 +151,9 @@ export class HostSearch {
         .prepare(text)
         .pluck()
         .get(...source.values) as number
-      if (rows < (fewest?.rows ?? tooMany)) fewest = { source, rows }
+      if (rows < (smallest?.rows ?? tooMany)) smallest = { source, rows }
     }
-    return fewest
+    return smallest
   }
 
   /** Whether these ranges together have few enough hosts to collect. */
@@ -158,17 +162,17 @@ export class HostSearch {
     const text = `SELECT count(*) FROM (SELECT 1 FROM occupants h INDEXED BY occupants_hosts
       WHERE h.host = 1 AND h.id BETWEEN ? AND ? LIMIT ?)`
     const count = this.#db.prepare(text).pluck()
-    let left = this.#limits.gatherMax
+    let remaining = this.#limits.gatherMax
     for (const { first, last } of ranges) {
-      left -= count.get(first, last, left + 1) as number
-      if (left < 0) return false
+      remaining -= count.get(first, last, remaining + 1) as number
+      if (remaining < 0) return false
     }
     return true
   }
 }
 
 /** Intersects all address-ordered sources, in the requested direction; null if there are none. */
-function allInOrder({ conditions, places, descending }: HostCriteria): Sql | null {
+function intersectOrderedSources({ conditions, places, descending }: HostCriteria): Sql | null {
   const sources = conditions.flatMap(({ source, isInOrder }) =>
     source !== null && isInOrder ? [source] : [],
   )

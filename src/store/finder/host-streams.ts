@@ -13,7 +13,7 @@ export type HostCriteria = {
   readonly places: HostPlaces
   readonly conditions: readonly HostCondition[]
   /** Deleted networks: their allocations no longer count. */
-  readonly gone: readonly number[]
+  readonly deletedNetworks: readonly number[]
 }
 
 const HOSTS = 'occupants h INDEXED BY occupants_hosts'
@@ -29,25 +29,25 @@ const COLUMNS = {
 
 export class HostStreams {
   readonly #db: Database
-  readonly #wanted: HostCriteria
+  readonly #criteria: HostCriteria
   readonly #check: Sql
   readonly #tick: Tick
   #ofRange: Statement | null = null
 
-  constructor(db: Database, wanted: HostCriteria, tick: Tick) {
+  constructor(db: Database, criteria: HostCriteria, tick: Tick) {
     this.#db = db
-    this.#wanted = wanted
-    this.#check = allOf(wanted.conditions, wanted.gone)
+    this.#criteria = criteria
+    this.#check = allOf(criteria.conditions, criteria.deletedNetworks)
     this.#tick = tick
   }
 
   /** Yields matches by address. @param ranges in address order */
   *inRanges(ranges: readonly IdRange[]): Ids {
-    const { descending } = this.#wanted
+    const { descending } = this.#criteria
     const { text, values } = this.#check
     this.#ofRange ??= this.#prepare(
       `SELECT h.id FROM ${HOSTS} WHERE h.host = 1 AND h.id BETWEEN ? AND ? AND ${text}
-       ORDER BY ${ordered(['h.id'], descending)}`,
+       ORDER BY ${orderBy(['h.id'], descending)}`,
     )
     for (const { first, last } of descending ? [...ranges].reverse() : ranges) {
       this.#tick()
@@ -57,8 +57,8 @@ export class HostStreams {
   }
 
   /** Yields matches in the source's order, which is address order. */
-  *along(source: Sql): Ids {
-    const { places } = this.#wanted
+  *inSourceOrder(source: Sql): Ids {
+    const { places } = this.#criteria
     const { text, values } = this.#check
     const statement = this.#prepare(
       `SELECT h.id FROM (${source.text}) c CROSS JOIN ${HOSTS} ON h.id = c.id
@@ -72,47 +72,47 @@ export class HostStreams {
 
   /** Yields 0 for each row that does not match. */
   *byColumn(order: 'hostname' | 'created_at'): Ids {
-    const { places, conditions, descending } = this.#wanted
+    const { places, conditions, descending } = this.#criteria
     const { index, column } = COLUMNS[order]
     const { text, values } = this.#check
     // Apply the conditions on the indexed column first.
-    const own = conditions.filter(({ check }) => check.text.includes(`h.${column}`))
-    const first = allOf(own, [])
+    const columnConditions = conditions.filter(({ check }) => check.text.includes(`h.${column}`))
+    const columnCheck = allOf(columnConditions, [])
     const statement = this.#prepare(
       `SELECT CASE WHEN EXISTS (SELECT 1 FROM ${HOSTS} WHERE h.id = o.id AND h.host = 1 AND ${text})
          THEN o.id ELSE 0 END
-       FROM occupants o INDEXED BY ${index} WHERE ${first.text.replaceAll('h.', 'o.')}
-       ORDER BY ${ordered([`o.${column}`, 'o.id'], descending)}`,
+       FROM occupants o INDEXED BY ${index} WHERE ${columnCheck.text.replaceAll('h.', 'o.')}
+       ORDER BY ${orderBy([`o.${column}`, 'o.id'], descending)}`,
     )
-    for (const row of statement.iterate(...values, ...first.values)) {
+    for (const row of statement.iterate(...values, ...columnCheck.values)) {
       const [id] = row as [number]
       yield places.has(id) ? id : 0
     }
   }
 
   /** All matches from a source, in the requested order. */
-  gathered(source: Sql): number[] {
+  collect(source: Sql): number[] {
     return this.#sorted(
       sql(`(${source.text}) c CROSS JOIN ${HOSTS} ON h.id = c.id`, ...source.values),
     )
   }
 
   /** All matches in the ranges, in the requested order. */
-  gatheredIn(ranges: readonly IdRange[]): number[] {
-    const ends = JSON.stringify(ranges.map(({ first, last }) => [first, last]))
-    const each = `SELECT json_extract(value, '$[0]') AS first, json_extract(value, '$[1]') AS last
+  collectInRanges(ranges: readonly IdRange[]): number[] {
+    const boundsJson = JSON.stringify(ranges.map(({ first, last }) => [first, last]))
+    const rangeRows = `SELECT json_extract(value, '$[0]') AS first, json_extract(value, '$[1]') AS last
       FROM json_each(?)`
     return this.#sorted(
-      sql(`(${each}) r CROSS JOIN ${HOSTS} ON h.id BETWEEN r.first AND r.last`, ends),
+      sql(`(${rangeRows}) r CROSS JOIN ${HOSTS} ON h.id BETWEEN r.first AND r.last`, boundsJson),
     )
   }
 
   #sorted(from: Sql): number[] {
-    const { places, order, descending } = this.#wanted
+    const { places, order, descending } = this.#criteria
     const { text, values } = this.#check
     const statement = this.#prepare(
       `SELECT h.id FROM ${from.text} WHERE h.host = 1 AND ${text}
-       ORDER BY ${ordered(ORDERS[order], descending)}`,
+       ORDER BY ${orderBy(ORDERS[order], descending)}`,
     )
     this.#tick()
     const rows = statement.all(...from.values, ...values) as [number][]
@@ -125,6 +125,6 @@ export class HostStreams {
   }
 }
 
-function ordered(columns: readonly string[], descending: boolean): string {
+function orderBy(columns: readonly string[], descending: boolean): string {
   return columns.map(column => (descending ? `${column} DESC` : column)).join(', ')
 }

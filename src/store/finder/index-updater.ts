@@ -25,10 +25,10 @@ const PAGE_ROWS = 500
 /** Maximum changes per slice. The rows they touched are re-read outside the time limit. */
 const SLICE_CHANGES = 1000
 const PRUNED_ROWS = 2000
-const GONE_ROWS = 500
+const PURGED_ROWS = 500
 const PERCENT_MAX = 99
 /** Each phase's approximate share of the work, in percent. */
-const SHARES: Readonly<Record<Phase, number>> = {
+const PHASE_WEIGHTS: Readonly<Record<Phase, number>> = {
   claims: 25,
   reservations: 1,
   networks: 1,
@@ -37,7 +37,7 @@ const SHARES: Readonly<Record<Phase, number>> = {
   changes: 40,
 }
 
-export type Standing = { readonly isCurrent: boolean; readonly percent: number }
+export type IndexStatus = { readonly isCurrent: boolean; readonly percent: number }
 
 export type IndexUpdaterSources = {
   readonly state: Database
@@ -53,8 +53,11 @@ export class IndexUpdater {
   readonly #changes: ChangeTable
   readonly #elsewhere: OtherVrfIndex
   readonly #regions: RegionBits
-  readonly #row: ProgressRow
-  readonly #gone: { readonly add: (id: number) => void; readonly list: () => readonly number[] }
+  readonly #progressRow: ProgressRow
+  readonly #deletedNetworks: {
+    readonly add: (id: number) => void
+    readonly list: () => readonly number[]
+  }
   #progress: Progress | null
 
   constructor(db: Database, { state, rows, elsewhere }: IndexUpdaterSources) {
@@ -65,28 +68,33 @@ export class IndexUpdater {
     this.#changes = new ChangeTable(db, rows)
     this.#elsewhere = elsewhere
     this.#regions = new RegionBits(db)
-    this.#row = new ProgressRow(db)
-    this.#progress = this.#row.read()
+    this.#progressRow = new ProgressRow(db)
+    this.#progress = this.#progressRow.read()
     const add = db.prepare<[number]>('INSERT OR IGNORE INTO gone VALUES (?)')
     const list = db.prepare<[], number>('SELECT network_id FROM gone').pluck()
-    this.#gone = { add: id => add.run(id), list: () => list.all() as unknown as number[] }
+    this.#deletedNetworks = {
+      add: id => add.run(id),
+      list: () => list.all() as unknown as number[],
+    }
   }
 
   /** Deleted networks with occupants still in the index. */
-  gone(): readonly number[] {
-    return this.#gone.list()
+  deletedNetworks(): readonly number[] {
+    return this.#deletedNetworks.list()
   }
 
   /** Whether the index belongs to this state. If not, it must be rebuilt. */
-  fits(): boolean {
-    const at = this.#progress
-    if (at === null) return true
+  matchesState(): boolean {
+    const progress = this.#progress
+    if (progress === null) return true
     const ends = this.#chain.ends()
-    return at.cluster === ends.cluster && this.#chain.has(at.position, at.hash, ends)
+    return (
+      progress.cluster === ends.cluster && this.#chain.has(progress.position, progress.hash, ends)
+    )
   }
 
   /** Whether the index has reached the latest change visible to this transaction. */
-  standing(): Standing {
+  status(): IndexStatus {
     const ends = this.#chain.ends()
     const isCurrent =
       this.#progress?.phase === 'changes' && this.#progress.position === ends.headPosition
@@ -96,22 +104,22 @@ export class IndexUpdater {
   /** Runs one slice. Call inside a transaction on the state. */
   advance(): void {
     this.#db.transaction(() => {
-      const progress = this.#progress ?? this.#begin()
-      this.#move(this.#advanced(progress))
+      const progress = this.#progress ?? this.#initialProgress()
+      this.#saveProgress(this.#runSlice(progress))
     })()
   }
 
   /** Cleanup that can wait while queries are served. @returns whether more remains */
   tidy(): boolean {
-    const at = this.#progress
-    if (at?.phase !== 'changes') return false
+    const progress = this.#progress
+    if (progress?.phase !== 'changes') return false
     return this.#db.transaction(() => {
-      const wasForgotten = this.#prune(at)
-      return this.#clearGone() || !wasForgotten
+      const isPruned = this.#prune(progress)
+      return this.#purgeDeletedNetwork() || !isPruned
     })()
   }
 
-  #begin(): Progress {
+  #initialProgress(): Progress {
     const { cluster, anchorPosition, anchorHash, headPosition } = this.#chain.ends()
     return {
       cluster,
@@ -124,38 +132,40 @@ export class IndexUpdater {
     }
   }
 
-  #advanced(at: Progress): Progress {
-    switch (at.phase) {
+  #runSlice(progress: Progress): Progress {
+    switch (progress.phase) {
       case 'claims':
-        return this.#paged(at, after => this.#addAll(this.#rows.claims(after, PAGE_ROWS)))
+        return this.#paged(progress, after => this.#addAll(this.#rows.claims(after, PAGE_ROWS)))
       case 'reservations':
-        return this.#paged(at, after => this.#addAll(this.#rows.reservations(after, PAGE_ROWS)))
+        return this.#paged(progress, after =>
+          this.#addAll(this.#rows.reservations(after, PAGE_ROWS)),
+        )
       case 'networks':
-        return this.#paged(at, after => this.#addNetworks(after))
+        return this.#paged(progress, after => this.#addNetworks(after))
       case 'words':
-        return this.#paged(at, after => this.#addresses.addWords(after, PAGE_ROWS))
+        return this.#paged(progress, after => this.#addresses.addWords(after, PAGE_ROWS))
       case 'indexes':
-        return this.#paged(at, after => this.#addIndex(after))
+        return this.#paged(progress, after => this.#addIndex(after))
       case 'changes':
-        return this.#follow(at)
+        return this.#indexChanges(progress)
     }
   }
 
-  #move(progress: Progress): void {
-    this.#row.write(progress)
+  #saveProgress(progress: Progress): void {
+    this.#progressRow.write(progress)
     this.#progress = progress
   }
 
   /** @param add indexes the page after an id and returns its last id, or null at the end */
-  #paged(at: Progress, add: (afterId: number) => number | null): Progress {
-    const until = performance.now() + SLICE_MS
-    let { cursor } = at
+  #paged(progress: Progress, add: (afterId: number) => number | null): Progress {
+    const deadlineMs = performance.now() + SLICE_MS
+    let { cursor } = progress
     do {
       const last = add(cursor)
-      if (last === null) return { ...at, phase: nextPhase(at.phase), cursor: 0 }
+      if (last === null) return { ...progress, phase: nextPhase(progress.phase), cursor: 0 }
       cursor = last
-    } while (performance.now() < until)
-    return { ...at, cursor }
+    } while (performance.now() < deadlineMs)
+    return { ...progress, cursor }
   }
 
   #addAll(occupants: readonly IndexedOccupant[]): number | null {
@@ -166,7 +176,7 @@ export class IndexUpdater {
 
   #addNetworks(afterId: number): number | null {
     const networks = this.#rows.networks(afterId, PAGE_ROWS)
-    this.#regions.write(new Map(networks.flatMap(regionIn)))
+    this.#regions.write(new Map(networks.flatMap(regionEntry)))
     for (const network of networks) {
       const gateway = this.#rows.gateway(network)
       if (gateway !== null) this.#addresses.add(gateway)
@@ -181,21 +191,21 @@ export class IndexUpdater {
     return after + 1
   }
 
-  #follow(at: Progress): Progress {
-    const until = performance.now() + SLICE_MS
-    const touched = new Touched(at.rowsFrom)
-    let { position, hash } = at
+  #indexChanges(progress: Progress): Progress {
+    const deadlineMs = performance.now() + SLICE_MS
+    const touched = new Touched(progress.rowsFrom)
+    let { position, hash } = progress
     let count = 0
-    for (const row of this.#chain.after(at.position)) {
+    for (const row of this.#chain.after(progress.position)) {
       const change = changeOf(row.line)
       this.#changes.add(change)
       touched.add(row.position, change)
       position = row.position
       hash = row.hash
-      if (++count === SLICE_CHANGES || performance.now() > until) break
+      if (++count === SLICE_CHANGES || performance.now() > deadlineMs) break
     }
     this.#refresh(touched)
-    return { ...at, position, hash }
+    return { ...progress, position, hash }
   }
 
   #refresh({ allocations, reservations, networks, deleted, regionKeys }: Touched): void {
@@ -212,53 +222,56 @@ export class IndexUpdater {
       const gateway = network === null ? null : this.#rows.gateway(network)
       this.#addresses.replace(KIND_GATEWAY, id, gateway)
     }
-    for (const id of deleted) this.#gone.add(id)
+    for (const id of deleted) this.#deletedNetworks.add(id)
     // Several networks may have had the same CIDR in turn. Set its bit if any of them is a region now.
     const regions = new Map([...regionKeys.values()].map(key => [key, false]))
-    const now = [...regionKeys.keys()].map(id => this.#rows.network(id))
-    for (const network of now) {
-      for (const [key] of network === null ? [] : regionIn(network)) regions.set(key, true)
+    const currentNetworks = [...regionKeys.keys()].map(id => this.#rows.network(id))
+    for (const network of currentNetworks) {
+      for (const [key] of network === null ? [] : regionEntry(network)) regions.set(key, true)
     }
     this.#regions.write(regions)
   }
 
   #replace(kind: number, id: number, occupant: IndexedOccupant | null): void {
-    const isHere = occupant?.vrfId === DEFAULT_VRF
-    this.#addresses.replace(kind, id, isHere ? occupant : null)
-    this.#elsewhere.replace(kind, id, isHere ? null : occupant)
+    const isInDefaultVrf = occupant?.vrfId === DEFAULT_VRF
+    this.#addresses.replace(kind, id, isInDefaultVrf ? occupant : null)
+    this.#elsewhere.replace(kind, id, isInDefaultVrf ? null : occupant)
   }
 
   /** @returns whether all changes pruned from history are now gone from the index too */
-  #prune(at: Progress): boolean {
+  #prune(progress: Progress): boolean {
     const { anchorPosition } = this.#chain.ends()
-    if (anchorPosition === at.prunedTo) return true
+    if (anchorPosition === progress.prunedTo) return true
     if (!this.#changes.prune(anchorPosition, PRUNED_ROWS)) return false
     this.#changes.pruneDays()
-    this.#move({ ...at, prunedTo: anchorPosition })
+    this.#saveProgress({ ...progress, prunedTo: anchorPosition })
     return true
   }
 
   /** @returns whether there is more */
-  #clearGone(): boolean {
-    const [id] = this.#gone.list()
+  #purgeDeletedNetwork(): boolean {
+    const [id] = this.#deletedNetworks.list()
     if (id === undefined) return false
-    if (this.#addresses.removeOf(id, GONE_ROWS)) {
+    if (this.#addresses.removeOf(id, PURGED_ROWS)) {
       this.#db.prepare('DELETE FROM gone WHERE network_id = ?').run(id)
     }
     return true
   }
 
   #percent({ anchorPosition, headPosition, lastAllocationId }: ChainEnds): number {
-    const at = this.#progress
-    if (at === null) return 0
+    const progress = this.#progress
+    if (progress === null) return 0
     let percent = 0
     for (const phase of PHASES) {
-      if (phase === at.phase) break
-      percent += SHARES[phase]
+      if (phase === progress.phase) break
+      percent += PHASE_WEIGHTS[phase]
     }
-    if (at.phase === 'claims') percent += SHARES.claims * part(at.cursor, lastAllocationId)
-    if (at.phase === 'changes') {
-      percent += SHARES.changes * part(at.position - anchorPosition, headPosition - anchorPosition)
+    if (progress.phase === 'claims')
+      percent += PHASE_WEIGHTS.claims * fraction(progress.cursor, lastAllocationId)
+    if (progress.phase === 'changes') {
+      percent +=
+        PHASE_WEIGHTS.changes *
+        fraction(progress.position - anchorPosition, headPosition - anchorPosition)
     }
     return Math.min(PERCENT_MAX, Math.floor(percent))
   }
@@ -295,7 +308,7 @@ class Touched {
 }
 
 /** The network's entry for `RegionBits`, if it is a region. */
-function regionIn({ first, region }: Network): [number, true][] {
+function regionEntry({ first, region }: Network): [number, true][] {
   if (region === null) return []
   return [[(Number(first) >>> 8) & 0xffff, true]]
 }
@@ -304,8 +317,8 @@ function nextPhase(phase: Phase): Phase {
   return PHASES[PHASES.indexOf(phase) + 1] ?? phase
 }
 
-function part(done: number, all: number): number {
-  return all <= 0 ? 0 : Math.min(1, done / all)
+function fraction(done: number, total: number): number {
+  return total <= 0 ? 0 : Math.min(1, done / total)
 }
 
 function compare(a: bigint, b: bigint): number {

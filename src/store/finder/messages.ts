@@ -19,7 +19,7 @@ export type DayQuery = {
   readonly toDay: number
 }
 
-export type Question =
+export type FinderQuery =
   | { readonly type: 'addresses'; readonly query: AddressQuery }
   | { readonly type: 'changes'; readonly query: ChangeQuery }
   | { readonly type: 'days'; readonly query: DayQuery }
@@ -44,10 +44,10 @@ export type Reply = {
   readonly percent: number
 }
 
-/** A null `question` only advances the index by a slice. `givenUp[0]` is set to 1 to cancel the query. */
+/** A null `question` only advances the index by a slice. `cancelFlag[0]` is set to 1 to cancel the query. */
 export type FinderRequest = {
-  readonly question: Question | null
-  readonly givenUp: Int32Array
+  readonly question: FinderQuery | null
+  readonly cancelFlag: Int32Array
 }
 
 /** Access to the index, on a worker or on this thread. */

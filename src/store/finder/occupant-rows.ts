@@ -136,7 +136,7 @@ export class OccupantRows {
   occupant(kind: number, ref: number): Occupant | null {
     if (kind === KIND_ALLOCATION) {
       const allocation = this.allocation(ref)
-      return allocation === null ? null : allocationAs(allocation)
+      return allocation === null ? null : asOccupant(allocation)
     }
     if (kind === KIND_RESERVATION) {
       const reservation = this.#reservations.reservation(ref)
@@ -148,7 +148,7 @@ export class OccupantRows {
   }
 }
 
-function allocationAs(allocation: Allocation): Occupant {
+function asOccupant(allocation: Allocation): Occupant {
   return { kind: allocation.status === 'allocated' ? 'allocation' : 'hold', allocation }
 }
 

@@ -17,7 +17,7 @@ export const STATUS_ALLOCATED = 0
 export const STATUS_RESERVED = 1
 
 /**
- * The VRF that the office surface uses. Only its occupants can be sorted and counted; other VRFs have text search only
+ * The default VRF. Only its occupants can be sorted and counted; other VRFs have text search only
  * (other-vrf-index.ts).
  */
 export const DEFAULT_VRF = 1
@@ -66,11 +66,16 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
   return {
     kind: KIND_ALLOCATION,
     ref: id,
-    ...{ vrfId, family, first, last, networkId, tags },
+    vrfId,
+    family,
+    first,
+    last,
+    networkId,
+    tags,
     code: codeOf(allocation),
     status: allocation.status === 'allocated' ? STATUS_ALLOCATED : STATUS_RESERVED,
     hostname: hostname === null ? null : fold(hostname),
-    description: wordsOf({ assigned_to: owner, device_type: deviceType, location }, description),
+    description: textOf({ assigned_to: owner, device_type: deviceType, location }, description),
     mac: mac?.replaceAll(':', '') ?? null,
     takenMs: allocation.allocatedMs,
     revision: allocation.revision,
@@ -87,12 +92,15 @@ export function reservationOccupant(reservation: Reservation): IndexedOccupant {
   return {
     kind: KIND_RESERVATION,
     ref: id,
-    ...{ vrfId, family, first, last: lastAddress(reservation) },
+    vrfId,
+    family,
+    first,
+    last: lastAddress(reservation),
     networkId: networkId ?? NO_NETWORK,
     code: isSingleAddress(reservation) || family === 6 ? CODE_RESERVATION : prefixLength,
     status: STATUS_RESERVED,
     hostname: null,
-    description: wordsOf({}, reason, holder),
+    description: textOf({}, reason, holder),
     mac: null,
     takenMs: createdMs,
     revision: reservation.revision,
@@ -108,11 +116,16 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
   return {
     kind: KIND_GATEWAY,
     ref: id,
-    ...{ vrfId, family, first: address, last: address, networkId: id, tags },
+    vrfId,
+    family,
+    first: address,
+    last: address,
+    networkId: id,
+    tags,
     code: CODE_GATEWAY,
     status: STATUS_ALLOCATED,
     hostname: null,
-    description: wordsOf({ location: subnet?.location ?? null }, description),
+    description: textOf({ location: subnet?.location ?? null }, description),
     mac: null,
     takenMs: network.createdMs,
     revision: network.revision,
@@ -125,7 +138,7 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
 export const sortableTextFields = ['assigned_to', 'device_type', 'location'] as const
 type TextFields = { readonly [Line in (typeof sortableTextFields)[number]]?: string | null }
 
-function wordsOf(fields: TextFields, ...texts: readonly (string | null)[]): string {
+function textOf(fields: TextFields, ...texts: readonly (string | null)[]): string {
   const lines = sortableTextFields.map(line => fields[line] ?? '')
   return fold([...lines, ...texts.filter(text => text !== null)].join('\n'))
 }

@@ -13,7 +13,7 @@ const KINDS = 4
 const SCANNED_MAX = 20_000
 const ROWS_PER_TICK = 256
 /** The network id is indexed as a trigram of private-use characters, which normal text does not contain. */
-const PRIVATE = 0xe000
+const PRIVATE_USE_START = 0xe000
 const DIGIT_BITS = 11
 
 export type Reference = { readonly kind: number; readonly ref: number }
@@ -47,7 +47,7 @@ export class OtherVrfIndex {
   find({ text, networkId, limit }: OtherVrfQuery, tick: Tick): readonly Reference[] {
     const words = wordsIn(text)
     const queries = words.map(queryOf).filter(query => query !== null)
-    if (networkId !== null) queries.push(`"${markOf(networkId)}"`)
+    if (networkId !== null) queries.push(`"${networkTrigram(networkId)}"`)
     // Words of one or two letters are not indexed, so on their own they can only be searched within a network.
     if (words.length === 0 || queries.length === 0) return []
     const found: IndexedOccupant[] = []
@@ -61,7 +61,7 @@ export class OtherVrfIndex {
       if (networkId !== null && occupant.networkId !== networkId) continue
       if (found.push(occupant) === limit) break
     }
-    return found.sort(byPlace)
+    return found.sort(byAddress)
   }
 
   #read(id: number): IndexedOccupant | null {
@@ -74,12 +74,14 @@ const idOf = ({ kind, ref }: Reference): number => ref * KINDS + kind
 
 function textOf(occupant: IndexedOccupant): string {
   const { networkId, hostname, mac } = occupant
-  return `${markOf(networkId)}\n${indexedText(hostname, searchableText(occupant), mac)}`
+  return `${networkTrigram(networkId)}\n${indexedText(hostname, searchableText(occupant), mac)}`
 }
 
-function markOf(networkId: number): string {
-  const digits = [2, 1, 0].map(at => (networkId >> (at * DIGIT_BITS)) & ((1 << DIGIT_BITS) - 1))
-  return String.fromCharCode(...digits.map(digit => PRIVATE + digit))
+function networkTrigram(networkId: number): string {
+  const digits = [2, 1, 0].map(
+    position => (networkId >> (position * DIGIT_BITS)) & ((1 << DIGIT_BITS) - 1),
+  )
+  return String.fromCharCode(...digits.map(digit => PRIVATE_USE_START + digit))
 }
 
 function queryOf(word: string): string | null {
@@ -89,7 +91,7 @@ function queryOf(word: string): string | null {
   return text === null || mac === null ? text : `(${text}) OR ${mac}`
 }
 
-function byPlace(a: IndexedOccupant, b: IndexedOccupant): number {
+function byAddress(a: IndexedOccupant, b: IndexedOccupant): number {
   if (a.vrfId !== b.vrfId || a.family !== b.family) return a.vrfId - b.vrfId || a.family - b.family
   if (a.first === b.first) return a.ref - b.ref
   return a.first < b.first ? -1 : 1

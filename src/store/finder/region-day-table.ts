@@ -14,7 +14,7 @@ const COLUMNS = [
 ] as const
 type Column = (typeof COLUMNS)[number]
 type Counts = Partial<Record<Column, number>>
-type Counted = { readonly regionId: number; readonly x: number; readonly counts: Counts }
+type RegionCounts = { readonly regionId: number; readonly x: number; readonly counts: Counts }
 const IPV4 = /^10\.(\d{1,3})\.\d{1,3}\.\d{1,3}$/
 
 export class RegionDayTable {
@@ -39,7 +39,7 @@ export class RegionDayTable {
 
   /** The change must not have been counted yet. */
   add(change: Change): void {
-    const counted = ofRegion(change) ?? ofHost(change)
+    const counted = regionCounts(change) ?? hostCounts(change)
     if (counted === null) return
     const day = Math.floor(change.timeMs / DAY_MS)
     const counts = COLUMNS.map(column => counted.counts[column] ?? 0)
@@ -54,15 +54,15 @@ export class RegionDayTable {
 }
 
 /** Counts a network gaining or losing its region facet, like the region.created and region.retired events. */
-function ofRegion({ entity, entityId, before, after }: Change): Counted | null {
+function regionCounts({ entity, entityId, before, after }: Change): RegionCounts | null {
   if (entity !== 'network') return null
-  const [was, is] = [isRegion(before), isRegion(after)]
+  const [wasRegion, isRegionNow] = [isRegion(before), isRegion(after)]
   const key = regionKeyOf(after ?? before)
-  if (was === is || key === null) return null
+  if (wasRegion === isRegionNow || key === null) return null
   return {
     regionId: entityId,
     x: key >> 8,
-    counts: { [is ? 'regions_created' : 'regions_retired']: 1 },
+    counts: { [isRegionNow ? 'regions_created' : 'regions_retired']: 1 },
   }
 }
 
@@ -70,7 +70,7 @@ function isRegion(image: Image | null): boolean {
   return image !== null && image.region_name !== undefined
 }
 
-function ofHost({ action, regionId, before, after }: Change): Counted | null {
+function hostCounts({ action, regionId, before, after }: Change): RegionCounts | null {
   const image = after ?? before
   if (regionId === undefined || image === null || image.allocated_cidr !== null) return null
   const [, x] = IPV4.exec(String(image.ip)) ?? []

@@ -19,13 +19,20 @@ import type {
   RegionDayQuery,
 } from '../reads.js'
 import { ScanError } from '../scan/scan-slots.js'
-import { QUESTION_MS_MAX } from './finder-engine.js'
-import type { Answers, DayQuery, FinderPort, FinderRequest, Question, Reply } from './messages.js'
+import { QUERY_TIMEOUT_MS } from './finder-engine.js'
+import type {
+  Answers,
+  DayQuery,
+  FinderPort,
+  FinderQuery,
+  FinderRequest,
+  Reply,
+} from './messages.js'
 
 /** How often the index is brought up to date. */
-const FOLLOW_MS = 1000
+const CATCH_UP_INTERVAL_MS = 1000
 /** A cancellation flag that is never set, for catch-up slices, which no single query owns. */
-const NEVER = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
 export type StateFinderDependencies = {
   readonly port: FinderPort
@@ -39,12 +46,12 @@ export type StateFinderDependencies = {
 export class StateFinder implements Finder {
   readonly #dependencies: StateFinderDependencies
   readonly #closing = new AbortController()
-  readonly #questions = new Set<Promise<unknown>>()
+  readonly #pendingQueries = new Set<Promise<unknown>>()
   readonly #deadlines = new Set<QueryDeadline>()
   /** The running catch-up, shared by all waiting queries. */
   #catchingUp: Promise<void> | null = null
   #percent = 0
-  #followedIndex = 0
+  #caughtUpIndex = 0
   #cancelFollowing: (() => void) | null = null
 
   constructor(dependencies: StateFinderDependencies) {
@@ -52,69 +59,72 @@ export class StateFinder implements Finder {
   }
 
   addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
-    return this.#ask({ type: 'addresses', query }, signal)
+    return this.#query({ type: 'addresses', query }, signal)
   }
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>> {
-    return this.#ask({ type: 'changes', query }, signal)
+    return this.#query({ type: 'changes', query }, signal)
   }
 
   days(query: DayQuery, signal: AbortSignal): Promise<readonly DayCount[]> {
-    return this.#ask({ type: 'days', query }, signal)
+    return this.#query({ type: 'days', query }, signal)
   }
 
   elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
-    return this.#ask({ type: 'elsewhere', query }, signal)
+    return this.#query({ type: 'elsewhere', query }, signal)
   }
 
   hosts(query: HostQuery, signal: AbortSignal): Promise<Found<Allocation>> {
-    return this.#ask({ type: 'hosts', query }, signal)
+    return this.#query({ type: 'hosts', query }, signal)
   }
 
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {
-    return this.#ask({ type: 'regionDays', query }, signal)
+    return this.#query({ type: 'regionDays', query }, signal)
   }
 
   /** Rejects pending queries with `reason`. Resolves once the state is no longer in use. */
   async close(reason: Error): Promise<void> {
     this.#closing.abort(reason)
-    for (const deadline of [...this.#deadlines]) deadline.end(reason)
+    for (const deadline of [...this.#deadlines]) deadline.abort(reason)
     this.#cancelFollowing?.()
     await this.#dependencies.port.close()
-    await Promise.allSettled([this.#catchingUp, ...this.#questions])
+    await Promise.allSettled([this.#catchingUp, ...this.#pendingQueries])
   }
 
-  async #ask<Q extends Question>(question: Q, signal: AbortSignal): Promise<Answers[Q['type']]> {
+  async #query<Q extends FinderQuery>(
+    question: Q,
+    signal: AbortSignal,
+  ): Promise<Answers[Q['type']]> {
     const deadline = new QueryDeadline(this.#dependencies.clock)
-    const giveUp = () => deadline.end(deadline.isPaused ? this.#busy() : signal.reason)
+    const onAbort = () => deadline.abort(deadline.isPaused ? this.#busyError() : signal.reason)
     this.#deadlines.add(deadline)
-    signal.addEventListener('abort', giveUp, { once: true })
-    if (signal.aborted) giveUp()
-    if (this.#closing.signal.aborted) deadline.end(this.#closing.signal.reason)
-    const asked = this.#answer(question, deadline)
-    this.#questions.add(asked)
+    signal.addEventListener('abort', onAbort, { once: true })
+    if (signal.aborted) onAbort()
+    if (this.#closing.signal.aborted) deadline.abort(this.#closing.signal.reason)
+    const result = this.#answer(question, deadline)
+    this.#pendingQueries.add(result)
     try {
-      return (await orAborted(asked, deadline.signal)) as Answers[Q['type']]
+      return (await orAborted(result, deadline.signal)) as Answers[Q['type']]
     } finally {
-      this.#questions.delete(asked)
+      this.#pendingQueries.delete(result)
       this.#deadlines.delete(deadline)
       deadline.stop()
-      signal.removeEventListener('abort', giveUp)
+      signal.removeEventListener('abort', onAbort)
     }
   }
 
-  #busy(): FinderBusyError {
+  #busyError(): FinderBusyError {
     return new FinderBusyError(this.#percent)
   }
 
   /** While the index is being built, only the caller's signal applies, not the query timeout. */
-  async #answer(question: Question, deadline: QueryDeadline): Promise<Answers[keyof Answers]> {
+  async #answer(question: FinderQuery, deadline: QueryDeadline): Promise<Answers[keyof Answers]> {
     const { signal } = deadline
-    const givenUp = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
-    signal.addEventListener('abort', () => Atomics.store(givenUp, 0, 1), { once: true })
+    const cancelFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+    signal.addEventListener('abort', () => Atomics.store(cancelFlag, 0, 1), { once: true })
     for (;;) {
-      deadline.count()
-      const reply = await this.#call({ question, givenUp }, signal)
+      deadline.start()
+      const reply = await this.#call({ question, cancelFlag }, signal)
       this.#percent = reply.percent
       this.follow()
       if (reply.answer !== null) return reply.answer
@@ -146,9 +156,12 @@ export class StateFinder implements Finder {
     const { appliedIndex } = this.#dependencies
     for (;;) {
       const index = appliedIndex()
-      const reply = await this.#call({ question: null, givenUp: NEVER }, this.#closing.signal)
+      const reply = await this.#call(
+        { question: null, cancelFlag: NEVER_CANCELLED },
+        this.#closing.signal,
+      )
       this.#percent = reply.percent
-      if (reply.isCurrent) this.#followedIndex = index
+      if (reply.isCurrent) this.#caughtUpIndex = index
       if (reply.isCurrent && reply.isTidy) return
       await setImmediate()
     }
@@ -158,9 +171,9 @@ export class StateFinder implements Finder {
   follow(): void {
     if (this.#cancelFollowing !== null || this.#closing.signal.aborted) return
     const { clock, appliedIndex, log } = this.#dependencies
-    this.#cancelFollowing = clock.after(FOLLOW_MS, async () => {
+    this.#cancelFollowing = clock.after(CATCH_UP_INTERVAL_MS, async () => {
       try {
-        if (appliedIndex() !== this.#followedIndex) await this.#catchUp()
+        if (appliedIndex() !== this.#caughtUpIndex) await this.#catchUp()
         this.#cancelFollowing = null
         this.follow()
       } catch (error) {
@@ -189,11 +202,11 @@ class QueryDeadline {
   }
 
   /** Starts or restarts the query timeout. */
-  count(): void {
+  start(): void {
     this.stop()
     this.isPaused = false
-    const late = () => this.end(new ScanError('scan-too-long', 'the search took too long'))
-    this.#cancel = this.#clock.after(QUESTION_MS_MAX, late)
+    const onTimeout = () => this.abort(new ScanError('scan-too-long', 'the search took too long'))
+    this.#cancel = this.#clock.after(QUERY_TIMEOUT_MS, onTimeout)
   }
 
   pause(): void {
@@ -206,7 +219,7 @@ class QueryDeadline {
     this.#cancel = null
   }
 
-  end(reason: unknown): void {
+  abort(reason: unknown): void {
     this.#controller.abort(reason)
   }
 }

@@ -29,27 +29,27 @@ export class StoreFinder implements Finder {
   }
 
   addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
-    return this.#ask(finder => finder.addresses(query, signal), signal)
+    return this.#query(finder => finder.addresses(query, signal), signal)
   }
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>> {
-    return this.#ask(finder => finder.changes(query, signal), signal)
+    return this.#query(finder => finder.changes(query, signal), signal)
   }
 
   days(query: DayQuery, signal: AbortSignal): Promise<readonly DayCount[]> {
-    return this.#ask(finder => finder.days(query, signal), signal)
+    return this.#query(finder => finder.days(query, signal), signal)
   }
 
   elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
-    return this.#ask(finder => finder.elsewhere(query, signal), signal)
+    return this.#query(finder => finder.elsewhere(query, signal), signal)
   }
 
   hosts(query: HostQuery, signal: AbortSignal): Promise<Found<Allocation>> {
-    return this.#ask(finder => finder.hosts(query, signal), signal)
+    return this.#query(finder => finder.hosts(query, signal), signal)
   }
 
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {
-    return this.#ask(finder => finder.regionDays(query, signal), signal)
+    return this.#query(finder => finder.regionDays(query, signal), signal)
   }
 
   /** Starts keeping the index up to date, as the first query would. */
@@ -58,22 +58,22 @@ export class StoreFinder implements Finder {
   }
 
   /** Call after a snapshot has replaced the state. Resolves once the old state is no longer being read. */
-  change(): Promise<void> {
+  onStateReplaced(): Promise<void> {
     return this.#close(new FinderBusyError(0))
   }
 
   /** Closes the finder permanently. */
   close(): Promise<void> {
     this.#isClosed = true
-    return this.#close(closed())
+    return this.#close(closedError())
   }
 
   /** A query interrupted by a snapshot install is retried on the new state. */
-  async #ask<T>(ask: (finder: StateFinder) => Promise<T>, signal: AbortSignal): Promise<T> {
+  async #query<T>(run: (finder: StateFinder) => Promise<T>, signal: AbortSignal): Promise<T> {
     for (;;) {
       const finder = await this.#finder()
       try {
-        return await ask(finder)
+        return await run(finder)
       } catch (error) {
         const hasChanged = error instanceof FinderBusyError && finder !== this.#current
         if (!hasChanged || signal.aborted) throw error
@@ -83,7 +83,7 @@ export class StoreFinder implements Finder {
 
   async #finder(): Promise<StateFinder> {
     await this.#closing
-    if (this.#isClosed) throw closed()
+    if (this.#isClosed) throw closedError()
     this.#current ??= this.#open()
     return this.#current
   }
@@ -91,12 +91,12 @@ export class StoreFinder implements Finder {
   #close(reason: Error): Promise<void> {
     const last = this.#current
     this.#current = null
-    const before = this.#closing
-    this.#closing = before.then(() => last?.close(reason))
+    const previousClose = this.#closing
+    this.#closing = previousClose.then(() => last?.close(reason))
     return this.#closing
   }
 }
 
-function closed(): Error {
+function closedError(): Error {
   return new Error('The state was closed.')
 }

@@ -1,14 +1,14 @@
 // Trigram indexing of words. Matches are rechecked against the row, so the index may return false positives but never
 // false negatives.
 
-const GRAM = 3
+const TRIGRAM_LENGTH = 3
 /** Maximum trigrams per word. The rest of a long word is checked only against the row. */
-const GRAMS_MAX = 24
+const TRIGRAMS_MAX = 24
 /** Marks the start of a MAC, so that prefix searches do not match its middle. */
 const MAC_MARK = '^'
 const MAC_END_MARK = '$'
 /** Pads two letters to a trigram, for scripts in which two letters make a word. */
-const FILLER = '\u0001'
+const PADDING = '\u0001'
 const ASCII_MAX = 0x7f
 
 /** Builds the text to index for a row. The inputs must be lower case. */
@@ -25,11 +25,15 @@ export function indexedText(
 /** @returns a query that finds every row containing the word; null if the word is too short for the index */
 export function wordQuery(word: string): string | null {
   const letters = [...word]
-  if (letters.length === 2 && letters.some(isNonAscii)) return quoted(word + FILLER)
-  if (letters.length < GRAM) return null
+  if (letters.length === 2 && letters.some(isNonAscii)) return quoted(word + PADDING)
+  if (letters.length < TRIGRAM_LENGTH) return null
   const grams = new Set<string>()
-  for (let at = 0; at + GRAM <= letters.length && grams.size < GRAMS_MAX; at++) {
-    grams.add(letters.slice(at, at + GRAM).join(''))
+  for (
+    let index = 0;
+    index + TRIGRAM_LENGTH <= letters.length && grams.size < TRIGRAMS_MAX;
+    index++
+  ) {
+    grams.add(letters.slice(index, index + TRIGRAM_LENGTH).join(''))
   }
   return [...grams].map(quoted).join(' AND ')
 }
@@ -53,9 +57,9 @@ function nonAsciiPairs(text: string): string {
   // Fast path for ASCII, the common case.
   if (letters.length === text.length && !letters.some(isNonAscii)) return ''
   let pairs = ''
-  for (let at = 0; at + 1 < letters.length; at++) {
-    const [one = '', two = ''] = [letters[at], letters[at + 1]]
-    if (isNonAscii(one) || isNonAscii(two)) pairs += one + two + FILLER
+  for (let index = 0; index + 1 < letters.length; index++) {
+    const [first = '', second = ''] = [letters[index], letters[index + 1]]
+    if (isNonAscii(first) || isNonAscii(second)) pairs += first + second + PADDING
   }
   return pairs
 }

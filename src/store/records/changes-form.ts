@@ -10,7 +10,7 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
   const forms = new Map(fields.map(([name, field]) => [name, formOf(field)]))
   // A map cannot hold every custom field name (`__proto__`), so those changes are stored as pairs, after the rest.
   const paired = fields.filter(([, { form }]) => form === 'custom-field-changes')
-  const none = (): never => {
+  const noColumn = (): never => {
     throw new Error('What an update sets has no column.')
   }
   const toPacked = (changes: Changes): Changes => {
@@ -37,8 +37,8 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
   return {
     toPacked: paired.length === 0 ? changes => changes : toPacked,
     read: fields => ofPacked(fields.raw()),
-    toColumn: none,
-    ofColumn: none,
+    toColumn: noColumn,
+    ofColumn: noColumn,
     isValue: isObject,
     ofChange: ofPacked,
   }

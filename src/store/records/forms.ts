@@ -131,16 +131,16 @@ function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
     const read = (fields: Fields) => fields.numbers().map(code => names.nameOf(code))
     return { ...list, toPacked, read, isValue }
   }
-  const known = (values: readonly string[]) => {
+  const checkNames = (values: readonly string[]) => {
     for (const value of values) names.codeOf(value)
     return values
   }
-  return { ...list, read: fields => known(fields.texts()), isValue }
+  return { ...list, read: fields => checkNames(fields.texts()), isValue }
 }
 
 export function nullable({ read, toPacked, toColumn, ofColumn, isValue }: StoredForm): StoredForm {
-  const orNull = (change: (value: never) => unknown) =>
-    change === passThrough ? change : (value: never) => (value === null ? null : change(value))
+  const orNull = (convert: (value: never) => unknown) =>
+    convert === passThrough ? convert : (value: never) => (value === null ? null : convert(value))
   return {
     read: fields => (fields.skipNull() ? null : read(fields)),
     toPacked: orNull(toPacked),

@@ -36,18 +36,18 @@ export class StoredRecord<Value, Shown = Value> {
   /** Index of the first non-nullable field. A null there means that the whole part is absent. */
   readonly #firstRequired: number
   readonly #fields: readonly StoredField[]
-  readonly #shown: readonly StoredField[]
+  readonly #publicFields: readonly StoredField[]
   readonly #head: Head
   readonly #tail: readonly StoredField[]
 
   /** @param special custom encodings, used by commands */
   constructor({ fields }: RecordDescription<Value, Shown>, special?: SpecialForms) {
     this.#fields = fields.map(([name, field]) => storedField(name, field, special))
-    this.#shown = this.#fields.filter(({ field }) => !field.isSecret)
-    const firstSpecial = this.#shown.findIndex(isSpecial)
-    const length = firstSpecial < 0 ? this.#shown.length : firstSpecial
-    this.#head = headOf(this.#shown.slice(0, length))
-    this.#tail = this.#shown.slice(length)
+    this.#publicFields = this.#fields.filter(({ field }) => !field.isSecret)
+    const firstSpecial = this.#publicFields.findIndex(isSpecial)
+    const length = firstSpecial < 0 ? this.#publicFields.length : firstSpecial
+    this.#head = headOf(this.#publicFields.slice(0, length))
+    this.#tail = this.#publicFields.slice(length)
     const columns = this.#fields.flatMap(columnsOf)
     this.columns = columns.join(', ')
     this.#nulls = columns.map(() => null)
@@ -57,7 +57,8 @@ export class StoredRecord<Value, Shown = Value> {
   /** Packs the fields in description order, omitting secrets. */
   pack(value: Shown): unknown[] {
     const packed = this.#head.valuesOf(value)
-    for (const [at, form] of this.#head.forms) packed[at] = form.toPacked(packed[at] as never)
+    for (const [index, form] of this.#head.forms)
+      packed[index] = form.toPacked(packed[index] as never)
     let trailingNulls = 0
     for (const { name, field, form, packer } of this.#tail) {
       const item = value[name as keyof Shown]
@@ -82,7 +83,7 @@ export class StoredRecord<Value, Shown = Value> {
   /** @throws a readable error if the data is corrupt */
   read(fields: Fields): Shown {
     const value: Record<string, unknown> = {}
-    for (const { name, field, form, packer } of this.#shown) {
+    for (const { name, field, form, packer } of this.#publicFields) {
       if (field.isOptional && !fields.more()) break
       if (field.isOptional && !field.isNullable && fields.skipNull()) continue
       if (field.later !== null && isAbsent(fields)) value[name] = field.later.absent(value as never)
@@ -104,13 +105,13 @@ export class StoredRecord<Value, Shown = Value> {
   /** @throws a readable error on an enum value that this version does not know */
   ofRow(row: readonly unknown[]): Value {
     const value: Record<string, unknown> = {}
-    let at = 0
+    let index = 0
     for (const { name, field, form, parts } of this.#fields) {
       if (parts !== null) {
-        const part = row.slice(at, at + parts.#nulls.length)
+        const part = row.slice(index, index + parts.#nulls.length)
         value[name] = field.isNullable && parts.#isNull(part) ? null : parts.ofRow(part)
-        at += part.length
-      } else value[name] = form.ofColumn((field.form === 'constant' ? null : row[at++]) as never)
+        index += part.length
+      } else value[name] = form.ofColumn((field.form === 'constant' ? null : row[index++]) as never)
     }
     return value as Value
   }
@@ -134,7 +135,7 @@ function isSpecial({ field, packer }: StoredField): boolean {
 /** Generates code for these field names, because dynamic lookups take ten times as long. */
 function headOf(fields: readonly StoredField[]): Head {
   const values = fields.map(({ name }) => `value[${JSON.stringify(name)}]`).join(', ')
-  const forms = fields.map(({ form }, at) => [at, form] as const)
+  const forms = fields.map(({ form }, index) => [index, form] as const)
   return {
     valuesOf: new Function('value', `return [${values}]`) as Head['valuesOf'],
     forms: forms.filter(([, { toPacked }]) => toPacked !== passThrough),
@@ -168,18 +169,24 @@ function storedField(name: string, field: Field<unknown>, special?: SpecialForms
   const record = new StoredRecord(of)
   if (form === 'spread') return { ...plain, form: noForm, parts: record, packer: record }
   if (form === 'list') return { ...plain, form: listForm(record) }
-  const whole = partForm(record)
-  return { ...plain, form: isNullable ? nullable(whole) : whole, parts: record }
+  const nested = partForm(record)
+  return { ...plain, form: isNullable ? nullable(nested) : nested, parts: record }
 }
 
-const none = (): never => {
+const unsupported = (): never => {
   throw new Error('It stands as several fields.')
 }
-const noForm = { read: none, toPacked: none, toColumn: none, ofColumn: none, isValue: none }
+const noForm = {
+  read: unsupported,
+  toPacked: unsupported,
+  toColumn: unsupported,
+  ofColumn: unsupported,
+  isValue: unsupported,
+}
 
 /** The column holds the packed list as JSON. */
 function listForm(record: StoredRecord<unknown>): StoredForm {
-  const read = (fields: Fields) => fields.list(item => readWhole(record, item))
+  const read = (fields: Fields) => fields.list(item => readToEnd(record, item))
   const toPacked = (values: readonly unknown[]) => values.map(value => record.pack(value))
   return {
     read,
@@ -192,15 +199,15 @@ function listForm(record: StoredRecord<unknown>): StoredForm {
 
 function partForm(record: StoredRecord<unknown>): StoredForm {
   return {
-    read: fields => readWhole(record, fields.fields()),
+    read: fields => readToEnd(record, fields.fields()),
     toPacked: (value: unknown) => record.pack(value),
-    toColumn: none,
-    ofColumn: none,
+    toColumn: unsupported,
+    ofColumn: unsupported,
     isValue: () => false,
   }
 }
 
-function readWhole(record: StoredRecord<unknown>, fields: Fields): unknown {
+function readToEnd(record: StoredRecord<unknown>, fields: Fields): unknown {
   const value = record.read(fields)
   fields.end()
   return value

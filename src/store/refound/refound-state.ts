@@ -43,7 +43,7 @@ export type Refounding = {
 export function refoundState(databasePath: string, refounding: Refounding): SnapshotMark {
   const db = openStateAt(databasePath, CACHE_BYTES)
   try {
-    const mark = db.transaction(() => change(db, refounding)).immediate()
+    const mark = db.transaction(() => rewriteState(db, refounding)).immediate()
     db.pragma('wal_checkpoint(TRUNCATE)')
     return mark
   } finally {
@@ -51,7 +51,7 @@ export function refoundState(databasePath: string, refounding: Refounding): Snap
   }
 }
 
-function change(db: Database, refounding: Refounding): SnapshotMark {
+function rewriteState(db: Database, refounding: Refounding): SnapshotMark {
   const rows = new SqliteRows(db)
   const { state } = rows
   const before = state.cluster

@@ -4,7 +4,7 @@ import { syncPath } from '../layout.js'
 import type { Database } from '../open.js'
 import type { CheckpointReport } from './messages.js'
 
-type Checkpointed = { readonly busy: number; readonly log: number; readonly checkpointed: number }
+type CheckpointRow = { readonly busy: number; readonly log: number; readonly checkpointed: number }
 
 /**
  * `durableIndex` is safe because it is read first: everything up to it is already committed, to the WAL or the database
@@ -17,10 +17,10 @@ type Checkpointed = { readonly busy: number; readonly log: number; readonly chec
  */
 export function checkpoint(db: Database, reset: boolean): CheckpointReport {
   const durableIndex = db.prepare('SELECT applied_index FROM state').pluck().get() as number
-  const log = `${db.name}-wal`
-  if (existsSync(log)) syncPath(log)
+  const walPath = `${db.name}-wal`
+  if (existsSync(walPath)) syncPath(walPath)
   const mode = reset ? 'RESTART' : 'PASSIVE'
-  const [row] = db.pragma(`wal_checkpoint(${mode})`) as Checkpointed[]
+  const [row] = db.pragma(`wal_checkpoint(${mode})`) as CheckpointRow[]
   // Busy right away means a commit was in progress. The next checkpoint copies the rest.
   const isBusy = row !== undefined && row.busy !== 0
   if (row === undefined || (row.log < 0 && !isBusy)) {

@@ -20,9 +20,9 @@ export type FileScansDependencies = {
 }
 
 /** Aborted by the caller's signal, on timeout, or when the store closes. */
-type Bounds = { readonly signal: AbortSignal; readonly end: () => void }
-/** `what` names the data being read in error messages. */
-type Limit = { readonly what: string; readonly msMax: number }
+type AbortScope = { readonly signal: AbortSignal; readonly end: () => void }
+/** `label` names the data being read in error messages. */
+type Limit = { readonly label: string; readonly msMax: number }
 /** A running scan or hash. */
 type Lease = { readonly scan: number; readonly check: () => void; readonly end: () => void }
 
@@ -31,7 +31,7 @@ export class FileScans extends ScansBySource {
   readonly #worker: Pick<StateWorker, 'call'>
   readonly #slots: ScanSlots
   readonly #clock: Clock
-  readonly #bounds = new Set<AbortController>()
+  readonly #controllers = new Set<AbortController>()
   #nextScan = 1
 
   constructor(options: FileScansOptions, { worker, slots, clock }: FileScansDependencies) {
@@ -43,7 +43,7 @@ export class FileScans extends ScansBySource {
   }
 
   async stateHash(signal: AbortSignal): Promise<StateHash> {
-    const lease = await this.#lease(signal, { what: 'the state', msMax: this.#options.hashMsMax })
+    const lease = await this.#lease(signal, { label: 'the state', msMax: this.#options.hashMsMax })
     try {
       return await this.#worker.call({ type: 'hash', scan: lease.scan })
     } catch (error) {
@@ -61,11 +61,11 @@ export class FileScans extends ScansBySource {
   hashNow(): Promise<StateHash> | null {
     const release = this.#slots.takeNow()
     if (release === null) return null
-    const bounds = this.#bound(new AbortController().signal, {
-      what: 'the state',
+    const scope = this.#abortScope(new AbortController().signal, {
+      label: 'the state',
       msMax: this.#options.hashMsMax,
     })
-    const { scan, end } = this.#begin(bounds, release)
+    const { scan, end } = this.#begin(scope, release)
     return this.#worker.call({ type: 'hash', scan }).finally(end)
   }
 
@@ -80,7 +80,7 @@ export class FileScans extends ScansBySource {
     source: ScanSource,
     signal: AbortSignal,
   ): AsyncGenerator<CountedSlice<Row>, void, void> {
-    const lease = await this.#lease(signal, { what: 'the list', msMax: this.#options.scanMsMax })
+    const lease = await this.#lease(signal, { label: 'the list', msMax: this.#options.scanMsMax })
     const { scan, check, end } = lease
     try {
       const total = (await this.#worker.call({ type: 'open', scan, source })) ?? 0
@@ -98,37 +98,38 @@ export class FileScans extends ScansBySource {
 
   /** Aborts running and queued scans, which hold transactions and timers that keep the process alive. */
   close(): void {
-    for (const bounds of [...this.#bounds]) bounds.abort(new Error('The state was closed.'))
+    for (const controller of [...this.#controllers])
+      controller.abort(new Error('The state was closed.'))
   }
 
   /** The signal also ends the lease, so a caller that stops iterating does not leave its transaction open. */
   async #lease(signal: AbortSignal, limit: Limit): Promise<Lease> {
-    const bounds = this.#bound(signal, limit)
-    const bounded = bounds.signal
-    const check = () => bounded.throwIfAborted()
+    const scope = this.#abortScope(signal, limit)
+    const scopeSignal = scope.signal
+    const check = () => scopeSignal.throwIfAborted()
     try {
-      const release = await this.#slots.take(bounded)
-      if (bounded.aborted) release()
+      const release = await this.#slots.take(scopeSignal)
+      if (scopeSignal.aborted) release()
       check()
-      return { ...this.#begin(bounds, release), check }
+      return { ...this.#begin(scope, release), check }
     } catch (error) {
-      bounds.end()
+      scope.end()
       throw error
     }
   }
 
-  #begin(bounds: Bounds, release: () => void): Pick<Lease, 'scan' | 'end'> {
+  #begin(scope: AbortScope, release: () => void): Pick<Lease, 'scan' | 'end'> {
     const scan = this.#nextScan++
     let isOpen = true
     const end = () => {
       if (!isOpen) return
       isOpen = false
-      bounds.signal.removeEventListener('abort', end)
-      bounds.end()
+      scope.signal.removeEventListener('abort', end)
+      scope.end()
       // Release on failure too: a dead worker has nothing open.
       this.#worker.call({ type: 'close', scan }).then(release, release)
     }
-    bounds.signal.addEventListener('abort', end)
+    scope.signal.addEventListener('abort', end)
     return { scan, end }
   }
 
@@ -136,21 +137,21 @@ export class FileScans extends ScansBySource {
    * Avoids `AbortSignal.any` with `AbortSignal.timeout`: in Node 20 the timeout can be garbage collected and then never
    * fires.
    */
-  #bound(signal: AbortSignal, { what, msMax }: Limit): Bounds {
+  #abortScope(signal: AbortSignal, { label, msMax }: Limit): AbortScope {
     const controller = new AbortController()
-    const follow = () => controller.abort(signal.reason)
+    const onAbort = () => controller.abort(signal.reason)
     const cancel = this.#clock.after(msMax, () => {
-      const message = `${what} was not read to its end within ${msMax} ms`
+      const message = `${label} was not read to its end within ${msMax} ms`
       controller.abort(new ScanError('scan-too-long', message))
     })
     const end = () => {
       cancel()
-      signal.removeEventListener('abort', follow)
-      this.#bounds.delete(controller)
+      signal.removeEventListener('abort', onAbort)
+      this.#controllers.delete(controller)
     }
-    this.#bounds.add(controller)
-    if (signal.aborted) follow()
-    else signal.addEventListener('abort', follow)
+    this.#controllers.add(controller)
+    if (signal.aborted) onAbort()
+    else signal.addEventListener('abort', onAbort)
     return { signal: controller.signal, end }
   }
 }

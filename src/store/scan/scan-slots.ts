@@ -21,7 +21,7 @@ export class ScanSlots {
   #isHeld = false
   #idle: Deferred<void> | null = null
   /** Brief readers, whose number is not limited. */
-  #brief = 0
+  #briefReaders = 0
   #resumed: Deferred<void> = deferred<void>()
 
   constructor(options: ScanSlotsOptions) {
@@ -29,7 +29,7 @@ export class ScanSlots {
   }
 
   get active(): number {
-    return this.#active + this.#brief
+    return this.#active + this.#briefReaders
   }
 
   get isHeld(): boolean {
@@ -41,10 +41,10 @@ export class ScanSlots {
     signal.throwIfAborted()
     if (this.#isHeld || this.#active >= this.#options.activeMax) await this.#wait(signal)
     else this.#active++
-    return this.#giveBack()
+    return this.#createRelease()
   }
 
-  #giveBack(): () => void {
+  #createRelease(): () => void {
     let isTaken = true
     return () => {
       if (!isTaken) return
@@ -62,12 +62,12 @@ export class ScanSlots {
   async takeBriefly(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted()
     while (this.#isHeld && this.#active === 0) await this.#untilResumed(signal)
-    this.#brief++
+    this.#briefReaders++
     let isTaken = true
     return () => {
       if (!isTaken) return
       isTaken = false
-      this.#brief--
+      this.#briefReaders--
       this.#admit()
     }
   }
@@ -76,10 +76,10 @@ export class ScanSlots {
   takeNow(): (() => void) | null {
     if (this.#isHeld || this.#active >= this.#options.activeMax) return null
     this.#active++
-    return this.#giveBack()
+    return this.#createRelease()
   }
 
-  /** Resolves when nobody has or awaits a slot. */
+  /** Resolves when no slot is held or awaited. */
   async idle(): Promise<void> {
     if (this.active === 0 && this.#waiting.size === 0) return
     this.#idle ??= deferred<void>()
@@ -99,14 +99,14 @@ export class ScanSlots {
   }
 
   async #untilResumed(signal: AbortSignal): Promise<void> {
-    const turn = deferred<void>()
-    const giveUp = () => turn.reject(signal.reason)
-    signal.addEventListener('abort', giveUp, { once: true })
-    this.#resumed.promise.then(() => turn.resolve())
+    const waiter = deferred<void>()
+    const onAbort = () => waiter.reject(signal.reason)
+    signal.addEventListener('abort', onAbort, { once: true })
+    this.#resumed.promise.then(() => waiter.resolve())
     try {
-      await turn.promise
+      await waiter.promise
     } finally {
-      signal.removeEventListener('abort', giveUp)
+      signal.removeEventListener('abort', onAbort)
     }
   }
 
@@ -115,27 +115,27 @@ export class ScanSlots {
     if (this.#waiting.size >= this.#options.waitingMax) {
       throw new ScanError('too-many-scans', 'too many lists and reports are being read')
     }
-    const turn = deferred<void>()
-    const giveUp = () => {
-      if (!this.#waiting.delete(turn)) return
-      turn.reject(signal.reason)
+    const waiter = deferred<void>()
+    const onAbort = () => {
+      if (!this.#waiting.delete(waiter)) return
+      waiter.reject(signal.reason)
       this.#admit()
     }
-    this.#waiting.add(turn)
-    signal.addEventListener('abort', giveUp, { once: true })
+    this.#waiting.add(waiter)
+    signal.addEventListener('abort', onAbort, { once: true })
     try {
-      await turn.promise
+      await waiter.promise
     } finally {
-      signal.removeEventListener('abort', giveUp)
+      signal.removeEventListener('abort', onAbort)
     }
   }
 
   #admit(): void {
-    for (const turn of this.#waiting) {
+    for (const waiter of this.#waiting) {
       if (this.#isHeld || this.#active >= this.#options.activeMax) return
-      this.#waiting.delete(turn)
+      this.#waiting.delete(waiter)
       this.#active++
-      turn.resolve()
+      waiter.resolve()
     }
     if (this.active > 0 || this.#waiting.size > 0) return
     this.#idle?.resolve()

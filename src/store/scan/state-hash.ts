@@ -17,12 +17,12 @@ const PAGE_ROWS = 500
 
 export type StateHash = { readonly appliedIndex: number; readonly hash: string }
 
-/** `before` is a key that sorts before every row, with one value for each leading key column. */
-type Table = { readonly name: string; readonly columns: string; readonly before: Key }
+/** `startKey` sorts before every row, with one value for each leading key column. */
+type Table = { readonly name: string; readonly columns: string; readonly startKey: Key }
 type Key = readonly (number | string)[]
 
-const BY_NUMBER: Key = [-1]
-const BY_TEXT: Key = ['']
+const NUMBER_START_KEY: Key = [-1]
+const TEXT_START_KEY: Key = ['']
 
 /** The hash orders the subnet facet's columns differently from the description. */
 const NETWORK_COLUMNS = stored.networks.columns.replace(
@@ -30,60 +30,64 @@ const NETWORK_COLUMNS = stored.networks.columns.replace(
   '$2, $1',
 )
 
-function described(name: keyof typeof stored, before = BY_NUMBER): Table {
+function recordTable(name: keyof typeof stored, startKey = NUMBER_START_KEY): Table {
   const { table, columns } = stored[name]
-  return { name: table, columns, before }
+  return { name: table, columns, startKey }
 }
 
 /** Hashed in this order, each by key. The order affects the hash; nodes compare only within a schema version. */
-const ordered: readonly Table[] = [
-  described('vrfs'),
-  { name: 'networks', columns: NETWORK_COLUMNS, before: BY_NUMBER },
-  { name: 'claims', columns: ALLOCATION_COLUMNS, before: BY_NUMBER },
-  { name: 'past_allocations', columns: ALLOCATION_COLUMNS, before: BY_NUMBER },
-  described('numberPools'),
-  { name: 'number_claims', columns: NUMBER_COLUMNS, before: BY_NUMBER },
-  { name: 'past_numbers', columns: `${NUMBER_COLUMNS}, released_ms`, before: BY_NUMBER },
-  { name: 'deletions', columns: DELETION_COLUMNS, before: [-1, -1] },
-  described('users'),
-  described('apiTokens'),
-  described('signingKeys', BY_TEXT),
-  described('revocations', BY_TEXT),
-  described('loginFailures', BY_TEXT),
-  described('tags'),
-  described('customFields'),
-  { name: 'settings', columns: SETTINGS_COLUMNS, before: BY_NUMBER },
-  { name: 'reservations', columns: RESERVATION_COLUMNS, before: BY_NUMBER },
-  { name: 'past_reservations', columns: PAST_RESERVATION_COLUMNS, before: BY_NUMBER },
-  described('alerts'),
-  described('shares'),
-  described('preferences'),
-  described('savedFilters'),
-  described('notifications'),
-  described('notificationRules'),
-  { name: 'crossings', columns: storedLinks.crossings.columns, before: [-1, -1, -1] },
-  described('webhooks'),
+const orderedTables: readonly Table[] = [
+  recordTable('vrfs'),
+  { name: 'networks', columns: NETWORK_COLUMNS, startKey: NUMBER_START_KEY },
+  { name: 'claims', columns: ALLOCATION_COLUMNS, startKey: NUMBER_START_KEY },
+  { name: 'past_allocations', columns: ALLOCATION_COLUMNS, startKey: NUMBER_START_KEY },
+  recordTable('numberPools'),
+  { name: 'number_claims', columns: NUMBER_COLUMNS, startKey: NUMBER_START_KEY },
+  { name: 'past_numbers', columns: `${NUMBER_COLUMNS}, released_ms`, startKey: NUMBER_START_KEY },
+  { name: 'deletions', columns: DELETION_COLUMNS, startKey: [-1, -1] },
+  recordTable('users'),
+  recordTable('apiTokens'),
+  recordTable('signingKeys', TEXT_START_KEY),
+  recordTable('revocations', TEXT_START_KEY),
+  recordTable('loginFailures', TEXT_START_KEY),
+  recordTable('tags'),
+  recordTable('customFields'),
+  { name: 'settings', columns: SETTINGS_COLUMNS, startKey: NUMBER_START_KEY },
+  { name: 'reservations', columns: RESERVATION_COLUMNS, startKey: NUMBER_START_KEY },
+  { name: 'past_reservations', columns: PAST_RESERVATION_COLUMNS, startKey: NUMBER_START_KEY },
+  recordTable('alerts'),
+  recordTable('shares'),
+  recordTable('preferences'),
+  recordTable('savedFilters'),
+  recordTable('notifications'),
+  recordTable('notificationRules'),
+  { name: 'crossings', columns: storedLinks.crossings.columns, startKey: [-1, -1, -1] },
+  recordTable('webhooks'),
   {
     name: 'pending_deliveries',
     columns: storedLinks.pendingDeliveries.columns,
-    before: [-1, -1],
+    startKey: [-1, -1],
   },
-  described('deliveryAttempts'),
-  described('jobs'),
-  described('imports', BY_TEXT),
-  described('importParts', BY_TEXT),
-  described('countries'),
-  described('comments'),
-  { name: 'ends', columns: END_COLUMNS, before: [-1, -1, -1] },
-  { name: 'changes', columns: 'position, line, hash', before: BY_NUMBER },
-  { name: 'idempotency', columns: 'scope_hash, request_hash, time_ms, outcome', before: BY_TEXT },
+  recordTable('deliveryAttempts'),
+  recordTable('jobs'),
+  recordTable('imports', TEXT_START_KEY),
+  recordTable('importParts', TEXT_START_KEY),
+  recordTable('countries'),
+  recordTable('comments'),
+  { name: 'ends', columns: END_COLUMNS, startKey: [-1, -1, -1] },
+  { name: 'changes', columns: 'position, line, hash', startKey: NUMBER_START_KEY },
+  {
+    name: 'idempotency',
+    columns: 'scope_hash, request_hash, time_ms, outcome',
+    startKey: TEXT_START_KEY,
+  },
 ]
 /** Tables not listed above are appended automatically. */
 const tables: readonly Table[] = [
-  ...ordered,
+  ...orderedTables,
   ...(Object.keys(stored) as (keyof typeof stored)[])
-    .map(name => described(name))
-    .filter(table => !ordered.some(({ name }) => name === table.name)),
+    .map(name => recordTable(name))
+    .filter(table => !orderedTables.some(({ name }) => name === table.name)),
 ]
 
 /**
@@ -108,20 +112,20 @@ export function* hashState(db: Database): Generator<void, StateHash, void> {
   return { appliedIndex: state.appliedIndex, hash: sha.digest('hex') }
 }
 
-function* pagesOf(db: Database, { name, columns, before }: Table): Generator<unknown[][]> {
-  const key = columns.split(',').slice(0, before.length).join(',')
-  const marks = before.map(() => '?').join(', ')
+function* pagesOf(db: Database, { name, columns, startKey }: Table): Generator<unknown[][]> {
+  const key = columns.split(',').slice(0, startKey.length).join(',')
+  const placeholders = startKey.map(() => '?').join(', ')
   const select = db
     .prepare<(number | string)[], unknown[]>(
-      `SELECT ${columns} FROM ${name} WHERE (${key}) > (${marks}) ORDER BY ${key} LIMIT ?`,
+      `SELECT ${columns} FROM ${name} WHERE (${key}) > (${placeholders}) ORDER BY ${key} LIMIT ?`,
     )
     .raw()
-  let after = before
+  let after = startKey
   for (;;) {
     const page = select.all(...after, PAGE_ROWS)
-    const end = page.at(-1)
-    if (end === undefined) return
+    const lastRow = page.at(-1)
+    if (lastRow === undefined) return
     yield page
-    after = end.slice(0, before.length) as Key
+    after = lastRow.slice(0, startKey.length) as Key
   }
 }

@@ -85,9 +85,9 @@ export function changeOf(line: string): Change {
   const [revision, n, timeMs, actor, clientAddress, userAgent, action, entity, entityId] = fields
   const userId = fields[11] ?? null
   const origin = { actor, clientAddress, userAgent, ...(userId === null ? {} : { userId }) }
-  const place = fields[12] === undefined ? {} : { regionId: fields[12] }
+  const region = fields[12] === undefined ? {} : { regionId: fields[12] }
   const [before, after] = [fields[9], fields[10]]
-  return { revision, n, timeMs, origin, action, entity, entityId, ...place, before, after }
+  return { revision, n, timeMs, origin, action, entity, entityId, ...region, before, after }
 }
 
 /** Twice as fast as createHash, but missing in early Node 20 releases. */

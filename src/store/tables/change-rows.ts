@@ -59,7 +59,9 @@ export class ChangeRows {
   /** The last deleted change becomes the anchor for verifying the rest of the chain. @returns the number deleted */
   prune({ beforeMs, excess, limit }: PruneSlice): number {
     const oldest = this.#oldest.all(limit)
-    const end = oldest.findIndex((row, at) => at >= excess && changeOf(row.line).timeMs >= beforeMs)
+    const end = oldest.findIndex(
+      (row, index) => index >= excess && changeOf(row.line).timeMs >= beforeMs,
+    )
     const count = end === -1 ? oldest.length : end
     const last = oldest[count - 1]
     if (last === undefined) return 0

@@ -11,7 +11,7 @@ import {
 } from './allocation-row.js'
 
 const columns = ALLOCATION_COLUMNS.split(',')
-const marks = columns.map(() => '?').join(', ')
+const placeholders = columns.map(() => '?').join(', ')
 const assignments = columns
   .slice(1)
   .map(column => `${column} = ?`)
@@ -39,7 +39,7 @@ export class ClaimRows {
   constructor(db: Database) {
     const select = <P extends unknown[]>(rest: string): Select<P> =>
       db.prepare<P, AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${rest}`).raw() as Select<P>
-    this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${marks})`)
+    this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders})`)
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertLive = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
@@ -49,7 +49,7 @@ export class ClaimRows {
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, 2, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, ?, ?,
          NULL, NULL, NULL)`,
     )
-    this.#insertPast = db.prepare(`INSERT INTO past_allocations VALUES (${marks})`)
+    this.#insertPast = db.prepare(`INSERT INTO past_allocations VALUES (${placeholders})`)
     this.#updateClaim = db.prepare(`UPDATE claims SET ${assignments} WHERE id = ?`)
     this.#updatePast = db.prepare(`UPDATE past_allocations SET ${assignments} WHERE id = ?`)
     this.#deleteClaim = db.prepare('DELETE FROM claims WHERE id = ?')

@@ -19,7 +19,11 @@ export function detailsToRaw(details: AllocationDetails | null): DetailsRaw {
   return [mac, former, JSON.stringify(rest)]
 }
 
-export function detailsOf(...[mac, formerMacs, text]: DetailsRaw): AllocationDetails | null {
+export function detailsOf(
+  mac: string | null,
+  formerMacs: string | null,
+  text: string | null,
+): AllocationDetails | null {
   if (text === null) return null
   const rest = JSON.parse(text)
   rest[CUSTOM_FIELDS] = Object.entries(rest[CUSTOM_FIELDS])

@@ -65,13 +65,13 @@ export class SqliteEndRows implements EndRows {
     this.#db.prepare('DELETE FROM ends WHERE list = ?').run(lists.codeOf(list))
   }
 
-  moveClaims(which: keyof typeof claimsToMove): void {
-    for (const select of claimsToMove[which])
+  moveClaims(selection: keyof typeof claimsToMove): void {
+    for (const select of claimsToMove[selection])
       this.#db.prepare(`INSERT OR IGNORE INTO ends ${select}`).run()
   }
 
   moveShares({ beforeMs, afterMs }: Parameters<EndRows['moveShares']>[0]): void {
-    const made = `SELECT ${MOVING}, ${SHARE}, id FROM shares WHERE created_ms < ? OR created_ms > ?`
-    this.#db.prepare(`INSERT OR IGNORE INTO ends ${made}`).run(beforeMs, afterMs)
+    const select = `SELECT ${MOVING}, ${SHARE}, id FROM shares WHERE created_ms < ? OR created_ms > ?`
+    this.#db.prepare(`INSERT OR IGNORE INTO ends ${select}`).run(beforeMs, afterMs)
   }
 }

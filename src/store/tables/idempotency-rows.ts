@@ -16,13 +16,13 @@ export class IdempotencyRows {
   readonly #get: Statement<[string], Raw>
   readonly #put: Statement<[string, string, number, Uint8Array]>
   readonly #prune: Statement<[number, number]>
-  readonly #date: Statement<[number, number]>
+  readonly #capTimes: Statement<[number, number]>
 
   constructor(db: Database, state: State) {
     this.#state = state
     this.#get = db.prepare('SELECT * FROM idempotency WHERE scope_hash = ?')
     this.#put = db.prepare('INSERT INTO idempotency VALUES (?, ?, ?, ?)')
-    this.#date = db.prepare('UPDATE idempotency SET time_ms = ? WHERE time_ms > ?')
+    this.#capTimes = db.prepare('UPDATE idempotency SET time_ms = ? WHERE time_ms > ?')
     this.#prune = db.prepare(
       `DELETE FROM idempotency WHERE scope_hash IN (
          SELECT scope_hash FROM idempotency WHERE time_ms < ? ORDER BY time_ms, scope_hash LIMIT ?)`,
@@ -42,8 +42,8 @@ export class IdempotencyRows {
   }
 
   /** Caps every record's timestamp at `latestMs`. */
-  date(latestMs: number): void {
-    this.#date.run(latestMs, latestMs)
+  capTimes(latestMs: number): void {
+    this.#capTimes.run(latestMs, latestMs)
   }
 
   /** Oldest first. @returns how many were deleted. */

@@ -10,7 +10,7 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
   readonly #deleteOfUser: Statement<[number, number]>
   readonly #deleteEnded: Statement<[number, number]>
   readonly #oldestEndMs: Statement<[], number | null>
-  readonly #goneUsers: () => Generator<number>
+  readonly #deletedUsers: () => Generator<number>
 
   constructor(db: Database) {
     super(db, stored.jobs)
@@ -29,7 +29,7 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
         'SELECT min(completed_ms) FROM jobs INDEXED BY jobs_by_end WHERE completed_ms IS NOT NULL',
       )
       .pluck() as Statement<[], number | null>
-    this.#goneUsers = deletedOwners(db, { table: 'jobs', column: 'user_id', owners: 'users' })
+    this.#deletedUsers = deletedOwners(db, { table: 'jobs', column: 'user_id', owners: 'users' })
   }
 
   /**
@@ -37,18 +37,18 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
    * @returns how many were deleted
    */
   tidyJobs(beforeMs: number, limit: number): number {
-    let left = limit
-    for (const userId of this.#goneUsers()) {
-      if (left === 0) break
-      left -= this.#deleteOfUser.run(userId, left).changes
+    let remaining = limit
+    for (const userId of this.#deletedUsers()) {
+      if (remaining === 0) break
+      remaining -= this.#deleteOfUser.run(userId, remaining).changes
     }
-    left -= this.#deleteEnded.run(beforeMs, left).changes
-    return limit - left
+    remaining -= this.#deleteEnded.run(beforeMs, remaining).changes
+    return limit - remaining
   }
 
   /** Whether `tidyJobs` would find anything. */
   tidyWaits(beforeMs: number): boolean {
     if ((this.#oldestEndMs.get() ?? beforeMs) < beforeMs) return true
-    return this.#goneUsers().next().done !== true
+    return this.#deletedUsers().next().done !== true
   }
 }

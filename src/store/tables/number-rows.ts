@@ -5,11 +5,20 @@ import type { Database, Statement } from '../open.js'
 import { packedOnly } from '../records/stored.js'
 
 const columns = [
-  ...['id', 'pool_id', 'value', 'description', 'owner', 'allocated_ms', 'revision', 'name'],
-  ...['details_title', 'details_tags', 'details_custom_fields'],
+  'id',
+  'pool_id',
+  'value',
+  'description',
+  'owner',
+  'allocated_ms',
+  'revision',
+  'name',
+  'details_title',
+  'details_tags',
+  'details_custom_fields',
 ]
 export const NUMBER_COLUMNS = columns.join(', ')
-const marks = columns.map(() => '?').join(', ')
+const placeholders = columns.map(() => '?').join(', ')
 const NO_DETAILS = [null, null, null] as const
 
 type DetailsRaw = [title: string | null, tags: string | null, customFields: string | null]
@@ -28,9 +37,9 @@ export type NumberRaw = [
 
 /** Decodes a row of `number_claims`. */
 export function liveNumberOf(raw: NumberRaw): NumberClaim {
-  const [id, poolId, value, description, owner, allocatedMs, revision, name, ...extra] = raw
+  const [id, poolId, value, description, owner, allocatedMs, revision, name, ...detailColumns] = raw
   const live = { status: 'allocated', releasedMs: null } as const
-  const details = extra[1] === null ? null : packedOnly.details.ofRow(extra)
+  const details = detailColumns[1] === null ? null : packedOnly.details.ofRow(detailColumns)
   return { id, poolId, value, description, owner, allocatedMs, ...live, revision, name, details }
 }
 
@@ -43,9 +52,11 @@ export class NumberRows {
   readonly #liveOf: Statement<[number, number], NumberRaw>
 
   constructor(db: Database) {
-    this.#insertLive = db.prepare(`INSERT INTO number_claims (${NUMBER_COLUMNS}) VALUES (${marks})`)
+    this.#insertLive = db.prepare(
+      `INSERT INTO number_claims (${NUMBER_COLUMNS}) VALUES (${placeholders})`,
+    )
     this.#insertPast = db.prepare(
-      `INSERT INTO past_numbers (${NUMBER_COLUMNS}, released_ms) VALUES (${marks}, ?)`,
+      `INSERT INTO past_numbers (${NUMBER_COLUMNS}, released_ms) VALUES (${placeholders}, ?)`,
     )
     this.#updateLive = db.prepare(
       `UPDATE number_claims SET ${columns
@@ -90,6 +101,7 @@ export class NumberRows {
 
 function numberToRaw(claim: NumberClaim): NumberRaw {
   const { id, poolId, value, description, owner, allocatedMs, revision, name, details } = claim
-  const extra = details === null ? NO_DETAILS : (packedOnly.details.toRow(details) as DetailsRaw)
-  return [id, poolId, value, description, owner, allocatedMs, revision, name, ...extra]
+  const detailColumns =
+    details === null ? NO_DETAILS : (packedOnly.details.toRow(details) as DetailsRaw)
+  return [id, poolId, value, description, owner, allocatedMs, revision, name, ...detailColumns]
 }

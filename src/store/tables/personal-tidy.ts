@@ -6,24 +6,24 @@ import { deletedOwners } from './gone-owners.js'
 import type { SqliteJobRows } from './job-rows.js'
 import type { SqliteWebhookRows } from './webhook-rows.js'
 
-type Before = Parameters<PersonalRows['tidyPersonal']>[0]
+type Cutoffs = Parameters<PersonalRows['tidyPersonal']>[0]
 
 /** Rows that expire by a timestamp column. */
-type Old = {
+type ExpiringRows = {
   readonly has: Statement<[number], number>
   readonly delete: Statement<[number, number]>
 }
 
 /** Rows owned by a user or a rule. */
-type Owned = {
-  readonly gone: () => Generator<number>
+type OwnedRows = {
+  readonly deletedOwnerIds: () => Generator<number>
   readonly delete: Statement<[number, number]>
 }
 
 const OF_USERS = { column: 'user_id', owners: 'users' } as const
 
 /** Each table is indexed by owner. Crossings come after rules, so a deleted rule's crossings go in the same pass. */
-const owned = [
+const ownedTables = [
   { table: 'shares', key: 'id', ...OF_USERS },
   { table: 'preferences', key: 'user_id', ...OF_USERS },
   { table: 'saved_filters', key: 'id', ...OF_USERS },
@@ -38,9 +38,9 @@ const owned = [
 ] as const
 
 export class PersonalTidy {
-  readonly #notifications: Old
-  readonly #shares: Old
-  readonly #owned: readonly Owned[]
+  readonly #notifications: ExpiringRows
+  readonly #shares: ExpiringRows
+  readonly #owned: readonly OwnedRows[]
   readonly #webhooks: SqliteWebhookRows
   readonly #jobs: SqliteJobRows
 
@@ -48,35 +48,35 @@ export class PersonalTidy {
     db: Database,
     others: { readonly webhooks: SqliteWebhookRows; readonly jobs: SqliteJobRows },
   ) {
-    this.#notifications = oldRows(db, 'notifications', 'created_ms')
-    this.#shares = oldRows(db, 'shares', 'expires_ms')
-    this.#owned = owned.map(rows => ownedRows(db, rows))
+    this.#notifications = expiringRows(db, 'notifications', 'created_ms')
+    this.#shares = expiringRows(db, 'shares', 'expires_ms')
+    this.#owned = ownedTables.map(rows => ownedRows(db, rows))
     this.#webhooks = others.webhooks
     this.#jobs = others.jobs
   }
 
-  tidy(before: Before, limit: number): number {
-    let count = this.#notifications.delete.run(before.notificationsMs, limit).changes
-    count += this.#shares.delete.run(before.sharesMs, limit - count).changes
+  tidy(cutoffs: Cutoffs, limit: number): number {
+    let count = this.#notifications.delete.run(cutoffs.notificationsMs, limit).changes
+    count += this.#shares.delete.run(cutoffs.sharesMs, limit - count).changes
     count += this.#deleteOwned(limit - count)
-    count += this.#webhooks.tidyDeliveries(before.deliveriesMs, limit - count)
-    return count + this.#jobs.tidyJobs(before.jobsMs, limit - count)
+    count += this.#webhooks.tidyDeliveries(cutoffs.deliveriesMs, limit - count)
+    return count + this.#jobs.tidyJobs(cutoffs.jobsMs, limit - count)
   }
 
-  waits(before: Before): boolean {
+  hasWork(cutoffs: Cutoffs): boolean {
     return (
-      this.#notifications.has.get(before.notificationsMs) !== undefined ||
-      this.#shares.has.get(before.sharesMs) !== undefined ||
-      this.#owned.some(({ gone }) => gone().next().done !== true) ||
-      this.#webhooks.tidyWaits(before.deliveriesMs) ||
-      this.#jobs.tidyWaits(before.jobsMs)
+      this.#notifications.has.get(cutoffs.notificationsMs) !== undefined ||
+      this.#shares.has.get(cutoffs.sharesMs) !== undefined ||
+      this.#owned.some(({ deletedOwnerIds }) => deletedOwnerIds().next().done !== true) ||
+      this.#webhooks.tidyWaits(cutoffs.deliveriesMs) ||
+      this.#jobs.tidyWaits(cutoffs.jobsMs)
     )
   }
 
   #deleteOwned(limit: number): number {
     let count = 0
     for (const rows of this.#owned) {
-      for (const owner of rows.gone()) {
+      for (const owner of rows.deletedOwnerIds()) {
         if (count === limit) return count
         count += rows.delete.run(owner, limit - count).changes
       }
@@ -85,7 +85,7 @@ export class PersonalTidy {
   }
 }
 
-function oldRows(db: Database, table: string, column: string): Old {
+function expiringRows(db: Database, table: string, column: string): ExpiringRows {
   const old = `FROM ${table} WHERE ${column} < ?`
   return {
     has: db.prepare(`SELECT 1 ${old} LIMIT 1`).pluck() as Statement<[number], number>,
@@ -95,9 +95,12 @@ function oldRows(db: Database, table: string, column: string): Old {
   }
 }
 
-function ownedRows(db: Database, { table, key, column, owners }: (typeof owned)[number]): Owned {
+function ownedRows(
+  db: Database,
+  { table, key, column, owners }: (typeof ownedTables)[number],
+): OwnedRows {
   return {
-    gone: deletedOwners(db, { table, column, owners }),
+    deletedOwnerIds: deletedOwners(db, { table, column, owners }),
     delete: db.prepare(
       `DELETE FROM ${table} WHERE (${key}) IN
          (SELECT ${key} FROM ${table} WHERE ${column} = ? ORDER BY ${key} LIMIT ?)`,

@@ -95,8 +95,10 @@ export class SqliteReservationRows implements ReservationRows {
     const select = <P extends unknown[], Raw>(columns: string, rest: string) =>
       db.prepare<P, Raw>(`SELECT ${columns} FROM ${rest}`).raw() as Statement<P, Raw>
     const insert = <Raw extends unknown[]>(table: string, columns: string): Statement<Raw> => {
-      const marks = columns.split(',').map(() => '?')
-      return db.prepare<Raw>(`INSERT INTO ${table} (${columns}) VALUES (${marks.join(', ')})`)
+      const placeholders = columns.split(',').map(() => '?')
+      return db.prepare<Raw>(
+        `INSERT INTO ${table} (${columns}) VALUES (${placeholders.join(', ')})`,
+      )
     }
     const update = (table: string, columns: string): Statement => {
       const [, ...others] = columns.split(',')
@@ -196,7 +198,9 @@ function overlapping(
   within: (limit: number) => readonly ActiveRaw[],
 ): Reservation[] {
   const covering = before === undefined ? [] : [activeOf(before)]
-  const found = covering.filter(one => limit > 0 && rangesOverlap(networkRange(one), range))
+  const found = covering.filter(
+    reservation => limit > 0 && rangesOverlap(networkRange(reservation), range),
+  )
   // Read one extra: the index returns two reservations with the same start in either order.
   const rest = within(limit - found.length + 1).map(activeOf)
   return [...found, ...rest.sort(outerFirst)].slice(0, limit)
@@ -242,9 +246,9 @@ export function pastOf(raw: PastRaw): Reservation {
 function activeToRaw(reservation: Reservation): ActiveRaw {
   const { id, uid, networkId, vrfId, family, first, reason, holder, holderId } = reservation
   const { createdMs, expiresMs, revision } = reservation
-  const what = [id, uid, networkId ?? NO_NETWORK, vrfId, family, addressToBytes(first)] as const
+  const identity = [id, uid, networkId ?? NO_NETWORK, vrfId, family, addressToBytes(first)] as const
   const prefixLength = isSingleAddress(reservation) ? null : reservation.prefixLength
-  return [...what, reason, holder, holderId, createdMs, expiresMs, revision, prefixLength]
+  return [...identity, reason, holder, holderId, createdMs, expiresMs, revision, prefixLength]
 }
 
 /** Returns null for an active reservation. */

@@ -20,12 +20,12 @@ export class CrossingRows {
   readonly #endAllOf: Statement<[number]>
 
   constructor(db: Database) {
-    const isThat = 'crossings WHERE rule_id = ? AND resource_type = ? AND resource_id = ?'
+    const byKey = 'crossings WHERE rule_id = ? AND resource_type = ? AND resource_id = ?'
     this.#add = db.prepare(
       `REPLACE INTO crossings (${storedLinks.crossings.columns}) VALUES (?, ?, ?)`,
     )
-    this.#find = db.prepare(`SELECT 1 FROM ${isThat}`)
-    this.#end = db.prepare(`DELETE FROM ${isThat}`)
+    this.#find = db.prepare(`SELECT 1 FROM ${byKey}`)
+    this.#end = db.prepare(`DELETE FROM ${byKey}`)
     this.#endAllOf = db.prepare('DELETE FROM crossings WHERE rule_id = ?')
   }
 

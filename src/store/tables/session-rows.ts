@@ -29,8 +29,8 @@ export function readSessions(db: Database): SessionState[] {
     'SELECT node_id, packed FROM outcomes ORDER BY node_id, batch_index',
   )
   for (const row of selectOutcomes.all()) {
-    const known = packed.get(row.node_id) ?? []
-    packed.set(row.node_id, known.concat(decodeOutcomes(row.packed)))
+    const earlier = packed.get(row.node_id) ?? []
+    packed.set(row.node_id, earlier.concat(decodeOutcomes(row.packed)))
   }
   const select = db.prepare<[], SessionRaw>('SELECT * FROM sessions ORDER BY node_id')
   return select.all().map(raw => {
@@ -50,8 +50,8 @@ export class SessionRows {
   readonly #putOutcomes: Statement<[number, number, number, Uint8Array]>
 
   constructor(db: Database) {
-    const known = db.prepare<[], SessionRaw>('SELECT * FROM sessions').all()
-    for (const { node_id, start, awaited_from: awaitedFrom } of known) {
+    const rows = db.prepare<[], SessionRaw>('SELECT * FROM sessions').all()
+    for (const { node_id, start, awaited_from: awaitedFrom } of rows) {
       const session = { start, awaitedFrom, isNew: false, changed: false, outcomes: [] }
       this.#sessions.set(node_id, session)
     }

@@ -29,8 +29,8 @@ export class SqliteWebhookRows implements WebhookRows {
   readonly #deleteAttemptsOf: Statement<[number, number]>
   readonly #deleteAttemptsBefore: Statement<[number, number]>
   readonly #oldestAttemptMs: Statement<[], number | null>
-  readonly #goneUsers: () => Generator<number>
-  readonly #goneWebhooks: () => Generator<number>
+  readonly #deletedUsers: () => Generator<number>
+  readonly #deletedWebhooks: () => Generator<number>
 
   constructor(db: Database) {
     const number = <P extends unknown[]>(sql: string) =>
@@ -68,8 +68,12 @@ export class SqliteWebhookRows implements WebhookRows {
     this.#oldestAttemptMs = db
       .prepare<[], number | null>('SELECT min(attempted_ms) FROM delivery_attempts')
       .pluck() as Statement<[], number | null>
-    this.#goneUsers = deletedOwners(db, { table: 'webhooks', column: 'user_id', owners: 'users' })
-    this.#goneWebhooks = deletedOwners(db, {
+    this.#deletedUsers = deletedOwners(db, {
+      table: 'webhooks',
+      column: 'user_id',
+      owners: 'users',
+    })
+    this.#deletedWebhooks = deletedOwners(db, {
       table: 'delivery_attempts',
       column: 'webhook_id',
       owners: 'webhooks',
@@ -119,27 +123,28 @@ export class SqliteWebhookRows implements WebhookRows {
    * @returns the number of rows deleted, at most `limit`
    */
   tidyDeliveries(beforeMs: number, limit: number): number {
-    let left = limit
-    for (const userId of this.#goneUsers()) {
-      for (const id of this.#webhookIdsOf.all(userId)) left -= this.#deleteSome(id, left)
+    let remaining = limit
+    for (const userId of this.#deletedUsers()) {
+      for (const id of this.#webhookIdsOf.all(userId))
+        remaining -= this.#deleteWithPending(id, remaining)
     }
-    for (const webhookId of this.#goneWebhooks()) {
-      if (left === 0) break
-      left -= this.#deleteAttemptsOf.run(webhookId, left).changes
+    for (const webhookId of this.#deletedWebhooks()) {
+      if (remaining === 0) break
+      remaining -= this.#deleteAttemptsOf.run(webhookId, remaining).changes
     }
-    left -= this.#deleteAttemptsBefore.run(beforeMs, left).changes
-    return limit - left
+    remaining -= this.#deleteAttemptsBefore.run(beforeMs, remaining).changes
+    return limit - remaining
   }
 
   /** Whether `tidyDeliveries` would find anything. */
   tidyWaits(beforeMs: number): boolean {
     const hasAny = (ids: Generator<number>) => ids.next().done !== true
     if ((this.#oldestAttemptMs.get() ?? beforeMs) < beforeMs) return true
-    return hasAny(this.#goneUsers()) || hasAny(this.#goneWebhooks())
+    return hasAny(this.#deletedUsers()) || hasAny(this.#deletedWebhooks())
   }
 
   /** Deletes a webhook's pending deliveries, then the webhook itself if `limit` allows. */
-  #deleteSome(id: number, limit: number): number {
+  #deleteWithPending(id: number, limit: number): number {
     const ended = this.#endSomePending.run(id, id, limit).changes
     return ended === limit ? ended : ended + this.#deleteWebhook.run(id).changes
   }
