@@ -10,6 +10,6 @@ export function assert(condition: unknown, message: string): asserts condition {
 }
 
 /** For the default case of an exhaustive switch. */
-export function unreachable(value: never, what: string): never {
-  throw new AssertionError(`unknown ${what}: ${JSON.stringify(value)}`)
+export function unreachable(value: never, label: string): never {
+  throw new AssertionError(`unknown ${label}: ${JSON.stringify(value)}`)
 }

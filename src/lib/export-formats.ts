@@ -1,8 +1,18 @@
 /** Export format names, as used in requests and on the command line. */
 export const exportFormats = [
-  ...(['csv', 'xlsx', 'json'] as const),
-  ...(['netbox-vrfs', 'netbox-prefixes', 'netbox-ip-addresses', 'netbox-ip-ranges'] as const),
-  ...(['hosts', 'zone', 'reverse-zone', 'dhcpd', 'kea', 'dnsmasq'] as const),
+  'csv',
+  'xlsx',
+  'json',
+  'netbox-vrfs',
+  'netbox-prefixes',
+  'netbox-ip-addresses',
+  'netbox-ip-ranges',
+  'hosts',
+  'zone',
+  'reverse-zone',
+  'dhcpd',
+  'kea',
+  'dnsmasq',
 ] as const
 
 export type ExportFormat = (typeof exportFormats)[number]

@@ -29,19 +29,19 @@ export class Tally {
   }
 
   observe(value: number): void {
-    let at = 0
-    while (at < this.#bounds.length && value > (this.#bounds[at] as number)) at++
-    this.#counts[at] = (this.#counts[at] as number) + 1
+    let bucket = 0
+    while (bucket < this.#bounds.length && value > (this.#bounds[bucket] as number)) bucket++
+    this.#counts[bucket] = (this.#counts[bucket] as number) + 1
     this.#sum += value
     this.#count += 1
   }
 
   samples(name: string): Sample[] {
     const { labels } = this
-    let below = 0
-    const buckets = this.#bounds.map((bound, at) => {
-      below += this.#counts[at] as number
-      return { metricName: `${name}_bucket`, labels: { le: bound, ...labels }, value: below }
+    let cumulative = 0
+    const buckets = this.#bounds.map((bound, bucket) => {
+      cumulative += this.#counts[bucket] as number
+      return { metricName: `${name}_bucket`, labels: { le: bound, ...labels }, value: cumulative }
     })
     return [
       ...buckets,

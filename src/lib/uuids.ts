@@ -21,15 +21,15 @@ const ID_MAX = 2 ** 48 - 1
 /** @param id 1 to 2^48 - 1 */
 export function uuidIn(clusterUuid: string, kind: UuidKind, id: number): string {
   const digits = id.toString(16).padStart(12, '0')
-  return `${digits.slice(0, 8)}-${digits.slice(8)}-${tailOf(clusterUuid, kind)}`
+  return `${digits.slice(0, 8)}-${digits.slice(8)}-${suffixOf(clusterUuid, kind)}`
 }
 
 /** @returns null unless the text is a UUID of this kind from this cluster */
 export function idIn(clusterUuid: string, kind: UuidKind, text: string): number | null {
-  const [, high, low, ...tail] = UUID.exec(text.toLowerCase()) ?? []
+  const [, high, low, ...suffix] = UUID.exec(text.toLowerCase()) ?? []
   if (high === undefined || low === undefined) return null
   const id = Number.parseInt(high + low, 16)
-  return tail.join('-') === tailOf(clusterUuid, kind) && id > 0 && id <= ID_MAX ? id : null
+  return suffix.join('-') === suffixOf(clusterUuid, kind) && id > 0 && id <= ID_MAX ? id : null
 }
 
 /** A deterministic UUID for things without a numeric id, such as deliveries. */
@@ -41,20 +41,20 @@ function hashedUuid(clusterUuid: string, ...parts: readonly (string | number)[])
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-${variant}${hash.slice(18, 20)}-${hash.slice(20, 32)}`
 }
 
-const tails = new Map<string, string>()
+const suffixCache = new Map<string, string>()
 
 /** The suffix shared by all UUIDs of one kind. */
-function tailOf(clusterUuid: string, kind: UuidKind): string {
+function suffixOf(clusterUuid: string, kind: UuidKind): string {
   const key = `${clusterUuid} ${kind}`
-  const known = tails.get(key)
-  if (known !== undefined) return known
-  const number = kinds.indexOf(kind).toString(16).padStart(3, '0')
+  const cached = suffixCache.get(key)
+  if (cached !== undefined) return cached
+  const kindCode = kinds.indexOf(kind).toString(16).padStart(3, '0')
   const hash = createHash('sha256').update(key).digest('hex')
   const variant = ((Number.parseInt(hash.slice(0, 2), 16) & 0x3f) | 0x80).toString(16)
-  const tail = `8${number}-${variant}${hash.slice(2, 4)}-${hash.slice(4, 16)}`
+  const suffix = `8${kindCode}-${variant}${hash.slice(2, 4)}-${hash.slice(4, 16)}`
   // The cache stays small: a process sees one cluster, or a second after a restore.
-  tails.set(key, tail)
-  return tail
+  suffixCache.set(key, suffix)
+  return suffix
 }
 
 /**

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /** The directory that contains package.json. */
-export const programRoot: string | null = rootAbove(dirname(fileURLToPath(import.meta.url)))
+export const programRoot: string | null = findPackageRoot(dirname(fileURLToPath(import.meta.url)))
 
 export const programVersion: string =
   programRoot === null
@@ -15,10 +15,10 @@ export const programVersion: string =
 /** Ends in `-dirty` if there were uncommitted changes. null if built without git. */
 export const programCommit: string | null = programRoot === null ? null : readCommit(programRoot)
 
-function rootAbove(directory: string): string | null {
+function findPackageRoot(directory: string): string | null {
   if (existsSync(join(directory, 'package.json'))) return directory
   const parent = dirname(directory)
-  return parent === directory ? null : rootAbove(parent)
+  return parent === directory ? null : findPackageRoot(parent)
 }
 
 /** The build writes this file, so packaged installs have it too. */
