@@ -18,7 +18,9 @@ import { carriesSealed } from './sealed.js'
 export const COMMAND_VERSION = 8
 
 /** The version that introduced each command outside `describedCommands`. */
-const since: { readonly [Type in Exclude<Command['type'], DescribedCommand['type']>]: number } = {
+const introducedIn: {
+  readonly [Type in Exclude<Command['type'], DescribedCommand['type']>]: number
+} = {
   genesis: 1,
   'effects.switch': 2,
   'member.add': 1,
@@ -35,7 +37,7 @@ const since: { readonly [Type in Exclude<Command['type'], DescribedCommand['type
 const PRINCIPAL_VERSION = 4
 /** Introduced edit steps in transactions. */
 const EDITS_VERSION = 7
-const edits: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
+const editTypes: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
   'allocation.update',
   'allocation.renew',
   'network.update',
@@ -51,13 +53,13 @@ export const LINK_LOCAL_VERSION = 8
 
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
-  const version = Math.max(sinceOf(command.type), contentVersionOf(command))
+  const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))
   return principal === null ? version : Math.max(PRINCIPAL_VERSION, version)
 }
 
-function sinceOf(type: Command['type']): number {
-  return type in since
-    ? since[type as keyof typeof since]
+function typeVersionOf(type: Command['type']): number {
+  return type in introducedIn
+    ? introducedIn[type as keyof typeof introducedIn]
     : describedCommands[type as DescribedCommand['type']].since
 }
 
@@ -76,9 +78,9 @@ function contentVersionOf(command: Command | TransactionStep): number {
       if (command.hold !== undefined) return 7
       return command.reason === undefined ? 1 : 5
     case 'subnet.create':
-      return namesLinkLocal(command.subnet) ? LINK_LOCAL_VERSION : 1
+      return hasLinkLocalGateway(command.subnet) ? LINK_LOCAL_VERSION : 1
     case 'subnet.update':
-      if (namesLinkLocal(command.set)) return LINK_LOCAL_VERSION
+      if (hasLinkLocalGateway(command.set)) return LINK_LOCAL_VERSION
       return command.set.holdHours !== undefined || removesField(command.set) ? 7 : 1
     case 'bulk':
     case 'transaction':
@@ -115,11 +117,11 @@ function contentVersionOf(command: Command | TransactionStep): number {
 
 function stepVersionOf(step: TransactionStep): number {
   if (step.type === 'subnet.update' && typeof step.id === 'object') return 8
-  const version = edits.has(step.type) ? EDITS_VERSION : sinceOf(step.type)
+  const version = editTypes.has(step.type) ? EDITS_VERSION : typeVersionOf(step.type)
   return Math.max(version, contentVersionOf(step))
 }
 
-function namesLinkLocal({ gateway }: { readonly gateway?: string | null }): boolean {
+function hasLinkLocalGateway({ gateway }: { readonly gateway?: string | null }): boolean {
   const address = gateway ? parseAddress(gateway) : null
   return address !== null && isLinkLocal(address)
 }

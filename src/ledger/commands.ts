@@ -27,7 +27,7 @@ import { reservationCommands } from './reservations/commands.js'
 import { sealingCommands } from './sealed.js'
 import { webhookCommands } from './webhooks/commands.js'
 
-/** Steps in one bulk or transaction. */
+/** The most steps in one bulk or transaction. */
 export const BULK_STEPS_MAX = 400
 /** Rows that one command may write. */
 export const COMMAND_ROWS_MAX = 1000
@@ -39,7 +39,7 @@ export type ClusterMember = {
   readonly dataUuid: string
 }
 
-/** First command of every cluster: mints its identity. Idempotent. */
+/** First command of every cluster: creates its identity. Idempotent. */
 export type GenesisCommand = {
   readonly type: 'genesis'
   readonly clusterId: number
@@ -47,7 +47,7 @@ export type GenesisCommand = {
   readonly members: readonly ClusterMember[]
 }
 
-/** Idempotent. */
+/** Turns automatic effects (expiry, pruning, mail, webhooks) on or off. Idempotent. */
 export type SwitchEffectsCommand = { readonly type: 'effects.switch'; readonly on: boolean }
 
 export type CreateAllocationCommand = {
@@ -121,7 +121,7 @@ export type TransactionStep =
   | Referring<Described<'reservation.add'>, 'networkId'>
   | Described<'reservation.drop'>
   | Exclude<EditCommand, Described<'subnet.update'>>
-  /** It may name an earlier step since version 8. */
+  /** Its `id` may refer to an earlier step since version 8. */
   | Referring<Described<'subnet.update'>, 'id'>
   | Referring<Described<'pool.create'>, 'cidr'>
   | Referring<Described<'block.allocate'>, 'pool'>
@@ -162,7 +162,7 @@ export type PastRange = {
   readonly beforeRevision: number
 }
 
-const describedHere = {
+const generalCommands = {
   /** The new TTL counts from the entry's time; null = never expires. */
   'allocation.renew': command(9, 1, {
     id: number,
@@ -184,7 +184,7 @@ const describedHere = {
 
 /** Commands defined with `command()`, which gives their fields, code and first version. */
 export const describedCommands = {
-  ...describedHere,
+  ...generalCommands,
   ...memberCommands,
   ...networkCommands,
   ...poolCommands,

@@ -102,11 +102,11 @@ export const Network = record({
   createdMs: time,
   updatedMs: time,
   revision: count,
-  /** null: no pool. */
+  /** null if the network is not a pool. */
   pool: addedLater(maybe(spread(PoolFacet)), () => null),
   /** null if no subnet attributes were set. */
   subnet: addedLater(maybe(part(SubnetFacet)), () => null),
-  /** null: no region. */
+  /** null if the network is not a region. */
   region: addedLater(maybe(part(RegionFacet)), () => null),
 })
 export type Network = RecordOf<typeof Network>

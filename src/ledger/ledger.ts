@@ -100,7 +100,7 @@ export class Ledger {
    * Client input never makes it throw; a throw means a bug or an unknown command, and stops the node.
    */
   execute(request: Request, { revision, timeMs }: Placement): Outcome {
-    const at = { revision, timeMs: timeMs + (this.state.cluster?.time?.addedMs ?? 0) }
+    const placement = { revision, timeMs: timeMs + (this.state.cluster?.time?.addedMs ?? 0) }
     const admission = this.sessions.admit(request)
     if (admission === 'stale') {
       const refusal = { code: 'stale-request' } as const
@@ -108,7 +108,9 @@ export class Ledger {
     }
     if (admission !== 'new') return admission
     const outcome =
-      this.checkPrincipal(request, at) ?? this.replay(request, revision) ?? this.decide(request, at)
+      this.checkPrincipal(request, placement) ??
+      this.replay(request, revision) ??
+      this.decide(request, placement)
     this.sessions.keep(request, outcome)
     return outcome
   }
@@ -231,7 +233,7 @@ export class Ledger {
     return node === null ? [] : usableIntervals(node, from, limit)
   }
 
-  /** The network of that pool. */
+  /** The network that has the pool of this name. */
   pool(name: string): Network | null {
     return this.state.space.pool(name)?.network ?? null
   }
@@ -298,7 +300,7 @@ export class Ledger {
     return block && { family: node.network.family, first: block.first, prefixLength }
   }
 
-  /** Whether claims of a deleted pool wait for `sweep`. */
+  /** Whether a deleted pool still has claims for `sweep` to end. */
   deletionsWait(): boolean {
     return this.state.deletions.size > 0
   }
@@ -314,8 +316,8 @@ export class Ledger {
     const { cluster } = state
     const before = cluster?.commandVersion ?? 1
     if (cluster === null || version <= before) return
-    const isFirst = version >= MAIL_TLS_VERSION && before < MAIL_TLS_VERSION
-    const since = isFirst ? { mailTlsSince: revision } : {}
+    const startsMailTls = version >= MAIL_TLS_VERSION && before < MAIL_TLS_VERSION
+    const since = startsMailTls ? { mailTlsSince: revision } : {}
     const raised = { ...cluster, commandVersion: version, ...since }
     rows.saveCluster(raised)
     state.cluster = raised

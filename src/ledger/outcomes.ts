@@ -161,7 +161,7 @@ export type Refusal =
   | { readonly code: 'idempotency-key-reused' }
   /** One step was refused, so none was applied. */
   | { readonly code: 'step-refused'; readonly step: number; readonly refusal: Refusal }
-  /** The command came too late for its session, and had no effect. */
+  /** Its session has ended or no longer awaits this request, so it had no effect. */
   | { readonly code: 'stale-request' }
 
 /** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */

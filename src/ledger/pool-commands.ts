@@ -1,4 +1,4 @@
-// Commands for address pools and number pools. Each gives its code in the log, then the command version that added it.
+// Commands for address pools and number pools.
 import { detailChanges, givenDetails } from './details.js'
 import { command } from './records/command.js'
 import { maybe, number, oneOf, optional, text } from './records/field.js'

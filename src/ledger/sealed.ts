@@ -1,5 +1,5 @@
-// What an encrypted value looks like. The ledger never decrypts one: it only knows that it is longer than its content,
-// and that older releases cannot use it.
+// The format of encrypted ("sealed") secrets. The ledger never decrypts them; it needs the format only for length
+// limits and to choose the command version.
 import type { Command } from './commands.js'
 import { command } from './records/command.js'
 import { oneOf, text } from './records/field.js'
@@ -9,8 +9,8 @@ import { sealedThings } from './records/names.js'
 export const SEALED_PREFIX = 'sealed.1.'
 
 /** Length after encryption: the prefix, then nonce (12 bytes), dot, ciphertext and tag (16 bytes) in base64url. */
-export function sealedLength(clearBytes: number): number {
-  return SEALED_PREFIX.length + base64Length(12) + 1 + base64Length(clearBytes + 16)
+export function sealedLength(plaintextBytes: number): number {
+  return SEALED_PREFIX.length + base64Length(12) + 1 + base64Length(plaintextBytes + 16)
 }
 
 export function isSealed(text: string): boolean {

@@ -35,8 +35,8 @@ export class Sessions {
       return request.sequence < awaitedFrom ? 'stale' : 'new'
     }
     if (start < session.start || request.sequence < session.awaitedFrom) return 'stale'
-    const known = session.outcomes.get(request.sequence)
-    if (known !== undefined) return known
+    const stored = session.outcomes.get(request.sequence)
+    if (stored !== undefined) return stored
     if (request.awaitedFrom > session.awaitedFrom) {
       forgetBelow(session, request.awaitedFrom)
       this.rows.saveSession(nodeId, start, request.awaitedFrom)
@@ -56,7 +56,8 @@ function forgetBelow(session: Session, awaitedFrom: number): void {
   const { outcomes } = session
   // Sequences are usually dense, but after a large jump it is cheaper to scan the stored ones.
   if (awaitedFrom - session.awaitedFrom <= outcomes.size) {
-    for (let at = session.awaitedFrom; at < awaitedFrom; at += 1) outcomes.delete(at)
+    for (let sequence = session.awaitedFrom; sequence < awaitedFrom; sequence += 1)
+      outcomes.delete(sequence)
   } else {
     for (const sequence of outcomes.keys()) if (sequence < awaitedFrom) outcomes.delete(sequence)
   }

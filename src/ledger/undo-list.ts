@@ -6,9 +6,9 @@ export class UndoList {
   /** null outside of an attempt. */
   private steps: (() => void)[] | null = null
 
-  /** @param takeBack undoes the change just made; it runs against the state right after that change */
-  push(takeBack: () => void): void {
-    this.steps?.push(takeBack)
+  /** @param undo undoes the change just made; it runs against the state right after that change */
+  push(undo: () => void): void {
+    this.steps?.push(undo)
   }
 
   /** Undoes everything pushed during `run` if it returns false. */
@@ -16,8 +16,8 @@ export class UndoList {
     assert(this.steps === null, 'attempts do not nest')
     const steps: (() => void)[] = []
     this.steps = steps
-    const kept = run()
+    const committed = run()
     this.steps = null
-    if (!kept) for (const takeBack of steps.reverse()) takeBack()
+    if (!committed) for (const undo of steps.reverse()) undo()
   }
 }

@@ -29,7 +29,7 @@ import { type ClaimRange, inAddressOrder, isRun, SpaceFiller } from './space-fil
 export type Enclosure = 'none' | 'live' | 'held'
 
 /** A live claim directly in the network. */
-type ClaimOfNode = AddressRange & Pick<Allocation, 'kind'>
+type LiveClaim = AddressRange & Pick<Allocation, 'kind'>
 
 export class AddressSpace {
   private readonly nodes = new Map<number, NetworkNode>()
@@ -46,7 +46,7 @@ export class AddressSpace {
     return this.nodes.get(id) ?? null
   }
 
-  /** The network of that pool. */
+  /** The network that has the pool of this name. */
   pool(name: string): NetworkNode | null {
     return this.pools.get(name) ?? null
   }
@@ -80,47 +80,49 @@ export class AddressSpace {
    * @param moved claims and reservations it takes over from its parent or from outside any network, in address order
    *   with a reserved CIDR before the addresses in it
    * @param enclosure `live` if it is inside a live block, so its addresses are already taken in the parent
-   * @param brought claims and reservations from removed networks, in the same order
+   * @param inherited claims and reservations from removed networks, in the same order
    */
   addNetwork(
     network: Network,
     moved: readonly ClaimRange[],
     enclosure: 'none' | 'live',
-    brought: readonly ClaimRange[] = [],
+    inherited: readonly ClaimRange[] = [],
   ): void {
     const node = makeNode(network)
     const { parent } = this.forest.locate(network.vrfId, network)
     const inside = this.forest.insert(node, parent)
     this.register(node)
     const filler = new SpaceFiller(node)
-    for (const claim of merged(moved, brought)) filler.addClaim(claim)
+    for (const claim of mergeByAddress(moved, inherited)) filler.addClaim(claim)
     filler.finish()
     this.undo.push(() => {
       this.forest.remove(node)
       this.unregister(node)
     })
     if (parent === null) return
-    const own = ownUsable(parent, node.range, inside)
+    const ownSize = ownUsable(parent, node.range, inside)
     let movedSize = 0n
     for (const claim of moved) if (claim.state === 'live') movedSize += rangeSize(claim)
-    const ofBlock = enclosure === 'live' ? own : 0n
+    const blockSize = enclosure === 'live' ? ownSize : 0n
     const taken = enclosure === 'live' ? [] : takeRest(parent, node.range)
     const liveClaims = moved.filter(({ state }) => state === 'live').length
     const liveRuns = moved.filter(isRun).length
     const reservations = moved.filter(({ state }) => state === 'reserved').length
-    const ranges = moved.filter(one => one.state === 'reserved' && one.first < one.last)
-    for (const range of ranges) dropReserved(parent, range)
-    const change = (sign: 1n | -1n) => {
-      parent.childUsable += sign * own
-      parent.allocated -= sign * (ofBlock + movedSize)
+    const reservedRanges = moved.filter(
+      claim => claim.state === 'reserved' && claim.first < claim.last,
+    )
+    for (const range of reservedRanges) dropReserved(parent, range)
+    const adjustCounters = (sign: 1n | -1n) => {
+      parent.childUsable += sign * ownSize
+      parent.allocated -= sign * (blockSize + movedSize)
       parent.liveClaims -= Number(sign) * liveClaims
       parent.liveRuns -= Number(sign) * liveRuns
       parent.reservations -= Number(sign) * reservations
     }
-    change(1n)
+    adjustCounters(1n)
     this.undo.push(() => {
-      change(-1n)
-      for (const range of ranges) addReserved(parent, range)
+      adjustCounters(-1n)
+      for (const range of reservedRanges) addReserved(parent, range)
       for (const range of taken) parent.space.release(range.first, range.last)
     })
   }
@@ -137,14 +139,14 @@ export class AddressSpace {
       this.register(node)
     })
     if (parent === null) return
-    const own = ownUsable(parent, node.range, children)
-    const ofBlock = enclosure === 'live' ? own : 0n
-    parent.childUsable -= own
-    parent.allocated += ofBlock
+    const ownSize = ownUsable(parent, node.range, children)
+    const blockSize = enclosure === 'live' ? ownSize : 0n
+    parent.childUsable -= ownSize
+    parent.allocated += blockSize
     if (enclosure === 'none') releaseRest(parent, node.range)
     this.undo.push(() => {
-      parent.childUsable += own
-      parent.allocated -= ofBlock
+      parent.childUsable += ownSize
+      parent.allocated -= blockSize
       if (enclosure === 'none') takeRest(parent, node.range)
     })
   }
@@ -178,7 +180,7 @@ export class AddressSpace {
     choice?.close()
     node.network = network
     this.register(node)
-    this.choose(node, ended)
+    this.initStrategy(node, ended)
     this.undo.push(() => {
       assert(choice === null, 'the strategy of a pool is not set in an attempt')
       this.unregister(node)
@@ -191,7 +193,7 @@ export class AddressSpace {
   }
 
   /** Removes the network's pool, which must have no live or held blocks. The edges stay unavailable to hosts. */
-  takePool(node: NetworkNode, network: Network): void {
+  removePool(node: NetworkNode, network: Network): void {
     const { pool } = node.network
     assert(pool !== null && network.pool === null, 'a pool is taken from a network that has one')
     node.choice?.close()
@@ -206,31 +208,31 @@ export class AddressSpace {
     })
   }
 
-  /** A new live claim on free addresses. */
-  claim(node: NetworkNode, claim: ClaimOfNode): void {
+  /** Takes free addresses for a new live claim. */
+  claim(node: NetworkNode, claim: LiveClaim): void {
     const { first, last } = claim
     node.space.take(first, last)
     const size = usableWithin(node, claim)
-    count(node, claim, size, 1)
+    updateCounters(node, claim, size, 1)
     this.undo.push(() => {
       node.space.release(first, last)
-      count(node, claim, -size, -1)
+      updateCounters(node, claim, -size, -1)
     })
   }
 
   /** Ends a live claim. If `held`, its addresses stay taken until `endHold`. Networks inside a block remain. */
-  endClaim(node: NetworkNode, claim: EndedClaim & ClaimOfNode, held: boolean): void {
+  endClaim(node: NetworkNode, claim: EndedClaim & LiveClaim, held: boolean): void {
     const size = ownUsable(node, claim, childrenIn(node, claim))
-    count(node, claim, -size, -1)
-    this.undo.push(() => count(node, claim, size, 1))
+    updateCounters(node, claim, -size, -1)
+    this.undo.push(() => updateCounters(node, claim, size, 1))
     if (!held) this.free(node, claim)
   }
 
   /** Makes a held claim live again. */
-  resumeClaim(node: NetworkNode, claim: ClaimOfNode): void {
+  resumeClaim(node: NetworkNode, claim: LiveClaim): void {
     const size = ownUsable(node, claim, childrenIn(node, claim))
-    count(node, claim, size, 1)
-    this.undo.push(() => count(node, claim, -size, -1))
+    updateCounters(node, claim, size, 1)
+    this.undo.push(() => updateCounters(node, claim, -size, -1))
   }
 
   endHold(node: NetworkNode, claim: EndedClaim): void {
@@ -263,7 +265,7 @@ export class AddressSpace {
   }
 
   /** Sets up the pool's placement strategy. The node's free space must already be built. */
-  choose(node: NetworkNode, ended: Iterable<EndedClaim>): void {
+  initStrategy(node: NetworkNode, ended: Iterable<EndedClaim>): void {
     const { pool } = node.network
     assert(pool !== null, `network ${node.network.id} has no pool`)
     node.choice = makeBlockChoice(node.space, pool.strategy, ended)
@@ -271,11 +273,11 @@ export class AddressSpace {
 
   /** Frees an ended claim's addresses. A gateway that was waiting for one of them takes it. */
   private free(node: NetworkNode, claim: EndedClaim): void {
-    const forget = node.choice?.ended(claim)
+    const undoEnded = node.choice?.ended(claim)
     releaseRest(node, claim)
     this.undo.push(() => {
       takeRest(node, claim)
-      forget?.()
+      undoEnded?.()
     })
     claimGateway(node, this.undo)
   }
@@ -293,20 +295,20 @@ export class AddressSpace {
     this.nodes.delete(id)
     if (pool !== null) this.pools.delete(pool.name)
     this.regions.delete(node)
-    const left = this.networkCount(vrfId) - 1
-    if (left > 0) this.countByVrf.set(vrfId, left)
+    const remaining = this.networkCount(vrfId) - 1
+    if (remaining > 0) this.countByVrf.set(vrfId, remaining)
     else this.countByVrf.delete(vrfId)
   }
 }
 
 /** Both lists must be in address order, with no item in common. */
-function merged(one: readonly ClaimRange[], other: readonly ClaimRange[]): readonly ClaimRange[] {
-  if (other.length === 0) return one
-  return [...one, ...other].sort(inAddressOrder)
+function mergeByAddress(a: readonly ClaimRange[], b: readonly ClaimRange[]): readonly ClaimRange[] {
+  if (b.length === 0) return a
+  return [...a, ...b].sort(inAddressOrder)
 }
 
 /** @param size the claim's usable addresses, excluding child networks; negative when the claim ends */
-function count(node: NetworkNode, claim: ClaimOfNode, size: bigint, claims: 1 | -1): void {
+function updateCounters(node: NetworkNode, claim: LiveClaim, size: bigint, claims: 1 | -1): void {
   node.allocated += size
   node.liveClaims += claims
   if (claim.kind === 'block') node.liveBlocks += claims

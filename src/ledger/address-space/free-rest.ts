@@ -21,12 +21,12 @@ export function takeRest(node: NetworkNode, range: AddressRange): AddressRange[]
 
 /** Frees the range except for child networks and unusable edges. The part to be freed must contain no claim. */
 export function releaseRest(node: NetworkNode, range: AddressRange): void {
-  const own = clip(range, grantable(node))
-  if (own === null) return
-  let from = own.first
+  const releasable = clip(range, grantable(node))
+  if (releasable === null) return
+  let from = releasable.first
   for (const child of childrenIn(node, range)) {
     if (from < child.range.first) node.space.release(from, child.range.first - 1n)
     from = child.range.last + 1n
   }
-  if (from <= own.last) node.space.release(from, own.last)
+  if (from <= releasable.last) node.space.release(from, releasable.last)
 }

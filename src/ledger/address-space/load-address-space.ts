@@ -21,7 +21,7 @@ export function* loadAddressSpace(
     if (slice.isFull()) yield
   }
 
-  const empty = new Set(space.allNodes())
+  const unfilled = new Set(space.allNodes())
   let filler: SpaceFiller | null = null
   let networkId = 0
   for (const claim of image.claims()) {
@@ -31,7 +31,7 @@ export function* loadAddressSpace(
       filler?.finish()
       const node = space.node(networkId)
       filler = node === null ? null : new SpaceFiller(node)
-      if (node !== null) empty.delete(node)
+      if (node !== null) unfilled.delete(node)
     }
     const live = claim.status === 'allocated'
     if (filler === null && live)
@@ -42,7 +42,7 @@ export function* loadAddressSpace(
   }
   filler?.finish()
 
-  for (const node of empty) {
+  for (const node of unfilled) {
     new SpaceFiller(node).finish()
     if (slice.isFull()) yield
   }
@@ -57,7 +57,7 @@ export function* loadAddressSpace(
 
   // Set up each pool's placement strategy and replay past releases into it.
   for (const node of space.poolNodes()) {
-    space.choose(node, [])
+    space.initStrategy(node, [])
     for (const claim of endedClaimsFor(node, image)) {
       node.choice?.ended(claim)
       if (slice.isFull()) yield
@@ -74,7 +74,7 @@ function endedClaimsFor({ network }: NetworkNode, image: Pick<LedgerImage, 'ende
     : []
 }
 
-/** null if a number pool was deleted. */
+/** null if the deletion is of a number pool. */
 function deletedNetworkId(deletion: Deletion): number | null {
   return deletion.kind === 'network' ? deletion.networkId : null
 }

@@ -37,7 +37,7 @@ export class NetworkForest {
 
   /** Inserts the node under `parent` and reparents the networks it contains. Returns them in address order. */
   insert(node: NetworkNode, parent: NetworkNode | null): readonly NetworkNode[] {
-    const siblings = this.childrenOf(node, parent)
+    const siblings = this.siblingsOf(node, parent)
     const from = indexFrom(siblings, node.range.first)
     const to = indexAfter(siblings, node.range.last)
     const inside = siblings.splice(from, to - from, node)
@@ -50,9 +50,13 @@ export class NetworkForest {
   /** Takes the node out; its children move up into its place. */
   remove(node: NetworkNode): void {
     const { parent, children } = node
-    const siblings = this.childrenOf(node, parent)
-    const at = indexFrom(siblings, node.range.first)
-    this.replaceChildren(node, [...siblings.slice(0, at), ...children, ...siblings.slice(at + 1)])
+    const siblings = this.siblingsOf(node, parent)
+    const index = indexFrom(siblings, node.range.first)
+    this.replaceSiblings(node, [
+      ...siblings.slice(0, index),
+      ...children,
+      ...siblings.slice(index + 1),
+    ])
     for (const child of children) child.parent = parent
     node.parent = null
     node.children = []
@@ -65,14 +69,14 @@ export class NetworkForest {
     if (previous?.network.vrfId !== vrfId || previous.network.family !== family) parent = null
     while (parent !== null && parent.range.last < node.range.first) parent = parent.parent
     node.parent = parent
-    this.childrenOf(node, parent).push(node)
+    this.siblingsOf(node, parent).push(node)
   }
 
-  private childrenOf(node: NetworkNode, parent: NetworkNode | null): NetworkNode[] {
-    return parent?.children ?? this.rootsFor(node.network.vrfId, node.network.family)
+  private siblingsOf(node: NetworkNode, parent: NetworkNode | null): NetworkNode[] {
+    return parent?.children ?? this.ensureRoots(node.network.vrfId, node.network.family)
   }
 
-  private replaceChildren(node: NetworkNode, siblings: NetworkNode[]): void {
+  private replaceSiblings(node: NetworkNode, siblings: NetworkNode[]): void {
     const { vrfId, family } = node.network
     if (node.parent !== null) node.parent.children = siblings
     else if (siblings.length > 0) this.roots.set(rootKey(vrfId, family), siblings)
@@ -80,7 +84,7 @@ export class NetworkForest {
   }
 
   /** Creates the list if it is missing. */
-  private rootsFor(vrfId: number, family: Family): NetworkNode[] {
+  private ensureRoots(vrfId: number, family: Family): NetworkNode[] {
     const key = rootKey(vrfId, family)
     let roots = this.roots.get(key)
     if (roots === undefined) {

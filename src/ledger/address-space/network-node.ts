@@ -31,10 +31,10 @@ export type NetworkNode = {
   choice: BlockChoice | null
   /** Usable addresses that belong to child networks. */
   childUsable: bigint
-  /** Usable addresses in its own live claims, minus child networks inside blocks, plus one if `gatewayStands`. */
+  /** Usable addresses in its own live claims, minus child networks inside blocks, plus one if `gatewayHoldsAddress`. */
   allocated: bigint
   /** Whether the gateway holds its address, which it does unless a live or held claim has it. */
-  gatewayStands: boolean
+  gatewayHoldsAddress: boolean
   /** Active reservations directly in it. */
   reservations: number
   /** The ranges covered by its CIDR reservations. */
@@ -65,7 +65,7 @@ export function makeNode(network: Network): NetworkNode {
     choice: null,
     childUsable: 0n,
     allocated: 0n,
-    gatewayStands: false,
+    gatewayHoldsAddress: false,
     reservations: 0,
     reservedRanges: null,
     liveClaims: 0,

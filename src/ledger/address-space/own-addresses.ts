@@ -5,11 +5,11 @@ import { clip, type NetworkNode } from './network-node.js'
 import { usableIntervals } from './usable-space.js'
 
 /** Batch size for reading free intervals. */
-const INTERVALS_AT_ONCE = 256
+const INTERVALS_PER_BATCH = 256
 
 /** Up to `limit` addresses in order, skipping the first `skip`. O(children). */
 export function ownAddresses(node: NetworkNode, skip: bigint, limit: number): AddressRange[] {
-  return page(gaps(node), skip, limit)
+  return page(ownRanges(node), skip, limit)
 }
 
 /** Like `ownAddresses`, but only the free ones. O(free intervals up to the page). */
@@ -17,7 +17,7 @@ export function freeAddresses(node: NetworkNode, skip: bigint, limit: number): A
   return page(freeIntervals(node), skip, limit)
 }
 
-function* gaps(node: NetworkNode): Generator<AddressRange> {
+function* ownRanges(node: NetworkNode): Generator<AddressRange> {
   const { range, usable, children } = node
   let { first } = range
   for (const child of children) {
@@ -33,7 +33,7 @@ function* gaps(node: NetworkNode): Generator<AddressRange> {
 function* freeIntervals(node: NetworkNode): Generator<AddressRange> {
   let from = node.range.first
   for (;;) {
-    const intervals = usableIntervals(node, from, INTERVALS_AT_ONCE)
+    const intervals = usableIntervals(node, from, INTERVALS_PER_BATCH)
     yield* intervals
     const last = intervals.at(-1)
     if (last === undefined) return
@@ -44,18 +44,18 @@ function* freeIntervals(node: NetworkNode): Generator<AddressRange> {
 /** @param ranges in address order. */
 function page(ranges: Iterable<AddressRange>, skip: bigint, limit: number): AddressRange[] {
   const found: AddressRange[] = []
-  let before = skip
-  let left = BigInt(limit)
+  let toSkip = skip
+  let remaining = BigInt(limit)
   for (const { first, last } of ranges) {
-    if (left === 0n) break
+    if (remaining === 0n) break
     const size = rangeSize({ first, last })
-    const from = first + before
-    before = before > size ? before - size : 0n
+    const from = first + toSkip
+    toSkip = toSkip > size ? toSkip - size : 0n
     if (from > last) continue
-    const end = from + left - 1n
+    const end = from + remaining - 1n
     const piece = { first: from, last: end < last ? end : last }
     found.push(piece)
-    left -= rangeSize(piece)
+    remaining -= rangeSize(piece)
   }
   return found
 }

@@ -22,18 +22,18 @@ export type RegionTotals = {
   readonly full: readonly number[]
 }
 
-const FULL_PARTS = 0.8
+const FULL_RATIO = 0.8
 
 export function regionFiguresOf(node: NetworkNode): RegionFigures {
   let available = 0
-  for (const one of withNetworksInside(node)) available += Number(freeUsable(one))
+  for (const nested of withNetworksInside(node)) available += Number(freeUsable(nested))
   return { hosts: hostsIn(node), allocated: allocatedIn(node), available }
 }
 
 /** O(regions and networks inside them). */
 export function regionTotalsOf(regions: RegionTable): RegionTotals {
-  const none = () => Array.from({ length: OCTET_VALUES }, () => 0)
-  const totals = { regions: none(), hosts: none(), allocated: none(), full: none() }
+  const zeros = () => Array.from({ length: OCTET_VALUES }, () => 0)
+  const totals = { regions: zeros(), hosts: zeros(), allocated: zeros(), full: zeros() }
   for (let x = 0; x < OCTET_VALUES; x += 1) {
     let [count, hosts, allocated, full] = [0, 0, 0, 0]
     for (const node of regions.nodesOf(x)) {
@@ -42,7 +42,7 @@ export function regionTotalsOf(regions: RegionTable): RegionTotals {
       count += 1
       hosts += hostsIn(node)
       allocated += inUse
-      if (inUse >= HOSTS_OF_REGION * FULL_PARTS) full += 1
+      if (inUse >= HOSTS_OF_REGION * FULL_RATIO) full += 1
     }
     totals.regions[x] = count
     totals.hosts[x] = hosts

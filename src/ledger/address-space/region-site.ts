@@ -1,4 +1,4 @@
-// Finds the site for a country's next region: the lowest free 10.X.Y.0/24 in a range.
+// Finds the position ("site") of a country's next region: the lowest free 10.X.Y.0/24 in a range.
 // It walks siblings only, so a full country costs one step per /24, whatever those contain.
 import type { AddressRange } from '../address/range.js'
 import { indexAfter, type NetworkNode, withEdgesFree } from './network-node.js'
@@ -7,41 +7,41 @@ const SITE_SIZE_LOG2 = 8
 const SITE_SIZE = 1n << BigInt(SITE_SIZE_LOG2)
 
 /** Finds the lowest free /24 in a gap between siblings, or null. */
-type LowestIn = (gap: AddressRange) => bigint | null
+type GapSearch = (gap: AddressRange) => bigint | null
 /** The first taken range outside all networks that ends at or after the address. Called with ascending addresses. */
-type Reaching = (address: bigint) => AddressRange | null
+type NextTaken = (address: bigint) => AddressRange | null
 
 /**
  * Start of the lowest /24 in first..last that neither equals nor contains a network and is entirely free in its parent;
  * null if there is none. `first` must be aligned to a /24.
  * @param roots top-level networks, in address order
- * @param reaching finds taken ranges outside all networks
+ * @param nextTaken finds taken ranges outside all networks
  */
 export function lowestSite(
   roots: readonly NetworkNode[],
   { first, last }: AddressRange,
-  reaching: Reaching,
+  nextTaken: NextTaken,
 ): bigint | null {
-  return lowestAmong(roots, { first, last }, gap => lowestOutside(gap, reaching))
+  return lowestAmong(roots, { first, last }, gap => lowestOutside(gap, nextTaken))
 }
 
 function lowestAmong(
   siblings: readonly NetworkNode[],
   { first, last }: AddressRange,
-  lowestIn: LowestIn,
+  searchGap: GapSearch,
 ): bigint | null {
   let from = first
-  let index = indexReaching(siblings, from)
+  let index = indexEndingFrom(siblings, from)
   while (from <= last) {
     const next = siblings[index]
     const isBeyond = next === undefined || next.range.first > last
     if (isBeyond || next.range.first > from) {
-      const found = lowestIn({ first: from, last: isBeyond ? last : next.range.first - 1n })
+      const found = searchGap({ first: from, last: isBeyond ? last : next.range.first - 1n })
       if (found !== null || isBeyond) return found
     }
     const inside = next.size > SITE_SIZE ? lowestInside(next, { first: from, last }) : null
     if (inside !== null) return inside
-    from = siteFrom(next.range.last + 1n)
+    from = roundUpToSite(next.range.last + 1n)
     // A network smaller than a /24 may have more siblings in the same /24; skip them.
     index = next.size < SITE_SIZE ? indexPastSite(siblings, index, from) : index + 1
   }
@@ -56,24 +56,25 @@ function lowestInside(node: NetworkNode, { first, last }: AddressRange): bigint 
   }
   return withEdgesFree(node, ({ children, space }) => {
     // The node's lowest free /24 is in the first gap that extends that far; earlier gaps have none.
-    const own = space.firstBlockFrom(within.first, SITE_SIZE_LOG2)
-    const ownIn: LowestIn = gap => (own !== null && own + SITE_SIZE - 1n <= gap.last ? own : null)
-    return lowestAmong(children, within, ownIn)
+    const lowestFree = space.firstBlockFrom(within.first, SITE_SIZE_LOG2)
+    const searchGap: GapSearch = gap =>
+      lowestFree !== null && lowestFree + SITE_SIZE - 1n <= gap.last ? lowestFree : null
+    return lowestAmong(children, within, searchGap)
   })
 }
 
-function lowestOutside(gap: AddressRange, reaching: Reaching): bigint | null {
+function lowestOutside(gap: AddressRange, nextTaken: NextTaken): bigint | null {
   let { first } = gap
   while (first + SITE_SIZE - 1n <= gap.last) {
-    const obstacle = reaching(first)
+    const obstacle = nextTaken(first)
     if (obstacle === null || obstacle.first > first + SITE_SIZE - 1n) return first
-    first = siteFrom(obstacle.last + 1n)
+    first = roundUpToSite(obstacle.last + 1n)
   }
   return null
 }
 
 /** Index of the first sibling that ends at or after the address. */
-function indexReaching(siblings: readonly NetworkNode[], address: bigint): number {
+function indexEndingFrom(siblings: readonly NetworkNode[], address: bigint): number {
   const after = indexAfter(siblings, address)
   const before = siblings[after - 1]
   return before !== undefined && before.range.last >= address ? after - 1 : after
@@ -86,6 +87,6 @@ function indexPastSite(siblings: readonly NetworkNode[], index: number, from: bi
 }
 
 /** Rounds the address up to a /24 boundary. */
-function siteFrom(address: bigint): bigint {
+function roundUpToSite(address: bigint): bigint {
   return (address + SITE_SIZE - 1n) & ~(SITE_SIZE - 1n)
 }

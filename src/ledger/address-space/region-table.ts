@@ -79,9 +79,9 @@ export class RegionTable {
 
 /** The region that is or contains the node, found by walking up the tree. */
 export function regionOf(node: NetworkNode): NetworkNode | null {
-  for (let at: NetworkNode | null = node; at !== null; at = at.parent) {
-    if (at.network.region !== null) return at
-    if (at.network.prefixLength <= REGION_PREFIX_LENGTH) return null
+  for (let current: NetworkNode | null = node; current !== null; current = current.parent) {
+    if (current.network.region !== null) return current
+    if (current.network.prefixLength <= REGION_PREFIX_LENGTH) return null
   }
   return null
 }

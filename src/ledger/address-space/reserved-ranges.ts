@@ -8,9 +8,9 @@ import { keysOf } from '../free-space/keys.js'
 export type ReservedRanges = IntervalTree | null
 
 /** The network that contains the ranges. */
-type Holder = { readonly range: AddressRange; reservedRanges: ReservedRanges }
+type RangeOwner = { readonly range: AddressRange; reservedRanges: ReservedRanges }
 
-export function isInReserved({ range, reservedRanges }: Holder, address: bigint): boolean {
+export function isInReserved({ range, reservedRanges }: RangeOwner, address: bigint): boolean {
   if (reservedRanges === null) return false
   const offset = address - keysOf(range).origin
   const before = reservedRanges.atOrBefore(offset)
@@ -18,15 +18,15 @@ export function isInReserved({ range, reservedRanges }: Holder, address: bigint)
 }
 
 /** The range must be inside the network and overlap no other reserved range. */
-export function addReserved(holder: Holder, { first, last }: AddressRange): void {
-  const { width, origin } = keysOf(holder.range)
-  holder.reservedRanges ??= new IntervalTree(width)
-  holder.reservedRanges.insert({ first: first - origin, last: last - origin })
+export function addReserved(owner: RangeOwner, { first, last }: AddressRange): void {
+  const { width, origin } = keysOf(owner.range)
+  owner.reservedRanges ??= new IntervalTree(width)
+  owner.reservedRanges.insert({ first: first - origin, last: last - origin })
 }
 
 /** The range must have been added before. */
-export function dropReserved(holder: Holder, { first }: AddressRange): void {
-  const { reservedRanges, range } = holder
+export function dropReserved(owner: RangeOwner, { first }: AddressRange): void {
+  const { reservedRanges, range } = owner
   reservedRanges?.remove(first - keysOf(range).origin)
-  if (reservedRanges?.count === 0) holder.reservedRanges = null
+  if (reservedRanges?.count === 0) owner.reservedRanges = null
 }

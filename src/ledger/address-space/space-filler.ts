@@ -29,14 +29,14 @@ export class SpaceFiller {
    */
   private readonly fixed: AddressRange[] = []
   private readonly gateway: AddressRange | null
-  private next = 0
-  /** The reserved range that was added last. */
-  private reserved: AddressRange | null = null
+  /** Index of the first `fixed` range that is not yet in the builder. */
+  private nextFixed = 0
+  private lastReserved: AddressRange | null = null
 
   constructor(private readonly node: NetworkNode) {
     this.builder = new FreeSpaceBuilder(node.range)
     node.allocated = 0n
-    node.gatewayStands = false
+    node.gatewayHoldsAddress = false
     node.reservations = 0
     node.reservedRanges = null
     node.liveClaims = 0
@@ -59,17 +59,21 @@ export class SpaceFiller {
    */
   addClaim(claim: ClaimRange): void {
     const { node } = this
-    if (claim.state === 'reserved' && this.isNested(claim)) return
+    if (claim.state === 'reserved' && this.addReservation(claim)) return
     this.takeFixedBefore(claim.first)
-    let inside = 0n
-    for (let range = this.fixed[this.next]; range !== undefined; range = this.fixed[this.next]) {
+    let fixedSize = 0n
+    for (
+      let range = this.fixed[this.nextFixed];
+      range !== undefined;
+      range = this.fixed[this.nextFixed]
+    ) {
       if (range.first > claim.last) break
-      if (range !== this.gateway) inside += usableWithin(node, range)
-      this.next += 1
+      if (range !== this.gateway) fixedSize += usableWithin(node, range)
+      this.nextFixed += 1
     }
     this.builder.addTaken(claim.first, claim.last)
     if (claim.state !== 'live') return
-    node.allocated += usableWithin(node, claim) - inside
+    node.allocated += usableWithin(node, claim) - fixedSize
     node.liveClaims += 1
     if (claim.block) node.liveBlocks += 1
     else if (isRun(claim)) node.liveRuns += 1
@@ -82,12 +86,12 @@ export class SpaceFiller {
   }
 
   /** Counts a reservation and returns whether an earlier reserved range already covers it. */
-  private isNested({ first, last }: ClaimRange): boolean {
+  private addReservation({ first, last }: ClaimRange): boolean {
     this.node.reservations += 1
-    if (this.reserved !== null && first <= this.reserved.last) return true
+    if (this.lastReserved !== null && first <= this.lastReserved.last) return true
     if (first < last) {
-      this.reserved = { first, last }
-      addReserved(this.node, this.reserved)
+      this.lastReserved = { first, last }
+      addReserved(this.node, this.lastReserved)
     }
     return false
   }
@@ -102,14 +106,18 @@ export class SpaceFiller {
   }
 
   private takeFixedBefore(address: bigint): void {
-    for (let range = this.fixed[this.next]; range !== undefined; range = this.fixed[this.next]) {
+    for (
+      let range = this.fixed[this.nextFixed];
+      range !== undefined;
+      range = this.fixed[this.nextFixed]
+    ) {
       if (range.first >= address) break
       this.builder.addTaken(range.first, range.last)
       if (range === this.gateway) {
         this.node.allocated += 1n
-        this.node.gatewayStands = true
+        this.node.gatewayHoldsAddress = true
       }
-      this.next += 1
+      this.nextFixed += 1
     }
   }
 }

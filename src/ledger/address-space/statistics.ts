@@ -11,13 +11,13 @@ export function statisticsOf(
   rows: Pick<LedgerRows, 'highestClaim'>,
 ): NetworkStatistics {
   const networkId = node.network.id
-  const claimed = rows.highestClaim(networkId)?.last ?? null
-  const gateway = node.gatewayStands ? gatewayOf(node.network) : null
-  const isHigher = gateway !== null && (claimed === null || gateway > claimed)
+  const highestClaimed = rows.highestClaim(networkId)?.last ?? null
+  const gateway = node.gatewayHoldsAddress ? gatewayOf(node.network) : null
+  const isGatewayHighest = gateway !== null && (highestClaimed === null || gateway > highestClaimed)
   return {
     networkId,
     ...figuresOf(node),
     firstAvailable: firstUsable(node),
-    lastAllocated: isHigher ? gateway : claimed,
+    lastAllocated: isGatewayHighest ? gateway : highestClaimed,
   }
 }

@@ -22,10 +22,10 @@ export type Nesting = { readonly above: number; readonly below: number }
 export function nestingOf({ parent, children }: NetworkNode): Nesting {
   let [above, below] = [0, 0]
   for (let node = parent; node !== null; node = node.parent) above += 1
-  const open = [children]
-  for (let level = open.pop(); level !== undefined; level = open.pop()) {
+  const pending = [children]
+  for (let level = pending.pop(); level !== undefined; level = pending.pop()) {
     below += level.length
-    for (const node of level) if (node.children.length > 0) open.push(node.children)
+    for (const node of level) if (node.children.length > 0) pending.push(node.children)
   }
   return { above, below }
 }
@@ -38,8 +38,8 @@ export function nodeAtAddress(
   vrfId: number,
   { family, value }: Address,
 ): NetworkNode | null {
-  const own = { family, first: value, prefixLength: addressBits(family) }
-  const { exact, parent } = space.locate(vrfId, own)
+  const hostCidr = { family, first: value, prefixLength: addressBits(family) }
+  const { exact, parent } = space.locate(vrfId, hostCidr)
   return exact ?? parent
 }
 

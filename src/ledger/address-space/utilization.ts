@@ -2,10 +2,10 @@
 import type { NetworkNode } from './network-node.js'
 
 /** 100 % in hundredths of a percent. */
-const WHOLE = 10_000
+const FULL_SCALE = 10_000
 
 /** Earlier versions could show 100 % with one address left, and 0 % with one taken. */
-const VERSION_OF_EXACT_ENDS = 7
+const EXACT_EXTREMES_VERSION = 7
 
 /**
  * The allocated share of the network's own addresses in hundredths of a percent, or 0 if it has none.
@@ -16,7 +16,7 @@ export function utilizationOf(node: NetworkNode, version: number): number {
   const { allocated } = node
   const total = node.usableSize - node.childUsable
   if (total === 0n) return 0
-  const nearest = Number((2n * BigInt(WHOLE) * allocated + total) / (2n * total))
-  if (version < VERSION_OF_EXACT_ENDS || allocated === 0n || allocated === total) return nearest
-  return Math.min(Math.max(nearest, 1), WHOLE - 1)
+  const rounded = Number((2n * BigInt(FULL_SCALE) * allocated + total) / (2n * total))
+  if (version < EXACT_EXTREMES_VERSION || allocated === 0n || allocated === total) return rounded
+  return Math.min(Math.max(rounded, 1), FULL_SCALE - 1)
 }

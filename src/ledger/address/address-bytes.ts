@@ -32,21 +32,21 @@ export function bytesToAddress(bytes: Uint8Array): bigint {
   return addressAt(bytes, 0)
 }
 
-/** Reads one address from a buffer of concatenated addresses. @param at byte offset */
-export function addressAt(bytes: Uint8Array, at: number): bigint {
+/** Reads one address from a buffer of concatenated addresses. @param offset byte offset */
+export function addressAt(bytes: Uint8Array, offset: number): bigint {
   return joinWords(
-    wordAt(bytes, at),
-    wordAt(bytes, at + 4),
-    wordAt(bytes, at + 8),
-    wordAt(bytes, at + 12),
+    wordAt(bytes, offset),
+    wordAt(bytes, offset + 4),
+    wordAt(bytes, offset + 8),
+    wordAt(bytes, offset + 12),
   )
 }
 
-function wordAt(bytes: Uint8Array, at: number): number {
+function wordAt(bytes: Uint8Array, offset: number): number {
   return (
-    ((bytes[at] ?? 0) << 24) |
-    ((bytes[at + 1] ?? 0) << 16) |
-    ((bytes[at + 2] ?? 0) << 8) |
-    (bytes[at + 3] ?? 0)
+    ((bytes[offset] ?? 0) << 24) |
+    ((bytes[offset + 1] ?? 0) << 16) |
+    ((bytes[offset + 2] ?? 0) << 8) |
+    (bytes[offset + 3] ?? 0)
   )
 }

@@ -21,15 +21,15 @@ export function quoted(text: string): string {
 
 function explainIpv4(text: string): string {
   const octets = text.split('.')
-  const word = octets.find(octet => !/^\d*$/.test(octet))
-  if (word !== undefined && octets.length === 1) return `${quoted(text)} is not an address`
-  if (word !== undefined) return `${quoted(word)} is not a decimal octet`
+  const nonNumeric = octets.find(octet => !/^\d*$/.test(octet))
+  if (nonNumeric !== undefined && octets.length === 1) return `${quoted(text)} is not an address`
+  if (nonNumeric !== undefined) return `${quoted(nonNumeric)} is not a decimal octet`
   if (octets.length !== 4) return `an IPv4 address has four octets, not ${octets.length}`
-  const bad = octets.find(octet => parseIpv4(`0.0.0.${octet}`) < 0) ?? ''
-  if (bad === '') return 'an octet is missing'
-  return bad.startsWith('0')
-    ? `octet ${bad.slice(0, QUOTED_CHARACTERS_MAX)} has a leading zero`
-    : `octet ${bad} is above 255`
+  const badOctet = octets.find(octet => parseIpv4(`0.0.0.${octet}`) < 0) ?? ''
+  if (badOctet === '') return 'an octet is missing'
+  return badOctet.startsWith('0')
+    ? `octet ${badOctet.slice(0, QUOTED_CHARACTERS_MAX)} has a leading zero`
+    : `octet ${badOctet} is above 255`
 }
 
 function explainIpv6(text: string): string {

@@ -8,13 +8,13 @@ const NO_TAGS: readonly string[] = []
 export function countingTags(uses: TagUses, image: LedgerImage): LedgerImage {
   for (const { tags } of image.networks) uses.load('network', tags)
   const { vrfs, numberPools, catalogue } = image
-  const detailed = [
+  const entitiesByKind = [
     ['vrf', vrfs],
     ['number-pool', numberPools],
     ['tag', catalogue.tags],
   ] as const
-  for (const [bearer, things] of detailed)
-    for (const { details } of things) uses.load(bearer, details?.tags ?? NO_TAGS)
+  for (const [kind, entities] of entitiesByKind)
+    for (const { details } of entities) uses.load(kind, details?.tags ?? NO_TAGS)
   const claims = () =>
     counted(uses, 'allocation', image.claims(), ({ status, tags }) =>
       status === 'allocated' ? tags : NO_TAGS,
@@ -26,12 +26,12 @@ export function countingTags(uses: TagUses, image: LedgerImage): LedgerImage {
 
 function* counted<Item>(
   uses: TagUses,
-  bearer: TaggableKind,
+  kind: TaggableKind,
   items: Iterable<Item>,
   tagsOf: (item: Item) => readonly string[],
 ): Iterable<Item> {
   for (const item of items) {
-    uses.load(bearer, tagsOf(item))
+    uses.load(kind, tagsOf(item))
     yield item
   }
 }

@@ -3,20 +3,20 @@ import type { Image } from '../entities.js'
 import type { EntityKind } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'
 
-const bearers = ['network', 'allocation', 'vrf', 'number-pool', 'number', 'tag'] as const
-export type TaggableKind = (typeof bearers)[number]
+const taggableKinds = ['network', 'allocation', 'vrf', 'number-pool', 'number', 'tag'] as const
+export type TaggableKind = (typeof taggableKinds)[number]
 
 /** The read-only view. */
 export interface TagUsesView {
   /** Uses by one entity kind, or by all. Released claims do not count. */
-  count(tag: string, bearer?: TaggableKind): number
+  count(tag: string, kind?: TaggableKind): number
   /** The distinct tags in use, unordered. There may be as many as there are entities. */
   names(): Iterable<string>
 }
 
 export class TagUses implements TagUsesView {
   readonly #counts = new Map<EntityKind, Map<string, number>>(
-    bearers.map(bearer => [bearer, new Map()]),
+    taggableKinds.map(kind => [kind, new Map()]),
   )
   readonly #undo: UndoList
 
@@ -24,52 +24,52 @@ export class TagUses implements TagUsesView {
     this.#undo = undo
   }
 
-  count(tag: string, bearer?: TaggableKind): number {
-    if (bearer !== undefined) return this.#counts.get(bearer)?.get(tag) ?? 0
-    return bearers.reduce((sum, one) => sum + this.count(tag, one), 0)
+  count(tag: string, kind?: TaggableKind): number {
+    if (kind !== undefined) return this.#counts.get(kind)?.get(tag) ?? 0
+    return taggableKinds.reduce((sum, taggable) => sum + this.count(tag, taggable), 0)
   }
 
   *names(): Generator<string> {
     const maps = [...this.#counts.values()]
-    for (const [at, counts] of maps.entries())
+    for (const [index, counts] of maps.entries())
       for (const name of counts.keys())
-        if (!maps.slice(0, at).some(earlier => earlier.has(name))) yield name
+        if (!maps.slice(0, index).some(earlier => earlier.has(name))) yield name
   }
 
   /** Takes history images: `before` is null on creation, `after` on deletion. */
   changed(kind: EntityKind, before: Image | null, after: Image | null): void {
     const counts = this.#counts.get(kind)
     if (counts === undefined) return
-    const [old, now] = [tagsIn(before), tagsIn(after)]
-    if (old.length === 0 && now.length === 0) return
-    replace(counts, old, now)
-    this.#undo.push(() => replace(counts, now, old))
+    const [oldTags, newTags] = [tagsIn(before), tagsIn(after)]
+    if (oldTags.length === 0 && newTags.length === 0) return
+    updateCounts(counts, oldTags, newTags)
+    this.#undo.push(() => updateCounts(counts, newTags, oldTags))
   }
 
   /** Counts the tags of an entity loaded at startup. */
-  load(bearer: TaggableKind, tags: readonly string[]): void {
-    const counts = this.#counts.get(bearer)
-    if (counts !== undefined && tags.length > 0) replace(counts, NONE, tags)
+  load(kind: TaggableKind, tags: readonly string[]): void {
+    const counts = this.#counts.get(kind)
+    if (counts !== undefined && tags.length > 0) updateCounts(counts, NO_TAGS, tags)
   }
 }
 
-const NONE: readonly string[] = []
+const NO_TAGS: readonly string[] = []
 
 function tagsIn(image: Image | null): readonly string[] {
-  if (image === null) return NONE
+  if (image === null) return NO_TAGS
   const { tags, status = 'allocated' } = image
-  return Array.isArray(tags) && status === 'allocated' ? tags : NONE
+  return Array.isArray(tags) && status === 'allocated' ? tags : NO_TAGS
 }
 
-function replace(
+function updateCounts(
   counts: Map<string, number>,
-  old: readonly string[],
-  now: readonly string[],
+  oldTags: readonly string[],
+  newTags: readonly string[],
 ): void {
-  for (const tag of now) counts.set(tag, (counts.get(tag) ?? 0) + 1)
-  for (const tag of old) {
-    const left = (counts.get(tag) ?? 0) - 1
-    if (left > 0) counts.set(tag, left)
+  for (const tag of newTags) counts.set(tag, (counts.get(tag) ?? 0) + 1)
+  for (const tag of oldTags) {
+    const remaining = (counts.get(tag) ?? 0) - 1
+    if (remaining > 0) counts.set(tag, remaining)
     else counts.delete(tag)
   }
 }

@@ -15,9 +15,11 @@ export const TIME_MS_MAX = 253_402_300_799_999
 export function isoTime(timeMs: number): string {
   const day = Math.floor(timeMs / DAY_MS)
   const ms = timeMs - day * DAY_MS
-  return `${isoDay(day)}T${two(Math.floor(ms / 3_600_000))}:${two(Math.floor(ms / 60_000) % 60)}:${two(
-    Math.floor(ms / 1000) % 60,
-  )}.${String(ms % 1000).padStart(3, '0')}Z`
+  const hours = twoDigits(Math.floor(ms / 3_600_000))
+  const minutes = twoDigits(Math.floor(ms / 60_000) % 60)
+  const seconds = twoDigits(Math.floor(ms / 1000) % 60)
+  const milliseconds = String(ms % 1000).padStart(3, '0')
+  return `${isoDay(day)}T${hours}:${minutes}:${seconds}.${milliseconds}Z`
 }
 
 export function isoTimeOrNull(timeMs: number | null): string | null {
@@ -43,9 +45,9 @@ function isoDay(daySince1970: number): string {
   const dayOfMonth = dayOfYear - Math.floor((153 * monthFromMarch + 2) / 5) + 1
   const month = monthFromMarch < 10 ? monthFromMarch + 3 : monthFromMarch - 9
   const year = era * 400 + yearOfEra + (month <= 2 ? 1 : 0)
-  return `${String(year).padStart(4, '0')}-${two(month)}-${two(dayOfMonth)}`
+  return `${String(year).padStart(4, '0')}-${twoDigits(month)}-${twoDigits(dayOfMonth)}`
 }
 
-function two(value: number): string {
+function twoDigits(value: number): string {
   return value < 10 ? `0${value}` : String(value)
 }

@@ -27,7 +27,7 @@ export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number |
   return waitingMs === 0 ? null : setMs + addedMs + DOWNTIME_GRACE_MS
 }
 
-/** Identifies something with an expiry time. A claim may be live or on hold. */
+/** Identifies an entity that has an expiry time (its "end"). A claim may be live or on hold. */
 export type End = {
   readonly kind: 'claim' | 'reservation' | 'api-token' | 'share'
   readonly id: number

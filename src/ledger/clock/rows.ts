@@ -14,5 +14,5 @@ export interface EndRows {
   /** Adds expiring claims and reservations to `moving`: all, only the `recent` ones, or only the others. */
   moveClaims(which: 'all' | 'recent' | 'others'): void
   /** Adds shares created before `beforeMs` or after `afterMs` to `moving`. */
-  moveShares(made: { readonly beforeMs: number; readonly afterMs: number }): void
+  moveShares(created: { readonly beforeMs: number; readonly afterMs: number }): void
 }

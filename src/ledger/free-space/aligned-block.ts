@@ -15,10 +15,10 @@ export function largestBlock(first: Uint32Array, last: Uint32Array, width: numbe
   // The midpoint is the one multiple of 2^(bit + lower words) between first and last.
   // The largest blocks on each side touch it, and form a single block only if both halves are complete.
   const lowBits = (1 << bit) - 1
-  const whole = (width - 1 - top) * 32 + bit
+  const halfLog2 = (width - 1 - top) * 32 + bit
   const left = blockBeside(first, ALL_ONES, top, lowBits, width)
   const right = blockBeside(last, 0, top, lowBits, width)
-  return left === whole && right === whole ? whole + 1 : Math.max(left, right)
+  return left === halfLog2 && right === halfLog2 ? halfLog2 + 1 : Math.max(left, right)
 }
 
 /**

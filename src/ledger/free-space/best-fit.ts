@@ -35,8 +35,8 @@ export class BestFit implements BlockChoice {
     })
     for (const interval of allIntervals(space)) this.#set(interval)
     space.observe({
-      taken: (part, around) => this.#taken(part, around),
-      freed: (part, around) => this.#freed(part, around),
+      taken: (part, around) => this.#onTaken(part, around),
+      freed: (part, around) => this.#onFreed(part, around),
     })
   }
 
@@ -84,13 +84,13 @@ export class BestFit implements BlockChoice {
     return this.#width - (exponent >>> 5)
   }
 
-  #taken(part: AddressRange, around: AddressRange): void {
+  #onTaken(part: AddressRange, around: AddressRange): void {
     if (around.first < part.first) this.#set({ first: around.first, last: part.first - 1n })
     else this.#delete(around.first)
     if (part.last < around.last) this.#set({ first: part.last + 1n, last: around.last })
   }
 
-  #freed(part: AddressRange, around: AddressRange): void {
+  #onFreed(part: AddressRange, around: AddressRange): void {
     if (part.last < around.last) this.#delete(part.last + 1n)
     this.#set(around)
   }

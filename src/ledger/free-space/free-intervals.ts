@@ -4,15 +4,15 @@ import type { FreeSpace } from './free-space.js'
 import { overlap } from './intervals.js'
 
 /** Intervals read per batch. */
-const SLICE = 1024
+const INTERVALS_PER_BATCH = 1024
 
 /** Every free interval, in address order. The space must not change during iteration. */
 export function* allIntervals(space: FreeSpace): Generator<AddressRange> {
   for (let from = space.range.first; ; ) {
-    const slice = space.intervals(from, SLICE)
-    yield* slice
-    const end = slice.at(-1)
-    if (end === undefined || slice.length < SLICE) return
+    const batch = space.intervals(from, INTERVALS_PER_BATCH)
+    yield* batch
+    const end = batch.at(-1)
+    if (end === undefined || batch.length < INTERVALS_PER_BATCH) return
     from = end.last + 1n
   }
 }

@@ -82,8 +82,8 @@ export class FreeSpace {
     if (from > last) return null
     const start = from < first ? first : from
     const around = this.intervalAround(start)
-    const inIt = around && lowestBlockIn({ first: start, last: around.last }, sizeLog2)
-    if (inIt !== null) return inIt
+    const blockInAround = around && lowestBlockIn({ first: start, last: around.last }, sizeLog2)
+    if (blockInAround !== null) return blockInAround
     const next = this.#tree.lowestWithBlockAfter(sizeLog2, start - this.#origin)
     return next === null ? null : lowestBlockIn(this.#range(next.first, next.last), sizeLog2)
   }
@@ -171,14 +171,14 @@ export class FreeSpace {
     }
     const after = tree.firstAfter(to) === to + 1n ? tree.atOrBefore(to + 1n) : null
     const joinsBefore = before !== null && before.last + 1n === from
-    const wide = { first: joinsBefore ? before.first : from, last: after?.last ?? to }
+    const merged = { first: joinsBefore ? before.first : from, last: after?.last ?? to }
     if (joinsBefore) {
       if (after !== null) tree.remove(after.first)
-      tree.extend(wide.first, wide)
-    } else if (after !== null) tree.extend(after.first, wide)
-    else tree.insert(wide)
+      tree.extend(merged.first, merged)
+    } else if (after !== null) tree.extend(after.first, merged)
+    else tree.insert(merged)
     this.#freeCount += to - from + 1n
-    this.#observer?.freed({ first, last }, this.#range(wide.first, wide.last))
+    this.#observer?.freed({ first, last }, this.#range(merged.first, merged.last))
   }
 
   /** The free interval that contains the address; null when it is taken or outside the range. */

@@ -70,8 +70,8 @@ export class IndexNode {
   summarizeGrown(slot: number, entry: Uint32Array): void {
     const { keyWords } = this.layout
     const at = slot * strideOf(this.layout)
-    const below = this.children?.[slot]?.words as Uint32Array
-    for (let i = 0; i < keyWords; i++) this.words[at + i] = below[i] as number
+    const childWords = this.children?.[slot]?.words as Uint32Array
+    for (let i = 0; i < keyWords; i++) this.words[at + i] = childWords[i] as number
     joinMark(this.layout, this.words, at + keyWords, entry, keyWords)
   }
 
@@ -101,7 +101,7 @@ export class IndexNode {
     right.#reserve(this.count - cut)
     right.words.set(this.words.subarray(cut * stride, this.count * stride))
     right.count = this.count - cut
-    this.words = this.words.slice(0, roomFor(cut) * stride)
+    this.words = this.words.slice(0, capacityFor(cut) * stride)
     this.count = cut
     return right
   }
@@ -130,7 +130,7 @@ export class IndexNode {
     const stride = strideOf(this.layout)
     if (entries * stride <= this.words.length) return
     const { words } = this
-    this.words = new Uint32Array(roomFor(entries) * stride)
+    this.words = new Uint32Array(capacityFor(entries) * stride)
     this.words.set(words)
   }
 }
@@ -147,7 +147,7 @@ function joinMark(layout: Layout, a: Uint32Array, i: number, b: Uint32Array, j: 
 }
 
 /** The capacity to allocate for that many entries. */
-function roomFor(entries: number): number {
+function capacityFor(entries: number): number {
   if (entries <= 2) return 2
   return Math.ceil(entries / GROWTH_ENTRIES) * GROWTH_ENTRIES
 }

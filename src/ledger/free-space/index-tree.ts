@@ -57,8 +57,8 @@ export class IndexTree {
 
   /** An entry with the greatest mark among keys from..to, inclusive. Requires the `greatest` join. */
   greatestWithin(from: Uint32Array, to: Uint32Array): Uint32Array | null {
-    const place = greatestWithin(this.root, from, to)
-    return place === null ? null : place.node.entryAt(place.slot)
+    const found = greatestWithin(this.root, from, to)
+    return found === null ? null : found.node.entryAt(found.slot)
   }
 
   /** Inserts the entry, or replaces the one with the same key. */
@@ -160,19 +160,19 @@ function lastBefore(node: IndexNode, key: Uint32Array, test: MarkTest): Uint32Ar
   return null
 }
 
-type Place = { readonly node: IndexNode; readonly slot: number }
+type EntryRef = { readonly node: IndexNode; readonly slot: number }
 
 /** A null `from` or `to` means unbounded. At most two children per level need a bounded search. */
 function greatestWithin(
   node: IndexNode,
   from: Uint32Array | null,
   to: Uint32Array | null,
-): Place | null {
+): EntryRef | null {
   const start = from === null ? -1 : node.slotAtOrBefore(from)
   const high = to === null ? node.count - 1 : node.slotAtOrBefore(to)
   if (node.children === null) {
-    const whole = from === null || !node.hasKey(start, from) ? start + 1 : start
-    return greatestOf(node, whole, high)
+    const firstSlot = from === null || !node.hasKey(start, from) ? start + 1 : start
+    return greatestOf(node, firstSlot, high)
   }
   const low = Math.max(start, 0)
   const inner = greatestOf(node, from === null ? low : low + 1, to === null ? high : high - 1)
@@ -187,13 +187,13 @@ function greatestWithin(
   return best
 }
 
-function greatestOf(node: IndexNode, low: number, high: number): Place | null {
-  let best: Place | null = null
+function greatestOf(node: IndexNode, low: number, high: number): EntryRef | null {
+  let best: EntryRef | null = null
   for (let slot = low; slot <= high; slot++) best = greater(best, { node, slot })
   return best
 }
 
-function greater(a: Place | null, b: Place | null): Place | null {
+function greater(a: EntryRef | null, b: EntryRef | null): EntryRef | null {
   if (a === null || b === null) return a ?? b
   const { markWords } = a.node.layout
   const difference = compareKeys(

@@ -167,19 +167,19 @@ export class IntervalNode {
     const { words, width } = this
     const stride = entryWords(width)
     const at = slot * stride
-    const { words: below, count } = this.#child(slot)
+    const { words: childWords, count } = this.#child(slot)
     let longest = width
     let block = 0
     for (let i = 0, run = width; i < count; i++, run += stride) {
-      if (compareKeys(below, run, below, longest, width) > 0) longest = run
-      block = Math.max(block, below[run + width] as number)
+      if (compareKeys(childWords, run, childWords, longest, width) > 0) longest = run
+      block = Math.max(block, childWords[run + width] as number)
       if (bounded && block === words[at + width * 2]) {
-        if (compareKeys(below, longest, words, at + width, width) === 0) break
+        if (compareKeys(childWords, longest, words, at + width, width) === 0) break
       }
     }
     for (let i = 0; i < width; i++) {
-      words[at + i] = below[i] as number
-      words[at + width + i] = below[longest + i] as number
+      words[at + i] = childWords[i] as number
+      words[at + width + i] = childWords[longest + i] as number
     }
     words[at + width * 2] = block
   }

@@ -59,17 +59,17 @@ export class IntervalTree {
   /** The lowest `first` above `at`, or null. */
   firstAfter(at: bigint): bigint | null {
     splitWords(at, key, 0, this.width)
-    let holder: IntervalNode | null = null
-    let holderSlot = 0
+    let nextNode: IntervalNode | null = null
+    let nextSlot = 0
     for (let node: IntervalNode | undefined = this.root; node !== undefined; ) {
       const slot = node.slotAtOrBefore(key)
       if (slot + 1 < node.count) {
-        holder = node
-        holderSlot = slot + 1
+        nextNode = node
+        nextSlot = slot + 1
       }
       node = node.children?.[slot]
     }
-    return holder === null ? null : holder.firstAt(holderSlot)
+    return nextNode === null ? null : nextNode.firstAt(nextSlot)
   }
 
   /** At most `limit` intervals in order, from the one that contains `from` or is the nearest before it. */

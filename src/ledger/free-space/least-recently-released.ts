@@ -16,7 +16,7 @@ import { keysOf } from './keys.js'
 import { AGE_WORDS, ageOf, ReleaseAges, readAge, type Segment } from './release-ages.js'
 
 /** If later releases split a claim's range into more segments than this, `remembers` assumes it still matters. */
-const SEGMENTS_LOOKED_AT_MAX = 1_000
+const SEGMENTS_SCANNED_MAX = 1_000
 
 /**
  * Indexes each free segment (contiguous free addresses of one age) by age and first address, storing its **reach**:
@@ -54,8 +54,8 @@ export class LeastRecentlyReleased implements BlockChoice {
       for (const segment of this.#segmentsIn(interval)) this.#set(segment, interval)
     }
     space.observe({
-      taken: (part, around) => this.#taken(this.#offsets(part), this.#offsets(around)),
-      freed: (part, around) => this.#freed(this.#offsets(part), this.#offsets(around)),
+      taken: (part, around) => this.#onTaken(this.#offsets(part), this.#offsets(around)),
+      freed: (part, around) => this.#onFreed(this.#offsets(part), this.#offsets(around)),
     })
   }
 
@@ -81,10 +81,10 @@ export class LeastRecentlyReleased implements BlockChoice {
 
   remembers(claim: EndedClaim): boolean {
     const age = ageOf(claim)
-    let looked = 0
+    let scanned = 0
     for (const segment of this.#segmentsOver(this.#offsets(claim))) {
-      looked += 1
-      if (segment.age === age || looked > SEGMENTS_LOOKED_AT_MAX) return true
+      scanned += 1
+      if (segment.age === age || scanned > SEGMENTS_SCANNED_MAX) return true
     }
     return false
   }
@@ -97,29 +97,29 @@ export class LeastRecentlyReleased implements BlockChoice {
   #repaint<T>(range: Interval, paint: () => T): T {
     const first = range.first + this.#origin
     const free = freeParts(this.#space, { first, last: range.last + this.#origin })
-    for (const { part, around } of free) this.#taken(this.#offsets(part), this.#offsets(around))
+    for (const { part, around } of free) this.#onTaken(this.#offsets(part), this.#offsets(around))
     const result = paint()
-    for (const { part, around } of free) this.#freed(this.#offsets(part), this.#offsets(around))
+    for (const { part, around } of free) this.#onFreed(this.#offsets(part), this.#offsets(around))
     return result
   }
 
-  #taken(part: Interval, around: Interval): void {
-    this.#move(this.#concerned(part, around), [around], without(around, part))
+  #onTaken(part: Interval, around: Interval): void {
+    this.#reindex(this.#affectedSegments(part, around), [around], without(around, part))
   }
 
-  #freed(part: Interval, around: Interval): void {
-    this.#move(this.#concerned(part, around), without(around, part), [around])
+  #onFreed(part: Interval, around: Interval): void {
+    this.#reindex(this.#affectedSegments(part, around), without(around, part), [around])
   }
 
   /** Reindexes the segments after their free intervals changed from `from` to `to`. */
-  #move(segments: Iterable<Segment>, from: readonly Interval[], to: readonly Interval[]): void {
+  #reindex(segments: Iterable<Segment>, from: readonly Interval[], to: readonly Interval[]): void {
     for (const segment of segments) {
       const pieces = to.flatMap(interval => {
-        const piece = cut(segment, interval)
+        const piece = clipSegment(segment, interval)
         return piece === null ? [] : [{ piece, interval }]
       })
       for (const interval of from) {
-        const old = cut(segment, interval)
+        const old = clipSegment(segment, interval)
         if (old === null || pieces.some(({ piece }) => piece.first === old.first)) continue
         this.#index.delete(this.#key(old))
       }
@@ -128,7 +128,7 @@ export class LeastRecentlyReleased implements BlockChoice {
   }
 
   /** The segments of the interval `around` whose extent or reach depends on whether `part` is free. */
-  #concerned(part: Interval, around: Interval): Iterable<Segment> {
+  #affectedSegments(part: Interval, around: Interval): Iterable<Segment> {
     const found = new Map<bigint, Segment>()
     for (const segment of this.#segmentsOver(part)) found.set(segment.first, segment)
     for (const at of part.first === part.last ? [part.first] : [part.first, part.last]) {
@@ -166,7 +166,9 @@ export class LeastRecentlyReleased implements BlockChoice {
   }
 
   #segmentsIn(interval: Interval): Segment[] {
-    return [...this.#segmentsOver(interval)].flatMap(segment => cut(segment, interval) ?? [])
+    return [...this.#segmentsOver(interval)].flatMap(
+      segment => clipSegment(segment, interval) ?? [],
+    )
   }
 
   /** The segments that overlap the range, unclipped. */
@@ -191,7 +193,7 @@ export class LeastRecentlyReleased implements BlockChoice {
 }
 
 /** The part of the segment that lies in the interval; null when there is none. */
-function cut(segment: Segment, interval: Interval): Segment | null {
+function clipSegment(segment: Segment, interval: Interval): Segment | null {
   const part = overlap(segment, interval)
   return part === null ? null : { ...part, age: segment.age }
 }

@@ -39,7 +39,7 @@ export const identityCommands = {
   }),
   /** Also deletes the user's tokens. The id is never reused. */
   'user.delete': command(43, 4, target),
-  /** The password was right. */
+  /** Records a successful login. */
   'login.record': command(44, 4, {
     userId: count,
     /** Key of the `LoginFailures` to reset. */
@@ -48,7 +48,7 @@ export const identityCommands = {
     renewedHash: maybe(text),
   }),
   /**
-   * The password was wrong, or there is no such user. The limits are part of the command, so that all nodes use the
+   * Records a login with a wrong password or unknown user. The command carries the limits, so that all nodes use the
    * same ones.
    */
   'login.fail': command(45, 4, {

@@ -27,7 +27,7 @@ export interface IdentityView {
   signingKeys(): readonly SigningKey[]
   isRevoked(tokenId: string): boolean
   loginFailures(key: string): LoginFailures | null
-  /** Whether `identity.tidy` would find anything at that time. */
+  /** Whether `identity.tidy` would find anything expired at that time. */
   hasOver(times: { readonly timeMs: number; readonly failuresBeforeMs: number }): boolean
 }
 
@@ -39,10 +39,10 @@ export function isPast(endMs: number | null, timeMs: number): boolean {
 export class Identities implements IdentityView {
   readonly #rows: Rows
   readonly #users = new Map<number, User>()
-  readonly #ids = new Map<string, number>()
+  readonly #userIdsByName = new Map<string, number>()
   readonly #apiTokens = new Map<number, ApiToken>()
-  readonly #apiTokenIds = new Map<string, number>()
-  readonly #apiTokenIdsOf = new Map<number, Set<number>>()
+  readonly #apiTokenIdsByHash = new Map<string, number>()
+  readonly #apiTokenIdsByUser = new Map<number, Set<number>>()
   #signingKeys: readonly SigningKey[] = []
   readonly #revocations = new Map<string, Revocation>()
   readonly #loginFailures = new Map<string, LoginFailures>()
@@ -65,7 +65,7 @@ export class Identities implements IdentityView {
   }
 
   userNamed(username: string): User | null {
-    const id = this.#ids.get(nameKey(username))
+    const id = this.#userIdsByName.get(nameKey(username))
     return id === undefined ? null : this.user(id)
   }
 
@@ -86,7 +86,7 @@ export class Identities implements IdentityView {
   deleteUser({ id, username }: User): void {
     for (const token of this.apiTokensOf(id)) this.deleteApiToken(token)
     this.#users.delete(id)
-    this.#ids.delete(nameKey(username))
+    this.#userIdsByName.delete(nameKey(username))
     this.#rows.users.delete(id)
   }
 
@@ -95,12 +95,12 @@ export class Identities implements IdentityView {
   }
 
   apiTokenByHash(hash: string): ApiToken | null {
-    const id = this.#apiTokenIds.get(hash)
+    const id = this.#apiTokenIdsByHash.get(hash)
     return id === undefined ? null : this.apiToken(id)
   }
 
   apiTokensOf(userId: number): readonly ApiToken[] {
-    const ids = [...(this.#apiTokenIdsOf.get(userId) ?? [])].sort((a, b) => a - b)
+    const ids = [...(this.#apiTokenIdsByUser.get(userId) ?? [])].sort((a, b) => a - b)
     return ids.map(id => this.#apiTokens.get(id)).filter(token => token !== undefined)
   }
 
@@ -115,8 +115,8 @@ export class Identities implements IdentityView {
 
   deleteApiToken({ id, hash, userId }: ApiToken): void {
     this.#apiTokens.delete(id)
-    this.#apiTokenIdsOf.get(userId)?.delete(id)
-    this.#apiTokenIds.delete(hash)
+    this.#apiTokenIdsByUser.get(userId)?.delete(id)
+    this.#apiTokenIdsByHash.delete(hash)
     this.#rows.apiTokens.delete(id)
   }
 
@@ -179,31 +179,32 @@ export class Identities implements IdentityView {
   }
 
   hasOver({ timeMs, failuresBeforeMs }: Parameters<IdentityView['hasOver']>[0]): boolean {
-    const ends = (one: { readonly expiresMs: number | null }) => isPast(one.expiresMs, timeMs)
+    const isExpired = (token: { readonly expiresMs: number | null }) =>
+      isPast(token.expiresMs, timeMs)
     return (
       this.#signingKeys.some(({ retiresMs }) => isPast(retiresMs, timeMs)) ||
       some(this.#loginFailures.values(), ({ sinceMs }) => sinceMs < failuresBeforeMs) ||
-      some(this.#revocations.values(), ends) ||
-      some(this.#apiTokens.values(), ends)
+      some(this.#revocations.values(), isExpired) ||
+      some(this.#apiTokens.values(), isExpired)
     )
   }
 
   #putUser(user: User): void {
     this.#users.set(user.id, user)
-    this.#ids.set(nameKey(user.username), user.id)
+    this.#userIdsByName.set(nameKey(user.username), user.id)
   }
 
   #putApiToken(token: ApiToken): void {
     this.#apiTokens.set(token.id, token)
-    this.#apiTokenIds.set(token.hash, token.id)
-    const ids = this.#apiTokenIdsOf.get(token.userId)
-    if (ids === undefined) this.#apiTokenIdsOf.set(token.userId, new Set([token.id]))
+    this.#apiTokenIdsByHash.set(token.hash, token.id)
+    const ids = this.#apiTokenIdsByUser.get(token.userId)
+    if (ids === undefined) this.#apiTokenIdsByUser.set(token.userId, new Set([token.id]))
     else ids.add(token.id)
   }
 }
 
-function some<T>(all: Iterable<T>, holds: (one: T) => boolean): boolean {
-  for (const one of all) if (holds(one)) return true
+function some<T>(items: Iterable<T>, predicate: (item: T) => boolean): boolean {
+  for (const item of items) if (predicate(item)) return true
   return false
 }
 

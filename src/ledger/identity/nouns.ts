@@ -19,7 +19,7 @@ import { type RecordOf, record } from '../records/record.js'
 /** Most privileged first. `rolePermissions` defines what each may do. */
 export type Role = NameOf<typeof roles>
 
-/** What a token must allow. */
+/** A permission that a route can require. */
 export type Permission = NameOf<typeof permissions>
 
 export const rolePermissions: { readonly [R in Role]: ReadonlySet<Permission> } = {

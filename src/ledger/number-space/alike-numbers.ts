@@ -9,25 +9,25 @@ export class AlikeNumbers {
   /** Numbers up to `ALIKE_MAX` that are taken in either format, by `alikeKey`. */
   private readonly spaces = new Map<string, NumberSpace>()
   /** Numbers held twice: `key number` → the second pool's id. */
-  private readonly second = new Map<string, number>()
+  private readonly secondHolders = new Map<string, number>()
 
-  /** @param own numbers of the pool's own format */
-  lowestFree(pool: NumberFormat & Range, own: NumberSpace): number | null {
+  /** @param ownSpace numbers of the pool's own format */
+  lowestFree(pool: NumberFormat & Range, ownSpace: NumberSpace): number | null {
     const space = this.spaceOf(pool)
-    if (space === undefined) return own.lowestFree(pool)
+    if (space === undefined) return ownSpace.lowestFree(pool)
     const { rangeStart, rangeEnd } = pool
     const alike = { rangeStart, rangeEnd: Math.min(rangeEnd, ALIKE_MAX) }
     const number = rangeStart > ALIKE_MAX ? null : space.lowestFree(alike)
     if (number !== null || rangeEnd <= ALIKE_MAX) return number
-    return own.lowestFree({ rangeStart: Math.max(rangeStart, ALIKE_MAX + 1), rangeEnd })
+    return ownSpace.lowestFree({ rangeStart: Math.max(rangeStart, ALIKE_MAX + 1), rangeEnd })
   }
 
   /** How many numbers of the range are taken in either format. */
-  takenIn(pool: NumberFormat & Range, own: NumberSpace): number {
+  takenIn(pool: NumberFormat & Range, ownSpace: NumberSpace): number {
     const space = this.spaceOf(pool)
-    if (space === undefined || pool.rangeStart > ALIKE_MAX) return own.takenIn(pool)
+    if (space === undefined || pool.rangeStart > ALIKE_MAX) return ownSpace.takenIn(pool)
     const alike = { rangeStart: pool.rangeStart, rangeEnd: Math.min(pool.rangeEnd, ALIKE_MAX) }
-    return own.takenIn(pool) - own.takenIn(alike) + space.takenIn(alike)
+    return ownSpace.takenIn(pool) - ownSpace.takenIn(alike) + space.takenIn(alike)
   }
 
   /** Id of the pool that holds a number with the same text form. */
@@ -41,19 +41,19 @@ export class AlikeNumbers {
     const space = this.spaces.get(key) ?? new NumberSpace({ ...pool, format: 2 })
     this.spaces.set(key, space)
     if (space.holder(number) === null) space.take(number, pool.id)
-    else this.second.set(`${key} ${number}`, pool.id)
+    else this.secondHolders.set(`${key} ${number}`, pool.id)
   }
 
   release(pool: NumberFormat & { readonly id: number }, number: number): void {
     const key = alikeKey(pool)
     const space = key === null ? undefined : this.spaces.get(key)
     if (key === null || space === undefined || number > ALIKE_MAX) return
-    const doubled = `${key} ${number}`
-    const second = this.second.get(doubled)
-    this.second.delete(doubled)
-    if (second === pool.id) return
+    const numberKey = `${key} ${number}`
+    const secondHolder = this.secondHolders.get(numberKey)
+    this.secondHolders.delete(numberKey)
+    if (secondHolder === pool.id) return
     space.release(number)
-    if (second !== undefined) space.take(number, second)
+    if (secondHolder !== undefined) space.take(number, secondHolder)
     if (space.takenCount === 0) this.spaces.delete(key)
   }
 

@@ -32,22 +32,23 @@ export class NumberSpaces {
 
   /**
    * Usage of an existing pool. The cost does not grow with the number of claims or pools.
-   * @param version the rules version: see `isByText`
+   * @param version the rules version: see `conflictsByText`
    */
   figures(pool: NumberPool, version: number): NumberFigures {
     const node = this.byId.get(pool.id)
     assert(node !== undefined, `number pool ${pool.id} has figures`)
     const { space, allocated } = node
-    const all = pool.rangeEnd - pool.rangeStart + 1
-    if (!isByText(version)) return { total: all, allocated, available: all - space.takenIn(pool) }
-    const total = all - this.reservedIn(pool).length
+    const rangeSize = pool.rangeEnd - pool.rangeStart + 1
+    if (!conflictsByText(version))
+      return { total: rangeSize, allocated, available: rangeSize - space.takenIn(pool) }
+    const total = rangeSize - this.reservedIn(pool).length
     return { total, allocated, available: total - this.alike.takenIn(pool, space) }
   }
 
   /** The pool's lowest number that no pool of its space has handed out; null when there is none. */
   lowestFree(pool: NumberPool, version: number): number | null {
     const space = this.spaceOf(pool)
-    if (!isByText(version)) return space.lowestFree(pool)
+    if (!conflictsByText(version)) return space.lowestFree(pool)
     const reserved = this.reservedIn(pool)
     let number = this.alike.lowestFree(pool, space)
     while (number !== null && reserved.includes(number))
@@ -57,8 +58,8 @@ export class NumberSpaces {
 
   /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
   holder(format: NumberFormat, number: number, version: number): number | null {
-    const own = this.spaceOf(format).holder(number)
-    return own === null && isByText(version) ? this.alike.holder(format, number) : own
+    const holder = this.spaceOf(format).holder(number)
+    return holder === null && conflictsByText(version) ? this.alike.holder(format, number) : holder
   }
 
   /** The pool's reserved AS numbers, except those that an older version allocated and are still in use. */
@@ -115,7 +116,7 @@ export class NumberSpaces {
     this.alike.release(pool, number)
     const node = this.byId.get(pool.id)
     if (node !== undefined) node.allocated -= 1
-    this.forgetEmpty(pool, space)
+    this.dropIfEmpty(pool, space)
   }
 
   private put(node: PoolNode): void {
@@ -130,7 +131,7 @@ export class NumberSpaces {
     this.byId.delete(pool.id)
     this.byName.delete(pool.name)
     space.pools -= 1
-    this.forgetEmpty(pool, space)
+    this.dropIfEmpty(pool, space)
   }
 
   private spaceOf(format: NumberFormat): NumberSpace {
@@ -143,7 +144,7 @@ export class NumberSpaces {
     return space
   }
 
-  private forgetEmpty(format: NumberFormat, space: NumberSpace): void {
+  private dropIfEmpty(format: NumberFormat, space: NumberSpace): void {
     if (space.pools === 0 && space.takenCount === 0) this.spaces.delete(spaceKey(format))
   }
 }
@@ -152,7 +153,7 @@ export class NumberSpaces {
  * Since version 7, numbers with the same text form conflict across formats, and reserved AS numbers are never
  * allocated. Before that, formats were independent.
  */
-function isByText(version: number): boolean {
+function conflictsByText(version: number): boolean {
   return version >= 7
 }
 

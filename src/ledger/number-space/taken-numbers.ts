@@ -2,15 +2,15 @@
 // It keeps counts for the non-empty aligned groups of 16, 256, 4,096 and so on.
 
 /** The fan-out at each level. */
-const GROUP = 16
+const FAN_OUT = 16
 /** The number of levels: group sizes 16 to 16^7, as the largest space has 16^8 numbers. */
-const SIZES = 7
+const LEVELS = 7
 
 export class TakenNumbers {
   /** Number → id of the pool that handed it out. */
   private readonly holders = new Map<number, number>()
   /** Level i maps floor(number / 16^(i+1)) to that group's taken count. Zero counts are not stored. */
-  private readonly counts = Array.from({ length: SIZES }, () => new Map<number, number>())
+  private readonly counts = Array.from({ length: LEVELS }, () => new Map<number, number>())
 
   get size(): number {
     return this.holders.size
@@ -23,25 +23,25 @@ export class TakenNumbers {
 
   add(number: number, poolId: number): void {
     this.holders.set(number, poolId)
-    this.count(number, 1)
+    this.updateCounts(number, 1)
   }
 
   delete(number: number): void {
     this.holders.delete(number)
-    this.count(number, -1)
+    this.updateCounts(number, -1)
   }
 
   /** Counts the taken numbers in first..last, inclusive, with at most 30 lookups per level. */
   between(first: number, last: number): number {
     let total = 0
     let from = first
-    let behind = last + 1
-    for (const taken of [this.numbers(), ...this.counts.map(countsOf)]) {
-      for (; from < behind && from % GROUP !== 0; from += 1) total += taken(from)
-      for (; from < behind && behind % GROUP !== 0; behind -= 1) total += taken(behind - 1)
-      if (from === behind) return total
-      from /= GROUP
-      behind /= GROUP
+    let end = last + 1
+    for (const takenAt of [this.numbers(), ...this.counts.map(countsOf)]) {
+      for (; from < end && from % FAN_OUT !== 0; from += 1) total += takenAt(from)
+      for (; from < end && end % FAN_OUT !== 0; end -= 1) total += takenAt(end - 1)
+      if (from === end) return total
+      from /= FAN_OUT
+      end /= FAN_OUT
     }
     // Only reached when the range covers the whole space.
     return total + this.holders.size
@@ -51,11 +51,11 @@ export class TakenNumbers {
     return number => (this.holders.has(number) ? 1 : 0)
   }
 
-  private count(number: number, by: 1 | -1): void {
+  private updateCounts(number: number, delta: 1 | -1): void {
     let group = number
     for (const counts of this.counts) {
-      group = Math.floor(group / GROUP)
-      const count = (counts.get(group) ?? 0) + by
+      group = Math.floor(group / FAN_OUT)
+      const count = (counts.get(group) ?? 0) + delta
       if (count === 0) counts.delete(group)
       else counts.set(group, count)
     }

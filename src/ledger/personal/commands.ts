@@ -19,8 +19,8 @@ export const SHARE_TTL_MS_MAX = 90 * 86_400_000
 export const CROSSINGS_OF_REVIEW_MAX = 100
 export const VIEWS_OF_COMMAND_MAX = 100
 
-const one = { id: count }
-const ruleFacts = {
+const target = { id: count }
+const ruleFields = {
   name: text,
   /** Hundredths of a percent. */
   threshold: number,
@@ -40,21 +40,21 @@ export const personalCommands = {
     ttlMs: number,
   }),
   /** Deletes the share. */
-  'share.revoke': command(101, 6, one),
+  'share.revoke': command(101, 6, target),
   /** Adds views counted by the serving nodes. Skips deleted shares and writes no history. */
   'shares.viewed': command(102, 6, { views: listOf(record({ id: count, count: number })) }),
   /** `patch` is a JSON object as text. Objects merge recursively, other values replace, and null deletes. */
   'preferences.merge': command(103, 6, { patch: text }),
   /** At SAVED_FILTERS_MAX, the oldest is deleted. */
   'filter.create': command(104, 6, { name: text, criteria: text }),
-  'filter.delete': command(105, 6, one),
+  'filter.delete': command(105, 6, target),
   /** Idempotent. */
   'notification.read': command(106, 6, { id: count, isRead: flag }),
-  'notification.delete': command(107, 6, one),
-  'rule.create': command(108, 6, ruleFacts),
+  'notification.delete': command(107, 6, target),
+  'rule.create': command(108, 6, ruleFields),
   /** Omitted fields are unchanged. Re-enabling a rule notifies again about everything above its threshold. */
-  'rule.update': command(109, 6, { id: count, set: changes({ ...ruleFacts, isActive: flag }) }),
-  'rule.delete': command(110, 6, one),
+  'rule.update': command(109, 6, { id: count, set: changes({ ...ruleFields, isActive: flag }) }),
+  'rule.delete': command(110, 6, target),
   /**
    * Proposed by the leader, which names what to check. The ledger compares current utilization with each threshold,
    * then notifies or clears the crossing. Nothing is written if nothing changed.

@@ -12,7 +12,7 @@ export function readJsonObject(
 ): { readonly object: JsonObject } | { readonly reason: string } {
   const value = parse(text)
   if (!isObject(value)) return { reason: 'must be a JSON object' }
-  const reason = faultOf(value, 1)
+  const reason = explainInvalid(value, 1)
   return reason === null ? { object: value } : { reason }
 }
 
@@ -36,8 +36,8 @@ export function memberOf(object: JsonObject, name: string): Json | undefined {
   return Object.hasOwn(object, name) ? object[name] : undefined
 }
 
-export function objectOr(value: Json | undefined, other: JsonObject): JsonObject {
-  return isObject(value) ? value : other
+export function objectOr(value: Json | undefined, fallback: JsonObject): JsonObject {
+  return isObject(value) ? value : fallback
 }
 
 /** How many bytes well-formed text has in UTF-8. */
@@ -64,14 +64,14 @@ function isObject(value: Json | undefined): value is JsonObject {
 }
 
 /** Rejects values that would not survive a JSON round trip or are nested too deeply. */
-function faultOf(value: Json, depth: number): string | null {
+function explainInvalid(value: Json, depth: number): string | null {
   if (typeof value === 'number')
     return Number.isFinite(value) ? null : 'must have no number beyond 1.8e308'
   if (typeof value !== 'object' || value === null) return null
   if (depth > JSON_DEPTH_MAX) return `must be nested at most ${JSON_DEPTH_MAX} deep`
   for (const inner of Object.values(value)) {
-    const fault = faultOf(inner, depth + 1)
-    if (fault !== null) return fault
+    const reason = explainInvalid(inner, depth + 1)
+    if (reason !== null) return reason
   }
   return null
 }

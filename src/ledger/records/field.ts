@@ -39,6 +39,7 @@ export type Field<Value> = {
   readonly isNullable: boolean
   /** May be omitted, because a later release appended it to the command. */
   readonly isOptional: boolean
+  /** Set by `addedLater`. */
   readonly later: Later | null
   /** What a `spread`, `part`, `list` or `changes` consists of. */
   readonly of: RecordDescription<unknown, unknown> | null
@@ -46,7 +47,7 @@ export type Field<Value> = {
   readonly column: string | null
   /** Stored in rows only, never in results or history. */
   readonly isSecret: boolean
-  /** The properties it adds to a history image: usually one, or none for a silent field. */
+  /** The properties it adds to a history image: usually one, or none if it is left out of history. */
   readonly told: readonly HistoryField[]
   /** Carries the type. Only constant fields set it at runtime. */
   readonly value?: Value
@@ -56,13 +57,13 @@ type HistoryField = {
   /** The name in history, if it differs from the field name. */
   readonly name: string | null
   /** Converts the value for history; undefined omits it. @param whole the enclosing record */
-  readonly as: (value: never, whole: never) => unknown
+  readonly as: (value: never, parent: never) => unknown
 }
 
 /** Marks a field that a later release appended to a packed record. It is written only when needed. */
 type Later = {
   /** Gives the default for a missing field. @param whole the preceding fields */
-  readonly absent: (whole: never) => unknown
+  readonly absent: (parent: never) => unknown
 }
 
 const identity = (value: unknown): unknown => value
@@ -71,8 +72,8 @@ export function field<Value>(
   form: Form,
   names: NameCodes<string | number> | null = null,
 ): Field<Value> {
-  const plain = { isNullable: false, isOptional: false, later: null, of: null, column: null }
-  return { form, names, ...plain, isSecret: false, told: [{ name: null, as: identity }] }
+  const defaults = { isNullable: false, isOptional: false, later: null, of: null, column: null }
+  return { form, names, ...defaults, isSecret: false, told: [{ name: null, as: identity }] }
 }
 
 /** A count or id: a non-negative integer. */
@@ -125,7 +126,7 @@ export function maybe<Value>(of: Field<Value>): Field<Value | null> {
   if (of.form === 'part' || of.form === 'spread') return { ...rest, isNullable: true, told }
   const orNull = ({ name, as }: HistoryField): HistoryField => ({
     name,
-    as: (value: never, whole: never) => (value === null ? null : as(value, whole)),
+    as: (value: never, parent: never) => (value === null ? null : as(value, parent)),
   })
   return { ...rest, isNullable: true, told: told.map(orNull) }
 }
@@ -138,7 +139,10 @@ export function optional<Value>(of: Field<Value>): OptionalField<Value> {
 }
 
 /** @param absent gives the value for records packed by an older release */
-export function addedLater<Value>(of: Field<Value>, absent: (whole: never) => Value): Field<Value> {
+export function addedLater<Value>(
+  of: Field<Value>,
+  absent: (parent: never) => Value,
+): Field<Value> {
   return { ...of, later: { absent } }
 }
 
@@ -162,16 +166,16 @@ export function inColumn<Value>(column: string, of: Field<Value>): Field<Value> 
 export function historyAs<Value>(
   name: string,
   of: Field<Value>,
-  as?: (value: Value, whole: never) => unknown,
+  as?: (value: Value, parent: never) => unknown,
 ): Field<Value> {
-  const usual = of.told[0]?.as ?? identity
-  return { ...of, told: [{ name, as: (as as HistoryField['as'] | undefined) ?? usual }] }
+  const defaultConverter = of.told[0]?.as ?? identity
+  return { ...of, told: [{ name, as: (as as HistoryField['as'] | undefined) ?? defaultConverter }] }
 }
 
 /** Records the field in history as several named values. */
 export function historyFields<Value>(
   of: Field<Value>,
-  things: { readonly [name: string]: (value: Value) => unknown },
+  converters: { readonly [name: string]: (value: Value) => unknown },
 ): Field<Value> {
-  return { ...of, told: Object.entries(things).map(([name, as]) => ({ name, as })) }
+  return { ...of, told: Object.entries(converters).map(([name, as]) => ({ name, as })) }
 }

@@ -1,23 +1,23 @@
 // Enums stored as small integers in rows and outcomes. A name's code is its list index, which never changes.
 
 export class NameCodes<Name extends string | number> {
-  readonly #what: string
+  readonly #label: string
   readonly #names: readonly (Name | null)[]
   readonly #codes: ReadonlyMap<Name, number>
 
-  /** @param what the enum's name in error messages @param names null marks a code that is not allowed */
-  constructor(what: string, names: readonly (Name | null)[]) {
-    this.#what = what
+  /** @param label the enum's name in error messages @param names null marks a code that is not allowed */
+  constructor(label: string, names: readonly (Name | null)[]) {
+    this.#label = label
     this.#names = names
     this.#codes = new Map(names.flatMap((name, code) => (name === null ? [] : [[name, code]])))
   }
 
   /** Restricts the enum to some of its names, keeping their codes. */
-  only<const Some extends Name>(...some: readonly Some[]): NameCodes<Some> {
-    const isKnown = (name: Name | null): name is Some => some.includes(name as Some)
+  only<const Allowed extends Name>(...allowed: readonly Allowed[]): NameCodes<Allowed> {
+    const isAllowed = (name: Name | null): name is Allowed => allowed.includes(name as Allowed)
     return new NameCodes(
-      this.#what,
-      this.#names.map(name => (isKnown(name) ? name : null)),
+      this.#label,
+      this.#names.map(name => (isAllowed(name) ? name : null)),
     )
   }
 
@@ -29,14 +29,14 @@ export class NameCodes<Name extends string | number> {
   /** @throws when there is no such name. */
   codeOf(name: Name): number {
     const code = this.#codes.get(name)
-    if (code === undefined) throw new Error(`There is no ${this.#what} ${name}.`)
+    if (code === undefined) throw new Error(`There is no ${this.#label} ${name}.`)
     return code
   }
 
   /** @throws a readable error if the code is corrupt or from a newer release */
   nameOf(code: number): Name {
     const name = this.#names[code] ?? null
-    if (name === null) throw new Error(`A row has the unknown ${this.#what} ${code}.`)
+    if (name === null) throw new Error(`A row has the unknown ${this.#label} ${code}.`)
     return name
   }
 

@@ -15,7 +15,7 @@ export const allocationStatuses = new NameCodes('status', ['allocated', 'release
 export const allocationKinds = new NameCodes('kind of allocation', ['address', 'run', 'block'])
 
 /** Each value equals its code. */
-export const families = new NameCodes('address family', [...[null, null, null, null], 4, null, 6])
+export const families = new NameCodes('address family', [null, null, null, null, 4, null, 6])
 
 /** Each value equals its code. */
 export const routeFormats = new NameCodes('format of a number pool', [0, 1, 2])

@@ -60,18 +60,21 @@ function nestedHistory({ fields }: RecordDescription<unknown, unknown>): Field<u
   return fields.flatMap(([name, { told: historyFields }]) =>
     historyFields.map(({ name: ownName, as }) => ({
       name: ownName ?? historyName(name),
-      as: (value: Record<string, never> | null, whole: never) =>
-        value === null ? undefined : as(value[name] as never, whole),
+      as: (value: Record<string, never> | null, parent: never) =>
+        value === null ? undefined : as(value[name] as never, parent),
     })),
   )
 }
 
 /** Builds a record's history image. Key order is part of the storage format, since the hash chain covers it. */
-export function imageOf<Value>({ fields }: RecordDescription<Value, unknown>, whole: Value): Image {
+export function imageOf<Value>(
+  { fields }: RecordDescription<Value, unknown>,
+  parent: Value,
+): Image {
   const image: Record<string, unknown> = {}
   for (const [name, { told: historyFields }] of fields) {
     for (const { name: ownName, as } of historyFields) {
-      const converted = as(whole[name as keyof Value] as never, whole as never)
+      const converted = as(parent[name as keyof Value] as never, parent as never)
       if (converted !== undefined) image[ownName ?? historyName(name)] = converted
     }
   }

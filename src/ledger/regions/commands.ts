@@ -12,7 +12,7 @@ export const COMMENTS_MAX = 1000
 
 const target = { id: count, ifRevision: maybe(number) }
 const country = { code: text, ifRevision: maybe(number) }
-const countryFacts = { name: text, continent: text, xFirst: number, xLast: number }
+const countryFields = { name: text, continent: text, xFirst: number, xLast: number }
 
 /** Client-supplied region attributes. */
 export const RegionFacts = record({
@@ -32,9 +32,9 @@ type HostChanges = AllocationFacts & {
 }
 
 export const regionCommands = {
-  'country.create': command(90, 6, { code: text, ...countryFacts }),
-  'country.update': command(91, 6, { ...country, set: changes(countryFacts) }),
-  /** Its regions stay, without a country. */
+  'country.create': command(90, 6, { code: text, ...countryFields }),
+  'country.update': command(91, 6, { ...country, set: changes(countryFields) }),
+  /** The country's regions remain, without a country. */
   'country.delete': command(92, 6, country),
   /**
    * Creates a network with a region facet. If the network exists without one, adds the facet and overwrites its

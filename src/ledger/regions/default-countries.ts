@@ -1,9 +1,9 @@
 // The countries used until the table is edited. X values 0 and 228 to 255 are unassigned.
 import type { Country } from './nouns.js'
 
-type Line = readonly [code: string, name: string, continent: string, xFirst: number, xLast: number]
+type Row = readonly [code: string, name: string, continent: string, xFirst: number, xLast: number]
 
-const lines: readonly Line[] = [
+const rows: readonly Row[] = [
   ['US', 'United States', 'North America', 1, 31],
   ['CA', 'Canada', 'North America', 32, 47],
   ['BR', 'Brazil', 'South America', 48, 63],
@@ -22,9 +22,9 @@ const lines: readonly Line[] = [
 ]
 
 /** Ids ascend from 1. They are built in, so their timestamps are 0. */
-export const defaultCountries: readonly Country[] = lines.map(
-  ([code, name, continent, xFirst, xLast], at) => {
-    const age = { createdMs: 0, updatedMs: 0, revision: 0 }
-    return { id: at + 1, code, name, continent, xFirst, xLast, ...age }
+export const defaultCountries: readonly Country[] = rows.map(
+  ([code, name, continent, xFirst, xLast], index) => {
+    const timestamps = { createdMs: 0, updatedMs: 0, revision: 0 }
+    return { id: index + 1, code, name, continent, xFirst, xLast, ...timestamps }
   },
 )

@@ -21,7 +21,7 @@ export type RegionRefusal =
       readonly country: string | null
       readonly id: number
     }
-  /** No X.Y of the country is free. */
+  /** The country has no free 10.X.Y.0/24. */
   | { readonly code: 'country-exhausted'; readonly country: string; readonly regions: number }
   /** Its status is Reserved: it allocates nothing. */
   | { readonly code: 'region-reserved'; readonly id: number; readonly name: string }

@@ -4,16 +4,16 @@ import type { AddressRange, Cidr } from '../address/range.js'
 export const REGION_PREFIX_LENGTH = 24
 /** X and Y are 0 to 255. */
 export const OCTET_VALUES = 256
-const TEN = 10n
+const FIRST_OCTET = 10n
 /** A /24 minus its network and broadcast addresses. */
 export const HOSTS_OF_REGION = 254
 
 export function isRegionCidr({ family, first, prefixLength }: Cidr): boolean {
-  return family === 4 && prefixLength === REGION_PREFIX_LENGTH && first >> 24n === TEN
+  return family === 4 && prefixLength === REGION_PREFIX_LENGTH && first >> 24n === FIRST_OCTET
 }
 
 export function regionCidr(x: number, y: number): Cidr {
-  const first = (TEN << 24n) | BigInt((x << 16) | (y << 8))
+  const first = (FIRST_OCTET << 24n) | BigInt((x << 16) | (y << 8))
   return { family: 4, first, prefixLength: REGION_PREFIX_LENGTH }
 }
 

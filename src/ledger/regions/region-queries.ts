@@ -14,8 +14,8 @@ export function nextRegion(
   { xFirst, xLast }: Country,
 ): Cidr | null {
   const range = rangeOfX(xFirst, xLast)
-  const waiting = new ReservationCursor(rows, { vrfId: DEFAULT_VRF_ID, family: 4, ...range })
+  const reservations = new ReservationCursor(rows, { vrfId: DEFAULT_VRF_ID, family: 4, ...range })
   const roots = space.roots(DEFAULT_VRF_ID, 4)
-  const first = lowestSite(roots, range, address => waiting.reaching(address))
+  const first = lowestSite(roots, range, address => reservations.seek(address))
   return first === null ? null : { family: 4, first, prefixLength: REGION_PREFIX_LENGTH }
 }

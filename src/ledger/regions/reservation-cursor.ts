@@ -9,9 +9,9 @@ type Site = { readonly vrfId: number; readonly family: Family } & AddressRange
 
 export class ReservationCursor {
   private page: readonly AddressRange[] = []
-  private at = 0
+  private index = 0
   /** How many ranges were returned from this page. */
-  private met = 0
+  private returnedCount = 0
   private limit = 1
   private isLastPage = false
 
@@ -22,26 +22,26 @@ export class ReservationCursor {
   ) {}
 
   /** The first range that ends at or after the address. Addresses must not decrease between calls. */
-  reaching(address: bigint): AddressRange | null {
+  seek(address: bigint): AddressRange | null {
     for (;;) {
-      for (; this.at < this.page.length; this.at += 1) {
-        const range = this.page[this.at] as AddressRange
+      for (; this.index < this.page.length; this.index += 1) {
+        const range = this.page[this.index] as AddressRange
         if (range.last < address) continue
-        this.met += 1
+        this.returnedCount += 1
         return range
       }
       if (this.isLastPage) return null
-      this.readOn(address)
+      this.readNextPage(address)
     }
   }
 
   /** Pages grow only while fully used: if a /24 has hundreds of reserved addresses, only the first is needed. */
-  private readOn(address: bigint): void {
-    this.limit = this.met < this.page.length ? 1 : Math.min(2 * this.limit, PAGE_ROWS_MAX)
+  private readNextPage(address: bigint): void {
+    this.limit = this.returnedCount < this.page.length ? 1 : Math.min(2 * this.limit, PAGE_ROWS_MAX)
     const found = this.rows.reservationsOutside({ ...this.site, first: address }, this.limit)
     this.page = found.map(networkRange)
     this.isLastPage = found.length < this.limit
-    this.at = 0
-    this.met = 0
+    this.index = 0
+    this.returnedCount = 0
   }
 }

@@ -1,7 +1,7 @@
 // Storage queries for comments and hosts. Regions and hosts are stored as networks and allocations.
 import type { Comment } from './nouns.js'
 
-/** `hostname` as it was given. */
+/** `hostname` is in its original case. */
 export type HostName = { readonly id: number; readonly hostname: string }
 
 export interface RegionRows {

@@ -49,18 +49,18 @@ export function reservationAt(
 }
 
 /** Refuses to allocate a reserved address to its holder while an enclosing CIDR is still reserved. */
-export function checkUncovered(context: CommandContext, one: Reservation): Decision | null {
-  const { id, vrfId, family, first, networkId } = one
-  const [around] =
+export function checkUncovered(context: CommandContext, reservation: Reservation): Decision | null {
+  const { id, vrfId, family, first, networkId } = reservation
+  const [covering] =
     networkId === null
       ? context.rows.reservationsOutside({ vrfId, family, first, last: first }, 1)
       : context.rows.reservationsIn(networkId, first, first, 1)
-  if (around === undefined || around.id === id) return null
+  if (covering === undefined || covering.id === id) return null
   return refuse({
     code: 'reservation-covered',
     id,
-    coveringId: around.id,
-    cidr: formatCidr(around),
+    coveringId: covering.id,
+    cidr: formatCidr(covering),
   })
 }
 
@@ -95,7 +95,7 @@ function holderAt(context: CommandContext, node: NetworkNode, address: bigint): 
   const reservation = reservationAt(context, node, address)
   if (reservation !== null) return reserverOf(reservation)
   assert(
-    node.gatewayStands,
+    node.gatewayHoldsAddress,
     `nobody has the address ${address} of network ${id}, and it is not free`,
   )
   return gatewayHolder(node.network)

@@ -52,7 +52,7 @@ type Place = {
 /** Checks that a network can be created at the place. Writes nothing. */
 export function planAdoption(context: CommandContext, place: Place): Adoption | Decision {
   const { vrfId, cidr, parent, gateway, converting } = place
-  const refused = parent === null ? null : checkGatewayAround(parent.network, cidr, gateway)
+  const refused = parent === null ? null : checkParentGateway(parent.network, cidr, gateway)
   if (refused !== null) return refused
   const { first, last } = networkRange(cidr)
   // Reads one more than may move, to notice when there are too many.
@@ -62,30 +62,30 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   if (lowest !== undefined && isLiveBlock(lowest) && rangeContains(lowest, { first, last })) {
     return IN_A_BLOCK
   }
-  const there = reservationsAt(context, { node: parent, vrfId, cidr }, limit)
-  const reservations = there.filter(({ id }) => id !== converting?.id)
+  const overlapping = reservationsAt(context, { node: parent, vrfId, cidr }, limit)
+  const reservations = overlapping.filter(({ id }) => id !== converting?.id)
   const rows = Math.min(claims.length + reservations.length, limit)
   if (rows > COMMAND_ROWS_MAX) {
     return refuse({ code: 'too-many-rows', rows, rowsMax: COMMAND_ROWS_MAX })
   }
-  const obstacle = checkMoved(cidr, claims, reservations)
+  const obstacle = checkAdoptable(cidr, claims, reservations)
   return obstacle ?? { moved: claims, reservations, enclosure: 'none' }
 }
 
 /** Refuses if a claim would be unusable in the new network, or a reservation covers all of it. */
-function checkMoved(
+function checkAdoptable(
   cidr: Cidr,
   claims: readonly Allocation[],
   reservations: readonly Reservation[],
 ): Decision | null {
   const usable = usableRange(cidr)
   const text = formatCidr(cidr)
-  const claim = claims.find(one => !mayMove(one, usable))
+  const claim = claims.find(candidate => !mayMove(candidate, usable))
   if (claim !== undefined) {
     const { id: allocationId } = claim
     return refuse({ code: 'claim-in-the-way', cidr: text, allocationId, claim: claimText(claim) })
   }
-  const reservation = reservations.find(one => !mayAdopt(cidr, one))
+  const reservation = reservations.find(candidate => !mayAdopt(cidr, candidate))
   if (reservation === undefined) return null
   const { id: reservationId } = reservation
   const ip = reservationText(reservation)
@@ -101,14 +101,18 @@ function mayAdopt(cidr: Cidr, reservation: Reservation): boolean {
 }
 
 /** If the parent's gateway lies in the new network, both must have the same gateway. */
-function checkGatewayAround(around: Network, cidr: Cidr, own: bigint | null): Decision | null {
-  const gateway = gatewayIn(around, cidr)
-  if (gateway === null || gateway === own) return null
+function checkParentGateway(
+  parent: Network,
+  cidr: Cidr,
+  newGateway: bigint | null,
+): Decision | null {
+  const gateway = gatewayIn(parent, cidr)
+  if (gateway === null || gateway === newGateway) return null
   return refuse({
     code: 'gateway-in-the-way',
     cidr: formatCidr(cidr),
-    networkId: around.id,
-    gateway: formatAddress(around.family, gateway),
+    networkId: parent.id,
+    gateway: formatAddress(parent.family, gateway),
   })
 }
 
@@ -117,18 +121,18 @@ type Content = Pick<Adoption, 'reservations'> & { readonly claims: readonly Allo
 /**
  * Adds the network to the address space and moves the planned claims and reservations to it.
  * The parent loses its gateway if that is in the new network.
- * @param brought contents inherited from removed networks; the caller updates their rows
+ * @param inherited contents inherited from removed networks; the caller updates their rows
  */
 export function adopt(
   context: CommandContext,
   network: Network,
   plan: Adoption,
-  brought: Content = { claims: [], reservations: [] },
+  inherited: Content = { claims: [], reservations: [] },
 ): void {
   const parent = context.space.locate(network.vrfId, network).parent?.network ?? null
-  if (parent !== null && gatewayIn(parent, network) !== null) giveGatewayAway(context, parent)
-  const own = { moved: brought.claims, reservations: brought.reservations }
-  context.space.addNetwork(network, rangesOf(plan), plan.enclosure, rangesOf(own))
+  if (parent !== null && gatewayIn(parent, network) !== null) clearGateway(context, parent)
+  const inheritedPlan = { moved: inherited.claims, reservations: inherited.reservations }
+  context.space.addNetwork(network, rangesOf(plan), plan.enclosure, rangesOf(inheritedPlan))
   for (const claim of plan.moved) {
     const moved = { ...claim, networkId: network.id, revision: context.revision }
     context.rows.updateAllocation(moved)
@@ -141,13 +145,13 @@ function rangesOf({ moved, reservations }: Pick<Adoption, 'moved' | 'reservation
   const claims = moved.map(({ first, last, status, kind }): ClaimRange => {
     return { first, last, state: status === 'allocated' ? 'live' : 'held', block: kind === 'block' }
   })
-  const reserved = reservations.map((one): ClaimRange => {
-    return { ...networkRange(one), state: 'reserved', block: false }
+  const reserved = reservations.map((reservation): ClaimRange => {
+    return { ...networkRange(reservation), state: 'reserved', block: false }
   })
   return [...claims, ...reserved].sort(inAddressOrder)
 }
 
-function giveGatewayAway(context: CommandContext, network: Network): void {
+function clearGateway(context: CommandContext, network: Network): void {
   const { subnet } = network
   const { timeMs: updatedMs, revision } = context
   const after = { ...network, subnet: subnet && { ...subnet, gateway: null }, updatedMs, revision }

@@ -19,7 +19,7 @@ const DAY_MS = 86_400_000
 const SHORT_LEASE_MS = 7 * DAY_MS
 /** How long before expiry a lease raises an alert. */
 export const ENDS_SOON_MS = 7 * DAY_MS
-const ENDS_VERY_SOON_MS = DAY_MS
+const URGENT_EXPIRY_MS = DAY_MS
 
 /** Least severe first. */
 const severities: readonly AlertSeverity[] = ['low', 'medium', 'high', 'critical']
@@ -50,22 +50,22 @@ export function conditionsOfNetwork(
 /**
  * An open alert never drops in severity, and resolves only well below the lowest threshold.
  * Otherwise a network hovering at a threshold would send mail all day.
- * @param figure utilization in hundredths of a percent
+ * @param utilization utilization in hundredths of a percent
  * @param alert the open utilization alert, if any
  * @param version the rules version
  */
 export function utilizationConditions(
   network: Network,
-  figure: number,
+  utilization: number,
   { alert: open, version }: { readonly alert: Alert | null; readonly version: number },
 ): AlertCondition[] {
   if (network.vrfId !== DEFAULT_VRF_ID || (isLink(network) && version >= 7)) return []
-  const level = utilizationLevels.find(([from]) => figure >= from)?.[1] ?? null
-  const standing = figure >= RESOLVE_BELOW ? (open?.severity ?? null) : null
-  const severity = level === null || isWorse(standing, level) ? standing : level
+  const level = utilizationLevels.find(([from]) => utilization >= from)?.[1] ?? null
+  const openSeverity = utilization >= RESOLVE_BELOW ? (open?.severity ?? null) : null
+  const severity = level === null || isWorse(openSeverity, level) ? openSeverity : level
   if (severity === null) return []
-  const about = { networkId: network.id, allocationId: null, subject: formatCidr(network) }
-  return [{ kind: 'utilization', severity, ...about, figure }]
+  const subjectFields = { networkId: network.id, allocationId: null, subject: formatCidr(network) }
+  return [{ kind: 'utilization', severity, ...subjectFields, figure: utilization }]
 }
 
 /** Point-to-point links and single addresses (/30 or /126 and longer), which are expected to be full. */
@@ -76,9 +76,9 @@ export function isLink({
   return addressBits(family) - prefixLength <= 2
 }
 
-/** @param one null: no alert yet */
-export function isWorse(one: AlertSeverity | null, other: AlertSeverity): boolean {
-  return one !== null && severities.indexOf(one) > severities.indexOf(other)
+/** @param severity null if there is no alert yet */
+export function isWorse(severity: AlertSeverity | null, other: AlertSeverity): boolean {
+  return severity !== null && severities.indexOf(severity) > severities.indexOf(other)
 }
 
 /** At most one per kind. Empty if the claim has ended or its network was deleted. */
@@ -115,17 +115,19 @@ function expiryOf(claim: Allocation, timeMs: number): AlertCondition[] {
   if (expiresMs === null || expiresMs - allocatedMs <= SHORT_LEASE_MS) return []
   const leftMs = expiresMs - timeMs
   if (leftMs > ENDS_SOON_MS) return []
-  const severity = leftMs > ENDS_VERY_SOON_MS ? 'medium' : 'high'
-  return [{ kind: 'expiry', severity, ...aboutClaim(claim), figure: expiresMs }]
+  const severity = leftMs > URGENT_EXPIRY_MS ? 'medium' : 'high'
+  return [{ kind: 'expiry', severity, ...subjectFieldsOf(claim), figure: expiresMs }]
 }
 
 function conflictOf(claim: Allocation): AlertCondition[] {
-  const former = claim.details?.formerMacs.length ?? 0
-  if (former === 0) return []
-  return [{ kind: 'conflict', severity: 'high', ...aboutClaim(claim), figure: former + 1 }]
+  const formerMacCount = claim.details?.formerMacs.length ?? 0
+  if (formerMacCount === 0) return []
+  return [
+    { kind: 'conflict', severity: 'high', ...subjectFieldsOf(claim), figure: formerMacCount + 1 },
+  ]
 }
 
-function aboutClaim(
+function subjectFieldsOf(
   claim: Allocation,
 ): Pick<AlertCondition, 'networkId' | 'allocationId' | 'subject'> {
   return { networkId: claim.networkId, allocationId: claim.id, subject: claimText(claim) }

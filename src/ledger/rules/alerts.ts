@@ -16,7 +16,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 
 /** Old alerts deleted per review. Leaves room for two alerts per subject within a command's row limit. */
-const FORGOTTEN_MAX = 100
+const OLD_ALERTS_DELETED_MAX = 100
 
 /** The result's `rows` counts changed alerts. Old alerts that were deleted are not counted. */
 export function reviewAlerts(context: CommandContext, command: Command<'alerts.review'>): Decision {
@@ -27,15 +27,15 @@ export function reviewAlerts(context: CommandContext, command: Command<'alerts.r
   const { rows } = context
   for (const networkId of networkIds) {
     const open = rows.openAlertsAbout({ networkId })
-    settle(context, open, conditionsOfNetwork(context, networkId, open))
+    reconcile(context, open, conditionsOfNetwork(context, networkId, open))
   }
   for (const allocationId of allocationIds)
-    settle(
+    reconcile(
       context,
       rows.openAlertsAbout({ allocationId }),
       conditionsOfAllocation(context, allocationId),
     )
-  rows.forgetAlerts(forgetBeforeMs, FORGOTTEN_MAX)
+  rows.forgetAlerts(forgetBeforeMs, OLD_ALERTS_DELETED_MAX)
   return answer({ type: 'slice', rows: context.changesMade, more: false })
 }
 
@@ -53,15 +53,15 @@ export function markMailed(
 }
 
 /** Reconciles one subject's open alerts with its current conditions. Each list has at most one entry per kind. */
-function settle(
+function reconcile(
   context: CommandContext,
   open: readonly Alert[],
   conditions: readonly AlertCondition[],
 ): void {
   for (const condition of conditions) {
     const alert = open.find(({ kind }) => kind === condition.kind)
-    if (alert === undefined) raise(context, condition)
-    else if (!isAlertCurrent(alert, condition)) change(context, alert, condition)
+    if (alert === undefined) raiseAlert(context, condition)
+    else if (!isAlertCurrent(alert, condition)) updateAlert(context, alert, condition)
   }
   for (const alert of open) {
     if (conditions.some(({ kind }) => kind === alert.kind)) continue
@@ -69,22 +69,28 @@ function settle(
   }
 }
 
-function raise(context: CommandContext, condition: AlertCondition): void {
+function raiseAlert(context: CommandContext, condition: AlertCondition): void {
   const { rows, timeMs, revision } = context
-  const mails = someoneToMail(context) ? 1 : 0
+  const mails = hasMailRecipient(context) ? 1 : 0
   const id = rows.nextId('alert')
   save(context, 'alert.raised', null, {
-    ...{ id, ...condition, raisedMs: timeMs, resolvedMs: null, mails, mailed: 0, revision },
+    id,
+    ...condition,
+    raisedMs: timeMs,
+    resolvedMs: null,
+    mails,
+    mailed: 0,
+    revision,
   })
 }
 
-function change(context: CommandContext, alert: Alert, condition: AlertCondition): void {
-  const rises = isWorse(condition.severity, alert.severity)
-  const mails = alert.mails + (rises && someoneToMail(context) ? 1 : 0)
+function updateAlert(context: CommandContext, alert: Alert, condition: AlertCondition): void {
+  const escalates = isWorse(condition.severity, alert.severity)
+  const mails = alert.mails + (escalates && hasMailRecipient(context) ? 1 : 0)
   save(context, 'alert.changed', alert, { ...alert, ...condition, mails })
 }
 
-function someoneToMail({ catalogue }: CommandContext): boolean {
+function hasMailRecipient({ catalogue }: CommandContext): boolean {
   const { smtpHost, alertEmail } = catalogue.settings()
   return smtpHost !== null && alertEmail !== null
 }

@@ -16,15 +16,14 @@ const REASON_CHARACTERS_MAX = 500
 type HostRule = {
   readonly field: string
   readonly charactersMax: number
-  /** Allows multiple lines. */
-  readonly isText?: true
+  readonly isMultiline?: true
 }
 const hostRules: { readonly [Fact in keyof HostFacts]: HostRule } = {
   osType: { field: 'os_type', charactersMax: 100 },
   application: { field: 'application', charactersMax: 200 },
   costCenter: { field: 'cost_center', charactersMax: 100 },
   purpose: { field: 'purpose', charactersMax: 500 },
-  notes: { field: 'notes', charactersMax: 2000, isText: true },
+  notes: { field: 'notes', charactersMax: 2000, isMultiline: true },
 }
 const hostFacts = Object.keys(hostRules) as readonly (keyof HostFacts)[]
 
@@ -66,7 +65,7 @@ export function readFacts(
   const facts = custom === null ? others : { ...others, customFields: custom.fields }
   const hostRefusal = facts.host === undefined ? null : checkHost(facts.host)
   if (hostRefusal !== null) return { refused: hostRefusal }
-  const host = facts.host === undefined ? {} : { host: withoutEmpty(facts.host) }
+  const host = facts.host === undefined ? {} : { host: emptyToNull(facts.host) }
   if (facts.mac === undefined || facts.mac === null) return { facts: { ...facts, ...host } }
   const mac = parseMac(facts.mac)
   if (mac !== null) return { facts: { ...facts, ...host, mac } }
@@ -86,8 +85,8 @@ function checkLines(given: AllocationFacts): Decision | null {
 function checkHost(host: Partial<HostFacts>): Decision | null {
   for (const fact of hostFacts) {
     const text = host[fact] ?? ''
-    const { field, charactersMax, isText } = hostRules[fact]
-    const check = isText ? checkText : checkLine
+    const { field, charactersMax, isMultiline } = hostRules[fact]
+    const check = isMultiline ? checkText : checkLine
     const refused = text === '' ? null : check(field, text, charactersMax)
     if (refused !== null) return refused
   }
@@ -95,7 +94,7 @@ function checkHost(host: Partial<HostFacts>): Decision | null {
 }
 
 /** Keeps only the given fields, turning empty strings into null. */
-function withoutEmpty(host: Partial<HostFacts>): Partial<HostFacts> {
+function emptyToNull(host: Partial<HostFacts>): Partial<HostFacts> {
   const present = hostFacts.filter(fact => host[fact] !== undefined)
   return Object.fromEntries(present.map(fact => [fact, host[fact] === '' ? null : host[fact]]))
 }
@@ -133,8 +132,8 @@ function withFacts(old: AllocationDetails, set: ReadFacts): AllocationDetails {
   return {
     ...old,
     ...Object.fromEntries(detailEntries(set)),
-    ...(mac === undefined ? {} : macsAfter(old, mac)),
-    ...(host === undefined ? {} : { host: hostAfter(old.host, host) }),
+    ...(mac === undefined ? {} : mergeMacs(old, mac)),
+    ...(host === undefined ? {} : { host: mergeHost(old.host, host) }),
   }
 }
 
@@ -144,13 +143,13 @@ function detailEntries(set: ReadFacts): [string, unknown][] {
 }
 
 /** Keeps the keys in a fixed order. Returns null if every field is null. */
-function hostAfter(old: HostFacts | null, set: Partial<HostFacts>): HostFacts | null {
+function mergeHost(old: HostFacts | null, set: Partial<HostFacts>): HostFacts | null {
   const host: HostFacts = { ...NO_HOST, ...old, ...set }
   return hostFacts.some(fact => host[fact] !== null) ? host : null
 }
 
-/** Setting the current MAC once more ends a conflict, and so does null. */
-function macsAfter(
+/** Setting the current MAC again, or null, clears `formerMacs` and so resolves a conflict. */
+function mergeMacs(
   { mac: old, formerMacs }: AllocationDetails,
   mac: string | null,
 ): Pick<AllocationDetails, 'mac' | 'formerMacs'> {

@@ -128,26 +128,26 @@ export function updateAllocation(
   return 'ok' in found ? found : changeAllocation(context, found, command.set)
 }
 
-/** @param found must be live */
+/** @param old must be live */
 export function changeAllocation(
   context: CommandContext,
-  found: Allocation,
+  old: Allocation,
   set: UpdateAllocationCommand['set'],
 ): Decision {
-  const tagList = readTags(set.tags ?? found.tags)
+  const tagList = readTags(set.tags ?? old.tags)
   if ('refused' in tagList) return tagList.refused
-  const parsed = readFacts(context, set, found.details?.customFields ?? {})
+  const parsed = readFacts(context, set, old.details?.customFields ?? {})
   if ('refused' in parsed) return parsed.refused
   const allocation: Allocation = {
-    ...found,
-    hostname: set.hostname === undefined ? found.hostname : set.hostname,
-    description: set.description === undefined ? found.description : set.description,
-    owner: set.owner === undefined ? found.owner : set.owner,
+    ...old,
+    hostname: set.hostname === undefined ? old.hostname : set.hostname,
+    description: set.description === undefined ? old.description : set.description,
+    owner: set.owner === undefined ? old.owner : set.owner,
     tags: tagList.tags,
-    details: changedDetails(found.details, parsed.facts),
+    details: changedDetails(old.details, parsed.facts),
     revision: context.revision,
   }
-  return changed(context, 'allocation.updated', found, allocation)
+  return saveIfChanged(context, 'allocation.updated', old, allocation)
 }
 
 /** Also renews an overdue lease that `expire` has not processed yet. */
@@ -160,14 +160,14 @@ export function renewAllocation(
   if ('ok' in found) return found
   const refused = checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
-  return changed(context, 'allocation.renewed', found, {
+  return saveIfChanged(context, 'allocation.renewed', found, {
     ...found,
     expiresMs: ttlMs === null ? null : context.timeMs + ttlMs,
     revision: context.revision,
   })
 }
 
-function changed(
+function saveIfChanged(
   context: CommandContext,
   action: ChangeAction,
   before: Allocation,

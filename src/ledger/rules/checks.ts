@@ -39,10 +39,10 @@ export function checkRowsMax(rowsMax: number, limit: number): Decision | null {
   return ok ? null : invalid('rowsMax', rowsMax, `must be a whole number from 1 to ${limit}`)
 }
 
-/** @param keptMax rows to retain; null = unlimited */
-export function checkRowsKept(field: string, keptMax: number | null): Decision | null {
-  const ok = keptMax === null || (Number.isSafeInteger(keptMax) && keptMax >= 0)
-  return ok ? null : invalid(field, keptMax, 'must be a whole number from 0 on')
+/** @param retainedMax rows to retain; null = unlimited */
+export function checkRowsKept(field: string, retainedMax: number | null): Decision | null {
+  const ok = retainedMax === null || (Number.isSafeInteger(retainedMax) && retainedMax >= 0)
+  return ok ? null : invalid(field, retainedMax, 'must be a whole number from 0 on')
 }
 
 export function checkPrefixLength(prefixLength: number, bits: number): Decision | null {

@@ -13,7 +13,7 @@ import { replaceUser } from './users.js'
 const CLOCK_IS_SET_MS = 1_577_836_800_000
 
 export function setClock(context: CommandContext, command: Command<'clock.set'>): Decision {
-  const { how, byMs, corrections } = command
+  const { how: reason, byMs, corrections } = command
   const { cluster } = context.state
   if (cluster === null) return invalid('clock', byMs, 'the cluster is not founded yet')
   const time = cluster.time ?? NO_TIME
@@ -21,18 +21,18 @@ export function setClock(context: CommandContext, command: Command<'clock.set'>)
     return invalid('corrections', corrections, `there were ${time.corrections}`)
   if (time.movingMs !== 0) return invalid('clock', byMs, 'ends are still moving')
   if (!Number.isSafeInteger(byMs)) return invalid('byMs', byMs, 'must be whole milliseconds')
-  const newMs = context.timeMs + (how === 'clocks' ? byMs : 0)
+  const newMs = context.timeMs + (reason === 'clocks' ? byMs : 0)
   if (newMs < 0 || newMs > TIME_MS_MAX)
     return invalid('byMs', byMs, 'must lead to a time from 1970 to 9999')
-  const set = { ...time, corrections: corrections + 1, setMs: context.stampMs }
-  if (how === 'standstill') standStill(context, cluster, set, byMs)
-  else if (byMs < 0 && time.waitingMs > 0) takeBack(context, cluster, set, byMs)
-  else follow(context, cluster, set, byMs)
+  const corrected = { ...time, corrections: corrections + 1, setMs: context.stampMs }
+  if (reason === 'standstill') recordDowntime(context, cluster, corrected, byMs)
+  else if (byMs < 0 && time.waitingMs > 0) reduceDowntime(context, cluster, corrected, byMs)
+  else followClocks(context, cluster, corrected, byMs)
   return done()
 }
 
 /** Records cluster downtime. Leases that ran out during it do not expire yet, as clocks may be wrong after a start. */
-function standStill(
+function recordDowntime(
   context: CommandContext,
   cluster: ClusterIdentity,
   time: ClusterTime,
@@ -47,7 +47,7 @@ function standStill(
 }
 
 /** The clocks were ahead at startup, so the downtime was overestimated. Expiry times set before it are unchanged. */
-function takeBack(
+function reduceDowntime(
   context: CommandContext,
   cluster: ClusterIdentity,
   time: ClusterTime,
@@ -63,7 +63,7 @@ function takeBack(
 }
 
 /** Shifts all pending expiry times by the clock correction. */
-function follow(
+function followClocks(
   context: CommandContext,
   cluster: ClusterIdentity,
   time: ClusterTime,
@@ -84,12 +84,12 @@ function setTime(
   const { rows, timeMs } = context
   const newMs = timeMs + byMs
   // Tokens and shares keep their date, unless it came from a clock that was wrong.
-  const wrong = { beforeMs: Math.min(CLOCK_IS_SET_MS, newMs), afterMs: newMs }
-  rows.ends.moveShares(wrong)
+  const validRange = { beforeMs: Math.min(CLOCK_IS_SET_MS, newMs), afterMs: newMs }
+  rows.ends.moveShares(validRange)
   for (const { id, createdMs } of context.identities.apiTokens())
-    if (createdMs < wrong.beforeMs || createdMs > wrong.afterMs)
+    if (createdMs < validRange.beforeMs || createdMs > validRange.afterMs)
       rows.ends.add('moving', { kind: 'api-token', id })
-  moveSignIns(context, byMs)
+  shiftAuthTimes(context, byMs)
   rows.dateIdempotency(newMs)
   const isMoving = rows.ends.list('moving', 1).length > 0
   const addedMs = time.addedMs + byMs
@@ -99,15 +99,15 @@ function setTime(
 }
 
 /** Shifts signing keys' dates. Access tokens have a fixed expiry, so revocations are only ever extended. */
-function moveSignIns(context: CommandContext, byMs: number): void {
+function shiftAuthTimes(context: CommandContext, byMs: number): void {
   const { identities, timeMs, revision } = context
   for (const key of identities.signingKeys()) {
     const retiresMs = key.retiresMs === null ? null : key.retiresMs + byMs
     identities.saveSigningKey({ ...key, createdMs: key.createdMs + byMs, retiresMs })
   }
   if (byMs > 0)
-    for (const one of [...identities.revocations()])
-      identities.saveRevocation({ ...one, expiresMs: one.expiresMs + byMs })
+    for (const revocation of [...identities.revocations()])
+      identities.saveRevocation({ ...revocation, expiresMs: revocation.expiresMs + byMs })
   for (const { key } of [...identities.allLoginFailures()]) identities.deleteLoginFailures(key)
   for (const user of identities.users()) {
     const { lockedUntilMs } = user
@@ -141,9 +141,9 @@ export function settleClock(context: CommandContext, { keep }: Command<'clock.se
   const { cluster } = state
   const time = cluster?.time
   if (cluster === null || time === undefined || time.waitingMs === 0) return done()
-  const asked = keep ? 'keep' : 'count'
+  const choice = keep ? 'keep' : 'count'
   if (time.movingMs !== 0)
-    return invalid('standstill', asked, 'leases are still moving with the time; try again')
+    return invalid('standstill', choice, 'leases are still moving with the time; try again')
   if (keep) rows.ends.moveClaims('others')
   rows.ends.clear('recent')
   const isMoving = keep && rows.ends.list('moving', 1).length > 0

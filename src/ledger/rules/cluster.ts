@@ -12,7 +12,7 @@ import { type Decision, done, invalid } from './decision.js'
 export const DEFAULT_VRF_ID = 1
 export const DEFAULT_VRF_NAME = 'default'
 
-/** Mints the cluster's identity once; a second time it changes nothing. */
+/** Creates the cluster's identity and default VRF. Does nothing if they exist. */
 export function decideGenesis(context: CommandContext, command: GenesisCommand): Decision {
   const { rows, state, vrfs } = context
   if (state.cluster !== null) return done()

@@ -41,10 +41,10 @@ export class CommandContext {
   readonly tagUses: TagUses
   readonly numbers: NumberSpaces
   /** Claims ended in this entry. A pool created later in the entry must count them, as it would after a restart. */
-  private ended: (EndedClaim & { readonly networkId: number })[] = []
+  private endedClaims: (EndedClaim & { readonly networkId: number })[] = []
   private changeCount = 0
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
-  private readonly earlier = new Map<number, ReadonlyMap<number, Change>>()
+  private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
   /** The entry's uncorrected timestamp, which never decreases. */
   readonly stampMs: number
 
@@ -53,7 +53,7 @@ export class CommandContext {
     readonly state: LedgerState,
     readonly revision: number,
     readonly timeMs: number,
-    private doer: Origin,
+    private currentOrigin: Origin,
     readonly version: number,
   ) {
     this.space = state.space
@@ -66,18 +66,18 @@ export class CommandContext {
   }
 
   /** The expiry cutoff for leases and reservations. After cluster downtime, it lags by the downtime for a while. */
-  get overMs(): number {
+  get expiryCutoffMs(): number {
     return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
   }
 
   /** Who changes are attributed to in history. */
   get origin(): Origin {
-    return this.doer
+    return this.currentOrigin
   }
 
   /** Runs the rest of the command on that user's behalf. */
   actFor(origin: Origin): void {
-    this.doer = origin
+    this.currentOrigin = origin
   }
 
   /** How many changes the command has recorded. */
@@ -107,43 +107,45 @@ export class CommandContext {
 
   /** The allocation's latest Change; null if it was pruned. */
   lastChangeOf({ id, revision }: Allocation): Change | null {
-    let changes = this.earlier.get(revision)
+    let changes = this.changesByRevision.get(revision)
     if (changes === undefined) {
-      const ofAllocations = this.rows
+      const allocationChanges = this.rows
         .changesOf(revision)
         .filter(({ entity }) => entity === 'allocation')
-      changes = new Map(ofAllocations.map(change => [change.entityId, change]))
-      this.earlier.set(revision, changes)
+      changes = new Map(allocationChanges.map(change => [change.entityId, change]))
+      this.changesByRevision.set(revision, changes)
     }
     return changes.get(id) ?? null
   }
 
   /** Notes a claim that ended without a hold. */
   noteEnded(claim: EndedClaim & { readonly networkId: number }): void {
-    this.ended.push(claim)
+    this.endedClaims.push(claim)
   }
 
   /** Undoes `noteEnded` for a restored claim. */
   forgetEnded(id: number): void {
-    this.ended = this.ended.filter(claim => claim.id !== id)
+    this.endedClaims = this.endedClaims.filter(claim => claim.id !== id)
   }
 
   /** The network's claims that ended in this entry, in (revision, id) order. */
   endedIn(networkId: number): readonly EndedClaim[] {
-    return this.ended.filter(claim => claim.networkId === networkId).sort((a, b) => a.id - b.id)
+    return this.endedClaims
+      .filter(claim => claim.networkId === networkId)
+      .sort((a, b) => a.id - b.id)
   }
 
   /** Rolls back rows, memory and history if `run` returns false. */
   atomically(run: () => boolean): void {
     const changeCount = this.changeCount
     this.rows.atomically(() => {
-      let kept = false
+      let committed = false
       this.state.undo.attempt(() => {
-        kept = run()
-        return kept
+        committed = run()
+        return committed
       })
-      if (!kept) this.changeCount = changeCount
-      return kept
+      if (!committed) this.changeCount = changeCount
+      return committed
     })
   }
 }

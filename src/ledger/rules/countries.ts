@@ -31,7 +31,7 @@ export function createCountry(
   const refused =
     (CODE.test(code) ? null : invalid('code', code, 'must be two capital letters')) ??
     (countries.find(code) === null ? null : refuse({ code: 'country-exists', country: code })) ??
-    checkRoom(countries.size) ??
+    checkCountryLimit(countries.size) ??
     checkFacts(context, facts, null)
   if (refused !== null) return refused
   storeDefaults(context)
@@ -63,7 +63,7 @@ export function updateCountry(
   return answer({ type: 'country', country })
 }
 
-/** Its regions stay, without a country. */
+/** The country's regions remain, without a country. */
 export function deleteCountry(
   context: CommandContext,
   command: Command<'country.delete'>,
@@ -107,8 +107,8 @@ function save({ rows, state }: CommandContext, country: Country): void {
 }
 
 /** Checked before the range, since a full table has no free range either. */
-function checkRoom(countries: number): Decision | null {
-  if (countries < COUNTRIES_MAX) return null
+function checkCountryLimit(countryCount: number): Decision | null {
+  if (countryCount < COUNTRIES_MAX) return null
   return refuse({ code: 'too-many-countries', max: COUNTRIES_MAX })
 }
 

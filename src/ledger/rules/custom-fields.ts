@@ -21,19 +21,25 @@ export function createCustomField(
   command: Command<'custom-field.create'>,
 ): Decision {
   const { catalogue, timeMs, revision } = context
-  const { type: _, details: given, ...what } = command
+  const { type: _, details: given, ...definition } = command
   const merged = changeDetails(context, null, given)
   if ('refused' in merged) return merged.refused
   const times = { createdMs: timeMs, updatedMs: timeMs }
-  const field = { id: 0, ...what, ...times, revision, details: merged.details }
+  const field = { id: 0, ...definition, ...times, revision, details: merged.details }
   const refused = checkField(context, field)
   if (refused !== null) return refused
   if (catalogue.customFieldCount >= CUSTOM_FIELDS_MAX)
     return refuse({ code: 'too-many-custom-fields', max: CUSTOM_FIELDS_MAX })
-  const made = { ...field, id: context.rows.nextId('custom-field') }
-  catalogue.saveCustomField(made)
-  context.record('custom-field.created', 'custom-field', made.id, null, imageOf(CustomField, made))
-  return answer({ type: 'custom-field', field: made })
+  const created = { ...field, id: context.rows.nextId('custom-field') }
+  catalogue.saveCustomField(created)
+  context.record(
+    'custom-field.created',
+    'custom-field',
+    created.id,
+    null,
+    imageOf(CustomField, created),
+  )
+  return answer({ type: 'custom-field', field: created })
 }
 
 export function updateCustomField(
@@ -44,12 +50,12 @@ export function updateCustomField(
   const { id, set } = command
   const old = catalogue.customField(id)
   if (old === null) return refuse({ code: 'custom-field-not-found', id })
-  const kept = (set.fieldType ?? old.fieldType) === 'select' ? old.fieldOptions : null
+  const fieldOptions = (set.fieldType ?? old.fieldType) === 'select' ? old.fieldOptions : null
   const merged = changeDetails(context, old.details, set)
   if ('refused' in merged) return merged.refused
   const { details } = merged
-  const other = { ...withoutDetails(set), updatedMs: timeMs, revision, details }
-  const field = { ...old, fieldOptions: kept, ...other }
+  const updates = { ...withoutDetails(set), updatedMs: timeMs, revision, details }
+  const field = { ...old, fieldOptions, ...updates }
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkField(context, field)
   if (refused !== null) return refused
   if (changesNothing(context, old, field)) return answer({ type: 'custom-field', field: old })
@@ -80,10 +86,10 @@ function checkField({ catalogue }: CommandContext, field: CustomField): Decision
     return invalid('field_type', fieldType, `must be one of ${TYPES.join(', ')}`)
   const refused = checkLine('field_name', fieldName, NAME_CHARACTERS_MAX) ?? checkOptions(field)
   if (refused !== null) return refused
-  const holder = catalogue.customFieldNamed(entityType, fieldName)
-  return holder === null || holder.id === id
+  const existing = catalogue.customFieldNamed(entityType, fieldName)
+  return existing === null || existing.id === id
     ? null
-    : refuse({ code: 'custom-field-exists', entityType, fieldName, id: holder.id })
+    : refuse({ code: 'custom-field-exists', entityType, fieldName, id: existing.id })
 }
 
 function checkOptions({ fieldType, fieldOptions }: CustomField): Decision | null {
@@ -95,9 +101,9 @@ function checkOptions({ fieldType, fieldOptions }: CustomField): Decision | null
     return invalid('field_options', 'null', 'a select has at least one option')
   if (fieldOptions.length > FIELD_OPTIONS_MAX)
     return invalid('field_options', fieldOptions.length, `must be at most ${FIELD_OPTIONS_MAX}`)
-  const twice = fieldOptions.find((option, n) => fieldOptions.indexOf(option) < n)
-  if (twice !== undefined)
-    return invalid('field_options', twice, 'an option may be given only once')
+  const duplicate = fieldOptions.find((option, n) => fieldOptions.indexOf(option) < n)
+  if (duplicate !== undefined)
+    return invalid('field_options', duplicate, 'an option may be given only once')
   for (const option of fieldOptions) {
     const refused = checkLine('field_options', option, OPTION_CHARACTERS_MAX)
     if (refused !== null) return refused

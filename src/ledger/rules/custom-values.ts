@@ -16,7 +16,7 @@ const FORBIDDEN_NAME = '__proto__'
 type Value = CustomFields[string]
 
 /** Before this version, a command replaced all custom fields instead of patching them. */
-const VERSION_OF_SINGLE_CHANGES = 7
+const PATCH_VERSION = 7
 
 /**
  * Applies a command's changes to an entity's custom fields. A refusal names `custom_fields.<name>`.
@@ -29,14 +29,14 @@ export function changeCustomFields(
   old: CustomFields | null,
   set: CustomFieldChanges,
 ): { readonly fields: CustomFields } | { readonly refused: Decision } {
-  if (context.version < VERSION_OF_SINGLE_CHANGES) {
+  if (context.version < PATCH_VERSION) {
     const fields = set as CustomFields
     const refused = checkCustomFields(context, entityType, fields)
     return refused === null ? { fields } : { refused }
   }
   // Values that are sent back unchanged are not checked again.
   if (old !== null && changesNothing(old, set)) return { fields: old }
-  const fields = merged(old ?? {}, set)
+  const fields = applyPatch(old ?? {}, set)
   const refused = checkCustomFields(context, entityType, fields, old ?? {})
   return refused === null ? { fields } : { refused }
 }
@@ -46,7 +46,7 @@ function changesNothing(old: CustomFields, set: CustomFieldChanges): boolean {
   return Object.entries(set).every(([name, value]) => valueIn(name) === value)
 }
 
-function merged(old: CustomFields, set: CustomFieldChanges): CustomFields {
+function applyPatch(old: CustomFields, set: CustomFieldChanges): CustomFields {
   const remaining = Object.entries({ ...old, ...set }).filter(([, value]) => value !== null)
   return Object.fromEntries(remaining) as CustomFields
 }
@@ -82,8 +82,8 @@ function definitionsOf(
   { catalogue }: CommandContext,
   entityType: FieldEntity | null,
 ): ReadonlyMap<string, CustomField> {
-  const own = catalogue.customFields().filter(field => field.entityType === entityType)
-  return new Map(own.map(field => [field.fieldName, field]))
+  const definitions = catalogue.customFields().filter(field => field.entityType === entityType)
+  return new Map(definitions.map(field => [field.fieldName, field]))
 }
 
 function checkFieldName(name: string): Decision | null {
@@ -107,7 +107,7 @@ function checkValue(
     case 'boolean':
       return typeof value === 'boolean' ? null : invalid(field, value, 'must be true or false')
     case 'date':
-      return isDay(value) ? null : invalid(field, value, 'must be a day as YYYY-MM-DD')
+      return isDate(value) ? null : invalid(field, value, 'must be a day as YYYY-MM-DD')
     case 'select':
       return checkOption(field, value, definition.fieldOptions ?? [])
   }
@@ -126,7 +126,7 @@ function checkOption(field: string, value: Value, options: readonly string[]): D
 }
 
 /** Uses the proleptic Gregorian calendar (ISO 8601). */
-function isDay(value: Value): boolean {
+function isDate(value: Value): boolean {
   const parts = /^(\d{4})-(\d{2})-(\d{2})$/.exec(String(value))
   if (parts === null) return false
   const [year = 0, month = 0, day = 0] = parts.slice(1).map(Number)

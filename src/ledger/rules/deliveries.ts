@@ -24,20 +24,20 @@ export function recordDeliveries(
   for (const { webhookId, seen, attempts } of reports) {
     const webhook = context.rows.webhooks.webhook(webhookId)
     if (webhook === null) continue
-    const report = new Report(context, webhook)
-    for (const attempt of attempts) report.take(attempt)
-    rows += report.end(seen)
+    const recorder = new AttemptRecorder(context, webhook)
+    for (const attempt of attempts) recorder.add(attempt)
+    rows += recorder.finish(seen)
   }
   return answer({ type: 'slice', rows, more: false })
 }
 
 /** Applies the reported attempts to one webhook. */
-class Report {
+class AttemptRecorder {
   private webhook: Webhook
   private pendingCount: number
-  private counted = 0
+  private recordedCount = 0
   /** First attempts are recorded in order, so once the retry queue is full all later ones are ignored. */
-  private isFull = false
+  private isQueueFull = false
 
   constructor(
     private readonly context: CommandContext,
@@ -47,53 +47,54 @@ class Report {
     this.pendingCount = context.rows.webhooks.pendingCount(before.id)
   }
 
-  take(attempt: ReportedAttempt): void {
-    if (attempt.attempt > 1) this.takeRepeated(attempt)
-    else if (comparePositions(attempt.position, this.webhook.seen) > 0) this.takeFirst(attempt)
+  add(attempt: ReportedAttempt): void {
+    if (attempt.attempt > 1) this.addRetry(attempt)
+    else if (comparePositions(attempt.position, this.webhook.seen) > 0)
+      this.addFirstAttempt(attempt)
   }
 
   /** @returns how many attempts counted. */
-  end(seen: HistoryPosition): number {
-    if (!this.isFull) this.moveSeen(seen)
+  finish(seen: HistoryPosition): number {
+    if (!this.isQueueFull) this.advanceSeen(seen)
     if (this.webhook !== this.before) this.context.rows.webhooks.saveWebhook(this.webhook)
-    return this.counted
+    return this.recordedCount
   }
 
-  private takeFirst(attempt: ReportedAttempt): void {
-    const waits = this.webhook.isActive && !isDelivered(attempt)
-    if (waits && this.pendingCount >= PENDING_MAX) this.isFull = true
-    if (this.isFull) return
-    this.keep(attempt)
-    this.moveSeen(attempt.position)
-    if (waits) this.wait(attempt)
+  private addFirstAttempt(attempt: ReportedAttempt): void {
+    const needsRetry = this.webhook.isActive && !isDelivered(attempt)
+    if (needsRetry && this.pendingCount >= PENDING_MAX) this.isQueueFull = true
+    if (this.isQueueFull) return
+    this.saveAttempt(attempt)
+    this.advanceSeen(attempt.position)
+    if (needsRetry) this.queueRetry(attempt)
   }
 
-  private takeRepeated(attempt: ReportedAttempt): void {
+  private addRetry(attempt: ReportedAttempt): void {
     const { webhooks } = this.context.rows
-    const waiting = webhooks.pendingDelivery(this.webhook.id, attempt.position)
-    if (waiting?.attempts !== attempt.attempt - 1) return
-    this.keep(attempt)
+    const pending = webhooks.pendingDelivery(this.webhook.id, attempt.position)
+    if (pending?.attempts !== attempt.attempt - 1) return
+    this.saveAttempt(attempt)
     if (!isDelivered(attempt) && attempt.attempt < ATTEMPTS_MAX) {
       webhooks.savePendingDelivery(this.pendingOf(attempt))
       return
     }
     webhooks.endPendingDelivery(this.webhook.id, attempt.position)
     this.pendingCount -= 1
-    if (!isDelivered(attempt)) this.giveUp()
+    if (!isDelivered(attempt)) this.countFailure()
   }
 
   /** Stores the attempt for display. A success resets the consecutive failure count. */
-  private keep(attempt: ReportedAttempt): void {
+  private saveAttempt(attempt: ReportedAttempt): void {
     const { rows, timeMs: attemptedMs } = this.context
     const { retryMs: _, ...fields } = attempt
     const id = rows.nextId('delivery')
     rows.webhooks.insertAttempt({ id, webhookId: this.webhook.id, ...fields, attemptedMs })
-    this.counted += 1
+    this.recordedCount += 1
     if (isDelivered(attempt))
       this.webhook = { ...this.webhook, failures: 0, lastDeliveryMs: attemptedMs }
   }
 
-  private wait(attempt: ReportedAttempt): void {
+  private queueRetry(attempt: ReportedAttempt): void {
     this.context.rows.webhooks.savePendingDelivery(this.pendingOf(attempt))
     this.pendingCount += 1
   }
@@ -103,18 +104,18 @@ class Report {
     return { webhookId: this.webhook.id, position, attempts: attempt, dueMs }
   }
 
-  private giveUp(): void {
+  private countFailure(): void {
     const failures = this.webhook.failures + 1
     if (failures < FAILURES_MAX) {
       this.webhook = { ...this.webhook, failures }
       return
     }
-    const off = { failures, isActive: false }
-    this.webhook = changeWebhook(this.context, 'webhook.disabled', this.webhook, off)
+    const disabled = { failures, isActive: false }
+    this.webhook = changeWebhook(this.context, 'webhook.disabled', this.webhook, disabled)
     this.pendingCount = 0
   }
 
-  private moveSeen(position: HistoryPosition): void {
+  private advanceSeen(position: HistoryPosition): void {
     const seen = laterPosition(this.webhook.seen, position)
     if (seen !== this.webhook.seen) this.webhook = { ...this.webhook, seen }
   }

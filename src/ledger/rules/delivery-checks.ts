@@ -44,51 +44,54 @@ function checkSize(reports: Reports): Decision | null {
 
 /** A position in the future would make the webhook miss events still to come. */
 function checkPosition(
-  { revision: now }: CommandContext,
+  { revision: currentRevision }: CommandContext,
   field: string,
   { revision, n }: HistoryPosition,
 ): Decision | null {
-  const isThere =
-    isWhole(revision, { min: 0, max: now }) && isWhole(n, { min: 0, max: LAST_OF_ENTRY })
-  return isThere ? null : invalid(field, `${revision}.${n}`, 'must be a place in history')
+  const exists =
+    isIntegerIn(revision, { min: 0, max: currentRevision }) &&
+    isIntegerIn(n, { min: 0, max: LAST_OF_ENTRY })
+  return exists ? null : invalid(field, `${revision}.${n}`, 'must be a place in history')
 }
 
 /** Out-of-order attempts would be mistaken for duplicates. */
 function checkOrder(attempts: readonly ReportedAttempt[]): Decision | null {
-  const at = attempts.findIndex(({ position }, index) => {
+  const outOfOrder = attempts.findIndex(({ position }, index) => {
     const before = attempts[index - 1]?.position
     return before !== undefined && comparePositions(before, position) > 0
   })
-  return at < 0 ? null : invalid('attempts', at, 'must be in the order of their positions')
+  return outOfOrder < 0
+    ? null
+    : invalid('attempts', outOfOrder, 'must be in the order of their positions')
 }
 
-function checkAttempt(context: CommandContext, of: ReportedAttempt): Decision | null {
-  const { position, event, attempt, statusCode, responseMs, error, retryMs } = of
+function checkAttempt(context: CommandContext, reported: ReportedAttempt): Decision | null {
+  const { position, event, attempt, statusCode, responseMs, error, retryMs } = reported
   return (
     checkPosition(context, 'position', position) ??
     (webhookEvents.includes(event) ? null : invalid('event', event, 'is no event')) ??
-    checkWhole('attempt', attempt, { min: 1, max: ATTEMPTS_MAX }) ??
+    checkInteger('attempt', attempt, { min: 1, max: ATTEMPTS_MAX }) ??
     (statusCode === null
       ? null
-      : checkWhole('status_code', statusCode, { min: 100, max: STATUS_CODE_MAX })) ??
+      : checkInteger('status_code', statusCode, { min: 100, max: STATUS_CODE_MAX })) ??
     (responseMs === null
       ? null
-      : checkWhole('response_ms', responseMs, { min: 0, max: TIME_MS_MAX })) ??
+      : checkInteger('response_ms', responseMs, { min: 0, max: TIME_MS_MAX })) ??
     (error === null ? null : checkText('error', error, ERROR_CHARACTERS_MAX)) ??
-    checkWhole('retry_ms', retryMs, { min: 0, max: TIME_MS_MAX - context.timeMs })
+    checkInteger('retry_ms', retryMs, { min: 0, max: TIME_MS_MAX - context.timeMs })
   )
 }
 
 type Bounds = { readonly min: number; readonly max: number }
 
-function checkWhole(field: string, value: number, bounds: Bounds): Decision | null {
+function checkInteger(field: string, value: number, bounds: Bounds): Decision | null {
   const { min, max } = bounds
-  return isWhole(value, bounds)
+  return isIntegerIn(value, bounds)
     ? null
     : invalid(field, value, `must be a whole number from ${min} to ${max}`)
 }
 
-function isWhole(value: number, { min, max }: Bounds): boolean {
+function isIntegerIn(value: number, { min, max }: Bounds): boolean {
   return Number.isSafeInteger(value) && value >= min && value <= max
 }
 

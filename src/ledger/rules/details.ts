@@ -1,4 +1,4 @@
-// Validates and merges the details of VRFs, tags, numbers and number pools.
+// Validates and merges the details of VRFs, tags, custom fields, numbers and number pools.
 import { type DetailChanges, type Details, NO_DETAILS } from '../details.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'

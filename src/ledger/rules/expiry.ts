@@ -13,24 +13,26 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   const { rowsMax } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
-  const { rows, overMs: timeMs, state } = context
+  const { rows, expiryCutoffMs: timeMs, state } = context
   const isMoving = (state.cluster?.time?.movingMs ?? 0) !== 0
   if (isMoving) return answer({ type: 'slice', rows: 0, more: false })
   // Read one extra row to find out whether another batch is needed.
   const limit = rowsMax + 1
-  const ends: (() => void)[] = []
-  for (const lease of rows.expiredClaims(timeMs, limit)) ends.push(() => endLease(context, lease))
-  if (ends.length < limit) {
-    const holds = rows.endedHolds(timeMs, limit - ends.length)
-    for (const hold of holds) ends.push(() => endHold(context, hold))
+  const actions: (() => void)[] = []
+  for (const lease of rows.expiredClaims(timeMs, limit))
+    actions.push(() => endLease(context, lease))
+  if (actions.length < limit) {
+    const holds = rows.endedHolds(timeMs, limit - actions.length)
+    for (const hold of holds) actions.push(() => endHold(context, hold))
   }
-  if (ends.length < limit) {
-    const reservations = rows.dueReservations(timeMs, limit - ends.length)
-    for (const one of reservations) ends.push(() => expireReservation(context, one))
+  if (actions.length < limit) {
+    const reservations = rows.dueReservations(timeMs, limit - actions.length)
+    for (const reservation of reservations)
+      actions.push(() => expireReservation(context, reservation))
   }
-  const due = ends.length
-  for (const end of ends.slice(0, rowsMax)) end()
-  return answer({ type: 'slice', rows: Math.min(due, rowsMax), more: due > rowsMax })
+  const dueCount = actions.length
+  for (const action of actions.slice(0, rowsMax)) action()
+  return answer({ type: 'slice', rows: Math.min(dueCount, rowsMax), more: dueCount > rowsMax })
 }
 
 /** A lease in a deleted pool ended with the pool, and is recorded as `sweep` would record it. */

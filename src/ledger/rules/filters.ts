@@ -19,13 +19,13 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
     checkLine('name', name, NAME_CHARACTERS_MAX) ??
     checkBytes('criteria', command.criteria, CRITERIA_BYTES_MAX)
   if (refused !== null) return refused
-  const read = readJsonObject(command.criteria)
-  if ('reason' in read) return invalid('criteria', '', read.reason)
+  const parsed = readJsonObject(command.criteria)
+  if ('reason' in parsed) return invalid('criteria', '', parsed.reason)
   // Escaping lone surrogates can make this longer than the input.
-  const criteria = JSON.stringify(read.object)
-  const tooMuch = checkBytes('criteria', criteria, CRITERIA_BYTES_MAX)
-  if (tooMuch !== null) return tooMuch
-  makeRoom(context, userId)
+  const criteria = JSON.stringify(parsed.object)
+  const tooLarge = checkBytes('criteria', criteria, CRITERIA_BYTES_MAX)
+  if (tooLarge !== null) return tooLarge
+  evictOldestIfFull(context, userId)
   const filter = { id: rows.nextId('filter'), userId, name, criteria, createdMs }
   rows.personal.filters.save(filter)
   context.record('filter.created', 'filter', filter.id, null, imageOf(SavedFilter, filter))
@@ -33,14 +33,14 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
 }
 
 export function deleteFilter(context: CommandContext, { id }: Command<'filter.delete'>): Decision {
-  const thing = context.rows.personal.filters.byKey(id)
-  const lookup = findAsOwnerOrAdmin(context, { noun: 'filter', id, thing })
+  const item = context.rows.personal.filters.byKey(id)
+  const lookup = findAsOwnerOrAdmin(context, { noun: 'filter', id, item })
   if ('refused' in lookup) return lookup.refused
   remove(context, lookup.found)
   return done()
 }
 
-function makeRoom(context: CommandContext, userId: number): void {
+function evictOldestIfFull(context: CommandContext, userId: number): void {
   const [oldest, ...others] = context.rows.personal.filters.oldest(userId, SAVED_FILTERS_MAX)
   if (oldest !== undefined && others.length + 1 >= SAVED_FILTERS_MAX) remove(context, oldest)
 }

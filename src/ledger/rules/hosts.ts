@@ -44,10 +44,10 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   }
   const { owner = null } = parsed.facts
   const facts = { description, owner, tags: tagList.tags, ttlMs: null }
-  const allocations = addresses.map((first, at) => {
+  const allocations = addresses.map((first, index) => {
     const place = { first, last: first, kind: 'address', prefixLength: null } as const
     const details = newDetails(context, parsed.facts)
-    return claimPlace(context, node, place, { ...facts, hostname: names[at] ?? null, details })
+    return claimPlace(context, node, place, { ...facts, hostname: names[index] ?? null, details })
   })
   return answer({ type: 'bulk', allocations })
 }
@@ -68,7 +68,7 @@ export function updateHost(context: CommandContext, command: Command<'host.updat
   )
 }
 
-/** A live allocation of addresses in a region, whoever made it. */
+/** Finds a live address or run in a region, whichever API created it. */
 export function findHost({ rows, space }: CommandContext, id: number): HostPlace | Decision {
   const allocation = rows.allocation(id)
   const isLive = allocation?.status === 'allocated' && allocation.kind !== 'block'
@@ -89,16 +89,16 @@ export function readHostname(text: string): string | Decision {
 
 /**
  * Refuses names that are repeated or used by another live host in the region, ignoring case.
- * @param own the allocation being renamed; null for a new one
+ * @param ownId the allocation being renamed; null for a new one
  */
 export function checkNamesFree(
   context: CommandContext,
   region: NetworkNode,
   names: readonly string[],
-  own: number | null,
+  ownId: number | null,
 ): Decision | null {
   const regionId = region.network.id
-  const taken = namesIn(context, region, own)
+  const taken = namesIn(context, region, ownId)
   for (const hostname of names) {
     const allocationId = taken.get(hostname)
     if (allocationId !== undefined) {
@@ -110,16 +110,16 @@ export function checkNamesFree(
   return null
 }
 
-/** Maps lowercase hostnames to allocation ids, skipping `except`. O(hosts in the region). */
+/** Maps lowercase hostnames to allocation ids, skipping `exceptId`. O(hosts in the region). */
 function namesIn(
   { rows }: CommandContext,
   region: NetworkNode,
-  except: number | null,
+  exceptId: number | null,
 ): Map<string, number> {
   const names = new Map<string, number>()
   for (const { network } of withNetworksInside(region)) {
     for (const { id, hostname } of rows.regions.hostNames(network.id)) {
-      if (id !== except) names.set(hostname.toLowerCase(), id)
+      if (id !== exceptId) names.set(hostname.toLowerCase(), id)
     }
   }
   return names

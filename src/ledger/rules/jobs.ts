@@ -15,10 +15,10 @@ const NOT_PERMITTED = 'Not permitted'
 
 export function applyTags(context: CommandContext, command: Command<'tags.apply'>): Decision {
   if (context.origin.userId === undefined) return notSignedIn()
-  const read = readTagWork(command, TAGGED_AT_ONCE_MAX)
-  if ('refused' in read) return read.refused
+  const parsed = readTagWork(command, TAGGED_AT_ONCE_MAX)
+  if ('refused' in parsed) return parsed.refused
   const outcomes = command.items.map(({ key, id }) => {
-    return { key, error: tagResource(context, read.work, id) }
+    return { key, error: tagResource(context, parsed.work, id) }
   })
   return answer({ type: 'tagged', outcomes })
 }
@@ -27,14 +27,14 @@ export function createTagJob(context: CommandContext, command: Command<'job.crea
   const { rows, origin, timeMs, revision } = context
   const { userId } = origin
   if (userId === undefined) return notSignedIn()
-  const read = readTagWork(command, TAGGED_BY_JOB_MAX)
-  if ('refused' in read) return read.refused
+  const parsed = readTagWork(command, TAGGED_BY_JOB_MAX)
+  if ('refused' in parsed) return parsed.refused
   if (rows.jobs.openCount(userId) >= JOBS_MAX)
     return refuse({ code: 'too-many-personal', noun: 'jobs', max: JOBS_MAX })
   const job: TagJob = {
     id: rows.nextId('job'),
     userId,
-    ...read.work,
+    ...parsed.work,
     items: command.items,
     outcomes: [],
     createdMs: timeMs,
@@ -50,22 +50,22 @@ export function createTagJob(context: CommandContext, command: Command<'job.crea
 /** The result's `rows` counts the resources processed. `more` means the job is not finished. */
 export function advanceJob(context: CommandContext, command: Command<'job.advance'>): Decision {
   const { id, from, count } = command
-  const isSlice = Number.isInteger(count) && count >= 1 && count <= TAGGED_AT_ONCE_MAX
-  if (!isSlice)
+  const isValidCount = Number.isInteger(count) && count >= 1 && count <= TAGGED_AT_ONCE_MAX
+  if (!isValidCount)
     return invalid('count', count, `must be a whole number from 1 to ${TAGGED_AT_ONCE_MAX}`)
   const job = context.rows.jobs.byKey(id)
   if (job === null || job.completedMs !== null)
     return answer({ type: 'slice', rows: 0, more: false })
   if (from !== job.outcomes.length) return answer({ type: 'slice', rows: 0, more: true })
-  const done = tagSlice(context, job, count)
-  const outcomes = [...job.outcomes, ...done]
+  const batchOutcomes = tagBatch(context, job, count)
+  const outcomes = [...job.outcomes, ...batchOutcomes]
   const more = outcomes.length < job.items.length
   saveProgress(context, job, { ...job, outcomes, startedMs: job.startedMs ?? context.timeMs }, more)
-  return answer({ type: 'slice', rows: done.length, more })
+  return answer({ type: 'slice', rows: batchOutcomes.length, more })
 }
 
 /** Acts on behalf of the job's creator, if they still have permission. */
-function tagSlice(context: CommandContext, job: TagJob, count: number): (string | null)[] {
+function tagBatch(context: CommandContext, job: TagJob, count: number): (string | null)[] {
   const from = job.outcomes.length
   const items = job.items.slice(from, from + count)
   const user = context.identities.user(job.userId)

@@ -3,7 +3,7 @@ import type { Allocation } from '../entities.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
-const JUST_NOW_MS = 10 * 60_000
+const NEW_ALLOCATION_MS = 10 * 60_000
 
 /** @param hours the network's hold period; 0 means there is no hold to skip */
 export function checkJustMade(
@@ -14,14 +14,16 @@ export function checkJustMade(
   const { id, allocatedMs } = allocation
   if (hours === 0) return null
   const change =
-    context.timeMs - allocatedMs <= JUST_NOW_MS ? context.lastChangeOf(allocation) : null
-  const isOwn = change?.action === 'allocation.created' && isCaller(context, change.origin)
-  return isOwn ? null : refuse({ code: 'hold-due', id, hours })
+    context.timeMs - allocatedMs <= NEW_ALLOCATION_MS ? context.lastChangeOf(allocation) : null
+  const isCreatedByCaller =
+    change?.action === 'allocation.created' && isCaller(context, change.origin)
+  return isCreatedByCaller ? null : refuse({ code: 'hold-due', id, hours })
 }
 
 /** Signed-in users are compared by id, as names can be reused. */
-function isCaller({ origin }: CommandContext, maker: CommandContext['origin']): boolean {
+function isCaller({ origin }: CommandContext, creator: CommandContext['origin']): boolean {
   return (
-    maker.userId === origin.userId && (maker.userId !== undefined || maker.actor === origin.actor)
+    creator.userId === origin.userId &&
+    (creator.userId !== undefined || creator.actor === origin.actor)
   )
 }

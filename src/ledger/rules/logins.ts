@@ -1,4 +1,4 @@
-// Counts logins and failed logins, the same on every node.
+// Records successful and failed logins in the replicated state, so limits apply across all nodes.
 import type { Command } from '../commands.js'
 import { LOGIN_FAILURES_MAX } from '../identity/commands.js'
 import type { Identities } from '../identity/identities.js'
@@ -23,7 +23,7 @@ export function recordLogin(context: CommandContext, command: Command<'login.rec
   })
 }
 
-/** Counted for the name and address, and for the account if there is one. */
+/** Counts the failure per (username, client address), and against the account if it exists. */
 export function recordLoginFailure(
   context: CommandContext,
   command: Command<'login.fail'>,
@@ -40,20 +40,20 @@ function countFailure(
   { identities, timeMs }: CommandContext,
   { failuresKey: key, windowMs }: Command<'login.fail'>,
 ): number {
-  const known = identities.loginFailures(key)
-  const isInWindow = known !== null && known.sinceMs > timeMs - windowMs
-  if (known === null && identities.loginFailureCount >= LOGIN_FAILURES_MAX) {
-    identities.deleteLoginFailures(oldest(identities).key)
+  const previous = identities.loginFailures(key)
+  const isInWindow = previous !== null && previous.sinceMs > timeMs - windowMs
+  if (previous === null && identities.loginFailureCount >= LOGIN_FAILURES_MAX) {
+    identities.deleteLoginFailures(oldestFailures(identities).key)
   }
   const failures = isInWindow
-    ? { ...known, count: known.count + 1 }
+    ? { ...previous, count: previous.count + 1 }
     : { key, count: 1, sinceMs: timeMs }
   identities.saveLoginFailures(failures)
   return failures.count
 }
 
 /** Compares values rather than insertion order, so a restarted node evicts the same entry. */
-function oldest(identities: Identities): LoginFailures {
+function oldestFailures(identities: Identities): LoginFailures {
   return [...identities.allLoginFailures()].reduce((a, b) => {
     if (a.sinceMs !== b.sinceMs) return a.sinceMs < b.sinceMs ? a : b
     return a.key < b.key ? a : b

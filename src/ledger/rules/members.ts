@@ -20,14 +20,14 @@ const ADDRESS_LENGTH_MAX = 300
 /** `member.update` later binds the new id to the first data directory seen with it. */
 export function addMember(context: CommandContext, command: AddMemberCommand): Decision {
   const { nodeId, raftAddress, apiAddress, replaces } = command
-  const book = new Book(context)
+  const book = new AddressBook(context)
   if (context.state.cluster === null)
     return invalid('node_id', nodeId, 'the cluster is not founded yet')
-  const sharesWith = command.inPlace === true ? replaces : null
+  const addressSharedWith = command.inPlace === true ? replaces : null
   const refused =
-    refuseNewcomer(book, nodeId) ?? checkAddresses(book, [nodeId, sharesWith], command)
+    checkNewMember(book, nodeId) ?? checkAddresses(book, [nodeId, addressSharedWith], command)
   if (refused !== null) return refused
-  const busy = book.busy()
+  const busy = book.checkNoChangeUnderWay()
   if (busy !== null) return busy
   const member: Member = { nodeId, raftAddress, apiAddress, dataUuid: null }
   if (replaces === null) {
@@ -36,19 +36,19 @@ export function addMember(context: CommandContext, command: AddMemberCommand): D
   }
   const old = book.find(replaces)
   if (old === null) return refuse({ code: 'member-not-found', nodeId: replaces })
-  const full = book.removedFull()
+  const full = book.checkRemovedLimit()
   if (full !== null) return full
   book.put({ ...member, replaces }, 'member.added')
   book.put({ ...old, leaving: true }, 'member.leaving')
   return done()
 }
 
-function refuseNewcomer(book: Book, nodeId: number): Decision | null {
+function checkNewMember(book: AddressBook, nodeId: number): Decision | null {
   if (!Number.isSafeInteger(nodeId) || nodeId < 1)
     return invalid('node_id', nodeId, 'it must be a whole number from 1')
-  const known = book.find(nodeId)
-  if (known !== null)
-    return refuse({ code: 'member-exists', nodeId, raftAddress: known.raftAddress })
+  const existing = book.find(nodeId)
+  if (existing !== null)
+    return refuse({ code: 'member-exists', nodeId, raftAddress: existing.raftAddress })
   if (book.removed.includes(nodeId)) return refuse({ code: 'member-id-used', nodeId })
   if (book.members.length < MEMBERS_MAX) return null
   return refuse({ code: 'too-many-members', what: 'members', max: MEMBERS_MAX })
@@ -56,19 +56,23 @@ function refuseNewcomer(book: Book, nodeId: number): Decision | null {
 
 export function updateMember(context: CommandContext, command: Command<'member.update'>): Decision {
   const { nodeId, set } = command
-  const book = new Book(context)
-  const known = book.find(nodeId)
-  if (known === null) return refuse({ code: 'member-not-found', nodeId })
-  const refused = checkAddresses(book, [nodeId, known.replaces ?? null], set)
+  const book = new AddressBook(context)
+  const existing = book.find(nodeId)
+  if (existing === null) return refuse({ code: 'member-not-found', nodeId })
+  const refused = checkAddresses(book, [nodeId, existing.replaces ?? null], set)
   if (refused !== null) return refused
-  if (set.dataUuid !== undefined && known.dataUuid !== null && known.dataUuid !== set.dataUuid)
+  if (
+    set.dataUuid !== undefined &&
+    existing.dataUuid !== null &&
+    existing.dataUuid !== set.dataUuid
+  )
     return refuse({ code: 'member-other-data', nodeId })
-  const changed = { ...known, ...set }
-  const same =
-    changed.raftAddress === known.raftAddress &&
-    changed.apiAddress === known.apiAddress &&
-    changed.dataUuid === known.dataUuid
-  if (!same) book.put(changed, 'member.changed')
+  const changed = { ...existing, ...set }
+  const isUnchanged =
+    changed.raftAddress === existing.raftAddress &&
+    changed.apiAddress === existing.apiAddress &&
+    changed.dataUuid === existing.dataUuid
+  if (!isUnchanged) book.put(changed, 'member.changed')
   return done()
 }
 
@@ -76,47 +80,47 @@ export function updateMember(context: CommandContext, command: Command<'member.u
 export function removeMember(context: CommandContext, command: RemoveMemberCommand): Decision {
   const { nodeId } = command
   const forced = command.forced === true ? ({ forced: true } as const) : {}
-  const book = new Book(context)
-  const known = book.find(nodeId)
-  if (known === null) return refuse({ code: 'member-not-found', nodeId })
-  if (known.leaving === true) {
-    if (known.forced !== command.forced && command.forced === true)
-      book.put({ ...known, ...forced }, 'member.leaving')
+  const book = new AddressBook(context)
+  const existing = book.find(nodeId)
+  if (existing === null) return refuse({ code: 'member-not-found', nodeId })
+  if (existing.leaving === true) {
+    if (existing.forced !== command.forced && command.forced === true)
+      book.put({ ...existing, ...forced }, 'member.leaving')
     return done()
   }
-  const full = book.removedFull()
+  const full = book.checkRemovedLimit()
   if (full !== null) return full
-  const { replaces, ...member } = known
+  const { replaces, ...member } = existing
   const replaced = replaces === undefined ? null : book.find(replaces)
   if (replaced === null) {
-    const refused = book.busy()
+    const refused = book.checkNoChangeUnderWay()
     if (refused !== null) return refused
     if (book.members.length === 1) return refuse({ code: 'last-member', nodeId })
   } else {
     // The replacement is cancelled, so the old node stays.
-    book.put(staying(replaced), 'member.changed')
+    book.put(withoutRemoval(replaced), 'member.changed')
   }
   book.put({ ...member, leaving: true, ...forced }, 'member.leaving')
   return done()
 }
 
-/** Refused once the node is gone: it can only come back as a new one. */
+/** Cancels a pending removal. Once the node is removed, it can only rejoin under a new id. */
 export function keepMember(context: CommandContext, { nodeId }: Command<'member.keep'>): Decision {
-  const book = new Book(context)
-  const known = book.find(nodeId)
-  if (known === null) return refuse({ code: 'member-not-found', nodeId })
-  if (known.leaving !== true) return refuse({ code: 'member-not-leaving', nodeId })
-  book.put(staying(known), 'member.changed')
+  const book = new AddressBook(context)
+  const existing = book.find(nodeId)
+  if (existing === null) return refuse({ code: 'member-not-found', nodeId })
+  if (existing.leaving !== true) return refuse({ code: 'member-not-leaving', nodeId })
+  book.put(withoutRemoval(existing), 'member.changed')
   const successor = book.members.find(member => member.replaces === nodeId)
   if (successor === undefined) return done()
-  const full = book.removedFull()
+  const full = book.checkRemovedLimit()
   if (full !== null) return full
   const { replaces: _, ...member } = successor
   book.put({ ...member, leaving: true }, 'member.leaving')
   return done()
 }
 
-function staying(member: Member): Member {
+function withoutRemoval(member: Member): Member {
   const { leaving: _, forced: __, ...rest } = member
   return rest
 }
@@ -126,23 +130,23 @@ export function forgetMember(
   context: CommandContext,
   { nodeId }: Command<'member.forget'>,
 ): Decision {
-  const book = new Book(context)
-  const known = book.find(nodeId)
-  if (known === null)
+  const book = new AddressBook(context)
+  const existing = book.find(nodeId)
+  if (existing === null)
     return book.removed.includes(nodeId) ? done() : refuse({ code: 'member-not-found', nodeId })
-  if (known.leaving !== true) return refuse({ code: 'member-not-leaving', nodeId })
-  book.remove(known)
+  if (existing.leaving !== true) return refuse({ code: 'member-not-leaving', nodeId })
+  book.remove(existing)
   for (const member of book.members) {
     if (member.replaces !== nodeId) continue
-    const { replaces: _, ...settled } = member
-    book.put(settled, 'member.changed')
+    const { replaces: _, ...successor } = member
+    book.put(successor, 'member.changed')
   }
   return done()
 }
 
 /** @param allowed ids of the nodes that may already have this address */
 function checkAddresses(
-  book: Book,
+  book: AddressBook,
   allowed: readonly (number | null)[],
   { raftAddress, apiAddress = '' }: Partial<Pick<Member, 'raftAddress' | 'apiAddress'>>,
 ): Decision | null {
@@ -159,7 +163,7 @@ function checkAddresses(
 }
 
 /** Edits the address book, recording every change in history. */
-class Book {
+class AddressBook {
   constructor(readonly context: CommandContext) {}
 
   get members(): readonly Member[] {
@@ -175,14 +179,14 @@ class Book {
   }
 
   /** Refuses while another change is under way. */
-  busy(): Decision | null {
+  checkNoChangeUnderWay(): Decision | null {
     const leaving = this.members.find(member => member.leaving === true)
     if (leaving === undefined) return null
     return refuse({ code: 'member-change-under-way', nodeId: leaving.nodeId })
   }
 
   /** Ids of removed nodes are kept for ever, so their number is limited. */
-  removedFull(): Decision | null {
+  checkRemovedLimit(): Decision | null {
     if (this.removed.length < REMOVED_MEMBERS_MAX) return null
     return refuse({ code: 'too-many-members', what: 'removed', max: REMOVED_MEMBERS_MAX })
   }

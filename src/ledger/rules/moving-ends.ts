@@ -32,16 +32,16 @@ export function noteEnd(
 /** Does nothing if the entity is gone. */
 export function moveEnd(context: CommandContext, { kind, id }: End, byMs: number): void {
   const { rows, identities, revision } = context
-  const moved = (endMs: number) => Math.max(0, Math.min(TIME_MS_MAX, endMs + byMs))
-  const movedOrNull = (endMs: number | null) => (endMs === null ? null : moved(endMs))
+  const shift = (endMs: number) => Math.max(0, Math.min(TIME_MS_MAX, endMs + byMs))
+  const shiftOrNull = (endMs: number | null) => (endMs === null ? null : shift(endMs))
   switch (kind) {
     case 'claim':
-      moveClaim(context, rows.allocation(id), movedOrNull)
+      moveClaim(context, rows.allocation(id), shiftOrNull)
       return
     case 'reservation': {
       const before = rows.reservation(id)
       if (before?.status !== 'active') return
-      const after = { ...before, expiresMs: movedOrNull(before.expiresMs), revision }
+      const after = { ...before, expiresMs: shiftOrNull(before.expiresMs), revision }
       rows.updateReservation(after)
       const images = [imageOf(Reservation, before), imageOf(Reservation, after)] as const
       context.record('reservation.renewed', 'reservation', id, ...images)
@@ -50,7 +50,7 @@ export function moveEnd(context: CommandContext, { kind, id }: End, byMs: number
     case 'api-token': {
       const before = identities.apiToken(id)
       if (before === null) return
-      const [expiresMs, createdMs] = [movedOrNull(before.expiresMs), moved(before.createdMs)]
+      const [expiresMs, createdMs] = [shiftOrNull(before.expiresMs), shift(before.createdMs)]
       const after = { ...before, expiresMs, createdMs, revision }
       identities.saveApiToken(after)
       const images = [imageOf(ApiToken, before), imageOf(ApiToken, after)] as const
@@ -60,7 +60,7 @@ export function moveEnd(context: CommandContext, { kind, id }: End, byMs: number
     case 'share': {
       const before = rows.personal.shares.byKey(id)
       if (before === null) return
-      const [expiresMs, createdMs] = [moved(before.expiresMs), moved(before.createdMs)]
+      const [expiresMs, createdMs] = [shift(before.expiresMs), shift(before.createdMs)]
       const after = { ...before, expiresMs, createdMs, revision }
       rows.personal.shares.save(after)
       context.record('share.renewed', 'share', id, imageOf(Share, before), imageOf(Share, after))
@@ -71,14 +71,14 @@ export function moveEnd(context: CommandContext, { kind, id }: End, byMs: number
 function moveClaim(
   context: CommandContext,
   before: Allocation | null,
-  moved: (endMs: number | null) => number | null,
+  shift: (endMs: number | null) => number | null,
 ): void {
   if (before === null || endOf(before) === null) return
   const { revision } = context
   const isLive = before.status === 'allocated'
   const after = isLive
-    ? { ...before, expiresMs: moved(before.expiresMs), revision }
-    : { ...before, heldUntilMs: moved(before.heldUntilMs), revision }
+    ? { ...before, expiresMs: shift(before.expiresMs), revision }
+    : { ...before, heldUntilMs: shift(before.heldUntilMs), revision }
   context.rows.updateAllocation(after)
   recordAllocation(context, isLive ? 'allocation.renewed' : 'allocation.updated', before, after)
 }

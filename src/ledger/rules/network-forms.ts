@@ -17,7 +17,7 @@ export function resizeNetwork(
   context: CommandContext,
   command: Command<'network.resize'>,
 ): Decision {
-  const node = find(context, command)
+  const node = findNetwork(context, command)
   if ('ok' in node) return node
   const { network } = node
   const cidr = parseCidr(command.cidr)
@@ -25,11 +25,11 @@ export function resizeNetwork(
   if (cidr.family !== network.family || !(contains(cidr, network) || contains(network, cidr)))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
   if (cidr.prefixLength === network.prefixLength) return answer({ type: 'network', network })
-  return one(refit(context, [node], [{ ...network, ...cidr }]))
+  return firstNetworkResult(refit(context, [node], [{ ...network, ...cidr }]))
 }
 
 export function splitNetwork(context: CommandContext, command: Command<'network.split'>): Decision {
-  const node = find(context, command)
+  const node = findNetwork(context, command)
   if ('ok' in node) return node
   const { network } = node
   const { family, first, prefixLength, subnet } = network
@@ -45,15 +45,15 @@ export function splitNetwork(context: CommandContext, command: Command<'network.
   const size = 1n << BigInt(addressBits(family) - command.prefixLength)
   // Every part keeps a link-local gateway.
   const gateway = gatewayOf(network)
-  const targets = Array.from({ length: 2 ** bits }, (_, at) => {
-    const cidr = { family, first: first + BigInt(at) * size, prefixLength: command.prefixLength }
-    const hasGateway = gateway === null || isIn(cidr, gateway)
+  const targets = Array.from({ length: 2 ** bits }, (_, index) => {
+    const cidr = { family, first: first + BigInt(index) * size, prefixLength: command.prefixLength }
+    const hasGateway = gateway === null || containsAddress(cidr, gateway)
     const facet = subnet && { ...subnet, gateway: hasGateway ? subnet.gateway : null }
-    return { ...network, ...cidr, subnet: facet, id: at === 0 ? network.id : 0 }
+    return { ...network, ...cidr, subnet: facet, id: index === 0 ? network.id : 0 }
   })
   const networks = refit(context, [node], targets)
   if ('ok' in networks) return networks
-  const results = networks.map(made => ({ type: 'network', network: made }) as const)
+  const results = networks.map(part => ({ type: 'network', network: part }) as const)
   return answer({ type: 'transaction', results })
 }
 
@@ -61,7 +61,7 @@ export function mergeNetworks(
   context: CommandContext,
   command: Command<'network.merge'>,
 ): Decision {
-  const node = find(context, command)
+  const node = findNetwork(context, command)
   if ('ok' in node) return node
   const nodes = [node]
   for (const id of new Set(command.others)) {
@@ -78,41 +78,48 @@ export function mergeNetworks(
   }
   if (nodes.length < 2) return invalid('with', '', 'must name another network')
   const { network } = node
-  const cidr = nodes.reduce<Cidr>((around, { network }) => common(around, network), network)
-  const gateways = nodes.flatMap(one => gatewayOf(one.network) ?? [])
+  const cidr = nodes.reduce<Cidr>(
+    (supernet, { network }) => commonSupernet(supernet, network),
+    network,
+  )
+  const gateways = nodes.flatMap(firstNetworkResult => gatewayOf(firstNetworkResult.network) ?? [])
   const { subnet } = network
-  const noted = nodes.flatMap(one => one.network.subnet?.gateway ?? [])
-  const gateway = subnet?.gateway ?? gateways[0] ?? noted[0] ?? null
+  const configuredGateways = nodes.flatMap(
+    firstNetworkResult => firstNetworkResult.network.subnet?.gateway ?? [],
+  )
+  const gateway = subnet?.gateway ?? gateways[0] ?? configuredGateways[0] ?? null
   const facet =
     subnet ??
-    nodes.find(one => (one.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
+    nodes.find(
+      firstNetworkResult => (firstNetworkResult.network.subnet?.gateway ?? null) === gateway,
+    )?.network.subnet ??
     null
   const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
-  return one(refit(context, inTreeOrder(nodes), [merged]))
+  return firstNetworkResult(refit(context, inTreeOrder(nodes), [merged]))
 }
 
 export function moveNetwork(context: CommandContext, command: Command<'network.move'>): Decision {
-  const node = find(context, command)
+  const node = findNetwork(context, command)
   if ('ok' in node) return node
   const { network } = node
   const vrf = context.vrfs.named(command.vrf)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: command.vrf })
   if (vrf.id === network.vrfId) return answer({ type: 'network', network })
   const { exact, inside } = surroundingsOf(context.space, vrf.id, network, 1)
-  const there = exact ?? inside[0]
-  if (there !== undefined) return networkInTheWay(network, there)
-  const tree = treeOf(node)
-  const targets = tree.map(one => ({ ...one.network, vrfId: vrf.id }))
-  return one(refit(context, tree, targets))
+  const obstacle = exact ?? inside[0]
+  if (obstacle !== undefined) return networkInTheWay(network, obstacle)
+  const tree = subtreeOf(node)
+  const targets = tree.map(firstNetworkResult => ({ ...firstNetworkResult.network, vrfId: vrf.id }))
+  return firstNetworkResult(refit(context, tree, targets))
 }
 
 /** Returns the first network as the result, or passes on a refusal. */
-function one(networks: readonly Network[] | Decision): Decision {
+function firstNetworkResult(networks: readonly Network[] | Decision): Decision {
   if ('ok' in networks) return networks
   return answer({ type: 'network', network: networks[0] as Network })
 }
 
-function find(
+function findNetwork(
   { space }: CommandContext,
   { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
 ): NetworkNode | Decision {
@@ -121,31 +128,31 @@ function find(
   return checkRevision(ifRevision, node.network.revision) ?? node
 }
 
-/** Largest first. */
+/** Largest network first, so parents come before their children. */
 function inTreeOrder(nodes: readonly NetworkNode[]): NetworkNode[] {
   return [...nodes].sort((a, b) => a.network.prefixLength - b.network.prefixLength)
 }
 
-function treeOf(node: NetworkNode): NetworkNode[] {
-  return inTreeOrder([node, ...node.children.flatMap(treeOf)])
+function subtreeOf(node: NetworkNode): NetworkNode[] {
+  return inTreeOrder([node, ...node.children.flatMap(subtreeOf)])
 }
 
 /** The smallest CIDR that contains both. */
-function common(one: Cidr, other: Cidr): Cidr {
-  const { family } = one
-  let prefixLength = Math.min(one.prefixLength, other.prefixLength)
+function commonSupernet(firstNetworkResult: Cidr, b: Cidr): Cidr {
+  const { family } = firstNetworkResult
+  let prefixLength = Math.min(firstNetworkResult.prefixLength, b.prefixLength)
   const firstOf = ({ first }: Cidr) => {
     const bits = BigInt(addressBits(family) - prefixLength)
     return (first >> bits) << bits
   }
-  while (firstOf(one) !== firstOf(other)) prefixLength--
-  return { family, first: firstOf(one), prefixLength }
+  while (firstOf(firstNetworkResult) !== firstOf(b)) prefixLength--
+  return { family, first: firstOf(firstNetworkResult), prefixLength }
 }
 
 function contains(outer: Cidr, inner: Cidr): boolean {
   return rangeContains(networkRange(outer), networkRange(inner))
 }
 
-function isIn(cidr: Cidr, address: bigint): boolean {
+function containsAddress(cidr: Cidr, address: bigint): boolean {
   return rangeContains(networkRange(cidr), { first: address, last: address })
 }

@@ -52,7 +52,7 @@ export function planNetwork(
   converting: Reservation | null = null,
 ): NetworkPlan | Decision {
   const { exact, parent } = context.space.locate(site.vrfId, site.cidr)
-  if (exact !== null) return alreadyThere(exact)
+  if (exact !== null) return networkExists(exact)
   const adoption = planAdoption(context, { ...site, parent, gateway, converting })
   return 'ok' in adoption ? adoption : { ...site, adoption }
 }
@@ -112,7 +112,7 @@ export function updateNetwork(
   return answer({ type: 'network', network })
 }
 
-/** Its holds end with it; `expire` updates their rows later. */
+/** The network's holds end with it; `expire` updates their rows later. */
 export function deleteNetwork(
   context: CommandContext,
   command: Command<'network.delete'>,
@@ -138,14 +138,25 @@ export function networkInUse(id: number, allocations: number, reservations: numb
 export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network
-  const bare = { ...network, pool: null, updatedMs: context.timeMs, revision: context.revision }
-  const last = network.pool === null ? network : bare
+  const withoutPool = {
+    ...network,
+    pool: null,
+    updatedMs: context.timeMs,
+    revision: context.revision,
+  }
+  const finalState = network.pool === null ? network : withoutPool
   context.rows.networks.delete(id)
   context.space.removeNetwork(node, enclosureOf(context, node))
-  if (last !== network) {
-    context.record('pool.deleted', 'network', id, imageOf(Network, network), imageOf(Network, last))
+  if (finalState !== network) {
+    context.record(
+      'pool.deleted',
+      'network',
+      id,
+      imageOf(Network, network),
+      imageOf(Network, finalState),
+    )
   }
-  context.record('network.deleted', 'network', id, imageOf(Network, last), null)
+  context.record('network.deleted', 'network', id, imageOf(Network, finalState), null)
 }
 
 /** Whether the network is inside a live or held block of its parent. */
@@ -176,7 +187,7 @@ function firstFreeSite(
   const refused = checkPrefixLength(prefixLength, addressBits(network.family))
   if (refused !== null) return refused
   const wanted = `/${prefixLength}`
-  if (prefixLength === network.prefixLength) return alreadyThere(parent)
+  if (prefixLength === network.prefixLength) return networkExists(parent)
   if (prefixLength < network.prefixLength) {
     return refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
   }
@@ -188,7 +199,7 @@ function firstFreeSite(
   return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }
 }
 
-function alreadyThere(node: NetworkNode): Decision {
+function networkExists(node: NetworkNode): Decision {
   const { network } = node
   return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
 }

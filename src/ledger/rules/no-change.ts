@@ -1,9 +1,9 @@
 // Detects no-op edits, which write nothing and keep the entity's revision.
 import type { CommandContext } from './command-context.js'
 
-/** Before this version each edit got a revision. */
+/** Before this version, even a no-op edit got a new revision. */
 const SINCE_VERSION = 7
-/** Each edit sets these. */
+/** Ignored, because every edit sets them. */
 const NOT_COMPARED: ReadonlySet<string> = new Set(['updatedMs', 'revision'])
 
 export function changesNothing(
@@ -11,17 +11,17 @@ export function changesNothing(
   before: object,
   after: object,
 ): boolean {
-  return version >= SINCE_VERSION && isSame(before, after, NOT_COMPARED)
+  return version >= SINCE_VERSION && deepEqual(before, after, NOT_COMPARED)
 }
 
 /** Deep equality for plain data, ignoring key order. */
-function isSame(one: unknown, other: unknown, except?: ReadonlySet<string>): boolean {
-  if (Object.is(one, other)) return true
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
-    return false
-  if (Array.isArray(one) !== Array.isArray(other)) return false
-  const names = new Set([...Object.keys(one), ...Object.keys(other)])
+function deepEqual(a: unknown, b: unknown, ignoredKeys?: ReadonlySet<string>): boolean {
+  if (Object.is(a, b)) return true
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
+  if (Array.isArray(a) !== Array.isArray(b)) return false
+  const names = new Set([...Object.keys(a), ...Object.keys(b)])
   return [...names].every(
-    name => except?.has(name) === true || isSame(Reflect.get(one, name), Reflect.get(other, name)),
+    name =>
+      ignoredKeys?.has(name) === true || deepEqual(Reflect.get(a, name), Reflect.get(b, name)),
   )
 }

@@ -14,7 +14,7 @@ import { checkResource } from './resources.js'
 /** 100 % in hundredths of a percent. */
 const THRESHOLD_MAX = 10_000
 
-type RuleSet = Command<'rule.update'>['set']
+type RuleChanges = Command<'rule.update'>['set']
 
 export function createRule(context: CommandContext, command: Command<'rule.create'>): Decision {
   const { rows, origin, timeMs, revision } = context
@@ -42,11 +42,11 @@ export function createRule(context: CommandContext, command: Command<'rule.creat
 
 export function updateRule(context: CommandContext, { id, set }: Command<'rule.update'>): Decision {
   const { rows, timeMs } = context
-  const lookup = findOwn(context, { noun: 'rule', id, thing: rows.personal.rules.byKey(id) })
+  const lookup = findOwn(context, { noun: 'rule', id, item: rows.personal.rules.byKey(id) })
   if ('refused' in lookup) return lookup.refused
   const old = lookup.found
   const rule = { ...old, ...set, updatedMs: timeMs }
-  const refused = checkFacts(rule) ?? (namesResources(set) ? checkResources(context, rule) : null)
+  const refused = checkFacts(rule) ?? (setsResources(set) ? checkResources(context, rule) : null)
   if (refused !== null) return refused
   if (changesNothing(context, old, rule)) return answer({ type: 'rule', rule: old })
   if (resetsCrossings(old, rule)) rows.personal.crossings.endAllOf(id)
@@ -55,7 +55,7 @@ export function updateRule(context: CommandContext, { id, set }: Command<'rule.u
 
 export function deleteRule(context: CommandContext, { id }: Command<'rule.delete'>): Decision {
   const { personal } = context.rows
-  const lookup = findAsOwnerOrAdmin(context, { noun: 'rule', id, thing: personal.rules.byKey(id) })
+  const lookup = findAsOwnerOrAdmin(context, { noun: 'rule', id, item: personal.rules.byKey(id) })
   if ('refused' in lookup) return lookup.refused
   personal.rules.delete(id)
   context.record('rule.deleted', 'rule', id, imageOf(NotificationRule, lookup.found), null)
@@ -80,7 +80,7 @@ export function replaceRule(
   return rule
 }
 
-function namesResources({ resourceType, resourceIds }: RuleSet): boolean {
+function setsResources({ resourceType, resourceIds }: RuleChanges): boolean {
   return resourceType !== undefined || resourceIds !== undefined
 }
 

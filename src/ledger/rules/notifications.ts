@@ -13,8 +13,8 @@ export function readNotification(
   { id, isRead }: Command<'notification.read'>,
 ): Decision {
   const { rows, timeMs, revision } = context
-  const thing = rows.personal.notifications.byKey(id)
-  const lookup = findOwn(context, { noun: 'notification', id, thing })
+  const item = rows.personal.notifications.byKey(id)
+  const lookup = findOwn(context, { noun: 'notification', id, item })
   if ('refused' in lookup) return lookup.refused
   const { found } = lookup
   if (isRead === (found.readMs !== null))
@@ -30,8 +30,8 @@ export function deleteNotification(
   context: CommandContext,
   { id }: Command<'notification.delete'>,
 ): Decision {
-  const thing = context.rows.personal.notifications.byKey(id)
-  const lookup = findAsOwnerOrAdmin(context, { noun: 'notification', id, thing })
+  const item = context.rows.personal.notifications.byKey(id)
+  const lookup = findAsOwnerOrAdmin(context, { noun: 'notification', id, item })
   if ('refused' in lookup) return lookup.refused
   remove(context, lookup.found)
   return done()
@@ -40,18 +40,18 @@ export function deleteNotification(
 /** Creates an unread notification. */
 export function raiseNotification(
   context: CommandContext,
-  about: Omit<Notification, 'id' | 'createdMs' | 'readMs' | 'revision'>,
+  fields: Omit<Notification, 'id' | 'createdMs' | 'readMs' | 'revision'>,
 ): void {
   const { rows, timeMs: createdMs, revision } = context
   const { personal } = rows
-  const { userId } = about
+  const { userId } = fields
   const oldest =
     personal.notifications.count(userId) >= NOTIFICATIONS_MAX
       ? personal.notifications.oldest(userId)
       : null
   if (oldest !== null) remove(context, oldest)
   const id = rows.nextId('notification')
-  const notification = { id, ...about, createdMs, readMs: null, revision }
+  const notification = { id, ...fields, createdMs, readMs: null, revision }
   personal.notifications.save(notification)
   const image = imageOf(Notification, notification)
   context.record('notification.created', 'notification', id, null, image)

@@ -23,9 +23,9 @@ export function createNumberPool(
     checkAdministrator(command) ??
     checkRange(command)
   if (refused !== null) return refused
-  const holder = context.numbers.poolNamed(name)
-  if (holder !== null) {
-    return refuse({ code: 'pool-exists', kind: 'number', pool: name, id: holder.id })
+  const existing = context.numbers.poolNamed(name)
+  if (existing !== null) {
+    return refuse({ code: 'pool-exists', kind: 'number', pool: name, id: existing.id })
   }
   const merged = changeDetails(context, null, command.details)
   if ('refused' in merged) return merged.refused
@@ -46,7 +46,7 @@ export function createNumberPool(
   context.rows.numberPools.save(pool)
   context.numbers.addPool(pool)
   context.record('number-pool.created', 'number-pool', pool.id, null, imageOf(NumberPool, pool))
-  return present(context, pool)
+  return poolResult(context, pool)
 }
 
 export function updateNumberPool(
@@ -64,12 +64,12 @@ export function updateNumberPool(
   if ('refused' in merged) return merged.refused
   const { details } = merged
   const pool: NumberPool = { ...found, description, updatedMs, revision, details }
-  if (changesNothing(context, found, pool)) return present(context, found)
+  if (changesNothing(context, found, pool)) return poolResult(context, found)
   context.rows.numberPools.save(pool)
   context.numbers.replacePool(pool)
   const images = [imageOf(NumberPool, found), imageOf(NumberPool, pool)] as const
   context.record('number-pool.updated', 'number-pool', pool.id, ...images)
-  return present(context, pool)
+  return poolResult(context, pool)
 }
 
 /** Releases the pool's numbers. Any left for `sweep` stay taken until it reaches them. */
@@ -97,7 +97,7 @@ export function findNumberPool(context: CommandContext, name: string): NumberPoo
   return pool ?? refuse({ code: 'pool-not-found', kind: 'number', pool: name })
 }
 
-function present(context: CommandContext, pool: NumberPool): Decision {
+function poolResult(context: CommandContext, pool: NumberPool): Decision {
   return answer({
     type: 'number-pool',
     pool,
@@ -135,10 +135,11 @@ function checkAdministrator(command: Command<'number-pool.create'>): Decision | 
 function checkRange(command: Command<'number-pool.create'>): Decision | null {
   const { rangeStart, rangeEnd } = command
   const { first, last } = numberLimits(command)
-  const inside = (number: number) => Number.isInteger(number) && number >= first && number <= last
+  const isInLimits = (number: number) =>
+    Number.isInteger(number) && number >= first && number <= last
   const reason = `must be a whole number from ${first} to ${last}`
-  if (!inside(rangeStart)) return invalid('range_start', rangeStart, reason)
-  if (!inside(rangeEnd)) return invalid('range_end', rangeEnd, reason)
+  if (!isInLimits(rangeStart)) return invalid('range_start', rangeStart, reason)
+  if (!isInLimits(rangeEnd)) return invalid('range_end', rangeEnd, reason)
   if (rangeStart <= rangeEnd) return null
   return invalid('range_end', rangeEnd, `must not be below the start, ${rangeStart}`)
 }

@@ -19,7 +19,10 @@ export function allocateNumber(
 ): Decision {
   const pool = findNumberPool(context, command.pool)
   if ('ok' in pool) return pool
-  const value = command.value === null ? lowest(context, pool) : named(context, pool, command.value)
+  const value =
+    command.value === null
+      ? lowestFreeNumber(context, pool)
+      : requestedNumber(context, pool, command.value)
   if (typeof value !== 'number') return value
   const { name = null } = command
   const refused = checkName(name)
@@ -92,7 +95,7 @@ function checkName(name: string | null): Decision | null {
   return name === null ? null : checkLine('name', name, NAME_CHARACTERS_MAX)
 }
 
-function lowest(context: CommandContext, pool: NumberPool): number | Decision {
+function lowestFreeNumber(context: CommandContext, pool: NumberPool): number | Decision {
   const exhausted = { pool: pool.name, wanted: '1', free: '0' }
   return (
     context.numbers.lowestFree(pool, context.version) ??
@@ -100,7 +103,11 @@ function lowest(context: CommandContext, pool: NumberPool): number | Decision {
   )
 }
 
-function named(context: CommandContext, pool: NumberPool, text: string): number | Decision {
+function requestedNumber(
+  context: CommandContext,
+  pool: NumberPool,
+  text: string,
+): number | Decision {
   const number = parseNumber(pool, text)
   const { rangeStart, rangeEnd } = pool
   if (number === null || number < rangeStart || number > rangeEnd) {

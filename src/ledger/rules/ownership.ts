@@ -7,11 +7,11 @@ import { type Decision, refuse } from './decision.js'
 type Noun = Extract<PersonalRefusal, { readonly code: 'personal-not-found' }>['noun']
 
 /** The item that a command targets. */
-export type Subject<Thing> = {
+export type Subject<Item> = {
   readonly noun: Noun
   readonly id: number
   /** null if the id does not exist. */
-  readonly thing: Thing | null
+  readonly item: Item | null
 }
 
 /** Whether the caller is signed in and has the admin permission. */
@@ -25,20 +25,20 @@ export function notSignedIn(): Decision {
 }
 
 /** Returns the item if the caller owns it, otherwise a refusal. */
-export function findOwn<Thing extends { readonly userId: number }>(
+export function findOwn<Item extends { readonly userId: number }>(
   { origin }: CommandContext,
-  { noun, id, thing }: Subject<Thing>,
-): { readonly found: Thing } | { readonly refused: Decision } {
+  { noun, id, item }: Subject<Item>,
+): { readonly found: Item } | { readonly refused: Decision } {
   if (origin.userId === undefined) return { refused: notSignedIn() }
-  if (thing !== null && thing.userId === origin.userId) return { found: thing }
+  if (item !== null && item.userId === origin.userId) return { found: item }
   return { refused: refuse({ code: 'personal-not-found', noun, id }) }
 }
 
 /** Like `findOwn`, but admins may revoke or delete anyone's item. */
-export function findAsOwnerOrAdmin<Thing extends { readonly userId: number }>(
+export function findAsOwnerOrAdmin<Item extends { readonly userId: number }>(
   context: CommandContext,
-  subject: Subject<Thing>,
-): { readonly found: Thing } | { readonly refused: Decision } {
-  const { thing } = subject
-  return thing !== null && isAdmin(context) ? { found: thing } : findOwn(context, subject)
+  subject: Subject<Item>,
+): { readonly found: Item } | { readonly refused: Decision } {
+  const { item } = subject
+  return item !== null && isAdmin(context) ? { found: item } : findOwn(context, subject)
 }

@@ -1,4 +1,4 @@
-// Deletes released allocations and the like once history no longer mentions them.
+// Deletes ended allocations, number claims and reservations once history no longer mentions them.
 import type { AddressRange } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
 import type { PastRange } from '../commands.js'
@@ -6,10 +6,10 @@ import { overlap, without } from '../free-space/intervals.js'
 import type { LedgerRows, PastAllocation } from '../ports.js'
 import type { CommandContext } from './command-context.js'
 
-type Places = { readonly rows: LedgerRows; readonly space: AddressSpace }
+type Stores = { readonly rows: LedgerRows; readonly space: AddressSpace }
 
 /** An ended claim that overlaps more current claims than this is kept without checking them all. */
-const CLAIMS_LOOKED_AT_MAX = 100
+const CLAIMS_SCANNED_MAX = 100
 
 /** `range` is where to resume. `found`: it starts with a deletable claim. `end`: the scan is complete. */
 export type PastSearch = {
@@ -24,19 +24,19 @@ export function forgetPast(
   limit: number,
 ): number {
   const scanned = rows.pastAllocations(range, limit)
-  const forgotten = scanned.filter(claim => !isRemembered({ rows, space }, claim))
-  for (const { id } of forgotten) rows.forgetAllocation(id)
-  return forgotten.length + rows.forgetOthers(range.beforeRevision, limit - scanned.length)
+  const deletable = scanned.filter(claim => !isNeededByPool({ rows, space }, claim))
+  for (const { id } of deletable) rows.forgetAllocation(id)
+  return deletable.length + rows.forgetOthers(range.beforeRevision, limit - scanned.length)
 }
 
-export function searchPast({ rows, space }: Places, range: PastRange, limit: number): PastSearch {
+export function searchPast({ rows, space }: Stores, range: PastRange, limit: number): PastSearch {
   const scanned = rows.pastAllocations(range, limit)
-  const first = scanned.find(claim => !isRemembered({ rows, space }, claim))
-  const next = first ?? scanned.at(-1)
-  if (next === undefined || (first === undefined && scanned.length < limit))
+  const deletable = scanned.find(claim => !isNeededByPool({ rows, space }, claim))
+  const next = deletable ?? scanned.at(-1)
+  if (next === undefined || (deletable === undefined && scanned.length < limit))
     return { range: { ...range, fromRevision: range.beforeRevision, fromId: 0 }, state: 'end' }
-  const fromId = first === undefined ? next.id + 1 : next.id
-  const state = first === undefined ? 'under-way' : 'found'
+  const fromId = deletable === undefined ? next.id + 1 : next.id
+  const state = deletable === undefined ? 'under-way' : 'found'
   return { range: { ...range, fromRevision: next.revision, fromId }, state }
 }
 
@@ -44,12 +44,12 @@ export function searchPast({ rows, space }: Places, range: PastRange, limit: num
  * A `least_recently_released` pool needs each address's last release. Addresses in live blocks are ignored: they will
  * be released again, and a restored block has lost its last release, so nothing may depend on it.
  */
-function isRemembered({ rows, space }: Places, claim: PastAllocation): boolean {
+function isNeededByPool({ rows, space }: Stores, claim: PastAllocation): boolean {
   const choice = space.node(claim.networkId)?.choice
   if (choice?.strategy !== 'least_recently_released') return false
   const { networkId, first, last } = claim
-  const claims = rows.claimsIn(networkId, first, last, CLAIMS_LOOKED_AT_MAX + 1)
-  if (claims.length > CLAIMS_LOOKED_AT_MAX) return true
+  const claims = rows.claimsIn(networkId, first, last, CLAIMS_SCANNED_MAX + 1)
+  if (claims.length > CLAIMS_SCANNED_MAX) return true
   const blocks = claims.filter(({ kind, status }) => kind === 'block' && status === 'allocated')
   let gaps: readonly AddressRange[] = [{ first, last }]
   for (const block of blocks) gaps = gaps.flatMap(gap => without(gap, overlap(gap, block)))

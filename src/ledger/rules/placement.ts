@@ -1,4 +1,4 @@
-// Which addresses an allocation gets: the lowest that fit, or the one that was named.
+// Chooses an allocation's addresses: the ones requested, or free ones of the requested size.
 
 import { parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -38,7 +38,7 @@ export function choosePlace(
   node: NetworkNode,
   place: CreateAllocationCommand['place'],
 ): Chosen | Decision {
-  if ('ip' in place) return chooseNamed(context, node, place.ip)
+  if ('ip' in place) return chooseAddress(context, node, place.ip)
   if ('first' in place) return chooseRange(context, node, place)
   if ('count' in place) return chooseRun(node, place.count)
   return chooseBlock(node, place.prefixLength)
@@ -64,11 +64,11 @@ function chooseRun(node: NetworkNode, count: number): Chosen | Decision {
 }
 
 function chooseBlock(node: NetworkNode, prefixLength: number): Chosen | Decision {
-  const { family, prefixLength: ownLength } = node.network
+  const { family, prefixLength: networkLength } = node.network
   const refused = checkPrefixLength(prefixLength, addressBits(family))
   if (refused !== null) return refused
-  if (prefixLength < ownLength) {
-    const figures = { wanted: `/${prefixLength}`, size: `/${ownLength}` }
+  if (prefixLength < networkLength) {
+    const figures = { wanted: `/${prefixLength}`, size: `/${networkLength}` }
     return refuse({ code: 'larger-than-network', ...figures })
   }
   return freeBlock(node, prefixLength) ?? noSpace(node, `/${prefixLength}`, node.space.freeCount)
@@ -92,7 +92,11 @@ export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): Chosen | Decisi
   return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
 }
 
-function chooseNamed(context: CommandContext, node: NetworkNode, text: string): Chosen | Decision {
+function chooseAddress(
+  context: CommandContext,
+  node: NetworkNode,
+  text: string,
+): Chosen | Decision {
   const address = parseAddress(text)
   if (address === null) return notAddress('ip', text)
   const refused = checkOwnAddress(context, node.network, address)

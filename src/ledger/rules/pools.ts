@@ -39,19 +39,19 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   const refused = checkName('name', name)
   if (refused !== null) return refused
   if ('reason' in cidr) return invalid('cidr', command.cidr, cidr.reason)
-  const other = checkStrategy(command.strategy, cidr.family) ?? checkFree(context, name)
-  if (other !== null) return other
+  const conflict = checkStrategy(command.strategy, cidr.family) ?? checkNameFree(context, name)
+  if (conflict !== null) return conflict
   if (context.vrfs.get(DEFAULT_VRF_ID) === null) {
     return refuse({ code: 'vrf-not-found', vrf: DEFAULT_VRF_NAME })
   }
   const site = { vrfId: DEFAULT_VRF_ID, cidr }
   const { exact } = context.space.locate(site.vrfId, cidr)
-  if (exact !== null) return checkPoolable(exact) ?? givePool(context, exact.network, command)
+  if (exact !== null) return checkPoolable(exact) ?? addPool(context, exact.network, command)
   const plan = planNetwork(context, site, null)
   if ('ok' in plan) return plan
   const facts = { description, tags: [], holdHours: 0, subnet: null, region: null }
   const network = makeNetwork(context, plan, facts)
-  return givePool(context, network, command)
+  return addPool(context, network, command)
 }
 
 /** A new strategy forgets earlier releases; setting the same one again does not. */
@@ -66,13 +66,13 @@ export function updatePool(context: CommandContext, command: Command<'pool.updat
     checkRevision(command.ifRevision, network.revision) ?? checkStrategy(strategy, network.family)
   if (refused !== null) return refused
   const description = set.description === undefined ? pool.description : set.description
-  const same = strategy === pool.strategy
-  const strategyRevision = same ? pool.strategyRevision : context.revision
+  const isSameStrategy = strategy === pool.strategy
+  const strategyRevision = isSameStrategy ? pool.strategyRevision : context.revision
   const after = withPool(context, network, { ...pool, description, strategy, strategyRevision })
   if (changesNothing(context, network, after))
     return answer({ type: 'pool', network, figures: poolFigures(node) })
   context.rows.networks.save(after)
-  if (same) context.space.replaceNetwork(after)
+  if (isSameStrategy) context.space.replaceNetwork(after)
   else context.space.setPool(node, after, [])
   const images = [imageOf(Network, network), imageOf(Network, after)] as const
   context.record('pool.updated', 'network', network.id, ...images)
@@ -92,7 +92,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (refused !== null) return refused
   const allocations = node.liveClaims - node.liveBlocks
   if (allocations > 0) return refuse({ code: 'pool-in-use', pool: name, allocations })
-  if (node.network.subnet !== null || node.network.region !== null) return takePool(context, node)
+  if (node.network.subnet !== null || node.network.region !== null) return removePool(context, node)
   if (node.reservations > 0) return networkInUse(node.network.id, 0, node.reservations)
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
@@ -105,7 +105,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
 }
 
 /** Removes the pool but keeps the network. All blocks must end now, as `sweep` only handles deleted networks. */
-function takePool(context: CommandContext, node: NetworkNode): Decision {
+function removePool(context: CommandContext, node: NetworkNode): Decision {
   const { rows, space, timeMs, revision } = context
   const { network, range } = node
   const { id: networkId } = network
@@ -123,7 +123,7 @@ function takePool(context: CommandContext, node: NetworkNode): Decision {
   }
   const after = { ...network, pool: null, updatedMs: timeMs, revision }
   rows.networks.save(after)
-  space.takePool(node, after)
+  space.removePool(node, after)
   context.record(
     'pool.deleted',
     'network',
@@ -144,7 +144,7 @@ export function findPool(context: CommandContext, name: string): PoolNode | Deci
 }
 
 /** Existing blocks join the pool and get block ids. */
-function givePool(
+function addPool(
   context: CommandContext,
   network: Network,
   { name, description, strategy }: Command<'pool.create'>,
@@ -179,10 +179,10 @@ function checkPoolable({ network, liveBlocks }: NetworkNode): Decision | null {
   return refuse({ code: 'too-many-rows', rows: liveBlocks, rowsMax: COMMAND_ROWS_MAX })
 }
 
-function checkFree(context: CommandContext, name: string): Decision | null {
-  const holder = context.space.pool(name)?.network.pool ?? null
-  if (holder === null) return null
-  return refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: holder.id })
+function checkNameFree(context: CommandContext, name: string): Decision | null {
+  const existing = context.space.pool(name)?.network.pool ?? null
+  if (existing === null) return null
+  return refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: existing.id })
 }
 
 function checkStrategy(strategy: PlacementStrategy, family: Family): Decision | null {

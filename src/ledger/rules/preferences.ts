@@ -21,14 +21,14 @@ export function mergePreferences(
   const { rows, origin, timeMs: updatedMs, revision } = context
   const { userId } = origin
   if (userId === undefined) return notSignedIn()
-  const tooLong = checkBytes(FIELD, patch, PREFERENCES_BYTES_MAX)
-  if (tooLong !== null) return tooLong
-  const read = readJsonObject(patch)
-  if ('reason' in read) return invalid(FIELD, '', read.reason)
+  const patchTooLarge = checkBytes(FIELD, patch, PREFERENCES_BYTES_MAX)
+  if (patchTooLarge !== null) return patchTooLarge
+  const parsed = readJsonObject(patch)
+  if ('reason' in parsed) return invalid(FIELD, '', parsed.reason)
   const before = rows.preferences.byKey(userId)
-  const document = JSON.stringify(mergeJson(documentOf(before), read.object))
-  const tooMuch = checkBytes(FIELD, document, PREFERENCES_BYTES_MAX)
-  if (tooMuch !== null) return tooMuch
+  const document = JSON.stringify(mergeJson(documentOf(before), parsed.object))
+  const documentTooLarge = checkBytes(FIELD, document, PREFERENCES_BYTES_MAX)
+  if (documentTooLarge !== null) return documentTooLarge
   const after = { userId, document, updatedMs, revision }
   if (changesNothing(context, { document: before?.document ?? '{}' }, { document }))
     return answer({ type: 'preferences', updatedMs: before?.updatedMs ?? updatedMs })

@@ -1,5 +1,5 @@
 // Deletes what is older than its retention or exceeds its limit, in batches: history, then idempotency keys,
-// then released things that no history mentions.
+// then ended claims and reservations that history no longer mentions.
 import { isoTime } from '../changes/iso-time.js'
 import { COMMAND_ROWS_MAX, type PruneCommand } from '../commands.js'
 import { checkRowsKept, checkRowsMax } from './checks.js'
@@ -26,8 +26,8 @@ export function decidePrune(context: CommandContext, command: PruneCommand): Dec
     excess: excessOf(rows.idempotencyCount(), idempotencyMax),
     limit: rowsMax - changes,
   })
-  const left = rowsMax - changes - keys
-  const past = command.past === undefined ? 0 : forgetPast(context, command.past, left)
+  const remaining = rowsMax - changes - keys
+  const past = command.past === undefined ? 0 : forgetPast(context, command.past, remaining)
   if (changes > 0) {
     const after = {
       changes,
@@ -40,6 +40,6 @@ export function decidePrune(context: CommandContext, command: PruneCommand): Dec
   return answer({ type: 'slice', rows: count, more: count === rowsMax })
 }
 
-function excessOf(count: number, keptMax: number | null): number {
-  return keptMax === null ? 0 : Math.max(0, count - keptMax)
+function excessOf(count: number, retainedMax: number | null): number {
+  return retainedMax === null ? 0 : Math.max(0, count - retainedMax)
 }

@@ -29,28 +29,28 @@ export type StepCommand =
   | Command<'number.release'>
 
 /** Extracts a referenced value from a result. `read` returns null if the result has none. */
-type Wanted<Value> = { readonly what: string; read(result: Result): Value | null }
+type Extractor<Value> = { readonly description: string; read(result: Result): Value | null }
 
-const networkId: Wanted<number> = {
-  what: 'a network or pool',
+const networkId: Extractor<number> = {
+  description: 'a network or pool',
   read: result => (result.type === 'network' || result.type === 'pool' ? result.network.id : null),
 }
-const allocationId: Wanted<number> = {
-  what: 'an allocation or block',
+const allocationId: Extractor<number> = {
+  description: 'an allocation or block',
   read: result =>
     result.type === 'allocation' || result.type === 'block' ? result.allocation.id : null,
 }
-const cidr: Wanted<string> = { what: 'a block or network', read: cidrOf }
-const poolName: Wanted<string> = {
-  what: 'a pool',
+const cidr: Extractor<string> = { description: 'a block or network', read: cidrOf }
+const poolName: Extractor<string> = {
+  description: 'a pool',
   read: result => (result.type === 'pool' ? (result.network.pool?.name ?? null) : null),
 }
-const numberPoolName: Wanted<string> = {
-  what: 'a number pool',
+const numberPoolName: Extractor<string> = {
+  description: 'a number pool',
   read: result => (result.type === 'number-pool' ? result.pool.name : null),
 }
 
-type Referred<Value> = { readonly value: Value } | { readonly refused: Decision }
+type Resolved<Value> = { readonly value: Value } | { readonly refused: Decision }
 
 /** @param results of the steps before this one, in order. */
 export function resolveStep(
@@ -62,28 +62,28 @@ export function resolveStep(
       return resolveNetwork(step, results)
     case 'reservation.add':
     case 'allocation.create': {
-      const found = refer(results, 'network_id', step.networkId, networkId)
-      return 'refused' in found ? found : { command: { ...step, networkId: found.value } }
+      const resolved = resolveReference(results, 'network_id', step.networkId, networkId)
+      return 'refused' in resolved ? resolved : { command: { ...step, networkId: resolved.value } }
     }
     case 'allocation.release': {
-      const found = refer(results, 'id', step.id, allocationId)
-      return 'refused' in found ? found : { command: { ...step, id: found.value } }
+      const resolved = resolveReference(results, 'id', step.id, allocationId)
+      return 'refused' in resolved ? resolved : { command: { ...step, id: resolved.value } }
     }
     case 'pool.create': {
-      const found = refer(results, 'cidr', step.cidr, cidr)
-      return 'refused' in found ? found : { command: { ...step, cidr: found.value } }
+      const resolved = resolveReference(results, 'cidr', step.cidr, cidr)
+      return 'refused' in resolved ? resolved : { command: { ...step, cidr: resolved.value } }
     }
     case 'block.allocate': {
-      const found = refer(results, 'pool', step.pool, poolName)
-      return 'refused' in found ? found : { command: { ...step, pool: found.value } }
+      const resolved = resolveReference(results, 'pool', step.pool, poolName)
+      return 'refused' in resolved ? resolved : { command: { ...step, pool: resolved.value } }
     }
     case 'number.allocate': {
-      const found = refer(results, 'pool', step.pool, numberPoolName)
-      return 'refused' in found ? found : { command: { ...step, pool: found.value } }
+      const resolved = resolveReference(results, 'pool', step.pool, numberPoolName)
+      return 'refused' in resolved ? resolved : { command: { ...step, pool: resolved.value } }
     }
     case 'subnet.update': {
-      const found = refer(results, 'id', step.id, networkId)
-      return 'refused' in found ? found : { command: { ...step, id: found.value } }
+      const resolved = resolveReference(results, 'id', step.id, networkId)
+      return 'refused' in resolved ? resolved : { command: { ...step, id: resolved.value } }
     }
     case 'allocation.restore':
     case 'allocation.update':
@@ -105,27 +105,27 @@ function resolveNetwork(
 ): { readonly command: StepCommand } | { readonly refused: Decision } {
   const { place } = step
   if ('cidr' in place) {
-    const found = refer(results, 'cidr', place.cidr, cidr)
-    if ('refused' in found) return found
-    return { command: { ...step, place: { cidr: found.value } } }
+    const resolved = resolveReference(results, 'cidr', place.cidr, cidr)
+    if ('refused' in resolved) return resolved
+    return { command: { ...step, place: { cidr: resolved.value } } }
   }
-  const found = refer(results, 'parent', place.parentId, networkId)
+  const found = resolveReference(results, 'parent', place.parentId, networkId)
   if ('refused' in found) return found
   return { command: { ...step, place: { ...place, parentId: found.value } } }
 }
 
-function refer<Value extends string | number>(
+function resolveReference<Value extends string | number>(
   results: readonly Result[],
   field: string,
   given: Value | StepReference,
-  wanted: Wanted<Value>,
-): Referred<Value> {
+  extractor: Extractor<Value>,
+): Resolved<Value> {
   if (typeof given !== 'object') return { value: given }
   const result = results[given.step]
-  const wrong = (reason: string) => ({ refused: invalid(field, `step ${given.step}`, reason) })
-  if (result === undefined) return wrong('only an earlier step may be referred to')
-  const value = wanted.read(result)
-  return value === null ? wrong(`that step does not give ${wanted.what}`) : { value }
+  const refusal = (reason: string) => ({ refused: invalid(field, `step ${given.step}`, reason) })
+  if (result === undefined) return refusal('only an earlier step may be referred to')
+  const value = extractor.read(result)
+  return value === null ? refusal(`that step does not give ${extractor.description}`) : { value }
 }
 
 function cidrOf(result: Result): string | null {

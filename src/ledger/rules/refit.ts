@@ -36,53 +36,59 @@ type Content = {
 }
 
 /**
- * @param olds the networks to replace; each is deleted unless a target has its id
+ * @param sources the networks to replace; each is deleted unless a target has its id
  * @param targets largest first
  * @returns the resulting networks, in the order of the targets
  */
 export function refit(
   context: CommandContext,
-  olds: readonly NetworkNode[],
+  sources: readonly NetworkNode[],
   targets: readonly Target[],
 ): readonly Network[] | Decision {
-  const fixed = olds.find(({ network }) => network.pool !== null || network.region !== null)
+  const fixed = sources.find(({ network }) => network.pool !== null || network.region !== null)
   if (fixed !== undefined) return networkFixed(fixed.network)
-  const unfit = checkBetween(olds, targets) ?? checkLinkLocal(olds, targets)
-  if (unfit !== null) return unfit
-  const content = contentOf(context, olds)
+  const obstacle = checkNoNetworkBetween(sources, targets) ?? checkLinkLocal(sources, targets)
+  if (obstacle !== null) return obstacle
+  const content = contentOf(context, sources)
   if ('ok' in content) return content
   const parts: Part[] = []
-  const vrfIds = new Set(olds.map(({ network }) => network.vrfId))
+  const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
   for (const target of targets) {
-    const adoption = adoptionOf(context, olds, targets, target)
+    const adoption = adoptionOf(context, sources, targets, target)
     if ('ok' in adoption) return adoption
-    const taken = vrfIds.has(target.vrfId) ? null : checkNothingThere(target, adoption)
+    const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
     if (taken !== null) return taken
     parts.push({ target, adoption, claims: [], reservations: [] })
   }
-  const refused = distribute(olds, content, parts)
-  return refused ?? write(context, olds, parts)
+  const refused = distribute(sources, content, parts)
+  return refused ?? applyParts(context, sources, parts)
 }
 
 /** Refuses if a link-local gateway would end up inside its network, where it would take an unchecked address. */
-function checkLinkLocal(olds: readonly NetworkNode[], targets: readonly Target[]): Decision | null {
-  const taken = new Set(olds.map(({ network }) => gatewayOf(network)))
+function checkLinkLocal(
+  sources: readonly NetworkNode[],
+  targets: readonly Target[],
+): Decision | null {
+  const oldGateways = new Set(sources.map(({ network }) => gatewayOf(network)))
   for (const target of targets) {
     const gateway = gatewayOf(target)
-    if (gateway === null || taken.has(gateway)) continue
+    if (gateway === null || oldGateways.has(gateway)) continue
     const text = formatAddress(target.family, gateway)
     return invalid('gateway', text, 'would lie inside the network; take it away first')
   }
   return null
 }
 
-/** Refuses if another network is nested between an old one and its target, as the addresses would belong to it. */
-function checkBetween(olds: readonly NetworkNode[], targets: readonly Target[]): Decision | null {
+/** Refuses if another network is nested between a source and its target, as the addresses would belong to it. */
+function checkNoNetworkBetween(
+  sources: readonly NetworkNode[],
+  targets: readonly Target[],
+): Decision | null {
   for (const target of targets)
-    for (const { parent } of olds)
-      for (let around = parent; around !== null; around = around.parent)
-        if (!olds.includes(around) && contains(target, around.network))
-          return networkInTheWay(target, around.network)
+    for (const { parent } of sources)
+      for (let ancestor = parent; ancestor !== null; ancestor = ancestor.parent)
+        if (!sources.includes(ancestor) && contains(target, ancestor.network))
+          return networkInTheWay(target, ancestor.network)
   return null
 }
 
@@ -91,10 +97,10 @@ function networkFixed({ id, pool, ...network }: Network): Decision {
   return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
 }
 
-function contentOf(context: CommandContext, olds: readonly NetworkNode[]): Content | Decision {
+function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Content | Decision {
   const claims: Allocation[] = []
   const reservations: Reservation[] = []
-  for (const node of olds) {
+  for (const node of sources) {
     const { id, vrfId } = node.network
     const limit = CLAIMS_MAX + 1 - claims.length - reservations.length
     claims.push(...context.rows.claimsIn(id, node.range.first, node.range.last, limit))
@@ -106,7 +112,7 @@ function contentOf(context: CommandContext, olds: readonly NetworkNode[]): Conte
 }
 
 /** Refuses a move if the addresses are already taken in the target VRF. */
-function checkNothingThere(
+function checkTargetFree(
   target: Target,
   { moved: [claim], reservations: [reservation] }: Adoption,
 ): Decision | null {
@@ -118,104 +124,111 @@ function checkNothingThere(
   return refuse({ code: 'place-taken', cidr, taken, holder: reserverOf(reservation) })
 }
 
-/** What the target takes over from the network around it, once the old ones are gone. */
+/** What the target adopts from its parent once the source networks are removed. */
 function adoptionOf(
   context: CommandContext,
-  olds: readonly NetworkNode[],
+  sources: readonly NetworkNode[],
   targets: readonly Target[],
   target: Target,
 ): Adoption | Decision {
   const outer = targets.find(other => other !== target && contains(other, target))
   if (outer !== undefined) {
-    const node = olds.find(({ network }) => network.id === target.id)
+    const node = sources.find(({ network }) => network.id === target.id)
     const isInBlock = node !== undefined && enclosureOf(context, node) === 'live'
     return { moved: [], reservations: [], enclosure: isInBlock ? 'live' : 'none' }
   }
   const { vrfId } = target
-  const { exact, parent: direct } = context.space.locate(vrfId, target)
-  if (exact !== null && !olds.includes(exact)) {
+  const { exact, parent: directParent } = context.space.locate(vrfId, target)
+  if (exact !== null && !sources.includes(exact)) {
     const { network } = exact
     return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
   }
-  let parent = direct
-  while (parent !== null && olds.includes(parent)) parent = parent.parent
-  const around = parent?.network
-  if (around !== undefined && olds.some(old => contains(old.network, around)))
-    return networkInTheWay(target, around)
+  let parent = directParent
+  while (parent !== null && sources.includes(parent)) parent = parent.parent
+  const enclosing = parent?.network
+  if (enclosing !== undefined && sources.some(old => contains(old.network, enclosing)))
+    return networkInTheWay(target, enclosing)
   return planAdoption(context, {
-    ...{ vrfId, cidr: target, parent },
-    ...{ gateway: gatewayOf(target), converting: null },
+    vrfId,
+    cidr: target,
+    parent,
+    gateway: gatewayOf(target),
+    converting: null,
   })
 }
 
 export function networkInTheWay(target: Network, network: Network): Decision {
-  const there = { networkId: network.id, network: formatCidr(network) }
-  return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...there })
+  const obstacle = { networkId: network.id, network: formatCidr(network) }
+  return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
 }
 
 /** Assigns each claim and reservation to a target, preferring its current network. @returns a refusal, or null */
 function distribute(
-  olds: readonly NetworkNode[],
+  sources: readonly NetworkNode[],
   { claims, reservations }: Content,
   parts: readonly Part[],
 ): Decision | null {
   const cidr = parts.map(({ target }) => formatCidr(target)).join(', ')
-  const outside = (what: string, holder: ClaimHolder) =>
+  const leftOutside = (what: string, holder: ClaimHolder) =>
     refuse({ code: 'left-outside', cidr, what, holder })
-  const own = new Map(parts.map(part => [part.target.id, part]))
-  const homeOf = (networkId: number | null, fits: (target: Target) => boolean) => {
-    const part = own.get(networkId ?? 0)
-    return part !== undefined && fits(part.target) ? part : parts.find(one => fits(one.target))
+  const partsById = new Map(parts.map(part => [part.target.id, part]))
+  const partFor = (networkId: number | null, fits: (target: Target) => boolean) => {
+    const part = partsById.get(networkId ?? 0)
+    return part !== undefined && fits(part.target) ? part : parts.find(other => fits(other.target))
   }
   let moved = 0
   for (const claim of claims) {
-    const part = homeOf(claim.networkId, target => rangeContains(usableRange(target), claim))
-    if (part === undefined) return outside(claimText(claim), holderOf(claim))
+    const part = partFor(claim.networkId, target => rangeContains(usableRange(target), claim))
+    if (part === undefined) return leftOutside(claimText(claim), holderOf(claim))
     part.claims.push(claim)
-    if (isElsewhere(part, claim)) moved++
+    if (mustMove(part, claim)) moved++
   }
-  for (const one of reservations) {
-    const part = homeOf(one.networkId, target => mayReserve(target, one))
-    if (part === undefined) return outside(reservationText(one), reserverOf(one))
-    part.reservations.push(one)
-    if (isElsewhere(part, one)) moved++
+  for (const reservation of reservations) {
+    const part = partFor(reservation.networkId, target => mayReserve(target, reservation))
+    if (part === undefined)
+      return leftOutside(reservationText(reservation), reserverOf(reservation))
+    part.reservations.push(reservation)
+    if (mustMove(part, reservation)) moved++
   }
-  const covered = parts.map(checkBlocks).find(refused => refused !== null)
-  if (covered) return covered
-  const astray = olds.find(({ network }) => !hasGatewayOf(network, parts))?.network
-  if (astray !== undefined)
-    return outside(formatAddress(astray.family, gatewayOf(astray) ?? 0n), gatewayHolder(astray))
+  const overlapping = parts.map(checkNoOverlap).find(refused => refused !== null)
+  if (overlapping) return overlapping
+  const losesGateway = sources.find(({ network }) => !keepsGateway(network, parts))?.network
+  if (losesGateway !== undefined)
+    return leftOutside(
+      formatAddress(losesGateway.family, gatewayOf(losesGateway) ?? 0n),
+      gatewayHolder(losesGateway),
+    )
   if (moved <= COMMAND_ROWS_MAX) return null
   return refuse({ code: 'too-many-rows', rows: moved, rowsMax: COMMAND_ROWS_MAX })
 }
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
-function checkBlocks({ target, claims }: Part): Decision | null {
-  const inOrder = [...claims].sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
-  const at = inOrder.findIndex((claim, n) => claim.first <= (inOrder[n - 1]?.last ?? -1n))
-  const claim = inOrder[at]
+function checkNoOverlap({ target, claims }: Part): Decision | null {
+  const sorted = [...claims].sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
+  const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
+  const claim = sorted[index]
   if (claim === undefined) return null
   const [cidr, allocationId] = [formatCidr(target), claim.id]
   return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
 }
 
 /** A CIDR reservation may include the network and broadcast addresses; a single address may not. */
-function mayReserve(target: Target, one: Reservation): boolean {
-  const range = networkRange(one)
-  return isSingleAddress(one)
+function mayReserve(target: Target, reservation: Reservation): boolean {
+  const range = networkRange(reservation)
+  return isSingleAddress(reservation)
     ? rangeContains(usableRange(target), range)
-    : one.prefixLength > target.prefixLength && rangeContains(networkRange(target), range)
+    : reservation.prefixLength > target.prefixLength && rangeContains(networkRange(target), range)
 }
 
-function isElsewhere(
+function mustMove(
   { target }: Part,
-  one: { readonly networkId: number | null; readonly vrfId: number },
+  item: { readonly networkId: number | null; readonly vrfId: number },
 ): boolean {
-  return target.id !== one.networkId || target.vrfId !== one.vrfId
+  return target.id !== item.networkId || target.vrfId !== item.vrfId
 }
 
 /** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */
-function hasGatewayOf(network: Network, parts: readonly Part[]): boolean {
+function keepsGateway(network: Network, parts: readonly Part[]): boolean {
   const gateway = gatewayOf(network)
   return (
     gateway === null ||
@@ -227,20 +240,20 @@ function hasGatewayOf(network: Network, parts: readonly Part[]): boolean {
   )
 }
 
-function write(
+function applyParts(
   context: CommandContext,
-  olds: readonly NetworkNode[],
+  sources: readonly NetworkNode[],
   parts: readonly Part[],
 ): readonly Network[] {
   const { rows, space } = context
-  const before = new Map(olds.map(({ network }) => [network.id, network]))
+  const before = new Map(sources.map(({ network }) => [network.id, network]))
   // Remove the most specific first, so each returns its range to its parent.
-  const enclosures = olds.map(node => enclosureOf(context, node))
-  for (const [at, node] of [...olds.entries()].reverse())
-    space.removeNetwork(node, enclosures[at] ?? 'none')
-  const staying = new Set(parts.map(({ target }) => target.id))
+  const enclosures = sources.map(node => enclosureOf(context, node))
+  for (const [index, node] of [...sources.entries()].reverse())
+    space.removeNetwork(node, enclosures[index] ?? 'none')
+  const keptIds = new Set(parts.map(({ target }) => target.id))
   for (const network of before.values()) {
-    if (staying.has(network.id)) continue
+    if (keptIds.has(network.id)) continue
     rows.networks.delete(network.id)
     context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
   }
@@ -250,7 +263,8 @@ function write(
     const network = {
       ...part.target,
       ...(old === null ? { id: rows.nextId('network'), createdMs: timeMs } : {}),
-      ...{ updatedMs: timeMs, revision },
+      updatedMs: timeMs,
+      revision,
     }
     rows.networks.save(network)
     const [action, image] =
@@ -267,17 +281,17 @@ function write(
 /** Updates the claims and reservations that changed network or VRF. */
 function moveContents(context: CommandContext, network: Network, part: Part): void {
   const { revision } = context
-  const where = { networkId: network.id, vrfId: network.vrfId, revision }
-  const home = { ...part, target: network }
+  const location = { networkId: network.id, vrfId: network.vrfId, revision }
+  const savedPart = { ...part, target: network }
   for (const claim of part.claims) {
-    if (!isElsewhere(home, claim)) continue
-    const after = { ...claim, ...where }
+    if (!mustMove(savedPart, claim)) continue
+    const after = { ...claim, ...location }
     context.rows.updateAllocation(after)
     recordAllocation(context, 'allocation.moved', claim, after)
   }
-  for (const one of part.reservations)
-    if (isElsewhere(home, one))
-      replaceReservation(context, 'reservation.moved', one, { ...one, ...where })
+  for (const reservation of part.reservations)
+    if (mustMove(savedPart, reservation))
+      replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
 }
 
 function contains(outer: Network, inner: Network): boolean {

@@ -56,7 +56,7 @@ export function planRegion(
   if (!isRegionCidr(cidr)) return notRegionCidr(formatCidr(cidr))
   const { exact } = context.space.locate(DEFAULT_VRF_ID, cidr)
   const refused =
-    checkThere(context, exact) ??
+    checkNoRegionAt(context, exact) ??
     checkOwner(facts.owner) ??
     checkName(context, facts.name, { x: xOf(cidr.first), id: null })
   if (refused !== null) return refused
@@ -125,13 +125,13 @@ export function findRegion(
 
 function facetOf({ origin, timeMs }: CommandContext, { name, owner }: RegionFacts): RegionFacet {
   const { userId, actor } = origin
-  const signedIn = userId === undefined ? null : actor
+  const username = userId === undefined ? null : actor
   return {
     name,
-    owner: owner ?? signedIn,
+    owner: owner ?? username,
     status: 'Active',
     createdBy: userId ?? null,
-    createdByName: signedIn,
+    createdByName: username,
     createdMs: timeMs,
   }
 }
@@ -168,7 +168,7 @@ function notRegionCidr(text: string): Decision {
 }
 
 /** @param exact the network at the CIDR */
-function checkThere(context: CommandContext, exact: NetworkNode | null): Decision | null {
+function checkNoRegionAt(context: CommandContext, exact: NetworkNode | null): Decision | null {
   if (context.vrfs.get(DEFAULT_VRF_ID) === null) {
     return refuse({ code: 'vrf-not-found', vrf: DEFAULT_VRF_NAME })
   }
@@ -201,9 +201,9 @@ function checkName(
   const { countries } = context.state
   const country = countries.ofX(x)
   const [from, to] = country === null ? [0, OCTET_VALUES - 1] : [country.xFirst, country.xLast]
-  for (let at = from; at <= to; at += 1) {
-    const other = context.space.regions.named(at, name)?.network ?? null
-    if (other === null || other.id === id || countries.ofX(at) !== country) continue
+  for (let otherX = from; otherX <= to; otherX += 1) {
+    const other = context.space.regions.named(otherX, name)?.network ?? null
+    if (other === null || other.id === id || countries.ofX(otherX) !== country) continue
     return refuse({
       code: 'region-name-taken',
       name,

@@ -23,9 +23,9 @@ import { makeRegion, planRegion } from './regions.js'
 import { endReservation, freeReserved } from './reservation-life.js'
 import { readTags } from './tags.js'
 
-type To = Command<'reservation.convert'>['to']
-type RegionFacts = Extract<To, { readonly region: unknown }>['region']
-type HostFacts = Extract<To, { readonly host: unknown }>['host']
+type ConversionTarget = Command<'reservation.convert'>['to']
+type RegionFacts = Extract<ConversionTarget, { readonly region: unknown }>['region']
+type HostFacts = Extract<ConversionTarget, { readonly host: unknown }>['host']
 
 /** Only the holder may convert it. Everyone else, including admins, gets "not found". */
 export function convertReservation(
@@ -44,31 +44,31 @@ export function convertReservation(
 }
 
 /** The refusal names the missing field, or the one that does not apply to this reservation. */
-function checkKind(reservation: Reservation, to: To): Decision | null {
+function checkKind(reservation: Reservation, to: ConversionTarget): Decision | null {
   const isRegion = reservation.vrfId === DEFAULT_VRF_ID && isRegionCidr(reservation)
   const isHost = isSingleAddress(reservation)
   if ('region' in to ? isRegion : isHost) return null
   if (isHost) return invalid('hostname', '', 'must be given for the reservation of an address')
   if (isRegion) return invalid('region_name', '', 'must be given for the reservation of a region')
-  const what = reservationText(reservation)
-  if ('host' in to) return invalid('hostname', to.host.hostname, `is not for ${what}`)
-  return invalid('region_name', to.region.name, `is not for ${what}, which is no 10.X.Y.0/24`)
+  const reserved = reservationText(reservation)
+  if ('host' in to) return invalid('hostname', to.host.hostname, `is not for ${reserved}`)
+  return invalid('region_name', to.region.name, `is not for ${reserved}, which is no 10.X.Y.0/24`)
 }
 
 /** Addresses that the holder reserved inside it move to the region's network. */
-function toRegion(context: CommandContext, found: Reservation, facts: RegionFacts): Decision {
-  const description = facts.description ?? convertedFrom(found)
-  const plan = planRegion(context, found, { ...facts, description }, found)
+function toRegion(context: CommandContext, source: Reservation, facts: RegionFacts): Decision {
+  const description = facts.description ?? defaultDescription(source)
+  const plan = planRegion(context, source, { ...facts, description }, source)
   if ('ok' in plan) return plan
-  freeReserved(context, found)
+  freeReserved(context, source)
   const network = makeRegion(context, plan)
   const end = { status: 'converted', madeNetworkId: network.id } as const
-  const reservation = endReservation(context, found, end)
+  const reservation = endReservation(context, source, end)
   return answer({ type: 'conversion', reservation, network, allocation: null })
 }
 
-function toHost(context: CommandContext, found: Reservation, facts: HostFacts): Decision {
-  const node = hostPlace(context, found)
+function toHost(context: CommandContext, source: Reservation, facts: HostFacts): Decision {
+  const node = findHostNetwork(context, source)
   if ('ok' in node) return node
   const tagList = readTags(facts.tags)
   if ('refused' in tagList) return tagList.refused
@@ -81,37 +81,39 @@ function toHost(context: CommandContext, found: Reservation, facts: HostFacts): 
     checkMayAllocate(node) ??
     (region === null ? null : checkNamesFree(context, region, [hostname], null))
   if (refused !== null) return refused
-  freeReserved(context, found)
-  const { first } = found
+  freeReserved(context, source)
+  const { first } = source
   const chosen = { first, last: first, kind: 'address', prefixLength: null } as const
   const allocation: Allocation = claimPlace(context, node, chosen, {
     hostname,
-    description: facts.description ?? convertedFrom(found),
+    description: facts.description ?? defaultDescription(source),
     owner: parsed.facts.owner ?? callerName(context),
     tags: tagList.tags,
     details: newDetails(context, parsed.facts),
     ttlMs: null,
   })
   const end = { status: 'converted', allocationId: allocation.id } as const
-  const reservation = endReservation(context, found, end)
+  const reservation = endReservation(context, source, end)
   return answer({ type: 'conversion', reservation, network: null, allocation })
 }
 
 /** Finds the host's network. An enclosing reservation is reported first, since converting it creates a network. */
-function hostPlace(context: CommandContext, found: Reservation): NetworkNode | Decision {
-  const { networkId, family, first } = found
-  const refused = checkUncovered(context, found)
+function findHostNetwork(
+  context: CommandContext,
+  reservation: Reservation,
+): NetworkNode | Decision {
+  const { networkId, family, first } = reservation
+  const refused = checkUncovered(context, reservation)
   if (refused !== null) return refused
   if (networkId === null) {
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
   }
   const node = context.space.node(networkId)
-  assert(node !== null, `active reservation ${found.id} lies in no network`)
+  assert(node !== null, `active reservation ${reservation.id} lies in no network`)
   return node
 }
 
-/** The default description. */
-function convertedFrom({ reason }: Reservation): string | null {
+function defaultDescription({ reason }: Reservation): string | null {
   return reason === null || reason === '' ? null : `Converted from reservation: ${reason}`
 }
 

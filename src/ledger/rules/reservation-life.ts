@@ -19,7 +19,7 @@ export type End = Partial<Pick<Reservation, 'allocationId' | 'madeNetworkId' | '
 }
 
 /** Page size for reading the reserved addresses in a CIDR. */
-const ADDRESSES_AT_ONCE = 1000
+const ADDRESSES_PER_PAGE = 1000
 
 /** @param place its `node` is the most specific containing network, or null */
 export function reserve(
@@ -101,13 +101,13 @@ export function replaceReservation(
 ): Reservation {
   context.rows.updateReservation(after)
   const end = { kind: 'reservation', id: after.id } as const
-  noteEnd(context, end, { before: openEnd(before), after: openEnd(after) })
+  noteEnd(context, end, { before: pendingExpiry(before), after: pendingExpiry(after) })
   const images = [imageOf(Reservation, before), imageOf(Reservation, after)] as const
   context.record(action, 'reservation', after.id, ...images)
   return after
 }
 
-function openEnd({ status, expiresMs }: Reservation): number | null {
+function pendingExpiry({ status, expiresMs }: Reservation): number | null {
   return status === 'active' ? expiresMs : null
 }
 
@@ -116,10 +116,11 @@ function addressesIn({ rows }: CommandContext, networkId: number, cidr: Cidr): b
   const { first, last } = networkRange(cidr)
   const addresses: bigint[] = []
   for (let from = first; ; ) {
-    const page = rows.reservationsIn(networkId, from, last, ADDRESSES_AT_ONCE)
-    addresses.push(...page.filter(isSingleAddress).map(one => one.first))
-    const end = page.at(-1)
-    if (end === undefined || page.length < ADDRESSES_AT_ONCE || end.first === last) return addresses
-    from = end.first + 1n
+    const page = rows.reservationsIn(networkId, from, last, ADDRESSES_PER_PAGE)
+    addresses.push(...page.filter(isSingleAddress).map(reservation => reservation.first))
+    const lastRow = page.at(-1)
+    if (lastRow === undefined || page.length < ADDRESSES_PER_PAGE || lastRow.first === last)
+      return addresses
+    from = lastRow.first + 1n
   }
 }

@@ -32,7 +32,7 @@ export type ReservationSite = {
 /** `node` is the most specific containing network, or null. */
 type Place = { readonly node: NetworkNode | null }
 
-/** Checks that the caller may reserve the site; writes nothing. An address with its own /32 or /128 goes in that. */
+/** Checks that the caller may reserve the site; writes nothing. An address goes in its /32 or /128 network, if any. */
 export function findPlace(context: CommandContext, site: ReservationSite): Place | Decision {
   const { vrfId, cidr } = site
   if (isSingleAddress(cidr)) return placeOfAddress(context, site)
@@ -70,24 +70,25 @@ function placeOfAddress(
   if (node === null && !mayWait) {
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, value) })
   }
-  const unfit = node === null ? null : checkOwnAddress(context, node.network, { family, value })
-  if (unfit !== null) return unfit
+  const refused = node === null ? null : checkOwnAddress(context, node.network, { family, value })
+  if (refused !== null) return refused
   if (node?.space.isFree(value, value)) return { node }
   // At most two can match: an enclosing CIDR, then the address itself.
-  const [around, other] = reservationsAt(context, { node, vrfId, cidr }, 2)
-  const isMine = around !== undefined && !isSingleAddress(around) && isHeldByCaller(context, around)
-  if (isMine && other === undefined) return { node }
+  const [covering, other] = reservationsAt(context, { node, vrfId, cidr }, 2)
+  const isInCallersCidr =
+    covering !== undefined && !isSingleAddress(covering) && isHeldByCaller(context, covering)
+  if (isInCallersCidr && other === undefined) return { node }
   if (node !== null) return addressTaken(context, node, value)
-  const taker = other ?? around
-  return taker === undefined ? { node } : reservationTaken(taker, value)
+  const conflicting = other ?? covering
+  return conflicting === undefined ? { node } : reservationTaken(conflicting, value)
 }
 
 function checkNetworksInside(context: CommandContext, vrfId: number, cidr: Cidr): Decision | null {
   const { exact, inside } = surroundingsOf(context.space, vrfId, cidr, 1)
   const network = exact ?? inside[0]
   if (network === undefined) return null
-  const named = { networkId: network.id, network: formatCidr(network) }
-  return refuse({ code: 'network-in-the-way', cidr: formatCidr(cidr), ...named })
+  const obstacle = { networkId: network.id, network: formatCidr(network) }
+  return refuse({ code: 'network-in-the-way', cidr: formatCidr(cidr), ...obstacle })
 }
 
 function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): Decision | null {
@@ -95,7 +96,7 @@ function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): De
   const range = networkRange(cidr)
   const [claim] = context.rows.claimsIn(network.id, range.first, range.last, 1)
   if (claim !== undefined) return rangeTaken(cidr, claimText(claim), holderOf(claim))
-  const gateway = node.gatewayStands ? gatewayOf(network) : null
+  const gateway = node.gatewayHoldsAddress ? gatewayOf(network) : null
   if (gateway === null || !covers(range, gateway)) return null
   return rangeTaken(cidr, formatAddress(network.family, gateway), gatewayHolder(network))
 }
@@ -107,7 +108,9 @@ function checkReservations(
 ): Decision | null {
   const { cidr } = place
   const reservations = reservationsAt(context, place, COMMAND_ROWS_MAX + 1)
-  const other = reservations.find(one => !isSingleAddress(one) || !isHeldByCaller(context, one))
+  const other = reservations.find(
+    reservation => !isSingleAddress(reservation) || !isHeldByCaller(context, reservation),
+  )
   if (other !== undefined) return rangeTaken(cidr, reservationText(other), reserverOf(other))
   const rows = reservations.length
   if (rows <= COMMAND_ROWS_MAX) return null

@@ -40,7 +40,7 @@ export function createReservation(
   if (refused !== null) return refused
   const vrf = context.vrfs.named(command.vrf)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: command.vrf })
-  return place(context, siteOf(vrf.id, address), command)
+  return reserveAt(context, siteOf(vrf.id, address), command)
 }
 
 export function addReservation(
@@ -53,7 +53,7 @@ export function addReservation(
   const address = readAddress(command.ip)
   if ('ok' in address) return address
   const refused = checkFacts(command) ?? checkOwnAddress(context, network, address)
-  return refused ?? place(context, siteOf(network.vrfId, address), command)
+  return refused ?? reserveAt(context, siteOf(network.vrfId, address), command)
 }
 
 export function dropReservation(
@@ -72,8 +72,8 @@ export function dropReservation(
         : { code: 'network-not-found', id: networkId },
     )
   }
-  const unfit = checkOwnAddress(context, node.network, address)
-  if (unfit !== null) return unfit
+  const refused = checkOwnAddress(context, node.network, address)
+  if (refused !== null) return refused
   const found = reservationAt(context, node, address.value)
   if (found === null || !isSingleAddress(found)) return refuse({ code: 'address-not-reserved', ip })
   return cancelReservation(context, {
@@ -113,10 +113,14 @@ export function placeReservation(
   const site = namedSite(context, command.vrf, command.cidr)
   if ('ok' in site) return site
   const expiresMs = ttlMs === null ? null : context.timeMs + ttlMs
-  return place(context, { ...site, mayWait: true }, { uid, reason, expiresMs })
+  return reserveAt(context, { ...site, mayWait: true }, { uid, reason, expiresMs })
 }
 
-function place(context: CommandContext, site: ReservationSite, facts: ReservationFacts): Decision {
+function reserveAt(
+  context: CommandContext,
+  site: ReservationSite,
+  facts: ReservationFacts,
+): Decision {
   const found = findPlace(context, site)
   if ('ok' in found) return found
   const reservation = reserve(context, { ...site, node: found.node }, facts)
@@ -133,7 +137,7 @@ export function cancelReservation(
   const { status } = found
   if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
   const refused =
-    checkMine(context, found) ??
+    checkHolderOrAdmin(context, found) ??
     checkRevision(command.ifRevision, found.revision) ??
     checkReason(cancelReason, REASON_CHARACTERS_MAX)
   if (refused !== null) return refused
@@ -158,19 +162,19 @@ export function dismissReservation(
 ): Decision {
   const found = context.rows.reservation(id)
   if (found === null) return refuse({ code: 'reservation-not-found', id })
-  const refused = checkMine(context, found)
+  const refused = checkHolderOrAdmin(context, found)
   if (refused !== null) return refused
   if (found.status === 'active') return refuse({ code: 'reservation-active', id })
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
-  const isOver = found.isHidden || found.status === 'cancelled'
-  const reservation = isOver ? found : hide(context, found)
+  const needsNoChange = found.isHidden || found.status === 'cancelled'
+  const reservation = needsNoChange ? found : hide(context, found)
   return answer({ type: 'reservation', reservation })
 }
 
-function hide(context: CommandContext, found: Reservation): Reservation {
-  const after = { ...found, isHidden: true, revision: context.revision }
-  return replaceReservation(context, 'reservation.dismissed', found, after)
+function hide(context: CommandContext, reservation: Reservation): Reservation {
+  const after = { ...reservation, isHidden: true, revision: context.revision }
+  return replaceReservation(context, 'reservation.dismissed', reservation, after)
 }
 
 export function expireReservation(context: CommandContext, reservation: Reservation): void {
@@ -179,7 +183,7 @@ export function expireReservation(context: CommandContext, reservation: Reservat
 }
 
 /** Allowed for the holder and admins. */
-function checkMine(context: CommandContext, reservation: Reservation): Decision | null {
+function checkHolderOrAdmin(context: CommandContext, reservation: Reservation): Decision | null {
   if (isHeldByCaller(context, reservation) || isAdmin(context)) return null
   const { id, holder } = reservation
   return refuse({ code: 'reservation-not-yours', id, holder })

@@ -8,10 +8,10 @@ import { HOSTS_OF_REGION } from '../regions/region-cidr.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
-type Watched = Exclude<ResourceType, 'host'>
+type WatchedType = Exclude<ResourceType, 'host'>
 
 /** 100 % in hundredths of a percent. */
-const WHOLE = 10_000
+const FULL_SCALE = 10_000
 
 export function resourceExists(context: CommandContext, type: ResourceType, id: number): boolean {
   switch (type) {
@@ -29,8 +29,8 @@ export function checkResource(
   resourceType: ResourceType,
   id: number,
 ): Decision | null {
-  const isThere = Number.isSafeInteger(id) && resourceExists(context, resourceType, id)
-  return isThere ? null : refuse({ code: 'resource-not-found', resourceType, id })
+  const exists = Number.isSafeInteger(id) && resourceExists(context, resourceType, id)
+  return exists ? null : refuse({ code: 'resource-not-found', resourceType, id })
 }
 
 /**
@@ -39,7 +39,7 @@ export function checkResource(
  */
 export function utilizationOfResource(
   context: CommandContext,
-  type: Watched,
+  type: WatchedType,
   id: number,
 ): number | null {
   if (type === 'region') {
@@ -51,19 +51,19 @@ export function utilizationOfResource(
 }
 
 /** The name used in messages; just the type if the resource does not exist. */
-export function resourceName(context: CommandContext, type: Watched, id: number): string {
+export function resourceName(context: CommandContext, type: WatchedType, id: number): string {
   if (type === 'country') return `Country ${countryOf(context, id)?.name ?? ''}`.trim()
   const node = regionNode(context, id)
   return node === null ? 'Region' : `Region ${formatCidr(node.network)}`
 }
 
 function utilizationOf(regions: Iterable<NetworkNode>): number {
-  let [allocated, room] = [0, 0]
+  let [allocated, capacity] = [0, 0]
   for (const node of regions) {
     allocated += allocatedIn(node)
-    room += HOSTS_OF_REGION
+    capacity += HOSTS_OF_REGION
   }
-  return room === 0 ? 0 : Math.floor((WHOLE * allocated) / room)
+  return capacity === 0 ? 0 : Math.floor((FULL_SCALE * allocated) / capacity)
 }
 
 function* regionsOf({ space }: CommandContext, { xFirst, xLast }: Country): Generator<NetworkNode> {

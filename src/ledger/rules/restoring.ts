@@ -14,7 +14,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, refuse } from './decision.js'
 import { checkMayAllocate } from './region-checks.js'
 
-/** A live allocation has nothing to undo. */
+/** Succeeds without a change if the allocation is already live. */
 export function restoreAllocation(
   context: CommandContext,
   command: Command<'allocation.restore'>,
@@ -27,8 +27,8 @@ export function restoreAllocation(
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
-  const end = endOfRestored(context, found, command.ttlMs)
-  if ('ok' in end) return end
+  const expiry = restoredExpiry(context, found, command.ttlMs)
+  if ('ok' in expiry) return expiry
   const isHeld = found.heldUntilMs !== null
   const refused = checkMayAllocate(node) ?? (isHeld ? null : checkFree(context, node, found))
   if (refused !== null) return refused
@@ -41,7 +41,7 @@ export function restoreAllocation(
     blockId: blockIdOf(context, node, found),
     details: restoredDetails(found.details),
     status: 'allocated',
-    expiresMs: end.expiresMs,
+    expiresMs: expiry.expiresMs,
     releasedMs: null,
     heldUntilMs: null,
     revision: context.revision,
@@ -49,14 +49,14 @@ export function restoreAllocation(
   return answer({ type: 'allocation', allocation })
 }
 
-function endOfRestored(
-  { timeMs, overMs }: CommandContext,
+function restoredExpiry(
+  { timeMs, expiryCutoffMs }: CommandContext,
   { id, expiresMs }: Allocation,
   ttlMs: number | null | undefined,
 ): { readonly expiresMs: number | null } | Decision {
   if (ttlMs === undefined) {
-    const isOver = expiresMs !== null && expiresMs <= overMs
-    return isOver ? refuse({ code: 'lease-over', id, until: isoTime(expiresMs) }) : { expiresMs }
+    const isExpired = expiresMs !== null && expiresMs <= expiryCutoffMs
+    return isExpired ? refuse({ code: 'lease-over', id, until: isoTime(expiresMs) }) : { expiresMs }
   }
   return checkTtl(ttlMs, timeMs) ?? { expiresMs: ttlMs === null ? null : timeMs + ttlMs }
 }
@@ -69,14 +69,15 @@ function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation
     const address = { family: network.family, value }
     const [holder] = context.rows.claimsIn(network.id, value, value, 1)
     // Inside a block, the address may belong to a child network.
-    const isOwn = nodeAtAddress(context.space, network.vrfId, address) === node
-    const unfit = holder === undefined || !isOwn ? checkOwnAddress(context, network, address) : null
-    return unfit ?? addressTaken(context, node, value)
+    const isInOwnNetwork = nodeAtAddress(context.space, network.vrfId, address) === node
+    const refused =
+      holder === undefined || !isInOwnNetwork ? checkOwnAddress(context, network, address) : null
+    return refused ?? addressTaken(context, node, value)
   }
   // A restored block stays in its network, but an address could move to another.
   // What a `least_recently_released` pool remembers about it would then depend on when the node started.
-  const rests = claim.kind !== 'block' && node.choice?.remembers(claim) === true
-  if (!rests) return null
+  const isRememberedByPool = claim.kind !== 'block' && node.choice?.remembers(claim) === true
+  if (!isRememberedByPool) return null
   return refuse({ code: 'allocation-rests', id: claim.id, pool: network.pool?.name ?? '' })
 }
 
@@ -91,6 +92,6 @@ function blockIdOf(
   { network }: NetworkNode,
   { kind, blockId }: Allocation,
 ): number | null {
-  const isNew = kind === 'block' && blockId === null && network.pool !== null
-  return isNew ? rows.nextId('block') : blockId
+  const needsBlockId = kind === 'block' && blockId === null && network.pool !== null
+  return needsBlockId ? rows.nextId('block') : blockId
 }

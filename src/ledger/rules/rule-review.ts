@@ -18,23 +18,23 @@ export function reviewRules(
   context: CommandContext,
   { crossings }: Command<'rules.review'>,
 ): Decision {
-  const named = crossings.length
-  if (named > CROSSINGS_OF_REVIEW_MAX)
-    return refuse({ code: 'too-many-rows', rows: named, rowsMax: CROSSINGS_OF_REVIEW_MAX })
-  const utilizationOf = rememberedUtilization(context)
+  const count = crossings.length
+  if (count > CROSSINGS_OF_REVIEW_MAX)
+    return refuse({ code: 'too-many-rows', rows: count, rowsMax: CROSSINGS_OF_REVIEW_MAX })
+  const utilizationOf = memoizedUtilization(context)
   for (const crossing of crossings) review(context, crossing, utilizationOf)
   return answer({ type: 'slice', rows: context.changesMade, more: false })
 }
 
 /** Memoized, since many rules may watch one country and each lookup scans all its regions. */
-function rememberedUtilization(context: CommandContext): (resource: Resource) => number | null {
-  const known = new Map<string, number | null>()
+function memoizedUtilization(context: CommandContext): (resource: Resource) => number | null {
+  const cache = new Map<string, number | null>()
   return ({ resourceType, resourceId }) => {
     const key = `${resourceType} ${resourceId}`
-    const found = known.get(key)
-    if (found !== undefined) return found
+    const cached = cache.get(key)
+    if (cached !== undefined) return cached
     const utilization = utilizationOfResource(context, resourceType, resourceId)
-    known.set(key, utilization)
+    cache.set(key, utilization)
     return utilization
   }
 }
@@ -50,9 +50,9 @@ function review(
   const rule = personal.rules.byKey(ruleId)
   if (rule === null || !rule.isActive || context.identities.user(rule.userId) === null) return
   const utilization = watches(rule, resourceType, resourceId) ? utilizationOf(crossing) : null
-  const isOver = utilization === null || !isCrossed(rule, utilization)
-  if (isOver === !personal.crossings.has(crossing)) return
-  if (isOver) personal.crossings.end(crossing)
+  const isBelow = utilization === null || !isCrossed(rule, utilization)
+  if (isBelow === !personal.crossings.has(crossing)) return
+  if (isBelow) personal.crossings.end(crossing)
   else fire(context, rule, crossing, utilization)
 }
 
@@ -69,8 +69,8 @@ function fire(
   if (wantsInApp(context.rows, userId)) {
     const resource = resourceName(context, resourceType, resourceId)
     const message = `${resource} is at ${percentage(utilization)}% capacity`
-    const about = { severity, message, resourceType, resourceId }
-    raiseNotification(context, { userId, ruleId, type: 'capacity_warning', ...about })
+    const fields = { severity, message, resourceType, resourceId }
+    raiseNotification(context, { userId, ruleId, type: 'capacity_warning', ...fields })
   }
   replaceRule(context, rule, { ...rule, lastTriggeredMs: context.timeMs })
 }

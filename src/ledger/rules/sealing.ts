@@ -9,7 +9,7 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
   const { id, sealed: secret } = command
   switch (command.what) {
     case 'signing-key': {
-      const key = identities.signingKeys().find(one => one.id === id)
+      const key = identities.signingKeys().find(candidate => candidate.id === id)
       if (key !== undefined) identities.saveSigningKey({ ...key, secret })
       break
     }

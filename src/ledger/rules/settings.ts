@@ -29,21 +29,25 @@ export function updateSettings(
   const { catalogue, timeMs, revision } = context
   const old = catalogue.settings()
   const before = catalogue.settingsAsSet()
-  const settings = { ...merged(old, command.set, revision), updatedMs: timeMs, revision }
+  const settings = { ...applyChanges(old, command.set, revision), updatedMs: timeMs, revision }
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkSettings(settings)
   if (refused !== null) return refused
-  if (changesNothing(context, old, settings)) return present(old)
+  if (changesNothing(context, old, settings)) return settingsResult(old)
   catalogue.saveSettings(settings)
   const images = [before && imageOf(Settings, before), imageOf(Settings, settings)] as const
   context.record('settings.updated', 'settings', SETTINGS_ID, ...images)
-  return present(settings)
+  return settingsResult(settings)
 }
 
-function present({ smtpPassword: _, ...shown }: Settings): Decision {
+function settingsResult({ smtpPassword: _, ...shown }: Settings): Decision {
   return answer({ type: 'settings', settings: shown })
 }
 
-function merged(old: Settings, set: Command<'settings.update'>['set'], revision: number): Settings {
+function applyChanges(
+  old: Settings,
+  set: Command<'settings.update'>['set'],
+  revision: number,
+): Settings {
   const given = Object.entries(set).map(([name, value]) => [
     name,
     value ?? defaultSettings[name as keyof Settings],
@@ -57,12 +61,12 @@ function checkSettings(settings: Settings): Decision | null {
   const { smtpHost, smtpPort, smtpUser, smtpFrom, alertEmail, backupRetentionDays } = settings
   return (
     (smtpHost === null ? null : checkHost(smtpHost)) ??
-    checkWhole('smtp_port', smtpPort, PORT_MAX) ??
+    checkInteger('smtp_port', smtpPort, PORT_MAX) ??
     (smtpUser === null ? null : checkLine('smtp_user', smtpUser, USER_CHARACTERS_MAX)) ??
     checkPassword(settings) ??
     (smtpFrom === null ? null : checkEmail('smtp_from', smtpFrom)) ??
     (alertEmail === null ? null : checkEmail('alert_email', alertEmail)) ??
-    checkWhole('backup_retention_days', backupRetentionDays, RETENTION_DAYS_MAX)
+    checkInteger('backup_retention_days', backupRetentionDays, RETENTION_DAYS_MAX)
   )
 }
 
@@ -75,7 +79,7 @@ function checkHost(host: string): Decision | null {
     : invalid('smtp_host', host, 'must be a host name or an IP address')
 }
 
-function checkWhole(field: string, value: number, max: number): Decision | null {
+function checkInteger(field: string, value: number, max: number): Decision | null {
   const ok = Number.isInteger(value) && value >= 1 && value <= max
   return ok ? null : invalid(field, value, `must be a whole number from 1 to ${max}`)
 }

@@ -25,7 +25,13 @@ export function createShare(context: CommandContext, command: Command<'share.cre
     return refuse({ code: 'too-many-personal', noun: 'shares', max: SHARES_MAX })
   const { token, resourceType, resourceId, description, ttlMs } = command
   const share: Share = {
-    ...{ id: rows.nextId('share'), token, resourceType, resourceId, description, userId, username },
+    id: rows.nextId('share'),
+    token,
+    resourceType,
+    resourceId,
+    description,
+    userId,
+    username,
     viewCount: 0,
     lastViewedMs: null,
     createdMs: timeMs,
@@ -42,7 +48,7 @@ export function revokeShare(context: CommandContext, { id }: Command<'share.revo
   const lookup = findAsOwnerOrAdmin(context, {
     noun: 'share',
     id,
-    thing: personal.shares.byKey(id),
+    item: personal.shares.byKey(id),
   })
   if ('refused' in lookup) return lookup.refused
   personal.shares.delete(id)
@@ -55,8 +61,9 @@ export function countViews(context: CommandContext, { views }: Command<'shares.v
   const { rows, timeMs: lastViewedMs } = context
   if (views.length > VIEWS_OF_COMMAND_MAX)
     return refuse({ code: 'too-many-rows', rows: views.length, rowsMax: VIEWS_OF_COMMAND_MAX })
-  const wrong = views.find(({ count }) => !Number.isSafeInteger(count) || count < 1)
-  if (wrong !== undefined) return invalid('count', wrong.count, 'must be a whole number above 0')
+  const invalidView = views.find(({ count }) => !Number.isSafeInteger(count) || count < 1)
+  if (invalidView !== undefined)
+    return invalid('count', invalidView.count, 'must be a whole number above 0')
   for (const { id, count } of views) {
     const share = rows.personal.shares.byKey(id)
     if (share === null) continue

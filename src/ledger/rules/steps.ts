@@ -18,8 +18,8 @@ export function decideSteps<Step>(
   const results: Result[] = []
   let refused: Decision | null = null
   context.atomically(() => {
-    for (const [step, one] of steps.entries()) {
-      const decision = decideStep(one, results)
+    for (const [step, command] of steps.entries()) {
+      const decision = decideStep(command, results)
       if (!decision.ok) refused = refuse({ code: 'step-refused', step, refusal: decision.refusal })
       else if (context.changesMade > COMMAND_ROWS_MAX) {
         refused = tooMany(context.changesMade, COMMAND_ROWS_MAX)

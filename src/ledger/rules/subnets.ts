@@ -29,7 +29,7 @@ const NO_FACTS: PlainFacts = { vlanId: null, location: null, customFields: {} }
 
 type PlainFacts = Omit<SubnetFacts, 'gateway'>
 type Gateway = Address | null
-type Described = Pick<Network, 'description' | 'tags'>
+type CommonFields = Pick<Network, 'description' | 'tags'>
 
 /** @param holdHours used only if the network is new */
 export function createSubnet(
@@ -46,15 +46,15 @@ export function createSubnet(
   if ('refused' in gateway) return gateway.refused
   const site = namedSite(context, command.vrf, command.cidr)
   if ('ok' in site) return site
-  const described = { description, tags: tagList.tags }
+  const common = { description, tags: tagList.tags }
   const subnet = facetOf(context, facts, gateway.address)
   const { exact } = context.space.locate(site.vrfId, site.cidr)
   if (exact !== null) {
-    return addFacet(context, exact, { ...described, subnet }, gateway.address)
+    return addFacet(context, exact, { ...common, subnet }, gateway.address)
   }
   const plan = planSubnet(context, site, gateway.address)
   if ('ok' in plan) return plan
-  const network = makeNetwork(context, plan, { ...described, holdHours, subnet, region: null })
+  const network = makeNetwork(context, plan, { ...common, holdHours, subnet, region: null })
   return answer({ type: 'network', network })
 }
 
@@ -92,9 +92,9 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   }
   const description = set.description === undefined ? network.description : set.description
   // Since command version 7, an update does not add an empty facet. Older entries must replay as before.
-  const isPlain = context.version >= 7 && network.subnet === null && isEmpty(subnet)
-  const facet = isPlain ? null : subnet
-  return replace(context, network, { description, tags: tagList.tags, holdHours, subnet: facet })
+  const staysWithoutFacet = context.version >= 7 && network.subnet === null && isEmpty(subnet)
+  const facet = staysWithoutFacet ? null : subnet
+  return saveSubnet(context, network, { description, tags: tagList.tags, holdHours, subnet: facet })
 }
 
 function isEmpty({ gateway, vlanId, location, customFields }: SubnetFacet): boolean {
@@ -117,20 +117,20 @@ function facetOf(
 function addFacet(
   context: CommandContext,
   node: NetworkNode,
-  facts: Described & { readonly subnet: SubnetFacet },
+  facts: CommonFields & { readonly subnet: SubnetFacet },
   gateway: Gateway,
 ): Decision {
   const { network } = node
   if (network.subnet !== null) {
     return refuse({ code: 'subnet-exists', id: network.id, cidr: formatCidr(network) })
   }
-  return checkGateway(context, node, gateway) ?? replace(context, network, facts)
+  return checkGateway(context, node, gateway) ?? saveSubnet(context, network, facts)
 }
 
-function replace(
+function saveSubnet(
   context: CommandContext,
   before: Network,
-  facts: Described & { readonly subnet: SubnetFacet | null; readonly holdHours?: number },
+  facts: CommonFields & { readonly subnet: SubnetFacet | null; readonly holdHours?: number },
 ): Decision {
   const { timeMs: updatedMs, revision } = context
   const network = { ...before, ...facts, updatedMs, revision }
@@ -152,8 +152,8 @@ function planSubnet(context: CommandContext, site: Site, gateway: Gateway): Netw
   const plan = planNetwork(context, site, gateway.value)
   if ('ok' in plan) return plan
   const { value } = gateway
-  const reservation = plan.adoption.reservations.findLast(one =>
-    rangeContains(networkRange(one), { first: value, last: value }),
+  const reservation = plan.adoption.reservations.findLast(candidate =>
+    rangeContains(networkRange(candidate), { first: value, last: value }),
   )
   return reservation === undefined ? plan : reservationTaken(reservation, value)
 }

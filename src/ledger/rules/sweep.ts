@@ -12,16 +12,16 @@ export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
   const { rows, state } = context
-  let left = rowsMax
+  let remaining = rowsMax
   for (const deletion of rows.deletions(rowsMax)) {
-    left -= endClaims(context, deletion, left)
-    if (left === 0) break
+    remaining -= endClaims(context, deletion, remaining)
+    if (remaining === 0) break
     rows.endDeletion(deletion)
     state.deletions.delete(deletion)
-    left -= 1
-    if (left === 0) break
+    remaining -= 1
+    if (remaining === 0) break
   }
-  return answer({ type: 'slice', rows: rowsMax - left, more: state.deletions.size > 0 })
+  return answer({ type: 'slice', rows: rowsMax - remaining, more: state.deletions.size > 0 })
 }
 
 /** @returns how many were ended, at most `limit`. */

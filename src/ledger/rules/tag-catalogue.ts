@@ -33,10 +33,10 @@ export function createTag(context: CommandContext, command: Command<'tag.create'
   const refused = checkTag(context, tag)
   if (refused !== null) return refused
   if (catalogue.tagCount >= TAGS_MAX) return refuse({ code: 'too-many-tags', max: TAGS_MAX })
-  const made = { ...tag, id: context.rows.nextId('tag') }
-  catalogue.saveTag(made)
-  context.record('tag.created', 'tag', made.id, null, imageOf(Tag, made))
-  return answer({ type: 'tag', tag: made })
+  const created = { ...tag, id: context.rows.nextId('tag') }
+  catalogue.saveTag(created)
+  context.record('tag.created', 'tag', created.id, null, imageOf(Tag, created))
+  return answer({ type: 'tag', tag: created })
 }
 
 export function updateTag(context: CommandContext, command: Command<'tag.update'>): Decision {
@@ -84,8 +84,8 @@ function checkUnused({ tagUses }: CommandContext, { id, name, details }: Tag): D
 
 /** Normalizes the name as in tag lists (`env=` becomes `env`) and lowercases the colour. */
 function normalized(tag: Tag): Tag {
-  const read = readTags([tag.name])
-  const name = ('tags' in read ? read.tags[0] : undefined) ?? tag.name
+  const parsed = readTags([tag.name])
+  const name = ('tags' in parsed ? parsed.tags[0] : undefined) ?? tag.name
   return { ...tag, name, color: tag.color?.toLowerCase() ?? null }
 }
 
@@ -99,10 +99,10 @@ function checkTag({ catalogue }: CommandContext, { id, name, color, description 
   if (refused !== null) return refused
   if (color !== null && !COLOR.test(color))
     return invalid('color', color, 'must be a colour like #ff0000')
-  const holder = catalogue.tagNamed(name)
-  return holder === null || holder.id === id
+  const existing = catalogue.tagNamed(name)
+  return existing === null || existing.id === id
     ? null
-    : refuse({ code: 'tag-exists', name, id: holder.id })
+    : refuse({ code: 'tag-exists', name, id: existing.id })
 }
 
 function checkKey(name: string): Decision | null {

@@ -23,11 +23,11 @@ export function readTagWork(
   const { items, resourceType, operation, tags } = command
   const refused = checkItems(items, itemsMax)
   if (refused !== null) return { refused }
-  const read = readTags(tags)
-  if ('refused' in read) return read
-  if (read.tags.length > TAGS_MAX)
-    return { refused: invalid('tags', read.tags.length, `must be at most ${TAGS_MAX}`) }
-  return { work: { resourceType, operation, tags: read.tags } }
+  const parsed = readTags(tags)
+  if ('refused' in parsed) return parsed
+  if (parsed.tags.length > TAGS_MAX)
+    return { refused: invalid('tags', parsed.tags.length, `must be at most ${TAGS_MAX}`) }
+  return { work: { resourceType, operation, tags: parsed.tags } }
 }
 
 function checkItems(items: readonly TagItem[], itemsMax: number): Decision | null {
@@ -42,7 +42,7 @@ function checkItems(items: readonly TagItem[], itemsMax: number): Decision | nul
   return null
 }
 
-/** @returns null on success, even if nothing changed; else why not, as a clause */
+/** @returns null on success, even if nothing changed; otherwise the reason, as a clause */
 export function tagResource(context: CommandContext, work: TagWork, id: number): string | null {
   if (work.resourceType === 'host') {
     const found = findHost(context, id)
@@ -57,16 +57,17 @@ export function tagResource(context: CommandContext, work: TagWork, id: number):
   return retag(network, work, tags => updateNetwork(context, { ...update, set: { tags } }))
 }
 
-/** @param change is called only if the tags differ. */
+/** @param saveTags is called only if the tags differ. */
 function retag(
   { tags: before }: Pick<Network, 'tags'>,
   work: TagWork,
-  change: (tags: readonly string[]) => void,
+  saveTags: (tags: readonly string[]) => void,
 ): string | null {
   const after = tagsAfter(before, work)
   if (work.operation !== 'remove' && after.length > TAGS_MAX) return TOO_MANY_TAGS
-  const isSame = after.length === before.length && after.every((tag, at) => tag === before[at])
-  if (!isSame) change(after)
+  const isSame =
+    after.length === before.length && after.every((tag, index) => tag === before[index])
+  if (!isSame) saveTags(after)
   return null
 }
 

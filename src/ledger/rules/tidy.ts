@@ -1,4 +1,4 @@
-// Deletes personal things, delivery attempts and jobs that are too old or whose user is gone, in batches.
+// Deletes per-user items, delivery attempts and jobs that are too old or whose user is gone, in batches.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'

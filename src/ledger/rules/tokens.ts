@@ -29,7 +29,12 @@ export function createApiToken(
     return refuse({ code: 'too-many-api-tokens', userId, max: API_TOKENS_OF_USER_MAX })
   }
   const token: ApiToken = {
-    ...{ id: context.rows.nextId('api-token'), userId, description, hash, hint, addresses },
+    id: context.rows.nextId('api-token'),
+    userId,
+    description,
+    hash,
+    hint,
+    addresses,
     expiresMs: expiresMs ?? (ttlMs === null ? null : timeMs + ttlMs),
     createdMs: timeMs,
     revision,
@@ -111,42 +116,42 @@ export function tidyIdentity(context: CommandContext, command: Command<'identity
   const { rowsMax, failuresBeforeMs } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX / TIDIED_KINDS)
   if (refused !== null) return refused
-  const { identities, overMs } = context
-  const revocations = due(
+  const { identities, expiryCutoffMs } = context
+  const revocations = firstDue(
     identities.revocations(),
     rowsMax,
-    one => isPast(one.expiresMs, overMs),
-    one => one.tokenId,
+    row => isPast(row.expiresMs, expiryCutoffMs),
+    row => row.tokenId,
   )
   for (const { tokenId } of revocations) identities.deleteRevocation(tokenId)
-  const tokens = due(
+  const tokens = firstDue(
     identities.apiTokens(),
     rowsMax,
-    one => isPast(one.expiresMs, overMs),
-    one => one.id,
+    row => isPast(row.expiresMs, expiryCutoffMs),
+    row => row.id,
   )
   for (const token of tokens) endApiToken(context, token)
-  const keys = identities.signingKeys().filter(({ retiresMs }) => isPast(retiresMs, overMs))
+  const keys = identities.signingKeys().filter(({ retiresMs }) => isPast(retiresMs, expiryCutoffMs))
   for (const key of keys) identities.deleteSigningKey(key)
-  const failures = due(
+  const failures = firstDue(
     identities.allLoginFailures(),
     rowsMax,
-    one => one.sinceMs < failuresBeforeMs,
-    one => one.key,
+    row => row.sinceMs < failuresBeforeMs,
+    row => row.key,
   )
   for (const { key } of failures) identities.deleteLoginFailures(key)
-  const most = Math.max(revocations.length, tokens.length, failures.length)
+  const largestBatch = Math.max(revocations.length, tokens.length, failures.length)
   const rows = revocations.length + tokens.length + keys.length + failures.length
-  return answer({ type: 'slice', rows, more: most === rowsMax })
+  return answer({ type: 'slice', rows, more: largestBatch === rowsMax })
 }
 
-function due<T, Key extends string | number>(
-  all: Iterable<T>,
+function firstDue<T, Key extends string | number>(
+  items: Iterable<T>,
   limit: number,
-  isDue: (one: T) => boolean,
-  keyOf: (one: T) => Key,
+  isDue: (item: T) => boolean,
+  keyOf: (item: T) => Key,
 ): readonly T[] {
-  const found = [...all].filter(isDue)
+  const found = [...items].filter(isDue)
   if (found.length <= limit) return found
   return found.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)).slice(0, limit)
 }

@@ -19,7 +19,7 @@ const USERNAME =
 /** The actor that history records for anonymous callers. */
 const ANONYMOUS = 'system'
 
-/** The last admin cannot be deleted: if there are no users now, there never were any. */
+/** Creates the first admin. The last admin cannot be deleted, so only a new cluster has no users. */
 export function bootstrapUser(
   context: CommandContext,
   command: Command<'user.bootstrap'>,
@@ -35,7 +35,12 @@ export function createUser(context: CommandContext, command: Command<'user.creat
   if (context.identities.userCount >= USERS_MAX)
     return refuse({ code: 'too-many-users', max: USERS_MAX })
   const user: User = {
-    ...{ id: context.rows.nextId('user'), username, email, role, theme, passwordHash },
+    id: context.rows.nextId('user'),
+    username,
+    email,
+    role,
+    theme,
+    passwordHash,
     isActive: true,
     epoch: 1,
     lastLoginMs: null,
@@ -65,7 +70,7 @@ export function updateUser(context: CommandContext, command: Command<'user.updat
   const refused =
     checkRevision(command.ifRevision, old.revision) ??
     checkEmail('email', user.email) ??
-    (isAdmin(user) ? null : refuseLastAdmin(context, old))
+    (isActiveAdmin(user) ? null : refuseLastAdmin(context, old))
   if (refused !== null) return refused
   if (changesNothing(context, old, user)) return answer({ type: 'user', user: old })
   const action = set.passwordHash === undefined ? 'user.updated' : 'user.password-changed'
@@ -95,31 +100,33 @@ export function replaceUser(
   return answer({ type: 'user', user })
 }
 
-type UserSet = Command<'user.update'>['set']
+type UserChanges = Command<'user.update'>['set']
 
 /** An inactive user has no sessions to end; before version 7 this was not checked. */
 function endsSessions(
   { version }: CommandContext,
   old: User,
-  { passwordHash, isActive }: UserSet,
+  { passwordHash, isActive }: UserChanges,
 ): boolean {
   if (passwordHash !== undefined) return true
   return isActive === false && (old.isActive || version < 7)
 }
 
-function unlocks({ passwordHash, isActive }: UserSet): boolean {
+function unlocks({ passwordHash, isActive }: UserChanges): boolean {
   return passwordHash !== undefined || isActive === true
 }
 
-function isAdmin(user: User): boolean {
+function isActiveAdmin(user: User): boolean {
   return user.isActive && user.role === 'admin'
 }
 
 /** @param user the user who would stop being an active admin */
 function refuseLastAdmin({ identities }: CommandContext, user: User): Decision | null {
-  if (!isAdmin(user)) return null
-  const others = identities.users().some(other => other.id !== user.id && isAdmin(other))
-  return others ? null : refuse({ code: 'last-admin', id: user.id })
+  if (!isActiveAdmin(user)) return null
+  const hasOtherAdmin = identities
+    .users()
+    .some(other => other.id !== user.id && isActiveAdmin(other))
+  return hasOtherAdmin ? null : refuse({ code: 'last-admin', id: user.id })
 }
 
 function checkUsername({ identities }: CommandContext, username: string): Decision | null {
@@ -127,6 +134,6 @@ function checkUsername({ identities }: CommandContext, username: string): Decisi
     const reason = 'must be 1 to 64 letters, digits or ._@+-, not begin with a sign, not be system'
     return invalid('username', username, reason)
   }
-  const holder = identities.userNamed(username)
-  return holder === null ? null : refuse({ code: 'user-exists', username, id: holder.id })
+  const existing = identities.userNamed(username)
+  return existing === null ? null : refuse({ code: 'user-exists', username, id: existing.id })
 }

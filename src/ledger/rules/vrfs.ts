@@ -60,7 +60,7 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
   if (refused !== null) return refused
   const networks = context.space.networkCount(id)
   if (networks > 0) return refuse({ code: 'vrf-in-use', id, networks })
-  const reservations = countWaiting(context, id)
+  const reservations = countReservationsOutside(context, id)
   if (reservations > 0) return refuse({ code: 'vrf-in-use', id, networks, reservations })
   context.rows.vrfs.delete(id)
   context.vrfs.delete(id)
@@ -71,16 +71,16 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
 /** @param ownId the VRF that may have the name already; null when it is new. */
 function checkName(context: CommandContext, name: string, ownId: number | null): Decision | null {
   if (name === '') return invalid('name', name, 'must not be empty')
-  const holder = context.vrfs.named(name)
-  if (holder === null || holder.id === ownId) return null
-  return refuse({ code: 'vrf-exists', name, id: holder.id })
+  const existing = context.vrfs.named(name)
+  if (existing === null || existing.id === ownId) return null
+  return refuse({ code: 'vrf-exists', name, id: existing.id })
 }
 
 /** Counts active reservations outside all networks, up to a limit. */
-function countWaiting({ rows }: CommandContext, vrfId: number): number {
+function countReservationsOutside({ rows }: CommandContext, vrfId: number): number {
   const found = ([4, 6] as const).flatMap(family => {
-    const all = { vrfId, family, first: 0n, last: familyLast(family) }
-    return rows.reservationsOutside(all, COMMAND_ROWS_MAX)
+    const wholeFamily = { vrfId, family, first: 0n, last: familyLast(family) }
+    return rows.reservationsOutside(wholeFamily, COMMAND_ROWS_MAX)
   })
   return Math.min(found.length, COMMAND_ROWS_MAX)
 }

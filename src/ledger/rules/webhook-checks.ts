@@ -42,15 +42,15 @@ function checkUrl(url: string): Decision | null {
 }
 
 function checkEvents(events: readonly string[]): Decision | null {
-  const refuse = (reason: string) => invalid('events', events.join(', '), reason)
-  if (events.length === 0) return refuse('must name at least one event')
+  const invalidEvents = (reason: string) => invalid('events', events.join(', '), reason)
+  if (events.length === 0) return invalidEvents('must name at least one event')
   if (events.length > EVENTS_OF_WEBHOOK_MAX)
-    return refuse(`must name at most ${EVENTS_OF_WEBHOOK_MAX} events`)
+    return invalidEvents(`must name at most ${EVENTS_OF_WEBHOOK_MAX} events`)
   const known: readonly string[] = webhookEvents
   const unknown = events.find(event => !known.includes(event))
   if (unknown !== undefined)
     return invalid('events', unknown, `must be of ${webhookEvents.join(', ')}`)
-  return new Set(events).size < events.length ? refuse('must name each event once') : null
+  return new Set(events).size < events.length ? invalidEvents('must name each event once') : null
 }
 
 /** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */

@@ -46,15 +46,15 @@ export function updateWebhook(
   command: Command<'webhook.update'>,
 ): Decision {
   const { id, set } = command
-  const own = findWebhook(context, id)
-  if ('refused' in own) return own.refused
-  const { found } = own
+  const lookup = findWebhook(context, id)
+  if ('refused' in lookup) return lookup.refused
+  const { found } = lookup
   const refused = checkWebhook({ ...found, ...set })
   if (refused !== null) return refused
-  const beginsAnew = !found.isActive && set.isActive === true
-  const anew = beginsAnew ? { failures: 0, seen: endOfEntry(context.revision) } : {}
+  const isReenabled = !found.isActive && set.isActive === true
+  const reset = isReenabled ? { failures: 0, seen: endOfEntry(context.revision) } : {}
   if (changesNothing(context, found, { ...found, ...set })) return answerWithoutSecret(found)
-  const webhook = changeWebhook(context, 'webhook.updated', found, { ...set, ...anew })
+  const webhook = changeWebhook(context, 'webhook.updated', found, { ...set, ...reset })
   return answerWithoutSecret(webhook)
 }
 
@@ -78,24 +78,24 @@ export function deleteWebhook(
   context: CommandContext,
   { id }: Command<'webhook.delete'>,
 ): Decision {
-  const own = findWebhook(context, id)
-  if ('refused' in own) return own.refused
+  const lookup = findWebhook(context, id)
+  if ('refused' in lookup) return lookup.refused
   context.rows.webhooks.deleteWebhook(id)
-  context.record('webhook.deleted', 'webhook', id, imageOf(Webhook, own.found), null)
+  context.record('webhook.deleted', 'webhook', id, imageOf(Webhook, lookup.found), null)
   return done()
 }
 
 function findWebhook(context: CommandContext, id: number) {
-  const thing = context.rows.webhooks.webhook(id)
-  return findAsOwnerOrAdmin(context, { noun: 'webhook', id, thing })
+  const item = context.rows.webhooks.webhook(id)
+  return findAsOwnerOrAdmin(context, { noun: 'webhook', id, item })
 }
 
 function checkCount({ rows }: CommandContext, userId: number): Decision | null {
-  for (const [max, whose] of [
+  for (const [max, ownerId] of [
     [WEBHOOKS_MAX, userId],
     [WEBHOOKS_OF_CLUSTER_MAX, null],
   ] as const) {
-    if (rows.webhooks.webhookCount(whose) >= max)
+    if (rows.webhooks.webhookCount(ownerId) >= max)
       return refuse({ code: 'too-many-personal', noun: 'webhooks', max })
   }
   return null

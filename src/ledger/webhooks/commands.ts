@@ -18,7 +18,7 @@ export const PENDING_MAX = 200
 /** Attempts in one `deliveries.record`. */
 export const REPORTED_ATTEMPTS_MAX = 200
 
-const facts = {
+const webhookFields = {
   url: text,
   events: codesOf(webhookEventCodes),
   description: maybe(text),
@@ -38,13 +38,16 @@ export type ReportedAttempt = RecordOf<typeof ReportedAttempt>
 
 export const webhookCommands = {
   'webhook.create': command(120, 6, {
-    url: facts.url,
+    url: webhookFields.url,
     secret: text,
-    events: facts.events,
-    description: facts.description,
+    events: webhookFields.events,
+    description: webhookFields.description,
   }),
   /** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
-  'webhook.update': command(121, 6, { id: count, set: changes({ ...facts, isActive: flag }) }),
+  'webhook.update': command(121, 6, {
+    id: count,
+    set: changes({ ...webhookFields, isActive: flag }),
+  }),
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, { id: count }),
   /**

@@ -84,19 +84,20 @@ export function webhookEventsOf(change: Change): readonly WebhookPayload[] {
   }
 }
 
-/** The most severe event that a webhook subscribed to `heard` should get, or null. */
+/** The most severe event that a webhook subscribed to `subscribed` should get, or null. */
 export function subscribedEvent(
   events: readonly WebhookPayload[],
-  heard: readonly WebhookEvent[],
+  subscribed: readonly WebhookEvent[],
 ): WebhookPayload | null {
-  return events.filter(({ event }) => heard.includes(event)).at(-1) ?? null
+  return events.filter(({ event }) => subscribed.includes(event)).at(-1) ?? null
 }
 
 function regionEventsOf({ action, entityId, before, after }: Change): WebhookPayload[] {
   if (!regionActions.has(action)) return []
-  const [was, is] = [regionOf(entityId, before), regionOf(entityId, after)]
-  if (is !== null) return [{ event: was === null ? 'region.created' : 'region.updated', data: is }]
-  return was === null ? [] : [{ event: 'region.retired', data: was }]
+  const [oldRegion, newRegion] = [regionOf(entityId, before), regionOf(entityId, after)]
+  if (newRegion !== null)
+    return [{ event: oldRegion === null ? 'region.created' : 'region.updated', data: newRegion }]
+  return oldRegion === null ? [] : [{ event: 'region.retired', data: oldRegion }]
 }
 
 /** null if the image is missing or is not a region. */
@@ -136,12 +137,12 @@ function capacityEventsOf({ action, regionId, before, after }: Change): WebhookP
   const cidr = String(after.subject)
   const utilization = Math.floor((Number(after.figure) + 5) / 10) / 10
   const message = `Region ${cidr} is at ${utilization}% capacity`
-  const about = { regionId, cidr, x: xOf(cidr), utilization, severity, message }
-  const data: CapacityPayload = { kind: 'capacity', ...about }
-  const warned: WebhookPayload = { event: 'capacity.warning', data }
-  if (severity !== 'critical') return [warned]
+  const fields = { regionId, cidr, x: xOf(cidr), utilization, severity, message }
+  const data: CapacityPayload = { kind: 'capacity', ...fields }
+  const warning: WebhookPayload = { event: 'capacity.warning', data }
+  if (severity !== 'critical') return [warning]
   const critical: WebhookPayload = { event: 'capacity.critical', data }
-  return levelOf(before) === -1 ? [warned, critical] : [critical]
+  return levelOf(before) === -1 ? [warning, critical] : [critical]
 }
 
 /** -1 if there is no alert or it is below medium. */

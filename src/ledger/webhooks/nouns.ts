@@ -52,7 +52,7 @@ const position = field<HistoryPosition>('position')
 export const PendingDelivery = record({
   webhookId: count,
   position,
-  /** Attempts made. */
+  /** The number of attempts so far. */
   attempts: count,
   /** The earliest time for the next attempt. */
   dueMs: time,

@@ -216,7 +216,7 @@ export const mutations: readonly Mutation[] = [
           releaseRest(node, claim)
           this.undo.push(() => {
             takeRest(node, claim)
-            forget?.()
+            undoEnded?.()
           })
           return
         }`,
@@ -243,8 +243,8 @@ export const mutations: readonly Mutation[] = [
     module: 'src/ledger/rules/adoption',
     edits: [
       {
-        find: "...networkRange(one), state: 'reserved'",
-        replace: "first: one.first, last: one.first, state: 'reserved'",
+        find: "...networkRange(reservation), state: 'reserved'",
+        replace: "first: reservation.first, last: reservation.first, state: 'reserved'",
       },
     ],
   },
