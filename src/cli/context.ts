@@ -105,6 +105,11 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   return { client, output, servers, ca }
 }
 
+/** Talks to the profile's own servers, whatever flags and variables say. @throws UsageError */
+export function clientOf({ servers, token, ca }: Profile): Client {
+  return new Client({ servers, token, timeoutMs: TIMEOUT_MS, ca: readCa(ca) })
+}
+
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {
   const profileName = flags.profile ?? environment.IPAM_PROFILE ?? null
   // Flags name both server and token, so the profile is not needed.

@@ -59,6 +59,13 @@ t.test('a token goes to no other server than its own', async t => {
   t.match(await on(['user', 'list', '--server', other.h.url]), refused)
   t.match(await on(['user', 'list'], { IPAM_SERVER: other.h.url }), refused)
   t.match(await on(['user', 'list', '--server', office.h.url]), { code: 0 })
+  t.match(await on(['logout'], { IPAM_SERVER: other.h.url }), { out: /its token revoked/ })
+})
+
+t.test('a profile may have any name', async t => {
+  const { h } = await startOffice(t)
+  const { on } = home(t)
+  t.match(await on(['login', 'constructor', '--server', h.url, '-u', 'admin']), { code: 0 })
 })
 
 t.test('a login to another cluster revokes no token there', async t => {

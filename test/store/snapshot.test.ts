@@ -277,6 +277,8 @@ t.test('wherever the process dies, the old state or the new one is there, whole'
       if (step === last) throw new Error('killed')
     }
     behind.apply(entries.slice(0, 20))
+    // Otherwise it would depend on timing whether these entries are committed when the process dies.
+    await behind.checkpoint()
     const old = behind.reads.chainHead()
     const { mark } = await carry(await ahead.take(60), behind)
     if (last === null) await behind.install(mark)

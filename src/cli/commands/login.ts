@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, type Environment, type ProcessIo } from '../context.js'
+import { clientOf, clientOptions, contextOf, type Environment, type ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
@@ -37,7 +37,7 @@ export function loginCommand(io: ProcessIo): Command {
     const { environment, stderr } = io
     const name = profile ?? environment.IPAM_PROFILE ?? DEFAULT_NAME
     const profiles = readProfiles(environment, stderr)
-    const oldProfile = profiles.profiles[name] ?? null
+    const oldProfile = Object.hasOwn(profiles.profiles, name) ? pickProfile(profiles, name) : null
     const { client, output, servers, ca } = contextOf(command, io, oldProfile)
     const givenToken = command.optsWithGlobals<{ token?: string }>().token
     const credentials =
@@ -117,12 +117,12 @@ export function logoutCommand(io: ProcessIo): Command {
     const name = profileName ?? environment.IPAM_PROFILE ?? profiles.current
     const profile = pickProfile(profiles, name)
     if (name === null || profile === null) throw new UsageError('nobody is signed in here')
-    const { client, output } = contextOf(command, io, profile)
+    const { output } = contextOf(command, io, profile)
     const { [name]: _removed, ...others } = profiles.profiles
     const current = profiles.current === name ? null : profiles.current
     writeProfiles(environment, { current, profiles: others })
-    const { token, token_id: id } = profile
-    const isRevoked = id !== null && (await revoke(client.withToken(token), id))
+    const { token_id: id } = profile
+    const isRevoked = id !== null && (await revoke(clientOf(profile), id))
     const tokenNote = isRevoked
       ? ', and its token revoked'
       : '. Its token was not revoked: see ipam token list'
