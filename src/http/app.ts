@@ -41,7 +41,7 @@ export class App {
   readonly clock: HttpClock
   readonly identity: IdentityTools
   /** For `authenticate`. */
-  readonly identityKnown: { readonly state: IdentityView; readonly verified: VerifiedTokens }
+  readonly authContext: { readonly state: IdentityView; readonly verified: VerifiedTokens }
   readonly version: string
   readonly metrics: HttpMetrics
   readonly registry: HttpSurroundings['registry']
@@ -89,7 +89,7 @@ export class App {
     this.clock = surroundings.clock
     this.identity = dependencies.identity
     const { verified, keys } = dependencies.identity
-    this.identityKnown = { state: identityView(this.store, keys), verified }
+    this.authContext = { state: identityView(this.store, keys), verified }
     this.version = surroundings.version
     this.registry = surroundings.registry
     this.metrics = metrics

@@ -26,7 +26,7 @@ export class Call {
   /** Set by `takeTimeout`. */
   timeoutMs: number
   /** Extra headers of the answer: name, value, name, value … */
-  moreHeaders: string[] | null = null
+  extraHeaders: string[] | null = null
   #language: Language | null = null
 
   constructor(
@@ -44,7 +44,7 @@ export class Call {
 
   /** Adds headers to the answer, also to an error. @param headers name, value, name, value … */
   addHeaders(...headers: string[]): void {
-    this.moreHeaders = this.moreHeaders === null ? headers : [...this.moreHeaders, ...headers]
+    this.extraHeaders = this.extraHeaders === null ? headers : [...this.extraHeaders, ...headers]
   }
 
   /** A parameter of the path, decoded. */
@@ -69,7 +69,8 @@ export class Call {
    * @throws GatewayError, Refused
    */
   async awaitRead(): Promise<void> {
-    if (this.caller !== null && this.readContext.level === 'none') await this.#hearOfCaller()
+    if (this.caller !== null && this.readContext.level === 'none')
+      await this.#awaitLeaderAfterStartup()
     this.revision = await this.app.gateway.read(this.readContext)
     requireStillAuthorized(this)
   }
@@ -84,12 +85,12 @@ export class Call {
    * At level none, users are checked against this node's state, so that it answers without a majority too. A node
    * that has just started may have missed a deactivation: it waits a little for the leader first.
    */
-  async #hearOfCaller(): Promise<void> {
+  async #awaitLeaderAfterStartup(): Promise<void> {
     const { clock, options, raft, startedMs } = this.app
-    const leftMs = startedMs + options.tokenNewsMs - clock.monotonicMs()
-    if (leftMs <= 0 || raft.status().leaderHeardMs !== null) return
+    const remainingMs = startedMs + options.tokenNewsMs - clock.monotonicMs()
+    if (remainingMs <= 0 || raft.status().leaderHeardMs !== null) return
     try {
-      await this.awaitNewest(Math.min(leftMs, this.timeoutMs))
+      await this.awaitNewest(Math.min(remainingMs, this.timeoutMs))
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error
     }

@@ -16,7 +16,7 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
     const requestId = requestIdOf(request.headers['x-request-id'])
     const call = new Call(app, request, response, mounted.surface, requestId)
     prepare?.(call)
-    app.cors?.mark(call)
+    app.cors?.addHeadersTo(call)
     const { headersMax } = app.options
     // rawHeaders holds names and values. Node silently drops excess headers, which could lose a precondition.
     if (request.rawHeaders.length > 2 * headersMax) {
@@ -30,11 +30,11 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
     mounted.run(call, error => {
       const isUnmatched = error === undefined || error === null || error === 'router'
       const failure = isUnmatched
-        ? unmatched(path, request.method ?? '', allowedMethods(mounted, path))
+        ? noRouteError(path, request.method ?? '', allowedMethods(mounted, path))
         : error
       const gate = mounted.unroutedGate
       if (gate === null) fail(call, failure)
-      else void failBehind(gate, call, failure)
+      else void failAfterRateLimit(gate, call, failure)
     })
   }
 }
@@ -42,16 +42,18 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
 /** Whether the path has its own OPTIONS route. CORS preflights always get the generic response. */
 function answersOptions(mounted: Mounted, { headers }: RoutedRequest, path: string): boolean {
   if (headers['access-control-request-method'] !== undefined) return false
-  const [bare = ''] = path.split('?', 1)
-  return mounted.patterns.some(({ method, pattern }) => method === 'OPTIONS' && pattern.test(bare))
+  const [pathname = ''] = path.split('?', 1)
+  return mounted.patterns.some(
+    ({ method, pattern }) => method === 'OPTIONS' && pattern.test(pathname),
+  )
 }
 
 /** Unrouted requests are rate-limited too, by address, as they were never authenticated. */
-async function failBehind(gate: Gate, call: Call, failure: unknown): Promise<void> {
+async function failAfterRateLimit(gate: Gate, call: Call, failure: unknown): Promise<void> {
   try {
     await gate.pass(call, () => null)
-  } catch (refused) {
-    fail(call, refused)
+  } catch (limitError) {
+    fail(call, limitError)
     return
   }
   fail(call, failure)
@@ -69,10 +71,10 @@ export function originForm(request: RoutedRequest): string {
 }
 
 function answerOptions(call: Call, allowed: readonly string[]): void {
-  if (allowed.length === 0) fail(call, unmatched(call.request.url ?? '', 'OPTIONS', []))
+  if (allowed.length === 0) fail(call, noRouteError(call.request.url ?? '', 'OPTIONS', []))
   else {
-    const more = call.app.cors?.preflight(call, allowed) ?? []
-    send(call, { status: 204, body: null, headers: ['Allow', allowed.join(', '), ...more] })
+    const corsHeaders = call.app.cors?.preflight(call, allowed) ?? []
+    send(call, { status: 204, body: null, headers: ['Allow', allowed.join(', '), ...corsHeaders] })
   }
 }
 
@@ -88,7 +90,7 @@ function tooManyHeaders(headersMax: number): ApiError {
 
 const PATH_CHARS_SHOWN = 200
 
-function unmatched(url: string, method: string, allowed: readonly string[]): ApiError {
+function noRouteError(url: string, method: string, allowed: readonly string[]): ApiError {
   const path = (url.split('?', 1)[0] ?? '').slice(0, PATH_CHARS_SHOWN)
   if (allowed.length === 0)
     return new ApiError(

@@ -27,7 +27,7 @@ export class Endpoint {
   readonly path: string
   /** null: any query is accepted, as for probes and pages. */
   readonly #parseQuery: QueryParser | null
-  readonly #bodyCheck: Pick<BodyCheck, 'taken'> | null
+  readonly #bodyCheck: Pick<BodyCheck, 'validate'> | null
   readonly #isPaged: boolean
   /** Fields of the body that are secrets. */
   readonly secretFields: readonly string[]
@@ -48,7 +48,7 @@ export class Endpoint {
     else this.#parseQuery = route.permission === 'open' ? null : compileQuery(queryOf(route))
     if (route.body === null) this.#bodyCheck = null
     else if (reader === undefined) this.#bodyCheck = new BodyCheck(route.body, shown)
-    else this.#bodyCheck = { taken: async (_call, sent) => reader.body(sent) }
+    else this.#bodyCheck = { validate: async (_call, sent) => reader.body(sent) }
     this.secretFields = Object.entries(route.body?.properties ?? {})
       .filter(([, property]) => (property as TSchema).writeOnly === true)
       .map(([name]) => name)
@@ -62,13 +62,16 @@ export class Endpoint {
         this.gate === null ? this.#signIn(call) : this.gate.pass(call, () => this.#signIn(call))
       if (signingIn !== null) await signingIn
       const url = call.request.url ?? ''
-      const mark = url.indexOf('?')
-      const query = this.#parseQuery?.(mark < 0 ? '' : url.slice(mark + 1)) ?? noQuery
-      if (this.route.reads && (mark >= 0 || call.timeoutMs !== call.app.options.outcomeTimeoutMs))
+      const queryStart = url.indexOf('?')
+      const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
+      if (
+        this.route.reads &&
+        (queryStart >= 0 || call.timeoutMs !== call.app.options.outcomeTimeoutMs)
+      )
         call.readContext = readContextOf(query, call.timeoutMs)
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
-      const handle = (asked: Query) => this.route.handle(call, { query: asked, body })
+      const handle = (pageQuery: Query) => this.route.handle(call, { query: pageQuery, body })
       const answer = this.#isPaged
         ? await call.app.pageWalks.answer(call, query, handle)
         : await handle(query)
@@ -83,14 +86,14 @@ export class Endpoint {
     return authorize(call, this.route)
   }
 
-  async #readBody(call: Call, check: Pick<BodyCheck, 'taken'>): Promise<unknown> {
+  async #readBody(call: Call, check: Pick<BodyCheck, 'validate'>): Promise<unknown> {
     let body = await readJson(call.request, call.app.options.bodyBytesMax)
     if (body === undefined) {
       if (!this.route.bodyOptional)
         throw new ApiError(400, 'body-missing', 'The request needs a JSON body.')
       body = {}
     }
-    return check.taken(call, body)
+    return check.validate(call, body)
   }
 }
 

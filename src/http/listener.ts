@@ -22,7 +22,7 @@ const SILENT_MS = 500
 const QUIET_TURN_MS = 0.5
 /** How long to wait for a quiet turn before closing anyway, which may reset some connections. */
 const QUIET_WITHIN_MS = 3000
-const REST_MS = 1
+const RETRY_PAUSE_MS = 1
 
 /** Answers a request. `prepare` may add to the call before it is routed. */
 export type Handler = (
@@ -34,7 +34,7 @@ export type Handler = (
 export type ListenerDependencies = Pick<HttpSurroundings, 'log' | 'clock'> & {
   readonly metrics: HttpMetrics
   /** IPAM-* headers for responses to unparsable requests, as a flat name/value list. */
-  readonly standing: () => readonly string[]
+  readonly nodeHeaders: () => readonly string[]
 }
 
 export class Listener {
@@ -44,7 +44,7 @@ export class Listener {
   readonly #servers: readonly ApiServer[]
   #closing: readonly Promise<void>[] = []
   /** Connections accepted since the start. */
-  #accepted = 0
+  #acceptedCount = 0
   /** TLS connections that have not sent a request yet. */
   readonly #silent = new Set<Socket>()
 
@@ -74,27 +74,27 @@ export class Listener {
   }
 
   /** Once resolved, no connection is accepted. */
-  async refuse(): Promise<void> {
+  async stopAccepting(): Promise<void> {
     this.draining = true
     const { handler } = this
     const held: Parameters<Handler>[] = []
-    this.handler = (...asked) => held.push(asked)
+    this.handler = (...args) => held.push(args)
     await this.#closeBetweenConnections()
     this.handler = handler
-    for (const asked of held) handler(...asked)
+    for (const args of held) handler(...args)
   }
 
-  /** After `refuse`: resolves when all requests are answered, or cut after `closeTimeoutMs`. */
+  /** After `stopAccepting`: resolves when all requests are answered, or cut after `closeTimeoutMs`. */
   async finish(): Promise<void> {
     const { clock, log } = this.dependencies
     const { closeTimeoutMs } = this.options
-    const cutSilent = () => {
+    const destroySilent = () => {
       // Connections without a request so far; node counts them as busy.
       for (const socket of this.#sockets) if (socket.bytesRead === 0) socket.destroy()
       for (const socket of this.#silent) socket.destroy()
     }
     // setImmediate lets pending input be read first.
-    const cancelSilent = clock.after(SILENT_MS, () => setImmediate(cutSilent))
+    const cancelSilent = clock.after(SILENT_MS, () => setImmediate(destroySilent))
     const stopSweeping = this.#sweepIdle()
     const cancel = clock.after(closeTimeoutMs, () => {
       log.warn({ waitedMs: closeTimeoutMs }, 'requests still running, cut')
@@ -118,17 +118,17 @@ export class Listener {
     return new Promise(resolve => {
       const attempt = () => {
         const fromMs = clock.monotonicMs()
-        const accepted = this.#accepted
+        const accepted = this.#acceptedCount
         setImmediate(() => {
           const nowMs = clock.monotonicMs()
           const isShort = nowMs - fromMs < QUIET_TURN_MS
-          if ((isShort && accepted === this.#accepted) || nowMs >= untilMs) {
-            this.#closing = this.#servers.map(closeOne)
+          if ((isShort && accepted === this.#acceptedCount) || nowMs >= untilMs) {
+            this.#closing = this.#servers.map(closeServer)
             resetPriority()
             resolve()
           } else if (isShort) attempt()
           // A process that has just slept is less likely to be preempted.
-          else clock.after(REST_MS, attempt)
+          else clock.after(RETRY_PAUSE_MS, attempt)
         })
       }
       setImmediate(attempt)
@@ -160,10 +160,10 @@ export class Listener {
     server.on('request', (request, response) => handle(request, response))
     server.on('upgrade', createUpgrader(server, handle))
     server.on('clientError', (error: NodeJS.ErrnoException, socket: Socket) =>
-      refuseUnparsed(error, socket, this.dependencies.standing()),
+      refuseUnparsed(error, socket, this.dependencies.nodeHeaders()),
     )
     server.on('drop', () => this.dependencies.metrics.connectionsDropped.inc())
-    server.on('connection', (socket: Socket) => this.#count(socket))
+    server.on('connection', (socket: Socket) => this.#track(socket))
     return server
   }
 
@@ -189,10 +189,10 @@ export class Listener {
     return server
   }
 
-  #count(socket: Socket): void {
+  #track(socket: Socket): void {
     if (this.#sockets.has(socket)) return
     const { connections } = this.dependencies.metrics
-    this.#accepted++
+    this.#acceptedCount++
     this.#sockets.add(socket)
     connections.set(this.#sockets.size)
     socket.once('close', () => {
@@ -204,16 +204,16 @@ export class Listener {
   /** Closes connections as they become idle. */
   #sweepIdle(): () => void {
     let cancel: () => void = () => undefined
-    let isOver = false
+    let isStopped = false
     const sweep = () => {
-      if (isOver) return
+      if (isStopped) return
       for (const server of this.#servers) server.closeIdleConnections()
       // setImmediate lets pending input be read first, so a connection with an unread request is not closed as idle.
       cancel = this.dependencies.clock.after(SWEEP_MS, () => setImmediate(sweep))
     }
     sweep()
     return () => {
-      isOver = true
+      isStopped = true
       cancel()
     }
   }
@@ -244,7 +244,7 @@ function raisePriority(): () => void {
   return () => setPriority(before)
 }
 
-function closeOne(server: ApiServer): Promise<void> {
+function closeServer(server: ApiServer): Promise<void> {
   return new Promise(resolve => {
     // Close the listening socket first: http.Server.close() ends idle connections before doing so, and clients that
     // connect in between are reset. An error only means that the server never listened.

@@ -79,16 +79,16 @@ export class HttpMetrics {
 
   /** @param route the path pattern, never the actual path, to keep label cardinality low */
   answered(
-    children: RouteMetrics,
+    tallies: RouteMetrics,
     method: string,
     route: string,
     status: number,
     elapsedMs: number,
   ): void {
-    let tally = children.get(status)
+    let tally = tallies.get(status)
     if (tally === undefined) {
       tally = this.#seconds.add({ method, route, status: String(status) })
-      children.set(status, tally)
+      tallies.set(status, tally)
     }
     tally.observe(elapsedMs / 1000)
   }

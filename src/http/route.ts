@@ -59,7 +59,7 @@ export type Reader = {
   readonly body: (sent: unknown) => unknown
 }
 
-type Described = {
+type RouteMetadata = {
   readonly method: Method
   /** The canonical path first, then its aliases; `:name` is a parameter. */
   readonly paths: readonly [string, ...string[]]
@@ -97,7 +97,7 @@ type Described = {
   readonly answers: { readonly [status: number]: AnswerNote }
 }
 
-export type RouteSpec<Query extends TProperties, Body extends TSchema> = Described & {
+export type RouteSpec<Query extends TProperties, Body extends TSchema> = RouteMetadata & {
   readonly query?: TObject<Query>
   readonly body?: Body
   /** A request without a body is fine; the handler gets an empty object. */
@@ -111,7 +111,7 @@ export type RouteSpec<Query extends TProperties, Body extends TSchema> = Describ
 }
 
 /** A RouteSpec without its type parameters. */
-export type Route = Described & {
+export type Route = RouteMetadata & {
   readonly query: TObject | null
   readonly body: TSchema | null
   readonly bodyOptional: boolean

@@ -45,16 +45,16 @@ export function createHttpServer(options: HttpOptions, surroundings: HttpSurroun
   let app: App | null = null
   let unsubscribe = () => {}
   let closed: Promise<void> | null = null
-  const standing = () => {
+  const nodeHeaders = () => {
     const node = ['IPAM-Node', String(surroundings.node.nodeId)]
     const revision = String(app?.store.appliedIndex() ?? 0)
     return [...node, 'IPAM-Leader', app?.leaderText ?? '0', 'IPAM-Revision', revision]
   }
-  const room = new WaitingRoom(options, surroundings, surfaces, standing)
-  const listener = new Listener(options, { clock, log, metrics, standing }, room.take)
+  const room = new WaitingRoom(options, surroundings, surfaces, nodeHeaders)
+  const listener = new Listener(options, { clock, log, metrics, nodeHeaders }, room.hold)
 
   async function close(): Promise<void> {
-    await listener.refuse()
+    await listener.stopAccepting()
     room.close()
     app?.watchHub.close()
     await listener.finish()

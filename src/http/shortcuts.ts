@@ -5,7 +5,7 @@ import type { Endpoint } from './endpoint.js'
 type Target = { readonly endpoint: Endpoint; readonly param: string | null }
 
 /** A parameter without escapes. Others are left to the Router. */
-const PLAIN = /^[\w.~-]+$/
+const UNESCAPED_PARAMETER = /^[\w.~-]+$/
 /** Exactly one parameter, in the last or second-to-last segment. */
 const ONE_PARAMETER = /^([^:]*\/):(\w+)((?:\/[^:/]+)?)$/
 
@@ -29,14 +29,14 @@ export class Shortcuts {
   /** Sets the request's parameters when it finds a route. */
   find(request: RoutedRequest): Endpoint | null {
     const { method = '', url = '' } = request
-    const mark = url.indexOf('?')
-    const path = withoutSlash(mark < 0 ? url : url.slice(0, mark))
+    const queryStart = url.indexOf('?')
+    const path = withoutSlash(queryStart < 0 ? url : url.slice(0, queryStart))
     const exact = this.#targets.get(`${method} ${path}`)
     if (exact !== undefined) return exact.param === null ? exact.endpoint : null
-    const last = path.lastIndexOf('/')
-    if (last < 1) return null
-    const found = this.#bind(request, path, last + 1, path.length)
-    return found ?? this.#bind(request, path, path.lastIndexOf('/', last - 1) + 1, last)
+    const lastSlash = path.lastIndexOf('/')
+    if (lastSlash < 1) return null
+    const found = this.#bind(request, path, lastSlash + 1, path.length)
+    return found ?? this.#bind(request, path, path.lastIndexOf('/', lastSlash - 1) + 1, lastSlash)
   }
 
   /** @param from start of the parameter in the path @param to its end */
@@ -45,7 +45,7 @@ export class Shortcuts {
     const target = this.#targets.get(key)
     if (target === undefined || target.param === null) return null
     const value = path.slice(from, to)
-    if (!PLAIN.test(value)) return null
+    if (!UNESCAPED_PARAMETER.test(value)) return null
     request.params = { [target.param]: value }
     return target.endpoint
   }

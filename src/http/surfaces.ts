@@ -35,11 +35,11 @@ export class Surfaces {
   /** How the path answers while the node starts; null = it waits. */
   whileStarting(method: string, path: string): Route['whileStarting'] | null {
     if (method !== 'GET' && method !== 'HEAD') return null
-    const [bare = ''] = path.split('?', 1)
+    const [pathname = ''] = path.split('?', 1)
     const { surface } = this.of(path)
     const route = surface.routes.find(
       ({ whileStarting, paths }) =>
-        whileStarting !== undefined && paths.some(each => patternOf(each).test(bare)),
+        whileStarting !== undefined && paths.some(routePath => patternOf(routePath).test(pathname)),
     )
     return route?.whileStarting ?? null
   }
@@ -56,9 +56,10 @@ export class Surfaces {
 
 /** Methods of a path, with HEAD and OPTIONS; empty = unknown path. */
 export function allowedMethods(mounted: Mounted, path: string): string[] {
-  const bare = path.split('?', 1)[0] ?? ''
+  const pathname = path.split('?', 1)[0] ?? ''
   const methods = new Set<string>()
-  for (const { pattern, method } of mounted.patterns) if (pattern.test(bare)) methods.add(method)
+  for (const { pattern, method } of mounted.patterns)
+    if (pattern.test(pathname)) methods.add(method)
   if (methods.has('GET')) methods.add('HEAD')
   if (methods.size > 0) methods.add('OPTIONS')
   return [...methods]

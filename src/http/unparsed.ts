@@ -22,11 +22,11 @@ const refusals: { readonly [code: string]: Refusal } = {
 }
 const notHttp: Refusal = [400, 'Bad Request', 'malformed-request', 'The request is not valid HTTP.']
 
-/** @param standing IPAM-* headers: name, value … */
+/** @param nodeHeaders IPAM-* headers: name, value … */
 export function refuseUnparsed(
   error: NodeJS.ErrnoException,
   socket: Socket,
-  standing: readonly string[],
+  nodeHeaders: readonly string[],
 ): void {
   if (error.code === 'ERR_HTTP_REQUEST_TIMEOUT' && isSendingFile(socket)) return
   if (error.code === 'ECONNRESET' || !socket.writable) {
@@ -36,7 +36,8 @@ export function refuseUnparsed(
   const [status, phrase, reason, message] = refusals[error.code ?? ''] ?? notHttp
   const body = coreSurface.envelope(new ApiError(status, reason, message), 'en')
   const head = [`HTTP/1.1 ${status} ${phrase}`]
-  for (let at = 0; at < standing.length; at += 2) head.push(`${standing[at]}: ${standing[at + 1]}`)
+  for (let index = 0; index < nodeHeaders.length; index += 2)
+    head.push(`${nodeHeaders[index]}: ${nodeHeaders[index + 1]}`)
   head.push(
     'Content-Type: application/json; charset=utf-8',
     `Content-Length: ${Buffer.byteLength(body)}`,

@@ -33,10 +33,10 @@ function dispatchUpgrade(request: RoutedRequest, upgrade: Upgrade, dispatch: Han
 /** Node has detached its parser: put the request back without the Upgrade header and start again. */
 function servePlain(server: ApiServer, request: RoutedRequest, socket: Duplex, head: Buffer): void {
   const lines = [`${request.method} ${request.url} HTTP/${request.httpVersion}`]
-  for (let at = 0; at < request.rawHeaders.length; at += 2) {
-    const name = request.rawHeaders[at] ?? ''
+  for (let index = 0; index < request.rawHeaders.length; index += 2) {
+    const name = request.rawHeaders[index] ?? ''
     if (!/^(upgrade|connection|http2-settings)$/i.test(name))
-      lines.push(`${name}: ${request.rawHeaders[at + 1]}`)
+      lines.push(`${name}: ${request.rawHeaders[index + 1]}`)
   }
   const text = Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1')
   socket.removeAllListeners('error')

@@ -18,15 +18,15 @@ import type { Surfaces } from './surfaces.js'
 const HELD_MAX = 20_000
 const JSON_TYPE = 'application/json; charset=utf-8'
 
-type Held = {
+type HeldRequest = {
   readonly request: RoutedRequest
   readonly response: ServerResponse
   readonly prepare: ((call: Call) => void) | undefined
-  readonly forget: () => void
+  readonly remove: () => void
 }
 
 export class WaitingRoom {
-  readonly #held = new Set<Held>()
+  readonly #held = new Set<HeldRequest>()
   readonly #cors
   readonly #fixedHeaders: readonly string[]
   readonly #startedMs: number
@@ -36,18 +36,18 @@ export class WaitingRoom {
     readonly surroundings: HttpSurroundings,
     readonly surfaces: Surfaces,
     /** IPAM-* headers: name, value … */
-    readonly standing: () => readonly string[],
+    readonly nodeHeaders: () => readonly string[],
   ) {
     this.#cors = corsOf(options.corsOrigins)
     this.#fixedHeaders = apiHeaders()
     this.#startedMs = surroundings.clock.monotonicMs()
   }
 
-  readonly take: Handler = (request, response, prepare) => {
+  readonly hold: Handler = (request, response, prepare) => {
     const { clock, waitsFor } = this.surroundings
-    const early = this.surfaces.whileStarting(request.method ?? '', originForm(request))
-    if (early) {
-      this.#answer(request, response, early(this.#starting()))
+    const earlyAnswer = this.surfaces.whileStarting(request.method ?? '', originForm(request))
+    if (earlyAnswer) {
+      this.#answer(request, response, earlyAnswer(this.#starting()))
       return
     }
     if (this.#held.size >= HELD_MAX) {
@@ -56,17 +56,17 @@ export class WaitingRoom {
     }
     request.heldSinceMs = clock.monotonicMs()
     const cancel = clock.after(this.#timeoutMs(request), () => {
-      held.forget()
+      held.remove()
       this.#refuse(request, response, waitsFor())
     })
-    const forget = (): void => {
+    const remove = (): void => {
       this.#held.delete(held)
       cancel()
-      response.off('close', forget)
+      response.off('close', remove)
     }
-    const held: Held = { request, response, prepare, forget }
+    const held: HeldRequest = { request, response, prepare, remove }
     this.#held.add(held)
-    response.once('close', forget)
+    response.once('close', remove)
   }
 
   #starting(): Starting {
@@ -87,9 +87,9 @@ export class WaitingRoom {
       this.#refuse(request, response, 'it is stopping')
   }
 
-  #takeAll(): Held[] {
+  #takeAll(): HeldRequest[] {
     const all = [...this.#held]
-    for (const held of all) held.forget()
+    for (const held of all) held.remove()
     return all
   }
 
@@ -115,7 +115,7 @@ export class WaitingRoom {
     response: ServerResponse,
     { status, body, type = JSON_TYPE }: EarlyAnswer,
   ): void {
-    const head = [...this.standing(), ...this.#fixedHeaders, 'Cache-Control', 'no-cache']
+    const head = [...this.nodeHeaders(), ...this.#fixedHeaders, 'Cache-Control', 'no-cache']
     head.push('X-Request-Id', requestIdOf(headers['x-request-id']))
     head.push(...(this.#cors?.headersFor(headers.origin) ?? []))
     if (status === 503) head.push('Retry-After', '1')

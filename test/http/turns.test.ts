@@ -6,16 +6,16 @@ t.test('a turn is over after some milliseconds, and then others have theirs', as
   const clock = { monotonicMs: () => nowMs, wallMs: () => 0, after: () => () => undefined }
   const controller = new AbortController()
   const turns = new TimeSlicer(clock, controller.signal)
-  t.equal(turns.over(), null)
+  t.equal(turns.pauseIfDue(), null)
   nowMs = 3
   let served = false
   setImmediate(() => {
     served = true
   })
-  await turns.over()
+  await turns.pauseIfDue()
   t.ok(served)
-  t.equal(turns.over(), null, 'the next one begins anew')
+  t.equal(turns.pauseIfDue(), null, 'the next one begins anew')
   nowMs = 6
   controller.abort(new Error('nobody waits any more'))
-  await t.rejects(turns.over() ?? Promise.resolve(), /nobody waits/)
+  await t.rejects(turns.pauseIfDue() ?? Promise.resolve(), /nobody waits/)
 })

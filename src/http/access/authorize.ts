@@ -68,8 +68,8 @@ export async function sessionCaller(call: Call): Promise<Caller | null> {
 function bearerOf({ request, surface }: Call): string | null {
   const header = request.headers.authorization
   const schemes = surface.takesTokenScheme ? BEARER_OR_TOKEN : BEARER
-  const found = header === undefined ? null : schemes.exec(header)
-  return found === null ? null : (found[1] ?? '').trim()
+  const match = header === undefined ? null : schemes.exec(header)
+  return match === null ? null : (match[1] ?? '').trim()
 }
 
 /**
@@ -84,24 +84,24 @@ async function signIn(
   call: Call,
   route: Route,
   permission: LedgerPermission,
-  text: string,
+  token: string,
 ): Promise<void> {
-  call.caller = await callerOf(call, text)
+  call.caller = await callerOf(call, token)
   await demand(call, permission)
   if (route.direct) await verifyDirect(call, route)
 }
 
-async function callerOf(call: Call, text: string): Promise<Caller> {
+async function callerOf(call: Call, token: string): Promise<Caller> {
   const { app } = call
-  const bearer = { text, clientAddress: clientAddressOf(call) }
-  let answer = await authenticate(bearer, app.identityKnown, app.nowMs())
-  if ('code' in answer && mayBeStale(answer)) {
+  const bearer = { text: token, clientAddress: clientAddressOf(call) }
+  let result = await authenticate(bearer, app.authContext, app.nowMs())
+  if ('code' in result && mayBeStale(result)) {
     await call.awaitNewest()
-    answer = await authenticate(bearer, app.identityKnown, app.nowMs())
+    result = await authenticate(bearer, app.authContext, app.nowMs())
   }
-  if (!('code' in answer)) return answer
-  app.log.debug({ requestId: call.requestId, failure: answer }, 'token refused')
-  throw tokenError(answer)
+  if (!('code' in result)) return result
+  app.log.debug({ requestId: call.requestId, failure: result }, 'token refused')
+  throw tokenError(result)
 }
 
 /** Whether newer state could change the result. */

@@ -60,11 +60,11 @@ function refusalOf(call: Call): Refusal | null {
 }
 
 /** Of two permissions, the one that includes the other. */
-export function stronger(one: Permission, other: Permission): Permission {
-  return holders(other) < holders(one) ? other : one
+export function stronger(left: Permission, right: Permission): Permission {
+  return roleCountWith(right) < roleCountWith(left) ? right : left
 }
 
-function holders(permission: Permission): number {
+function roleCountWith(permission: Permission): number {
   return Object.values(rolePermissions).filter(permissions => permissions.has(permission)).length
 }
 

@@ -10,7 +10,7 @@ const ALLOWED_HEADERS = [
   ...['Authorization', 'Content-Type', 'Idempotency-Key', 'If-Match', 'If-None-Match'],
   ...['Last-Event-ID', 'Request-Timeout', 'X-Request-Id', 'Cache-Control', 'X-Requested-With'],
 ].join(', ')
-const EXPOSED = [
+const EXPOSED_HEADERS = [
   ...['Allow', 'Content-Disposition', 'ETag', 'IPAM-Leader', 'IPAM-Node', 'IPAM-Revision', 'Link'],
   ...['Location', 'Retry-After', 'WWW-Authenticate', 'X-RateLimit-Limit', 'X-RateLimit-Remaining'],
   ...['X-RateLimit-Reset', 'X-Request-Id'],
@@ -35,7 +35,7 @@ export class Cors {
   }
 
   /** Adds the CORS headers. Called for every request, so that an allowed origin can also read errors. */
-  mark(call: Call): void {
+  addHeadersTo(call: Call): void {
     const headers = this.headersFor(call.request.headers.origin)
     if (headers.length > 0) call.addHeaders(...headers)
   }
@@ -43,8 +43,13 @@ export class Cors {
   /** A flat name/value list; empty if the origin is not allowed. */
   headersFor(origin: string | undefined): readonly string[] {
     if (origin === undefined || !this.allows(origin)) return []
-    const shown = this.#origins.has(ANY) ? ANY : origin
-    return ['Access-Control-Allow-Origin', shown, 'Access-Control-Expose-Headers', EXPOSED]
+    const allowedOrigin = this.#origins.has(ANY) ? ANY : origin
+    return [
+      'Access-Control-Allow-Origin',
+      allowedOrigin,
+      'Access-Control-Expose-Headers',
+      EXPOSED_HEADERS,
+    ]
   }
 
   /** Extra headers for a preflight response. @param methods the methods the path supports */

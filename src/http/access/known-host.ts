@@ -11,7 +11,7 @@ import type { Call } from '../call.js'
 export function requireKnownHost({ request, app }: Call): void {
   const { host } = request.headers
   if (host === undefined) return
-  const name = nameIn(host)
+  const name = hostnameOf(host)
   if (isIP(name) !== 0 || !name.includes('.') || name.endsWith('.localhost')) return
   const { hosts, publicUrl } = app.options
   if (hosts.includes(name)) return
@@ -24,7 +24,7 @@ export function requireKnownHost({ request, app }: Call): void {
 }
 
 /** Lowercases the host and strips the port, IPv6 brackets and trailing dot. */
-function nameIn(host: string): string {
+function hostnameOf(host: string): string {
   const name = host.startsWith('[') ? host.slice(1, host.indexOf(']')) : host.split(':', 1)[0]
   return (name ?? '').toLowerCase().replace(/\.$/, '')
 }

@@ -8,9 +8,9 @@ import { issueToken } from './sign-in.js'
 export function sessionTokenOf(call: Call): string | null {
   const { cookie } = call.request.headers
   if (cookie === undefined) return null
-  const start = `${cookieName(call)}=`
-  const found = cookie.split(/; */).find(pair => pair.startsWith(start))
-  return found === undefined ? null : found.slice(start.length)
+  const prefix = `${cookieName(call)}=`
+  const match = cookie.split(/; */).find(pair => pair.startsWith(prefix))
+  return match === undefined ? null : match.slice(prefix.length)
 }
 
 /** @param token null clears the cookie */
@@ -29,15 +29,15 @@ export function sessionHeaders(call: Call, token: IssuedToken | null): string[] 
 }
 
 /** Marks the console's background requests, which do not keep a session alive. */
-const BACKGROUND = 'ipam-background'
+const BACKGROUND_HEADER = 'ipam-background'
 
 /** Renews the token in the second half of its life. */
 export async function renewSession(call: Call): Promise<void> {
   const { caller, app } = call
   if (caller === null || caller.expiresMs === null || call.upgrade !== null) return
-  if (call.header(BACKGROUND) !== undefined) return
-  const leftSeconds = (caller.expiresMs - app.nowMs()) / 1000
-  if (leftSeconds > app.options.accessTtlSeconds / 2) return
+  if (call.header(BACKGROUND_HEADER) !== undefined) return
+  const remainingSeconds = (caller.expiresMs - app.nowMs()) / 1000
+  if (remainingSeconds > app.options.accessTtlSeconds / 2) return
   try {
     call.addHeaders(...sessionHeaders(call, await issueToken(call, caller.user)))
   } catch (error) {
@@ -48,5 +48,5 @@ export async function renewSession(call: Call): Promise<void> {
 
 /** Named after the cluster, as browsers send cookies to every port of a host. */
 function cookieName({ app }: Call): string {
-  return `ipam_${app.identityKnown.state.clusterUuid.slice(0, 8)}`
+  return `ipam_${app.authContext.state.clusterUuid.slice(0, 8)}`
 }

@@ -22,20 +22,20 @@ export async function signIn(
   await call.awaitNewest()
   await awaitBootstrap(call)
   signingKey(call)
-  const known = call.app.store.reads.identities().userNamed(username)
-  const isRight = await checkPassword(call, { username, user: known, password })
-  if (!isRight || known === null) throw invalidCredentials()
-  const user = await recordLogin(call, known, password)
+  const account = call.app.store.reads.identities().userNamed(username)
+  const isPasswordValid = await checkPassword(call, { username, user: account, password })
+  if (!isPasswordValid || account === null) throw invalidCredentials()
+  const user = await recordLogin(call, account, password)
   return { user, token: await issueToken(call, user) }
 }
 
 /** @throws ApiError 503 when the cluster has no signing key yet, or this node cannot decrypt it */
 export function issueToken(call: Call, user: User): Promise<IssuedToken> {
   const { app } = call
-  const { clusterUuid } = app.identityKnown.state
+  const { clusterUuid } = app.authContext.state
   const { accessTtlSeconds: ttlSeconds } = app.options
-  const order = { user, key: signingKey(call), clusterUuid, nowMs: app.nowMs(), ttlSeconds }
-  return issueAccessToken(order, app.identity.random)
+  const request = { user, key: signingKey(call), clusterUuid, nowMs: app.nowMs(), ttlSeconds }
+  return issueAccessToken(request, app.identity.random)
 }
 
 type Attempt = {
@@ -52,9 +52,9 @@ type Attempt = {
  */
 export async function checkPassword(call: Call, attempt: Attempt): Promise<boolean> {
   const { user, password } = attempt
-  refuseTooMany(call, attempt)
+  requireBelowLimits(call, attempt)
   const matches = await call.app.identity.hasher.verify(user?.passwordHash ?? null, password)
-  refuseTooMany(call, attempt)
+  requireBelowLimits(call, attempt)
   if (matches && user?.isActive === true) return true
   if ((await countFailure(call, attempt)) > call.app.options.login.failuresMax)
     throw tooManyAttempts(call)
@@ -62,20 +62,20 @@ export async function checkPassword(call: Call, attempt: Attempt): Promise<boole
 }
 
 /** The response reveals neither whether the user exists nor which limit was hit. @throws ApiError 429 */
-function refuseTooMany(call: Call, { username, user }: Attempt): void {
+function requireBelowLimits(call: Call, { username, user }: Attempt): void {
   const { app } = call
   const { failuresMax, windowMs, lockAfter, lockMs } = app.options.login
   const identities = app.store.reads.identities()
   const nowMs = app.nowMs()
-  const isOver = (key: string, most: number, forMs: number) => {
+  const isOverLimit = (key: string, countMax: number, withinMs: number) => {
     const failures = identities.loginFailures(key)
-    return failures !== null && failures.count >= most && failures.sinceMs > nowMs - forMs
+    return failures !== null && failures.count >= countMax && failures.sinceMs > nowMs - withinMs
   }
   const isLocked =
     user === null
-      ? isOver(nameKey(username), lockAfter, lockMs)
+      ? isOverLimit(nameKey(username), lockAfter, lockMs)
       : (identities.user(user.id)?.lockedUntilMs ?? 0) > nowMs
-  if (isLocked || isOver(addressKey(call, username), failuresMax, windowMs))
+  if (isLocked || isOverLimit(addressKey(call, username), failuresMax, windowMs))
     throw tooManyAttempts(call)
 }
 
@@ -84,7 +84,7 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
   const { windowMs, lockAfter, lockMs } = call.app.options.login
   const command = { type: 'login.fail', lockAfter, lockMs } as const
   const failuresKey = addressKey(call, username)
-  const [counted] = await Promise.all([
+  const [decided] = await Promise.all([
     submitInternal(call, { ...command, userId: user?.id ?? null, failuresKey, windowMs }),
     user === null &&
       submitInternal(call, {
@@ -94,7 +94,7 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
         windowMs: lockMs,
       }),
   ])
-  return resultOf(counted.result, 'login').failures
+  return resultOf(decided.result, 'login').failures
 }
 
 /**
@@ -109,8 +109,11 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
   const failuresKey = addressKey(call, username)
   const command = { type: 'login.record', userId, failuresKey, renewedHash } as const
   try {
-    const { user: now } = resultOf((await submitInternal(call, command, username)).result, 'user')
-    if (now.epoch === epoch) return now
+    const { user: updated } = resultOf(
+      (await submitInternal(call, command, username)).result,
+      'user',
+    )
+    if (updated.epoch === epoch) return updated
   } catch (error) {
     if (!(error instanceof Refused)) throw error
   }
@@ -122,13 +125,13 @@ async function awaitBootstrap(call: Call): Promise<void> {
   const { app } = call
   if (usableKey(app) !== null) return
   let unsubscribe = () => {}
-  const possible = new Promise<void>(resolve => {
+  const keyReady = new Promise<void>(resolve => {
     unsubscribe = app.store.onApplied(() => {
       if (usableKey(app) !== null) resolve()
     })
   })
   try {
-    await withSignal(call, signal => orAborted(possible, signal))
+    await withSignal(call, signal => orAborted(keyReady, signal))
   } catch (error) {
     // On timeout, `signingKey` reports what is missing.
     if (!(error instanceof GatewayError)) throw error
@@ -140,7 +143,7 @@ async function awaitBootstrap(call: Call): Promise<void> {
 /** null while nobody can sign in. */
 function usableKey(app: App): SigningKey | null {
   if (app.store.reads.identities().userCount === 0) return null
-  return newestKey(app.identityKnown.state.signingKeys(), app.nowMs())
+  return newestKey(app.authContext.state.signingKeys(), app.nowMs())
 }
 
 /** @throws ApiError 503 */

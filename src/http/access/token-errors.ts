@@ -45,12 +45,15 @@ export function unauthorized(permission: Permission): ApiError {
 
 const REALM = 'Bearer realm="ipam"'
 /** Failures in which no token was sent, so the challenge has no error code. */
-const bare: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])
+const reasonsWithoutToken: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])
 
 /** The WWW-Authenticate header for a 401 (RFC 9110, 15.5.2); for a 403, it names the required permission. */
 export function challengeOf({ status, reason, fields }: ApiError): readonly string[] {
   if (status === 401)
-    return ['WWW-Authenticate', bare.has(reason) ? REALM : `${REALM}, error="invalid_token"`]
+    return [
+      'WWW-Authenticate',
+      reasonsWithoutToken.has(reason) ? REALM : `${REALM}, error="invalid_token"`,
+    ]
   if (reason !== 'not-permitted') return []
   const scope = `scope="ipam:${fields.permission}"`
   return ['WWW-Authenticate', `${REALM}, error="insufficient_scope", ${scope}`]

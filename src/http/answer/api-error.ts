@@ -44,7 +44,7 @@ export class ApiError extends Error {
 /** 400 about one named field and the value it had. */
 export function invalid(field: string, value: unknown, why: string): ApiError {
   const message = `Invalid value ${quoted(value)} for ${field}: ${why}.`
-  return new ApiError(400, 'invalid', message, { field, value: shown(value) }, [], why)
+  return new ApiError(400, 'invalid', message, { field, value: valueField(value) }, [], why)
 }
 
 /** Like `invalid`, but does not echo the value. */
@@ -55,29 +55,32 @@ export function invalidSecret(field: string, why: string): ApiError {
 const QUOTED_CHARS_MAX = 100
 
 /** The error's `value` field: short strings unchanged, anything else as truncated JSON. */
-function shown(value: unknown): string {
+function valueField(value: unknown): string {
   return typeof value === 'string' && value.length <= QUOTED_CHARS_MAX ? value : quoted(value)
 }
 
 /** A client's value as truncated JSON, for error messages. */
 export function quoted(value: unknown): string {
-  const text = beginning(value, QUOTED_CHARS_MAX)
+  const text = jsonPrefix(value, QUOTED_CHARS_MAX)
   return text.length <= QUOTED_CHARS_MAX ? text : `${text.slice(0, QUOTED_CHARS_MAX)}…`
 }
 
 /**
- * The first `room` characters of the JSON. JSON.stringify would overflow the stack on deep nesting; here `room` limits
+ * The first `charsMax` characters of the JSON. JSON.stringify would overflow the stack on deep nesting; here `charsMax` limits
  * the depth.
  */
-function beginning(value: unknown, room: number): string {
+function jsonPrefix(value: unknown, charsMax: number): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? String(value)
   const isList = Array.isArray(value)
   let text = isList ? '[' : '{'
   for (const name of Object.keys(value)) {
-    if (text.length > room) break
+    if (text.length > charsMax) break
     if (text.length > 1) text += ','
     if (!isList) text += `${JSON.stringify(name)}:`
-    text += beginning((value as { readonly [name: string]: unknown })[name], room - text.length)
+    text += jsonPrefix(
+      (value as { readonly [name: string]: unknown })[name],
+      charsMax - text.length,
+    )
   }
   return text + (isList ? ']' : '}')
 }

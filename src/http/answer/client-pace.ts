@@ -5,11 +5,11 @@ import type { Call } from '../call.js'
 const CHUNK_BYTES = 64 << 10
 
 /** Resolves once the client can accept more, or has disconnected (check `response.destroyed`). */
-export async function writeAtPace(call: Call, piece: string | Uint8Array): Promise<void> {
+export async function writeAtPace(call: Call, data: string | Uint8Array): Promise<void> {
   const { response } = call
-  const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece
-  for (let at = 0; at < bytes.byteLength && !response.destroyed; at += CHUNK_BYTES)
-    if (!response.write(bytes.subarray(at, at + CHUNK_BYTES))) await drained(call)
+  const bytes = typeof data === 'string' ? Buffer.from(data) : data
+  for (let offset = 0; offset < bytes.byteLength && !response.destroyed; offset += CHUNK_BYTES)
+    if (!response.write(bytes.subarray(offset, offset + CHUNK_BYTES))) await drained(call)
 }
 
 function drained({ app, response, request, requestId }: Call): Promise<void> {

@@ -2,12 +2,12 @@
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { Details } from '../../ledger/index.js'
 
-type Detailed = { readonly details: Details | null }
-type ShownOf = readonly [schema: TSchema, value: (source: Detailed) => unknown]
+type WithDetails = { readonly details: Details | null }
+type DetailField = readonly [schema: TSchema, value: (source: WithDetails) => unknown]
 
 const NOTE = 'Present only if set, typically by a NetBox client.'
 
-export const detailFields: { readonly [name: string]: ShownOf } = {
+export const detailFields: { readonly [name: string]: DetailField } = {
   title: [
     Type.Optional(Type.String({ description: `Display name. ${NOTE}` })),
     ({ details }) => details?.title ?? undefined,

@@ -28,8 +28,11 @@ export class Refused extends Error {
 export function fail(call: Call, error: unknown): void {
   try {
     answerError(call, error)
-  } catch (second) {
-    call.app.log.error({ error, second, requestId: call.requestId }, 'error could not be answered')
+  } catch (sendError) {
+    call.app.log.error(
+      { error, second: sendError, requestId: call.requestId },
+      'error could not be answered',
+    )
     call.response.destroy()
   }
 }
@@ -39,7 +42,7 @@ function answerError(call: Call, error: unknown): void {
     call.response.destroy()
     return
   }
-  const apiError = inSurfaceStatus(toApiError(call, error), call.surface)
+  const apiError = withSurfaceStatus(toApiError(call, error), call.surface)
   if (apiError.status === 500)
     call.app.log.error({ error, requestId: call.requestId, url: loggedUrl(call) }, 'request failed')
   if (call.response.headersSent) {
@@ -59,7 +62,7 @@ function loggedUrl({ endpoint, request }: Call): string | undefined {
   return endpoint?.route.permission === 'open' ? endpoint.path : request.url
 }
 
-function inSurfaceStatus(error: ApiError, surface: Surface): ApiError {
+function withSurfaceStatus(error: ApiError, surface: Surface): ApiError {
   const status = surfaceStatus(error, surface)
   if (error.status === status) return error
   const { reason, message, fields, headers, clause } = error
@@ -122,12 +125,15 @@ function gatewayMessage(error: GatewayError): string {
 }
 
 /** Refusals worth a retry. */
-const retryLater: ReadonlySet<Refusal['code']> = new Set(['stale-request', 'too-many-revocations'])
+const retryableCodes: ReadonlySet<Refusal['code']> = new Set([
+  'stale-request',
+  'too-many-revocations',
+])
 
 function refusalError(call: Call, { refusal, headers }: Refused): ApiError {
   const { surface } = call
   const spell = typeof surface.spell === 'function' ? surface.spell(call) : surface.spell
-  const retry = retryLater.has(refusal.code) ? ['Retry-After', '1'] : []
+  const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
     statusOf(refusal, surface.statuses),
     refusal.code,

@@ -11,10 +11,10 @@ export function publicUrlOf(call: Call): string {
   const { publicUrl, tls } = call.app.options
   if (publicUrl !== null) return publicUrl.replace(/\/+$/, '')
   const isForwarded = comesThroughProxy(call)
-  const forwarded = isForwarded ? lastOf(call.header('x-forwarded-proto')) : ''
-  const isSecure = forwarded === '' ? tls !== null : forwarded === 'https'
-  const named = (isForwarded ? lastOf(call.header('x-forwarded-host')) : '') || call.header('host')
-  return `http${isSecure ? 's' : ''}://${named !== undefined && HOST.test(named) ? named : localHost(call)}`
+  const forwardedProtocol = isForwarded ? lastOf(call.header('x-forwarded-proto')) : ''
+  const isSecure = forwardedProtocol === '' ? tls !== null : forwardedProtocol === 'https'
+  const host = (isForwarded ? lastOf(call.header('x-forwarded-host')) : '') || call.header('host')
+  return `http${isSecure ? 's' : ''}://${host !== undefined && HOST.test(host) ? host : localHost(call)}`
 }
 
 /** The value appended by the nearest proxy. */

@@ -5,7 +5,7 @@ import { ERROR_CLAUSE } from '../request/validation.js'
 
 export const strict = { additionalProperties: false }
 
-const TAGS_OF_ONE_MAX = 64
+const TAGS_PER_OBJECT_MAX = 64
 const TAG_CHARS_MAX = 100
 const HOSTNAME_CHARS_MAX = 255
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
@@ -45,7 +45,7 @@ export const hostname = Type.String({
 })
 
 export const tags = Type.Array(Type.String(line(1, TAG_CHARS_MAX)), {
-  maxItems: TAGS_OF_ONE_MAX,
+  maxItems: TAGS_PER_OBJECT_MAX,
   nullable: true,
   description: '`key` or `key=value`.',
 })

@@ -16,7 +16,7 @@ const disabled: HelmetOptions = {
 
 /** For JSON responses, which must not be executed, framed or embedded. */
 export function apiHeaders(): string[] {
-  return listed({
+  return helmetHeaders({
     ...disabled,
     contentSecurityPolicy: {
       useDefaults: false,
@@ -28,7 +28,7 @@ export function apiHeaders(): string[] {
 
 /** For pages: same-origin scripts, styles and requests only, plus inline styles for Swagger UI and the console. */
 export function pageHeaders(): string[] {
-  return listed({
+  return helmetHeaders({
     ...disabled,
     contentSecurityPolicy: {
       useDefaults: false,
@@ -47,7 +47,7 @@ export function pageHeaders(): string[] {
   })
 }
 
-function listed(options: HelmetOptions): string[] {
+function helmetHeaders(options: HelmetOptions): string[] {
   const headers: string[] = []
   const response = {
     setHeader: (name: string, value: string) => headers.push(name, value),

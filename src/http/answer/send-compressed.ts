@@ -8,15 +8,15 @@ import { sendText } from './send.js'
 const compress = promisify(brotliCompress)
 /** At this quality a megabyte of JSON takes a few milliseconds, off the main thread. */
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
-const COMPRESS_MIN = 10_000
+const COMPRESS_CHARS_MIN = 10_000
 
 /** @returns the handler's result: null if the response has already been sent */
 export async function compressed(call: Call, body: string): Promise<Answer | null> {
   const headers = ['Vary', 'Accept-Encoding']
-  if (body.length < COMPRESS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))
+  if (body.length < COMPRESS_CHARS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))
     return { status: 200, body, headers }
-  const small = await compress(body, { params })
+  const compressedBody = await compress(body, { params })
   const type = 'application/json; charset=utf-8'
-  sendText(call, 200, small, type, [...headers, 'Content-Encoding', 'br'])
+  sendText(call, 200, compressedBody, type, [...headers, 'Content-Encoding', 'br'])
   return null
 }

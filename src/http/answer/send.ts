@@ -50,7 +50,7 @@ export function headOf(
   if (call.surface.speaksLanguages)
     head.push('Content-Language', call.language, 'Vary', 'Accept-Language')
   if (call.surface.headers !== undefined) head.push(...call.surface.headers)
-  if (call.moreHeaders !== null) head.push(...call.moreHeaders)
+  if (call.extraHeaders !== null) head.push(...call.extraHeaders)
   if (app.draining) head.push('Connection', 'close')
   return head
 }

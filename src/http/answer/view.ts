@@ -15,16 +15,16 @@ export type ViewFields<Source, Context = undefined> = {
   readonly [name: string]: readonly [schema: TSchema, value: ValueOf<Source, Context>]
 }
 
-type Shown<Source, Context> = [Context] extends [undefined]
+type ViewArguments<Source, Context> = [Context] extends [undefined]
   ? [source: Source]
   : [source: Source, context: Context]
 
 export type View<Source, Context = undefined> = {
   readonly schema: TObject
   /** Renders to an object, for nesting in another response. */
-  readonly show: (...shown: Shown<Source, Context>) => { readonly [name: string]: unknown }
+  readonly show: (...args: ViewArguments<Source, Context>) => { readonly [name: string]: unknown }
   /** Renders to JSON text. */
-  readonly text: (...shown: Shown<Source, Context>) => string
+  readonly text: (...args: ViewArguments<Source, Context>) => string
 }
 
 /** @param title the OpenAPI component name; null to inline the schema */
@@ -38,41 +38,43 @@ export function view<Source, Context = undefined>(
     Object.fromEntries(columns.map(([name, [schema]]) => [name, schema])),
     { ...(title === null ? {} : { title }), ...notes, ...strict },
   )
-  const show = literalOf(fields) as View<Source, Context>['show']
+  const show = compileRenderer(fields) as View<Source, Context>['show']
   const write = jsonWriter(schema)
-  return { schema, show, text: (...shown) => write(show(...shown)) }
+  return { schema, show, text: (...args) => write(show(...args)) }
 }
 
 /**
  * Generates a function that returns an object literal, much as the JSON writer is generated. Looping over the fields
  * would take 25% longer per list item.
  */
-function literalOf<Source, Context>(fields: ViewFields<Source, Context>): ValueOf<Source, Context> {
-  const values = Object.values(fields).map(([, value]) => value)
+function compileRenderer<Source, Context>(
+  fields: ViewFields<Source, Context>,
+): ValueOf<Source, Context> {
+  const getters = Object.values(fields).map(([, value]) => value)
   const lines = Object.keys(fields).map(
-    (name, at) => `${JSON.stringify(name)}: value${at}(source, context)`,
+    (name, index) => `${JSON.stringify(name)}: value${index}(source, context)`,
   )
-  const parameters = values.map((_, at) => `value${at}`)
+  const parameters = getters.map((_, index) => `value${index}`)
   const compiled = new Function(
     ...parameters,
     `return (source, context) => ({ ${lines.join(', ')} })`,
   )
-  return compiled(...values)
+  return compiled(...getters)
 }
 
 /** A timestamp field, from a getter that returns epoch milliseconds. */
-export function time<Source, Context>(of: (source: Source, context: Context) => number) {
+export function time<Source, Context>(getTimeMs: (source: Source, context: Context) => number) {
   return [
     Type.String(timePattern),
-    (source: Source, context: Context) => timestamp(of(source, context)),
+    (source: Source, context: Context) => timestamp(getTimeMs(source, context)),
   ] as const
 }
 
 export function timeOrNull<Source, Context>(
-  of: (source: Source, context: Context) => number | null,
+  getTimeMs: (source: Source, context: Context) => number | null,
 ) {
   return [
     timeTextOrNull,
-    (source: Source, context: Context) => timestampOrNull(of(source, context)),
+    (source: Source, context: Context) => timestampOrNull(getTimeMs(source, context)),
   ] as const
 }

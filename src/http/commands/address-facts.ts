@@ -13,7 +13,7 @@ const MAC_CHARS_MAX = 17
 const DEVICE_TYPE_CHARS_MAX = 50
 const LOCATION_CHARS_MAX = 200
 const ASSIGNED_TO_CHARS_MAX = 100
-const CUSTOM_FIELDS_OF_ONE_MAX = 50
+const CUSTOM_FIELDS_PER_OBJECT_MAX = 50
 
 export const macAddress = Type.String({
   maxLength: MAC_CHARS_MAX,
@@ -27,7 +27,7 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
   Type.Object(
     {},
     {
-      maxProperties: CUSTOM_FIELDS_OF_ONE_MAX,
+      maxProperties: CUSTOM_FIELDS_PER_OBJECT_MAX,
       additionalProperties: Type.Union(
         [Type.String(), Type.Number(), Type.Boolean(), Type.Null()],
         { [ERROR_CLAUSE]: 'it must be a text, a number, true or false' },
@@ -73,19 +73,19 @@ export const factInputSchemas = {
 
 /** Single-line text fields shared by all surfaces: API and history name → ledger name. */
 export const factNames = { device_type: 'deviceType', location: 'location' } as const
-type Line = keyof typeof factNames
-const lineNames = Object.keys(factNames) as readonly Line[]
+type TextField = keyof typeof factNames
+const textFieldNames = Object.keys(factNames) as readonly TextField[]
 
-type FactsTaken = { readonly [Name in Line]?: string | null } & {
+type FactsInput = { readonly [Name in TextField]?: string | null } & {
   readonly mac_address?: string | null
   readonly assigned_to?: string | null
   readonly custom_fields?: CustomFieldChanges
 }
 
 /** Returns only the fields present; an empty string becomes null. */
-export function readFacts(body: FactsTaken): AllocationFacts {
+export function readFacts(body: FactsInput): AllocationFacts {
   const { mac_address, assigned_to, custom_fields } = body
-  const present = lineNames.filter(name => body[name] !== undefined)
+  const present = textFieldNames.filter(name => body[name] !== undefined)
   return {
     ...(mac_address === undefined ? {} : { mac: mac_address || null }),
     ...Object.fromEntries(present.map(name => [factNames[name], body[name] || null])),
@@ -97,17 +97,17 @@ export function readFacts(body: FactsTaken): AllocationFacts {
 export const shownLines = {
   device_type: stringOrNull,
   location: stringOrNull,
-} satisfies { readonly [Name in Line]: unknown }
+} satisfies { readonly [Name in TextField]: unknown }
 
 /** @param details null if none are set */
 export function linesOf(details: AllocationDetails | null): {
-  readonly [Name in Line]: string | null
+  readonly [Name in TextField]: string | null
 } {
   return { device_type: details?.deviceType ?? null, location: details?.location ?? null }
 }
 
 /** For a new allocation, where null and absent mean the same. @returns an empty object if nothing is given */
-export function readNewFacts(body: FactsTaken): AllocationFacts {
+export function readNewFacts(body: FactsInput): AllocationFacts {
   const { customFields: given, ...facts } = readFacts(body)
   const present = Object.entries(facts).filter(([, fact]) => fact !== null)
   const customFields = given === undefined ? {} : { customFields: newCustomFields(given) }

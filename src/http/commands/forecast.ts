@@ -10,7 +10,7 @@ const MEDIUM_POINTS = 20
 /** A hundred years. */
 const DAYS_MAX = 36_525
 /** Floating-point tolerance, so that 2.0000000000000004 a day counts as 2. */
-const SLACK = 1e-9
+const EPSILON = 1e-9
 
 /** What happened on one day. */
 export type Day = {
@@ -47,18 +47,18 @@ export type Forecast = {
 /** @returns null when there is too little data */
 export function forecastOf({ days, today, capacity, used }: Series): Forecast | null {
   const points = pointsOf(days)
-  const began = days.filter(({ hostsAllocated }) => hostsAllocated > 0)
-  const [first, last] = [began[0]?.day ?? 0, began.at(-1)?.day ?? 0]
+  const daysWithAllocations = days.filter(({ hostsAllocated }) => hostsAllocated > 0)
+  const [first, last] = [daysWithAllocations[0]?.day ?? 0, daysWithAllocations.at(-1)?.day ?? 0]
   if (points < POINTS_MIN || last - first < SPAN_DAYS_MIN) return null
-  const slope = growth(days, today)
-  const left = slope > SLACK ? Math.floor((capacity - used) / slope + SLACK) : null
-  const daysLeft = left === null || left > DAYS_MAX ? null : Math.max(0, left)
+  const slope = growthPerDay(days, today)
+  const daysToFull = slope > EPSILON ? Math.floor((capacity - used) / slope + EPSILON) : null
+  const daysLeft = daysToFull === null || daysToFull > DAYS_MAX ? null : Math.max(0, daysToFull)
   return {
     points,
     perDay: Math.round(slope * 100) / 100 + 0,
     daysLeft,
     confidence: confidenceIn(points),
-    recommendation: used >= capacity ? FULL : recommendationFor(daysLeft, slope),
+    recommendation: used >= capacity ? FULL_RECOMMENDATION : recommendationFor(daysLeft, slope),
   }
 }
 
@@ -67,17 +67,17 @@ export function pointsOf(days: readonly Day[]): number {
 }
 
 /** Slope of the least-squares line, from the first day with data to today. */
-function growth(days: readonly Day[], today: number): number {
-  const byDay = new Map(days.map(each => [each.day, each]))
+function growthPerDay(days: readonly Day[], today: number): number {
+  const byDay = new Map(days.map(entry => [entry.day, entry]))
   const first = days[0]?.day ?? today
-  const line: [number, number][] = []
+  const samples: [number, number][] = []
   let used = 0
   for (let day = first; day <= today; day++) {
     const { addressesAllocated = 0, addressesReleased = 0 } = byDay.get(day) ?? {}
     used += addressesAllocated - addressesReleased
-    line.push([day - first, used])
+    samples.push([day - first, used])
   }
-  return linearRegression(line).m
+  return linearRegression(samples).m
 }
 
 function confidenceIn(points: number): Confidence {
@@ -85,10 +85,10 @@ function confidenceIn(points: number): Confidence {
   return points >= MEDIUM_POINTS ? 'medium' : 'low'
 }
 
-const FULL = 'Nothing is left: expand capacity now'
+const FULL_RECOMMENDATION = 'Nothing is left: expand capacity now'
 
 function recommendationFor(daysLeft: number | null, slope: number): string {
-  if (slope <= SLACK) return 'Usage is not growing; no expansion is needed'
+  if (slope <= EPSILON) return 'Usage is not growing; no expansion is needed'
   if (daysLeft === null) return 'Capacity lasts for more than a hundred years at this rate'
   if (daysLeft < 30) return 'Expand capacity now: it will be exhausted within a month'
   if (daysLeft < 90) return 'Consider expanding capacity within 2 weeks'

@@ -10,36 +10,36 @@ type NewPool = {
 }
 
 /** @param cidr as returned by `checkedCidr` */
-export function createPool<Place>(body: NewPool, cidr: Place) {
+export function createPool<CidrOrStep>(body: NewPool, cidr: CidrOrStep) {
   return {
     type: 'pool.create' as const,
     name: body.name,
     cidr,
     description: body.description ?? null,
     strategy: body.strategy ?? 'first',
-  } satisfies Omit<Command<'pool.create'>, 'cidr'> & { cidr: Place }
+  } satisfies Omit<Command<'pool.create'>, 'cidr'> & { cidr: CidrOrStep }
 }
 
 /**
- * @param place prefix for field names in errors, e.g. 'steps[3].create_pool.'
+ * @param prefix prefix for field names in errors, e.g. 'steps[3].create_pool.'
  * @returns the CIDR unchanged
  * @throws ApiError 400 if it is invalid or its family does not match pool_type
  */
-export function checkedCidr(cidr: string, poolType: string | undefined, place: string): string {
+export function checkedCidr(cidr: string, poolType: string | undefined, prefix: string): string {
   const parsed = parseCidr(cidr)
   if ('reason' in parsed)
     throw new ApiError(
       400,
       'invalid',
-      `Invalid CIDR notation ${quoted(cidr)} for ${place}cidr: ${parsed.reason}.`,
-      { field: `${place}cidr`, value: cidr },
+      `Invalid CIDR notation ${quoted(cidr)} for ${prefix}cidr: ${parsed.reason}.`,
+      { field: `${prefix}cidr`, value: cidr },
     )
-  if (poolType !== undefined && poolType !== typeOf(parsed.family))
-    throw invalid(`${place}pool_type`, poolType, `${cidr} is ${typeOf(parsed.family)}`)
+  if (poolType !== undefined && poolType !== poolTypeOf(parsed.family))
+    throw invalid(`${prefix}pool_type`, poolType, `${cidr} is ${poolTypeOf(parsed.family)}`)
   return cidr
 }
 
-const typeOf = (family: Family) => `ipv${family}`
+const poolTypeOf = (family: Family) => `ipv${family}`
 
 type NewBlock = {
   readonly prefix_length: number

@@ -22,31 +22,34 @@ export async function submit(
   body: unknown,
   part = 0,
 ): Promise<Decided> {
-  const key = part === 0 ? '' : `\npart ${part}`
-  const outcome = await submitOnce(call, command, body, key)
-  const revision = otherRevision(call, command, outcome)
-  if (revision === null) return decided(call, outcome)
+  const scopeSuffix = part === 0 ? '' : `\npart ${part}`
+  const outcome = await submitOnce(call, command, body, scopeSuffix)
+  const revision = alternativeRevision(call, command, outcome)
+  if (revision === null) return decidedOrThrow(call, outcome)
   // Use a different idempotency key: the first one would replay the refusal.
-  const other = { ...command, ifRevision: revision } as Command
-  return decided(call, await submitOnce(call, other, body, `${key}\nif-match ${revision}`))
+  const retry = { ...command, ifRevision: revision } as Command
+  return decidedOrThrow(
+    call,
+    await submitOnce(call, retry, body, `${scopeSuffix}\nif-match ${revision}`),
+  )
 }
 
 function submitOnce(
   call: Call,
   command: Command,
   body: unknown,
-  attempt: string,
+  scopeSuffix: string,
 ): Promise<Outcome> {
   return call.app.gateway.submit(command, {
     origin: originOf(call),
     principal: principalOf(call),
-    idempotency: idempotencyOf(call, `${idempotencyScope(call)}${attempt}`, body),
+    idempotency: idempotencyOf(call, `${idempotencyScope(call)}${scopeSuffix}`, body),
     timeoutMs: call.timeoutMs,
   })
 }
 
 /** If-Match may list several revisions. After a mismatch, returns the current revision if it is one of them. */
-function otherRevision(call: Call, command: Command, outcome: Outcome): number | null {
+function alternativeRevision(call: Call, command: Command, outcome: Outcome): number | null {
   if (outcome.ok || outcome.refusal.code !== 'revision-mismatch') return null
   if (!('ifRevision' in command) || call.header('if-match') === undefined) return null
   const { actual } = outcome.refusal
@@ -68,11 +71,11 @@ export async function submitInternal(
     idempotency: null,
     timeoutMs: call.timeoutMs,
   })
-  return decided(call, outcome)
+  return decidedOrThrow(call, outcome)
 }
 
 /** @throws Refused */
-function decided(call: Call, outcome: Outcome): Decided {
+function decidedOrThrow(call: Call, outcome: Outcome): Decided {
   call.revision = outcome.revision
   const headers =
     outcome.originalRevision === outcome.revision

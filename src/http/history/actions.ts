@@ -4,11 +4,11 @@ import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { spell } from '../request/ids.js'
 
-type ActionWords = {
+type ActionNames = {
   /** In the office surface's audit log. */
   readonly office: string
   /** In the office surface's address history; absent if not shown there. */
-  readonly ofAddress?: string
+  readonly addressHistory?: string
 } & (
   | {
       /** In the core surface's audit log and watch. */
@@ -20,7 +20,7 @@ type ActionWords = {
   | { readonly event?: never }
 )
 
-export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
+export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
   'cluster.created': {
     office: 'CREATE',
     event: 'cluster_created',
@@ -95,22 +95,22 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
     event: 'vrf_deleted',
     details: image => `Deleted VRF ${image.name}`,
   },
-  // `ofAddress` applies when the address is, or was, the network's gateway.
+  // `addressHistory` applies when the address is, or was, the network's gateway.
   'network.created': {
     office: 'CREATE',
-    ofAddress: 'gateway',
+    addressHistory: 'gateway',
     event: 'network_created',
     details: image => `Created network ${image.cidr}`,
   },
   'network.updated': {
     office: 'UPDATE',
-    ofAddress: 'gateway',
+    addressHistory: 'gateway',
     event: 'network_updated',
     details: image => `Updated network ${image.cidr}`,
   },
   'network.deleted': {
     office: 'DELETE',
-    ofAddress: 'release',
+    addressHistory: 'release',
     event: 'network_deleted',
     details: image => `Deleted network ${image.cidr}`,
   },
@@ -164,52 +164,52 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
   },
   'allocation.created': {
     office: 'ALLOCATE',
-    ofAddress: 'allocate',
+    addressHistory: 'allocate',
     event: 'ip_allocated',
     details: image => `Allocated ${claimOf(image)}${image.hostname ? ` to ${image.hostname}` : ''}`,
   },
   'allocation.updated': {
     office: 'UPDATE',
-    ofAddress: 'update',
+    addressHistory: 'update',
     event: 'ip_updated',
     details: image => `Updated ${claimOf(image)}`,
   },
   'allocation.renewed': {
     office: 'RENEW',
-    ofAddress: 'renew',
+    addressHistory: 'renew',
     event: 'ip_renewed',
     details: image =>
       `Renewed ${claimOf(image)}${typeof image.expires_at === 'string' ? ` until ${wholeSeconds(image.expires_at)}` : ' for good'}`,
   },
   'allocation.moved': {
     office: 'MOVE',
-    ofAddress: 'move',
+    addressHistory: 'move',
     event: 'ip_moved',
     details: image =>
       `Moved ${claimOf(image)} to network ${spell.network(Number(image.network_id))}`,
   },
   'allocation.released': {
     office: 'RELEASE',
-    ofAddress: 'release',
+    addressHistory: 'release',
     event: 'ip_released',
     details: image =>
       `Released ${claimOf(image)}${image.hostname ? ` from ${image.hostname}` : ''}`,
   },
   'allocation.restored': {
     office: 'ALLOCATE',
-    ofAddress: 'allocate',
+    addressHistory: 'allocate',
     event: 'ip_restored',
     details: image => `Gave ${claimOf(image)} back${image.hostname ? ` to ${image.hostname}` : ''}`,
   },
   'allocation.expired': {
     office: 'EXPIRE',
-    ofAddress: 'expire',
+    addressHistory: 'expire',
     event: 'ip_expired',
     details: image => `Expired ${claimOf(image)}${image.hostname ? ` of ${image.hostname}` : ''}`,
   },
   'allocation.hold-ended': {
     office: 'FREE',
-    ofAddress: 'free',
+    addressHistory: 'free',
     event: 'ip_hold_ended',
     details: image => `Freed ${claimOf(image)}, which had been kept back`,
   },
@@ -232,13 +232,13 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
   'settings.updated': { office: 'UPDATE' },
   'reservation.created': {
     office: 'RESERVE',
-    ofAddress: 'reserve',
+    addressHistory: 'reserve',
     event: 'reservation_created',
     details: image => `Reserved ${reservedOf(image)} for ${image.holder}`,
   },
   'reservation.moved': {
     office: 'MOVE',
-    ofAddress: 'move',
+    addressHistory: 'move',
     event: 'reservation_moved',
     details: image =>
       `Moved the reservation of ${reservedOf(image)} to network ${spell.network(Number(image.network_id))}`,
@@ -251,20 +251,20 @@ export const actions: { readonly [Action in ChangeAction]: ActionWords } = {
   },
   'reservation.expired': {
     office: 'EXPIRE',
-    ofAddress: 'expire',
+    addressHistory: 'expire',
     event: 'reservation_expired',
     details: image => `The reservation of ${reservedOf(image)} for ${image.holder} expired`,
   },
   'reservation.converted': {
     office: 'ALLOCATE',
-    ofAddress: 'convert',
+    addressHistory: 'convert',
     event: 'reservation_converted',
     details: image =>
       `${image.made_network_id === undefined ? 'Allocated' : 'Made a region of'} ${reservedOf(image)}, which was reserved for ${image.holder}`,
   },
   'reservation.cancelled': {
     office: 'RELEASE',
-    ofAddress: 'release',
+    addressHistory: 'release',
     event: 'reservation_cancelled',
     details: image => `Cancelled the reservation of ${reservedOf(image)} for ${image.holder}`,
   },

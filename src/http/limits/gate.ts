@@ -9,8 +9,8 @@ import type { LimitStatus } from './windows.js'
 
 export type LimitInForce = {
   readonly rule: LimitRule
-  readonly lines: LimitQueues
-  readonly refused: Counter.Internal
+  readonly queues: LimitQueues
+  readonly refusedCounter: Counter.Internal
 }
 
 export class Gate {
@@ -29,30 +29,30 @@ export class Gate {
     try {
       await signIn()
     } finally {
-      await this.#take(call)
+      await this.#consume(call)
     }
   }
 
   /** Headers show the limit with the fewest requests left. @throws ApiError 429; ClientGone */
-  async #take(call: Call): Promise<void> {
-    const patienceMs = Math.min(this.waitMs, call.timeoutMs)
+  async #consume(call: Call): Promise<void> {
+    const waitMaxMs = Math.min(this.waitMs, call.timeoutMs)
     let strictest: LimitStatus | null = null
-    for (const { rule, lines, refused } of this.limits) {
-      const waitMs = rule.refusesAtOnce === true ? 0 : patienceMs
-      const standing = await lines.take(rule.key(call), waitMs)
-      if (!standing.allowed) {
-        refused.inc()
-        show(call, standing)
-        throw tooMany(rule, standing)
+    for (const { rule, queues, refusedCounter } of this.limits) {
+      const waitMs = rule.refusesAtOnce === true ? 0 : waitMaxMs
+      const status = await queues.take(rule.key(call), waitMs)
+      if (!status.allowed) {
+        refusedCounter.inc()
+        addRateLimitHeaders(call, status)
+        throw rateLimitError(rule, status)
       }
-      if (strictest === null || standing.remaining < strictest.remaining) strictest = standing
+      if (strictest === null || status.remaining < strictest.remaining) strictest = status
     }
     if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
-    if (strictest !== null) show(call, strictest)
+    if (strictest !== null) addRateLimitHeaders(call, strictest)
   }
 }
 
-function show(call: Call, { points, remaining, resetMs }: LimitStatus): void {
+function addRateLimitHeaders(call: Call, { points, remaining, resetMs }: LimitStatus): void {
   const resetSeconds = Math.ceil((call.app.clock.wallMs() + resetMs) / 1000)
   call.addHeaders(
     'X-RateLimit-Limit',
@@ -64,13 +64,13 @@ function show(call: Call, { points, remaining, resetMs }: LimitStatus): void {
   )
 }
 
-function tooMany(rule: LimitRule, { resetMs }: LimitStatus): ApiError {
+function rateLimitError(rule: LimitRule, { resetMs }: LimitStatus): ApiError {
   const retrySeconds = Math.max(Math.ceil(resetMs / 1000), 1)
-  const { message, fields } = rule.refusal?.(retrySeconds) ?? wordsOf(rule)
+  const { message, fields } = rule.refusal?.(retrySeconds) ?? defaultRefusal(rule)
   return new ApiError(429, 'rate-limited', message, fields, ['Retry-After', String(retrySeconds)])
 }
 
-function wordsOf({ name, points, windowMs }: LimitRule): RefusalWords {
+function defaultRefusal({ name, points, windowMs }: LimitRule): RefusalWords {
   const window = windowMs === 1000 ? 'second' : `${windowMs / 1000} seconds`
   const message = `Too many requests: at most ${points} within a ${window} (limit ${name}). Wait before you try again.`
   return { message, fields: { limit: name } }

@@ -7,25 +7,25 @@ const TIMER_SLACK_MS = 2
 
 type Queue = {
   readonly opensMs: number
-  readonly waiting: ((turn: Promise<LimitStatus>) => void)[]
+  readonly waiting: ((status: Promise<LimitStatus>) => void)[]
 }
 
 /** Caps the number of queued requests across all rules. */
 export class WaitingRoom {
-  #taken = 0
+  #waitingCount = 0
 
-  constructor(readonly places: number) {}
+  constructor(readonly capacity: number) {}
 
   get isFull(): boolean {
-    return this.#taken >= this.places
+    return this.#waitingCount >= this.capacity
   }
 
   enter(): void {
-    this.#taken += 1
+    this.#waitingCount += 1
   }
 
   leave(): void {
-    this.#taken -= 1
+    this.#waitingCount -= 1
   }
 }
 
@@ -39,36 +39,40 @@ export class LimitQueues {
     readonly clock: Pick<HttpClock, 'monotonicMs' | 'after'>,
   ) {}
 
-  /** @returns allowed, immediately or after queueing; refused if the wait would exceed `patienceMs` */
-  async take(key: string, patienceMs: number): Promise<LimitStatus> {
+  /** @returns allowed, immediately or after queueing; refused if the wait would exceed `waitMaxMs` */
+  async take(key: string, waitMaxMs: number): Promise<LimitStatus> {
     const queue = this.#queues.get(key)
-    if (queue !== undefined) return this.#join(queue, patienceMs)
+    if (queue !== undefined) return this.#join(queue, waitMaxMs)
     const status = await this.windows.take(key)
     if (status.allowed) return status
-    const begunMeanwhile = this.#queues.get(key)
-    if (begunMeanwhile !== undefined) return this.#join(begunMeanwhile, patienceMs)
-    return this.#begin(key, status, patienceMs)
+    const createdMeanwhile = this.#queues.get(key)
+    if (createdMeanwhile !== undefined) return this.#join(createdMeanwhile, waitMaxMs)
+    return this.#createQueue(key, status, waitMaxMs)
   }
 
-  #begin(key: string, status: LimitStatus, patienceMs: number): LimitStatus | Promise<LimitStatus> {
-    if (status.resetMs > patienceMs || this.room.isFull) return status
+  #createQueue(
+    key: string,
+    status: LimitStatus,
+    waitMaxMs: number,
+  ): LimitStatus | Promise<LimitStatus> {
+    if (status.resetMs > waitMaxMs || this.room.isFull) return status
     const queue = { opensMs: this.clock.monotonicMs() + status.resetMs, waiting: [] }
     this.#queues.set(key, queue)
-    this.clock.after(status.resetMs + TIMER_SLACK_MS, () => this.#open(key, queue))
-    return this.#join(queue, patienceMs)
+    this.clock.after(status.resetMs + TIMER_SLACK_MS, () => this.#releaseQueue(key, queue))
+    return this.#join(queue, waitMaxMs)
   }
 
-  #join(queue: Queue, patienceMs: number): LimitStatus | Promise<LimitStatus> {
+  #join(queue: Queue, waitMaxMs: number): LimitStatus | Promise<LimitStatus> {
     const { points } = this.windows.allowance
     const resetMs = Math.max(queue.opensMs - this.clock.monotonicMs(), 0)
-    if (queue.waiting.length >= points || this.room.isFull || resetMs > patienceMs)
+    if (queue.waiting.length >= points || this.room.isFull || resetMs > waitMaxMs)
       return { allowed: false, points, remaining: 0, resetMs }
     this.room.enter()
     return new Promise(resolve => queue.waiting.push(resolve))
   }
 
   /** Releases the whole queue, which never exceeds one window's allowance. */
-  #open(key: string, queue: Queue): void {
+  #releaseQueue(key: string, queue: Queue): void {
     this.#queues.delete(key)
     for (const resolve of queue.waiting) {
       this.room.leave()

@@ -24,38 +24,40 @@ export class Limits {
   gateOf(surface: Surface, route: Route): Gate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || route.unlimited === true || !enabled) return null
-    const ours = this.#inForceOn(surface, surface.limits).filter(({ rule }) => applies(rule, route))
-    if (route.limit !== undefined && !ours.some(({ rule }) => rule.name === route.limit))
+    const routeLimits = this.#limitsOf(surface, surface.limits).filter(({ rule }) =>
+      applies(rule, route),
+    )
+    if (route.limit !== undefined && !routeLimits.some(({ rule }) => rule.name === route.limit))
       throw new Error(`Route ${route.id} has limit ${route.limit}, which ${surface.name} has not.`)
-    return new Gate(ours, waitMs)
+    return new Gate(routeLimits, waitMs)
   }
 
   /** Limits of unknown paths and methods. @returns null = none */
   unroutedGateOf(surface: Surface): Gate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || !enabled) return null
-    const rules = this.#inForceOn(surface, surface.limits)
+    const rules = this.#limitsOf(surface, surface.limits)
     return new Gate(
       rules.filter(({ rule }) => rule.routes === 'all'),
       waitMs,
     )
   }
 
-  #inForceOn(surface: Surface, table: NonNullable<Surface['limits']>): readonly LimitInForce[] {
-    const known = this.#bySurface.get(surface)
-    if (known !== undefined) return known
-    const made = table(this.options).map(rule => this.#inForce(rule))
-    this.#bySurface.set(surface, made)
-    return made
+  #limitsOf(surface: Surface, rulesOf: NonNullable<Surface['limits']>): readonly LimitInForce[] {
+    const cached = this.#bySurface.get(surface)
+    if (cached !== undefined) return cached
+    const limits = rulesOf(this.options).map(rule => this.#createLimit(rule))
+    this.#bySurface.set(surface, limits)
+    return limits
   }
 
-  #inForce(rule: LimitRule): LimitInForce {
+  #createLimit(rule: LimitRule): LimitInForce {
     const { clock, limited } = this.dependencies
     const windows = new Windows(rule, this.options.keysMax, clock)
     return {
       rule,
-      lines: new LimitQueues(windows, this.#room, clock),
-      refused: limited.labels({ rule: rule.name }),
+      queues: new LimitQueues(windows, this.#room, clock),
+      refusedCounter: limited.labels({ rule: rule.name }),
     }
   }
 }

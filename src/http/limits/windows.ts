@@ -16,7 +16,7 @@ export type LimitStatus = {
 export class Windows {
   readonly #limiter: RateLimiterMemory
   /** Key → last request, oldest first. */
-  readonly #askedMs = new Map<string, number>()
+  readonly #lastRequestMs = new Map<string, number>()
 
   constructor(
     readonly allowance: Allowance,
@@ -29,33 +29,33 @@ export class Windows {
   }
 
   get keyCount(): number {
-    return this.#askedMs.size
+    return this.#lastRequestMs.size
   }
 
   /** Counts synchronously, so that simultaneous requests keep their order. */
   async take(key: string): Promise<LimitStatus> {
-    this.#remember(key)
+    this.#touch(key)
     try {
-      return this.#standing(true, await this.#limiter.consume(key))
-    } catch (refused) {
-      if (refused instanceof Error) throw refused
-      return this.#standing(false, refused as RateLimiterRes)
+      return this.#statusOf(true, await this.#limiter.consume(key))
+    } catch (rejection) {
+      if (rejection instanceof Error) throw rejection
+      return this.#statusOf(false, rejection as RateLimiterRes)
     }
   }
 
-  #standing(allowed: boolean, { remainingPoints, msBeforeNext }: RateLimiterRes): LimitStatus {
+  #statusOf(allowed: boolean, { remainingPoints, msBeforeNext }: RateLimiterRes): LimitStatus {
     const { points } = this.allowance
     return { allowed, points, remaining: remainingPoints, resetMs: Math.max(msBeforeNext, 0) }
   }
 
-  #remember(key: string): void {
+  #touch(key: string): void {
     const nowMs = this.clock.monotonicMs()
-    this.#askedMs.delete(key)
-    this.#askedMs.set(key, nowMs)
-    for (const [oldest, askedMs] of this.#askedMs) {
-      const isOver = askedMs + this.allowance.windowMs < nowMs
-      if (!isOver && this.#askedMs.size <= this.keysMax) return
-      this.#askedMs.delete(oldest)
+    this.#lastRequestMs.delete(key)
+    this.#lastRequestMs.set(key, nowMs)
+    for (const [oldest, lastRequestMs] of this.#lastRequestMs) {
+      const isExpired = lastRequestMs + this.allowance.windowMs < nowMs
+      if (!isExpired && this.#lastRequestMs.size <= this.keysMax) return
+      this.#lastRequestMs.delete(oldest)
       void this.#limiter.delete(oldest)
     }
   }

@@ -7,7 +7,7 @@ import type { Answer } from '../route.js'
 import { nextUrl } from './lists.js'
 
 type ExpiryCursor = { readonly expiresMs: number; readonly id: number }
-type Ending = { readonly id: number; readonly expiresMs: number | null }
+type Expiring = { readonly id: number; readonly expiresMs: number | null }
 
 export const endingParameters = {
   sort: Type.Optional(
@@ -31,7 +31,7 @@ export type EndingQuery = {
 }
 
 /** @param page returns items expiring by `untilMs`, sorted by (expiresMs, id) @throws ApiError 400 */
-export function answerByExpiry<Item extends Ending>(
+export function answerByExpiry<Item extends Expiring>(
   call: Call,
   query: EndingQuery,
   page: (untilMs: number, after: ExpiryCursor | null, limit: number) => readonly Item[],
@@ -41,15 +41,15 @@ export function answerByExpiry<Item extends Ending>(
   const untilMs =
     before === undefined ? Number.MAX_SAFE_INTEGER : beginOf('expires_before', before) - 1
   const items = page(untilMs, cursor === undefined ? null : parseCursor(cursor), limit + 1)
-  const shown = items.slice(0, limit)
-  const last = shown.at(-1)
+  const pageItems = items.slice(0, limit)
+  const last = pageItems.at(-1)
   const next =
     items.length > limit && last !== undefined ? nextUrl(call, cursorOf(last), limit) : null
   const headers = next === null ? [] : ['Link', `<${next}>; rel="next"`]
-  return { status: 200, body: `[${shown.map(render).join(',')}]`, headers }
+  return { status: 200, body: `[${pageItems.map(render).join(',')}]`, headers }
 }
 
-function cursorOf({ expiresMs, id }: Ending): string {
+function cursorOf({ expiresMs, id }: Expiring): string {
   return Buffer.from(`ends:${expiresMs}:${id}`).toString('base64url')
 }
 

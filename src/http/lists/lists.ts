@@ -60,8 +60,9 @@ export async function answerList<T>(
 ): Promise<Answer | null> {
   if (query.limit !== undefined || query.cursor !== undefined)
     return pageAnswer(call, query, source, body => `[${body}]`)
-  const short = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
-  if (short.length <= SHORT_LIST_MAX) return { status: 200, body: `[${listedText(short, source)}]` }
+  const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
+  if (firstItems.length <= SHORT_LIST_MAX)
+    return { status: 200, body: `[${listedText(firstItems, source)}]` }
   await stream(call, signal => listText(source, signal), [])
   return null
 }
@@ -76,12 +77,12 @@ export async function answerInnerList<T>(
   source: InnerListSource<T>,
   headers: readonly string[],
 ): Promise<Answer | null> {
-  const framed = (body: string) => `${source.head(source.count())}${body}]}`
+  const wrap = (body: string) => `${source.head(source.count())}${body}]}`
   if (query.limit !== undefined || query.cursor !== undefined)
-    return pageAnswer(call, query, source, framed, headers)
-  const short = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
-  if (short.length <= SHORT_LIST_MAX)
-    return { status: 200, body: framed(listedText(short, source)), headers }
+    return pageAnswer(call, query, source, wrap, headers)
+  const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
+  if (firstItems.length <= SHORT_LIST_MAX)
+    return { status: 200, body: wrap(listedText(firstItems, source)), headers }
   await stream(call, signal => innerListText(source, signal), headers)
   return null
 }
@@ -95,18 +96,18 @@ function pageAnswer<T>(
   call: Call,
   query: Paging,
   source: Source<T>,
-  framed: (body: string) => string,
-  more: readonly string[] = [],
+  wrap: (body: string) => string,
+  extraHeaders: readonly string[] = [],
 ): Answer {
   const { limit = call.app.options.pageLimit, cursor } = query
   const afterId = cursor === undefined ? 0 : readCursor(cursor)
   const items = source.page({ afterId, limit: limit + 1 })
-  const shown = items.slice(0, limit)
-  const last = shown.at(-1)
-  const headers = [...more]
+  const pageItems = items.slice(0, limit)
+  const last = pageItems.at(-1)
+  const headers = [...extraHeaders]
   if (items.length > limit && last !== undefined)
     headers.push('Link', `<${nextUrl(call, writeCursor(source.idOf(last)), limit)}>; rel="next"`)
-  return { status: 200, body: framed(listedText(shown, source)), headers }
+  return { status: 200, body: wrap(listedText(pageItems, source)), headers }
 }
 
 /** Cursors are opaque to clients: the id after which the page starts. */
@@ -172,7 +173,7 @@ const JSON_TYPE = 'application/json; charset=utf-8'
  */
 export async function stream(
   call: Call,
-  pieces: (signal: AbortSignal) => AsyncIterable<string | Uint8Array>,
+  chunks: (signal: AbortSignal) => AsyncIterable<string | Uint8Array>,
   headers: readonly string[],
   type = JSON_TYPE,
 ): Promise<void> {
@@ -191,11 +192,11 @@ export async function stream(
   const abort = () => controller.abort()
   response.once('close', abort)
   try {
-    for await (const piece of readAhead(pieces(signal), app.options.readAhead, app.clock)) {
+    for await (const chunk of readAhead(chunks(signal), app.options.readAhead, app.clock)) {
       signal.throwIfAborted()
       if (!response.headersSent) startList(call, headers, type)
       if (call.request.method === 'HEAD') break
-      await writeAtPace(call, piece)
+      await writeAtPace(call, chunk)
       signal.throwIfAborted()
     }
     response.end()

@@ -9,8 +9,8 @@ import type { Answer } from '../route.js'
 type Handle = (query: Query) => Promise<Answer | null> | Answer | null
 type Row = { readonly [field: string]: unknown }
 type Body = { readonly [field: string]: unknown }
-type Page = { readonly body: Body; readonly list: string; readonly rows: readonly Row[] }
-type Shown = {
+type Page = { readonly body: Body; readonly listField: string; readonly rows: readonly Row[] }
+type SentPage = {
   /** JSON of the last page that had rows. */
   readonly text: string
   /** Row offset of the end of that page; null = derive it from the page number. */
@@ -19,17 +19,17 @@ type Shown = {
   readonly revision: number | null
   readonly untilMs: number
 }
-type Asked = { readonly query: Query; readonly page: number; readonly handle: Handle }
+type PageRequest = { readonly query: Query; readonly page: number; readonly handle: Handle }
 
 /** After this long, paging falls back to plain offsets. */
-const KEPT_MS = 15 * 60_000
-const KEPT_CHARS_MAX = 16_000_000
+const CACHE_TTL_MS = 15 * 60_000
+const CACHE_CHARS_MAX = 16_000_000
 /** Search radii, in rows, for finding the last row shown around its old position; tried in order. */
 const SEARCH_RADII = [50, 1000]
 
 export class PageWalks {
   /** Key: client, query and page. */
-  readonly #shown = new Map<string, Shown>()
+  readonly #sentPages = new Map<string, SentPage>()
   #chars = 0
 
   async answer(call: Call, query: Query, handle: Handle): Promise<Answer | null> {
@@ -37,29 +37,29 @@ export class PageWalks {
     if (answer?.status !== 200 || answer.body === null) return answer
     const page = Number(query.page ?? 1)
     const nowMs = call.app.clock.monotonicMs()
-    const before = page === 1 ? undefined : this.#shown.get(keyOf(call, query, page - 1))
-    const hasMoved =
-      before !== undefined && before.untilMs > nowMs && before.revision !== call.revision
-    const next = hasMoved
-      ? await continued(before, answer.body, { query, page, handle })
-      : { body: answer.body, kept: { text: answer.body, end: null, revision: call.revision } }
-    this.#keep(keyOf(call, query, page), { ...next.kept, untilMs: nowMs + KEPT_MS })
+    const previous = page === 1 ? undefined : this.#sentPages.get(keyOf(call, query, page - 1))
+    const mayHaveShifted =
+      previous !== undefined && previous.untilMs > nowMs && previous.revision !== call.revision
+    const next = mayHaveShifted
+      ? await continueAfter(previous, answer.body, { query, page, handle })
+      : { body: answer.body, sent: { text: answer.body, end: null, revision: call.revision } }
+    this.#remember(keyOf(call, query, page), { ...next.sent, untilMs: nowMs + CACHE_TTL_MS })
     return { ...answer, body: next.body }
   }
 
-  #keep(key: string, shown: Shown): void {
-    this.#drop(key)
-    this.#shown.set(key, shown)
-    this.#chars += shown.text.length
-    for (const oldest of this.#shown.keys()) {
-      if (this.#chars <= KEPT_CHARS_MAX) return
-      this.#drop(oldest)
+  #remember(key: string, sentPage: SentPage): void {
+    this.#evict(key)
+    this.#sentPages.set(key, sentPage)
+    this.#chars += sentPage.text.length
+    for (const oldest of this.#sentPages.keys()) {
+      if (this.#chars <= CACHE_CHARS_MAX) return
+      this.#evict(oldest)
     }
   }
 
-  #drop(key: string): void {
-    this.#chars -= this.#shown.get(key)?.text.length ?? 0
-    this.#shown.delete(key)
+  #evict(key: string): void {
+    this.#chars -= this.#sentPages.get(key)?.text.length ?? 0
+    this.#sentPages.delete(key)
   }
 }
 
@@ -67,30 +67,36 @@ export class PageWalks {
 function keyOf(call: Call, query: Query, page: number): string {
   const { request, caller } = call
   const [path] = (request.url ?? '').split('?', 1)
-  const who = [caller?.user.id, clientAddressOf(call), request.headers['user-agent']]
-  return JSON.stringify([who, path, call.language, { ...query, page }])
+  const client = [caller?.user.id, clientAddressOf(call), request.headers['user-agent']]
+  return JSON.stringify([client, path, call.language, { ...query, page }])
 }
 
-type Next = { readonly body: string; readonly kept: Omit<Shown, 'untilMs'> }
+type NextPage = { readonly body: string; readonly sent: Omit<SentPage, 'untilMs'> }
 
-/** @param before the previous page as it was sent @param plain this page by plain offset */
-async function continued(before: Shown, plain: string, asked: Asked): Promise<Next> {
-  const byNumber = { body: plain, kept: { text: plain, end: null, revision: null } }
-  const [old, page] = [pageOf(before.text), pageOf(plain)]
-  if (old === null || page === null || old.rows.length === 0) return byNumber
+/** @param previous the previous page as it was sent @param offsetBody this page by plain offset */
+async function continueAfter(
+  previous: SentPage,
+  offsetBody: string,
+  request: PageRequest,
+): Promise<NextPage> {
+  const byOffset = { body: offsetBody, sent: { text: offsetBody, end: null, revision: null } }
+  const [previousPage, page] = [parsePage(previous.text), parsePage(offsetBody)]
+  if (previousPage === null || page === null || previousPage.rows.length === 0) return byOffset
   const size = sizeOf(page)
-  const end = before.end ?? (asked.page - 2) * size + old.rows.length
-  const from = await offsetAfter(old.rows.map(idOf), end, { asked, page })
-  if (from === null) return byNumber
-  const rows = await rowsAt(from, size + 1, { asked, page })
-  const shown = rows.slice(0, size)
-  const body = textOf(page, shown, { asked, hasMore: rows.length > size })
-  const kept =
-    shown.length === 0 ? { text: before.text, end } : { text: body, end: from + shown.length }
-  return { body, kept: { ...kept, revision: null } }
+  const end = previous.end ?? (request.page - 2) * size + previousPage.rows.length
+  const from = await offsetAfter(previousPage.rows.map(idOf), end, { request, page })
+  if (from === null) return byOffset
+  const rows = await rowsAt(from, size + 1, { request, page })
+  const pageRows = rows.slice(0, size)
+  const body = textOf(page, pageRows, { request, hasMore: rows.length > size })
+  const sent =
+    pageRows.length === 0
+      ? { text: previous.text, end }
+      : { text: body, end: from + pageRows.length }
+  return { body, sent: { ...sent, revision: null } }
 }
 
-type List = { readonly asked: Asked; readonly page: Page }
+type ListContext = { readonly request: PageRequest; readonly page: Page }
 
 /**
  * Finds the offset just after the rows already shown.
@@ -98,45 +104,47 @@ type List = { readonly asked: Asked; readonly page: Page }
  * @returns null if none of them is found nearby
  */
 async function offsetAfter(
-  shown: readonly string[],
+  sentIds: readonly string[],
   end: number,
-  list: List,
+  list: ListContext,
 ): Promise<number | null> {
-  let place: number | null = null
-  for (const reach of SEARCH_RADII) {
-    const first = Math.max(0, end - shown.length - reach)
-    const wanted = end + reach - first
-    const ids = (await rowsAt(first, wanted, list)).map(idOf)
-    const last = shown.findLast(id => ids.includes(id))
-    if (last !== undefined) place = first + ids.lastIndexOf(last) + 1
-    if (last !== undefined && last === shown.at(-1)) return place
-    if (first === 0 && ids.length < wanted) return place ?? Math.max(0, end - shown.length)
+  let offset: number | null = null
+  for (const radius of SEARCH_RADII) {
+    const first = Math.max(0, end - sentIds.length - radius)
+    const count = end + radius - first
+    const ids = (await rowsAt(first, count, list)).map(idOf)
+    const last = sentIds.findLast(id => ids.includes(id))
+    if (last !== undefined) offset = first + ids.lastIndexOf(last) + 1
+    if (last !== undefined && last === sentIds.at(-1)) return offset
+    if (first === 0 && ids.length < count) return offset ?? Math.max(0, end - sentIds.length)
   }
-  return place
+  return offset
 }
 
 /** @param first rows to skip */
 async function rowsAt(
   first: number,
   count: number,
-  { asked, page }: List,
+  { request, page }: ListContext,
 ): Promise<readonly Row[]> {
   const sizeName = 'page_size' in (page.body.pagination as Body) ? 'page_size' : 'size'
-  const number = Math.floor(first / count) + 1
-  const skip = first - (number - 1) * count
-  const rowsOf = async (at: number) => {
-    const answer = await asked.handle({ ...asked.query, page: at, [sizeName]: count })
-    return pageOf(answer?.body ?? '{}')?.rows ?? []
+  const firstPage = Math.floor(first / count) + 1
+  const skip = first - (firstPage - 1) * count
+  const rowsOf = async (pageNumber: number) => {
+    const answer = await request.handle({ ...request.query, page: pageNumber, [sizeName]: count })
+    return parsePage(answer?.body ?? '{}')?.rows ?? []
   }
-  const rows = await rowsOf(number)
-  const more = skip === 0 || rows.length < count ? [] : await rowsOf(number + 1)
-  return [...rows, ...more].slice(skip, skip + count)
+  const rows = await rowsOf(firstPage)
+  const nextRows = skip === 0 || rows.length < count ? [] : await rowsOf(firstPage + 1)
+  return [...rows, ...nextRows].slice(skip, skip + count)
 }
 
-function pageOf(text: string): Page | null {
+function parsePage(text: string): Page | null {
   const body = parse(text) as Body
-  const list = Object.keys(body).find(field => Array.isArray(body[field]))
-  return list === undefined ? null : { body, list, rows: body[list] as readonly Row[] }
+  const listField = Object.keys(body).find(field => Array.isArray(body[field]))
+  return listField === undefined
+    ? null
+    : { body, listField, rows: body[listField] as readonly Row[] }
 }
 
 function sizeOf({ body }: Page): number {
@@ -146,16 +154,16 @@ function sizeOf({ body }: Page): number {
 
 /** `total_pages` must lead clients to the last row and no further. */
 function textOf(
-  { body, list }: Page,
+  { body, listField }: Page,
   rows: readonly Row[],
-  { asked, hasMore }: { readonly asked: Asked; readonly hasMore: boolean },
+  { request, hasMore }: { readonly request: PageRequest; readonly hasMore: boolean },
 ): string {
   const pagination = { ...(body.pagination as Body) }
   const name = 'total_pages' in pagination ? 'total_pages' : 'pages'
   const pages = Number(String(pagination[name]))
-  pagination[name] = hasMore ? Math.max(pages, asked.page + 1) : Math.min(pages, asked.page)
+  pagination[name] = hasMore ? Math.max(pages, request.page + 1) : Math.min(pages, request.page)
   if ('has_next' in pagination) pagination.has_next = hasMore
-  return stringify({ ...body, [list]: rows, pagination }) ?? ''
+  return stringify({ ...body, [listField]: rows, pagination }) ?? ''
 }
 
 /** Foreign keys, which do not identify the row. */

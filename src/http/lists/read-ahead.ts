@@ -7,8 +7,8 @@ import { type Deferred, deferred } from '../../lib/index.js'
 import { assertRoom, roomOnDisk } from '../../store/index.js'
 import type { HttpClock } from '../ports.js'
 
-type Piece = string | Uint8Array
-type Pieces = AsyncIterable<Piece>
+type Chunk = string | Uint8Array
+type Chunks = AsyncIterable<Chunk>
 
 export type ReadAheadOptions = {
   /** After this time the rest goes to a file. */
@@ -18,35 +18,35 @@ export type ReadAheadOptions = {
 
 const CHUNK_BYTES = 64 << 10
 /** Free disk space is checked each time this many bytes have been written. */
-const ROOM_BYTES = 64 << 20
+const DISK_CHECK_BYTES = 64 << 20
 
-/** Yields the same content, possibly chunked differently. @throws NoRoomError, and whatever `pieces` throws */
+/** Yields the same content, possibly chunked differently. @throws NoRoomError, and whatever `chunks` throws */
 export async function* readAhead(
-  pieces: Pieces,
+  chunks: Chunks,
   options: ReadAheadOptions,
   clock: HttpClock,
-): AsyncGenerator<Piece, void, void> {
-  const ahead = new ReadAhead(options)
-  const cancel = clock.after(options.aheadAfterMs, () => ahead.spillToFile())
+): AsyncGenerator<Chunk, void, void> {
+  const buffer = new ReadAhead(options)
+  const cancel = clock.after(options.aheadAfterMs, () => buffer.spillToFile())
   try {
-    ahead.fill(pieces)
-    yield* ahead.taken()
+    buffer.fill(chunks)
+    yield* buffer.read()
   } finally {
     cancel()
-    ahead.end()
+    buffer.end()
   }
 }
 
 class ReadAhead {
   readonly #options: ReadAheadOptions
-  #next: Piece | null = null
+  #next: Chunk | null = null
   #file: FileHandle | null = null
-  #written = 0
-  #taken = 0
+  #bytesWritten = 0
+  #bytesRead = 0
   #usesFile = false
   /** The reader has stopped. */
-  #isOver = false
-  #filling: 'under way' | 'done' | { readonly error: unknown } = 'under way'
+  #isClosed = false
+  #fillState: 'under way' | 'done' | { readonly error: unknown } = 'under way'
   #changed: Deferred<void> = deferred<void>()
 
   constructor(options: ReadAheadOptions) {
@@ -59,66 +59,70 @@ class ReadAhead {
   }
 
   end(): void {
-    this.#isOver = true
+    this.#isClosed = true
     this.#notify()
-    if (this.#filling !== 'under way') void this.#file?.close()
+    if (this.#fillState !== 'under way') void this.#file?.close()
   }
 
-  fill(pieces: Pieces): void {
-    this.#fill(pieces)
+  fill(chunks: Chunks): void {
+    this.#fill(chunks)
       .then(
         () => {
-          this.#filling = 'done'
+          this.#fillState = 'done'
         },
         (error: unknown) => {
-          this.#filling = { error }
+          this.#fillState = { error }
         },
       )
       .then(() => {
-        if (this.#isOver) void this.#file?.close()
+        if (this.#isClosed) void this.#file?.close()
         this.#notify()
       })
   }
 
-  async *taken(): AsyncGenerator<Piece, void, void> {
+  async *read(): AsyncGenerator<Chunk, void, void> {
     for (;;) {
-      const piece = this.#next
-      if (piece !== null) {
+      const chunk = this.#next
+      if (chunk !== null) {
         this.#next = null
         this.#notify()
-        yield piece
-      } else if (this.#taken < this.#written) yield await this.#readFile()
-      else if (this.#filling === 'done') return
-      else if (this.#filling !== 'under way') throw this.#filling.error
+        yield chunk
+      } else if (this.#bytesRead < this.#bytesWritten) yield await this.#readFile()
+      else if (this.#fillState === 'done') return
+      else if (this.#fillState !== 'under way') throw this.#fillState.error
       else await this.#changed.promise
     }
   }
 
-  async #fill(pieces: Pieces): Promise<void> {
-    for await (const piece of pieces) {
-      while (this.#next !== null && !this.#usesFile && !this.#isOver) await this.#changed.promise
-      if (this.#isOver) return
-      if (this.#usesFile) await this.#writeFile(piece)
-      else this.#next = piece
+  async #fill(chunks: Chunks): Promise<void> {
+    for await (const chunk of chunks) {
+      while (this.#next !== null && !this.#usesFile && !this.#isClosed) await this.#changed.promise
+      if (this.#isClosed) return
+      if (this.#usesFile) await this.#writeFile(chunk)
+      else this.#next = chunk
       this.#notify()
     }
   }
 
-  async #writeFile(piece: Piece): Promise<void> {
+  async #writeFile(chunk: Chunk): Promise<void> {
     const { directory } = this.#options
-    const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece
-    if (this.#written % ROOM_BYTES < bytes.byteLength)
-      await assertRoom(roomOnDisk, { what: 'a long list', path: directory, bytes: ROOM_BYTES })
-    this.#file ??= await openNameless(directory)
-    const { bytesWritten } = await this.#file.write(bytes, 0, bytes.byteLength, this.#written)
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk
+    if (this.#bytesWritten % DISK_CHECK_BYTES < bytes.byteLength)
+      await assertRoom(roomOnDisk, {
+        what: 'a long list',
+        path: directory,
+        bytes: DISK_CHECK_BYTES,
+      })
+    this.#file ??= await openUnlinked(directory)
+    const { bytesWritten } = await this.#file.write(bytes, 0, bytes.byteLength, this.#bytesWritten)
     if (bytesWritten < bytes.byteLength) throw new Error('the disk is full')
-    this.#written += bytesWritten
+    this.#bytesWritten += bytesWritten
   }
 
-  async #readFile(): Promise<Piece> {
-    const bytes = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#written - this.#taken))
-    const read = await this.#file?.read(bytes, 0, bytes.byteLength, this.#taken)
-    this.#taken += read?.bytesRead ?? 0
+  async #readFile(): Promise<Chunk> {
+    const bytes = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#bytesWritten - this.#bytesRead))
+    const read = await this.#file?.read(bytes, 0, bytes.byteLength, this.#bytesRead)
+    this.#bytesRead += read?.bytesRead ?? 0
     return bytes.subarray(0, read?.bytesRead)
   }
 
@@ -129,7 +133,7 @@ class ReadAhead {
 }
 
 /** Unlinked at once, so it disappears even after a crash. */
-async function openNameless(directory: string): Promise<FileHandle> {
+async function openUnlinked(directory: string): Promise<FileHandle> {
   const path = join(directory, `.list-${randomUUID()}`)
   const file = await open(path, 'wx+', 0o600)
   await unlink(path)

@@ -17,15 +17,15 @@ export async function visitInSlices<T>(
   visit: (item: T) => void,
 ): Promise<void> {
   const { clock } = call.app
-  let begunMs = clock.monotonicMs()
+  let sliceStartMs = clock.monotonicMs()
   let visited = 0
   for (const item of items) {
     visit(item)
     visited += 1
-    if (visited % ITEMS_PER_CHECK !== 0 || clock.monotonicMs() - begunMs < SLICE_MS) continue
+    if (visited % ITEMS_PER_CHECK !== 0 || clock.monotonicMs() - sliceStartMs < SLICE_MS) continue
     await new Promise(resolve => setImmediate(resolve))
     if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
-    begunMs = clock.monotonicMs()
+    sliceStartMs = clock.monotonicMs()
   }
 }
 

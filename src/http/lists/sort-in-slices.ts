@@ -3,61 +3,61 @@ import type { Call } from '../call.js'
 import { visitInSlices } from './slices.js'
 
 /** Items sorted without yielding. */
-const RUN = 64
+const RUN_LENGTH = 64
 /** Steps of merging between two yields. */
-const STEPS = 32
+const MERGE_STEPS_PER_YIELD = 32
 
 /** A stable merge sort that yields to the event loop. @throws ClientGone */
 export async function sortInSlices<T>(
   call: Call,
   items: readonly T[],
-  compare: (one: T, other: T) => number,
+  compare: (left: T, right: T) => number,
 ): Promise<T[]> {
   let sorted: T[] = []
   const finish = (result: T[]) => {
     sorted = result
   }
-  await visitInSlices(call, sorting(items, compare, finish), () => undefined)
+  await visitInSlices(call, mergeSort(items, compare, finish), () => undefined)
   return sorted
 }
 
-function* sorting<T>(
+function* mergeSort<T>(
   items: readonly T[],
-  compare: (one: T, other: T) => number,
+  compare: (left: T, right: T) => number,
   finish: (sorted: T[]) => void,
 ): Generator<undefined> {
   let runs: T[][] = []
-  for (let at = 0; at < items.length; at += RUN) {
-    runs.push(items.slice(at, at + RUN).sort(compare))
+  for (let index = 0; index < items.length; index += RUN_LENGTH) {
+    runs.push(items.slice(index, index + RUN_LENGTH).sort(compare))
     yield
   }
   while (runs.length > 1) {
-    const longer: T[][] = []
-    for (let at = 0; at < runs.length; at += 2) {
-      longer.push(yield* merging([runs[at] ?? [], runs[at + 1] ?? []], compare))
+    const mergedRuns: T[][] = []
+    for (let index = 0; index < runs.length; index += 2) {
+      mergedRuns.push(yield* mergeRuns([runs[index] ?? [], runs[index + 1] ?? []], compare))
     }
-    runs = longer
+    runs = mergedRuns
   }
   finish(runs[0] ?? [])
 }
 
-function* merging<T>(
-  [one, other]: readonly [T[], T[]],
-  compare: (one: T, other: T) => number,
+function* mergeRuns<T>(
+  [left, right]: readonly [T[], T[]],
+  compare: (left: T, right: T) => number,
 ): Generator<undefined, T[]> {
   yield
   // Lists that are already sorted need no merging.
-  const [last, first] = [one.at(-1), other[0]]
+  const [last, first] = [left.at(-1), right[0]]
   if (last === undefined || first === undefined || compare(last, first) <= 0)
-    return one.concat(other)
+    return left.concat(right)
   const merged: T[] = []
-  let [left, right] = [0, 0]
-  while (left < one.length || right < other.length) {
-    const isRight =
-      left === one.length ||
-      (right < other.length && compare(other[right] as T, one[left] as T) < 0)
-    merged.push(isRight ? (other[right++] as T) : (one[left++] as T))
-    if (merged.length % STEPS === 0) yield
+  let [leftIndex, rightIndex] = [0, 0]
+  while (leftIndex < left.length || rightIndex < right.length) {
+    const takesRight =
+      leftIndex === left.length ||
+      (rightIndex < right.length && compare(right[rightIndex] as T, left[leftIndex] as T) < 0)
+    merged.push(takesRight ? (right[rightIndex++] as T) : (left[leftIndex++] as T))
+    if (merged.length % MERGE_STEPS_PER_YIELD === 0) yield
   }
   return merged
 }

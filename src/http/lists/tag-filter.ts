@@ -11,8 +11,8 @@ export const tagsParameter = Type.String({
 /** Each comma-separated part, plus the whole text, because a tag may contain commas. */
 export function tagsAsked(text: string | undefined): string[] {
   const tags = listed(text)
-  const asked = tags.length > 1 && text !== undefined ? [...tags, text.trim()] : tags
-  return asked.map(withoutEmptyValue)
+  const requested = tags.length > 1 && text !== undefined ? [...tags, text.trim()] : tags
+  return requested.map(withoutEmptyValue)
 }
 
 export function listed(text: string | undefined): string[] {
@@ -29,7 +29,8 @@ function withoutEmptyValue(tag: string): string {
 
 /** @returns a test for having any requested tag; if none was requested, everything matches */
 export function tagMatcher(text: string | undefined): (tags: readonly string[]) => boolean {
-  const asked = tagsAsked(text).map(tag => tag.normalize('NFC'))
-  const isAsked = (tag: string) => asked.some(one => tag === one || tag.startsWith(`${one}=`))
-  return tags => asked.length === 0 || tags.some(tag => isAsked(tag.normalize('NFC')))
+  const requested = tagsAsked(text).map(tag => tag.normalize('NFC'))
+  const isRequested = (tag: string) =>
+    requested.some(wanted => tag === wanted || tag.startsWith(`${wanted}=`))
+  return tags => requested.length === 0 || tags.some(tag => isRequested(tag.normalize('NFC')))
 }

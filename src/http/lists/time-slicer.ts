@@ -5,24 +5,24 @@ import type { HttpClock } from '../ports.js'
 const TIME_SLICE_MS = 3
 
 export class TimeSlicer {
-  #begunMs: number
+  #sliceStartMs: number
 
   constructor(
     readonly clock: HttpClock,
     readonly signal: AbortSignal,
   ) {
-    this.#begunMs = clock.monotonicMs()
+    this.#sliceStartMs = clock.monotonicMs()
   }
 
   /** @returns null while the time slice lasts, otherwise a promise to await @throws the signal's reason */
-  over(): Promise<void> | null {
-    if (this.clock.monotonicMs() - this.#begunMs < TIME_SLICE_MS) return null
-    return this.#next()
+  pauseIfDue(): Promise<void> | null {
+    if (this.clock.monotonicMs() - this.#sliceStartMs < TIME_SLICE_MS) return null
+    return this.#startNextSlice()
   }
 
-  async #next(): Promise<void> {
+  async #startNextSlice(): Promise<void> {
     await nextTurn()
     this.signal.throwIfAborted()
-    this.#begunMs = this.clock.monotonicMs()
+    this.#sliceStartMs = this.clock.monotonicMs()
   }
 }

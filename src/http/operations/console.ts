@@ -12,11 +12,11 @@ import { defineRoute, type Route } from '../route.js'
 const directory = join(programRoot ?? '.', 'dist', 'web')
 const compress = promisify(brotliCompress)
 /** Brotli's highest level takes ten times as long for little gain. */
-const QUALITY = 9
-const PAGE = 'index.html'
+const BROTLI_QUALITY = 9
+const INDEX_PAGE = 'index.html'
 const HTML = 'text/html; charset=utf-8'
 
-const types: { readonly [extension: string]: string } = {
+const contentTypes: { readonly [extension: string]: string } = {
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
   '.svg': 'image/svg+xml',
@@ -24,13 +24,13 @@ const types: { readonly [extension: string]: string } = {
   '.woff2': 'font/woff2',
 }
 /** Already compressed. */
-const packed: ReadonlySet<string> = new Set(['.png', '.woff2'])
+const compressedExtensions: ReadonlySet<string> = new Set(['.png', '.woff2'])
 
-type File = { readonly type: string; readonly plain: Buffer; readonly small: Buffer | null }
+type File = { readonly type: string; readonly plain: Buffer; readonly brotli: Buffer | null }
 
 /** Loaded on first request and cached; a few hundred kilobytes in total. */
 const files = new Map<string, Promise<File>>()
-let names: Promise<ReadonlySet<string>> | null = null
+let fileNames: Promise<ReadonlySet<string>> | null = null
 
 export const consoleRoutes: readonly Route[] = [
   defineRoute({
@@ -44,13 +44,14 @@ export const consoleRoutes: readonly Route[] = [
     handle: async call => {
       const [path = ''] = (call.request.url ?? '').split('?', 1)
       const name = path.slice('/ui/'.length)
-      names ??= listFiles()
-      const known = await names
-      if (!known.has(PAGE)) {
-        names = null
+      fileNames ??= listFiles()
+      const available = await fileNames
+      if (!available.has(INDEX_PAGE)) {
+        fileNames = null
         throw notBuilt()
       }
-      if (name !== PAGE && extname(name) !== '' && known.has(name)) await sendFile(call, name)
+      if (name !== INDEX_PAGE && extname(name) !== '' && available.has(name))
+        await sendFile(call, name)
       else if (extname(name) !== '' && name.startsWith('assets/')) throw noSuchFile(name)
       else await sendPage(call)
       return null
@@ -60,7 +61,7 @@ export const consoleRoutes: readonly Route[] = [
 
 /** Not cacheable, as it references this version's assets. */
 async function sendPage(call: Call): Promise<void> {
-  const { plain } = await fileNamed(PAGE)
+  const { plain } = await fileNamed(INDEX_PAGE)
   const { publicPath, fixedPageHeaders } = call.app
   const html = plain.toString().replace('<base href="/ui/"', `<base href="${publicPath}/ui/"`)
   sendText(call, 200, html, HTML, ['Cache-Control', 'no-store'], fixedPageHeaders)
@@ -68,36 +69,36 @@ async function sendPage(call: Call): Promise<void> {
 
 /** Cached for ever, as names contain a hash of the content. */
 async function sendFile(call: Call, name: string): Promise<void> {
-  const { type, plain, small } = await fileNamed(name)
+  const { type, plain, brotli } = await fileNamed(name)
   const headers = ['Cache-Control', 'public, max-age=31536000, immutable']
-  const isSmall = small !== null && /\bbr\b/.test(call.header('accept-encoding') ?? '')
-  if (small !== null) headers.push('Vary', 'Accept-Encoding')
-  if (isSmall) headers.push('Content-Encoding', 'br')
-  sendText(call, 200, isSmall ? small : plain, type, headers, call.app.fixedPageHeaders)
+  const sendsBrotli = brotli !== null && /\bbr\b/.test(call.header('accept-encoding') ?? '')
+  if (brotli !== null) headers.push('Vary', 'Accept-Encoding')
+  if (sendsBrotli) headers.push('Content-Encoding', 'br')
+  sendText(call, 200, sendsBrotli ? brotli : plain, type, headers, call.app.fixedPageHeaders)
 }
 
 function fileNamed(name: string): Promise<File> {
-  const known = files.get(name)
-  if (known !== undefined) return known
-  const file = readOne(name)
+  const cached = files.get(name)
+  if (cached !== undefined) return cached
+  const file = loadFile(name)
   files.set(name, file)
   // Do not remember a failure.
   file.catch(() => files.delete(name))
   return file
 }
 
-async function readOne(name: string): Promise<File> {
+async function loadFile(name: string): Promise<File> {
   const plain = await readFile(join(directory, name))
   const extension = extname(name)
-  const params = { [constants.BROTLI_PARAM_QUALITY]: QUALITY }
-  const small = packed.has(extension) ? null : await compress(plain, { params })
-  return { type: types[extension] ?? 'application/octet-stream', plain, small }
+  const params = { [constants.BROTLI_PARAM_QUALITY]: BROTLI_QUALITY }
+  const brotli = compressedExtensions.has(extension) ? null : await compress(plain, { params })
+  return { type: contentTypes[extension] ?? 'application/octet-stream', plain, brotli }
 }
 
 async function listFiles(): Promise<ReadonlySet<string>> {
   try {
-    const found = await readdir(directory, { recursive: true })
-    return new Set(found.map(name => name.replaceAll('\\', '/')))
+    const paths = await readdir(directory, { recursive: true })
+    return new Set(paths.map(name => name.replaceAll('\\', '/')))
   } catch {
     return new Set()
   }

@@ -52,11 +52,11 @@ export function documentationRoutes(
   version: string,
   options: Pick<HttpOptions, 'auth' | 'publicUrl'>,
 ): Route[] {
-  let made: OpenApiDocument | null = null
-  const documented = (call: Call) => {
+  let cached: OpenApiDocument | null = null
+  const documentFor = (call: Call) => {
     const info = { title: 'IPAM', version, description: about, groups }
-    made ??= openApiDocument(surfaces, info, options, (kind, id) => uuidOf(call, kind, id))
-    return made
+    cached ??= openApiDocument(surfaces, info, options, (kind, id) => uuidOf(call, kind, id))
+    return cached
   }
   return [
     documentRoute(
@@ -64,11 +64,11 @@ export function documentationRoutes(
       'openApi',
       'The OpenAPI 3.1 document',
       'application/json',
-      call => JSON.stringify(documented(call)),
+      call => JSON.stringify(documentFor(call)),
     ),
     documentRoute('/docs', 'docs', 'Swagger UI', HTML, () => swaggerPage),
     documentRoute('/redoc', 'redoc', 'Reference on one page', HTML, call =>
-      referencePage(documented(call)),
+      referencePage(documentFor(call)),
     ),
     assetRoute,
   ]

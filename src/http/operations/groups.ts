@@ -36,7 +36,7 @@ export function groupNotes(surfaces: readonly Surface[], order: readonly string[
   return [...new Set([...order, ...tags])].map(name => {
     const [surface] = SURFACE.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
     const text = notes.find(note => note.name === name)?.description
-    const place = surface === undefined ? [] : [`\`${surface}\``]
-    return { name, description: [...place, ...(text === undefined ? [] : [text])].join('. ') }
+    const basePath = surface === undefined ? [] : [`\`${surface}\``]
+    return { name, description: [...basePath, ...(text === undefined ? [] : [text])].join('. ') }
   })
 }

@@ -84,10 +84,10 @@ export function openApiDocument(
   }
   const schemas = document.components.schemas
   const examples = new Examples(surfaces, uuid)
-  const placed = surfaces.flatMap(surface => surface.routes.map(route => ({ surface, route })))
+  const allRoutes = surfaces.flatMap(surface => surface.routes.map(route => ({ surface, route })))
   // Lists first, then their items, then actions on them.
-  placed.sort((left, right) => depthOf(left.route) - depthOf(right.route))
-  for (const { surface, route } of placed) {
+  allRoutes.sort((left, right) => depthOf(left.route) - depthOf(right.route))
+  for (const { surface, route } of allRoutes) {
     const path = route.paths[0].replace(/:(\w+)/g, '{$1}')
     const operations = document.paths[path] ?? {}
     operations[route.method.toLowerCase()] = {
@@ -149,7 +149,7 @@ function operationOf(
     }
   const error = {
     description: 'An error.',
-    content: { 'application/json': { schema: described(surface.errorSchema, schemas) } },
+    content: { 'application/json': { schema: schemaOrReference(surface.errorSchema, schemas) } },
   }
   for (const status of errorStatuses(route, surface)) responses[status] ??= error
   if (isEntity(route))
@@ -175,7 +175,9 @@ function requestBodyOf(route: Route, schemas: Schemas, examples: Examples) {
     return { requestBody: { required: true, content } }
   }
   if (route.body === null) return {}
-  const content = { 'application/json': { schema: described(route.body, schemas), ...example } }
+  const content = {
+    'application/json': { schema: schemaOrReference(route.body, schemas), ...example },
+  }
   return { requestBody: { required: !route.bodyOptional, content } }
 }
 
@@ -191,7 +193,8 @@ function linksOf({ links }: Route): Pick<OpenApiResponse, 'links'> {
 function responseOf(note: AnswerNote, schemas: Schemas): OpenApiResponse {
   const { description, schema, type, files = [] } = note
   const content: { [type: string]: Json } = {}
-  if (schema !== undefined) content['application/json'] = { schema: described(schema, schemas) }
+  if (schema !== undefined)
+    content['application/json'] = { schema: schemaOrReference(schema, schemas) }
   if (type !== undefined) content[type] = { schema: { type: 'string' } }
   for (const file of files) content[file] = { schema: { type: 'string', format: 'binary' } }
   return Object.keys(content).length === 0 ? { description } : { description, content }
@@ -222,7 +225,7 @@ function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenA
   const query = queryOf(route)
   for (const [name, schema] of Object.entries(query?.properties ?? {})) {
     const required = (query?.required as string[] | undefined)?.includes(name) ?? false
-    parameters.push({ name, in: 'query', required, schema: described(schema, schemas) })
+    parameters.push({ name, in: 'query', required, schema: schemaOrReference(schema, schemas) })
   }
   const header = (name: string, description: string, schema: Json = { type: 'string' }) =>
     parameters.push({ name, in: 'header', required: false, description, schema })
@@ -244,17 +247,17 @@ function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenA
 }
 
 /** A schema as JSON Schema 2020-12: `nullable` becomes a type, titled schemas become components. */
-function described(schema: TSchema, schemas: Schemas): Json {
+function schemaOrReference(schema: TSchema, schemas: Schemas): Json {
   const title = schema.title
-  if (title === undefined) return translated(schema, schemas)
+  if (title === undefined) return toJsonSchema(schema, schemas)
   if (!(title in schemas)) {
     schemas[title] = {}
-    schemas[title] = translated(schema, schemas)
+    schemas[title] = toJsonSchema(schema, schemas)
   }
   return { $ref: `#/components/schemas/${title}` }
 }
 
-function translated(schema: TSchema, schemas: Schemas): Json {
+function toJsonSchema(schema: TSchema, schemas: Schemas): Json {
   const json: Json = {}
   for (const [key, value] of Object.entries(schema)) {
     if (key === 'nullable' || key === ERROR_CLAUSE || key === FILTERS) continue
@@ -262,7 +265,7 @@ function translated(schema: TSchema, schemas: Schemas): Json {
       json[key] = Object.fromEntries(
         Object.entries(value as { [name: string]: TSchema }).map(([name, property]) => [
           name,
-          described(property, schemas),
+          schemaOrReference(property, schemas),
         ]),
       )
     else if (
@@ -270,9 +273,9 @@ function translated(schema: TSchema, schemas: Schemas): Json {
       key === 'propertyNames' ||
       (key === 'additionalProperties' && typeof value === 'object')
     )
-      json[key] = described(value as TSchema, schemas)
+      json[key] = schemaOrReference(value as TSchema, schemas)
     else if (key === 'anyOf')
-      json[key] = (value as TSchema[]).map(choice => described(choice, schemas))
+      json[key] = (value as TSchema[]).map(choice => schemaOrReference(choice, schemas))
     else json[key] = value
   }
   if (schema.nullable === true) {

@@ -35,8 +35,8 @@ export function referencePage(document: OpenApiDocument): string {
 <h1>${escaped(title)}</h1>
 ${String(document.info.description).split('\n\n').map(paragraph).join('')}
 <p>Machine-readable: <a href="/openapi.json">openapi.json</a>. To try it out: <a href="/docs">docs</a>.</p>
-<nav>${groups.map(({ tag, operations: own }) => `<h3>${escaped(tag)}</h3><ul>${own.map(contentsLine).join('')}</ul>`).join('')}</nav>
-${groups.map(({ tag, note, operations: own }) => `<h2>${escaped(tag)}</h2>${note === '' ? '' : `<pre>${escaped(note)}</pre>`}${own.map(operationSection).join('')}`).join('\n')}
+<nav>${groups.map(({ tag, operations: groupOperations }) => `<h3>${escaped(tag)}</h3><ul>${groupOperations.map(contentsLine).join('')}</ul>`).join('')}</nav>
+${groups.map(({ tag, note, operations: groupOperations }) => `<h2>${escaped(tag)}</h2>${note === '' ? '' : `<pre>${escaped(note)}</pre>`}${groupOperations.map(operationSection).join('')}`).join('\n')}
 <h2>Schemas</h2>
 ${Object.entries(document.components.schemas).map(schemaSection).join('\n')}
 </body>
@@ -46,42 +46,42 @@ ${Object.entries(document.components.schemas).map(schemaSection).join('\n')}
 
 const paragraph = (text: string) => `<p>${escaped(text)}</p>`
 
-type Located = {
+type OperationAtPath = {
   readonly path: string
   readonly method: string
   readonly operation: OpenApiOperation
 }
 
-function contentsLine({ path, method, operation }: Located): string {
+function contentsLine({ path, method, operation }: OperationAtPath): string {
   return `<li><a href="#${operation.operationId}"><code>${method.toUpperCase()} ${escaped(path)}</code></a> ${escaped(operation.summary)}</li>`
 }
 
-function operationSection({ path, method, operation }: Located): string {
+function operationSection({ path, method, operation }: OperationAtPath): string {
   const body = operation.requestBody?.content['application/json']
   const responses = Object.entries(operation.responses).map(([status, response]) => {
     const content = Object.entries(response.content ?? {})
-    const shapes = content.map(([type, { schema }]) => `${type}: ${shape(schema as Json)}`)
+    const shapes = content.map(([type, { schema }]) => `${type}: ${schemaSummary(schema as Json)}`)
     return `<tr><td>${status}</td><td>${escaped(response.description)}</td><td>${shapes.join('<br>')}</td></tr>`
   })
   return `<section id="${operation.operationId}">
 <h3><code><span class="method">${method.toUpperCase()}</span>${escaped(path)}</code></h3>
 <p>${escaped(operation.summary)}.${operation.description === undefined ? '' : ` ${escaped(operation.description)}`}</p>
 ${operation.parameters.length === 0 ? '' : `<table>${operation.parameters.map(parameterRow).join('')}</table>`}
-${body === undefined ? '' : `<p>Body: ${shape(body.schema as Json)}</p><pre>${escaped(JSON.stringify(body.example, null, 2))}</pre>`}
+${body === undefined ? '' : `<p>Body: ${schemaSummary(body.schema as Json)}</p><pre>${escaped(JSON.stringify(body.example, null, 2))}</pre>`}
 <table><tr><th>Status</th><th>Meaning</th><th>Body</th></tr>${responses.join('')}</table>
 </section>`
 }
 
 function parameterRow(parameter: OpenApiParameter): string {
   const description = parameter.description ?? parameter.schema.description ?? ''
-  return `<tr><td><code>${escaped(parameter.name)}</code></td><td>${parameter.in}</td><td>${shape(parameter.schema)}</td><td>${escaped(String(description))}</td></tr>`
+  return `<tr><td><code>${escaped(parameter.name)}</code></td><td>${parameter.in}</td><td>${schemaSummary(parameter.schema)}</td><td>${escaped(String(description))}</td></tr>`
 }
 
 function schemaSection([name, schema]: [string, Json]): string {
   const required = (schema.required as string[] | undefined) ?? []
   const rows = Object.entries((schema.properties as { [name: string]: Json }) ?? {}).map(
     ([field, property]) =>
-      `<tr><td><code>${escaped(field)}</code></td><td>${required.includes(field) ? 'required' : ''}</td><td>${shape(property)}</td><td>${escaped(String(property.description ?? ''))}</td></tr>`,
+      `<tr><td><code>${escaped(field)}</code></td><td>${required.includes(field) ? 'required' : ''}</td><td>${schemaSummary(property)}</td><td>${escaped(String(property.description ?? ''))}</td></tr>`,
   )
   return `<section id="schema-${name}"><h3>${escaped(name)}</h3>
 <p>${escaped(String(schema.description ?? ''))}</p>
@@ -89,13 +89,13 @@ function schemaSection([name, schema]: [string, Json]): string {
 }
 
 /** A schema in a few words, as HTML. */
-function shape(schema: Json): string {
+function schemaSummary(schema: Json): string {
   if (typeof schema.$ref === 'string') {
     const name = schema.$ref.split('/').at(-1) ?? ''
     return `<a href="#schema-${name}">${escaped(name)}</a>`
   }
-  if (Array.isArray(schema.anyOf)) return (schema.anyOf as Json[]).map(shape).join(' or ')
-  if (schema.type === 'array') return `array of ${shape((schema.items as Json) ?? {})}`
+  if (Array.isArray(schema.anyOf)) return (schema.anyOf as Json[]).map(schemaSummary).join(' or ')
+  if (schema.type === 'array') return `array of ${schemaSummary((schema.items as Json) ?? {})}`
   const type = Array.isArray(schema.type) ? schema.type.join(' or ') : String(schema.type ?? 'any')
   const limits = ['minimum', 'exclusiveMinimum', 'maximum', 'minLength', 'maxLength', 'maxItems']
     .filter(key => schema[key] !== undefined)

@@ -20,18 +20,18 @@ export type OtherNoun =
   | 'reservation'
   | Extract<Refusal, { code: 'personal-not-found' }>['noun']
 
-type Known<One extends Refusal> = {
+type RefusalEntry<Specific extends Refusal> = {
   readonly status: number
   /** Full sentences that name the value. */
-  readonly english: (refusal: One, spell: IdSpelling) => string
+  readonly english: (refusal: Specific, spell: IdSpelling) => string
   /** Without values, which are in the fields. */
   readonly chinese: string
   /** Extra machine-readable fields. */
-  readonly fields?: (refusal: One, spell: IdSpelling) => ErrorFields
+  readonly fields?: (refusal: Specific, spell: IdSpelling) => ErrorFields
 }
 
 export type RefusalTable = {
-  readonly [Code in Refusal['code']]: Known<Extract<Refusal, { readonly code: Code }>>
+  readonly [Code in Refusal['code']]: RefusalEntry<Extract<Refusal, { readonly code: Code }>>
 }
 export type Refusals = Partial<RefusalTable>
 

@@ -8,7 +8,7 @@ import { type Check, compileCheck, FILTERS, wrongFields } from './validation.js'
 export class BodyCheck {
   readonly #check: Check
   /** Allows an empty update, for when every field was dropped. */
-  readonly #checkRest: Check
+  readonly #checkAllowingEmpty: Check
 
   /** @param shown null if the resource has no GET representation */
   constructor(
@@ -16,31 +16,31 @@ export class BodyCheck {
     readonly shown: Shown | null,
   ) {
     this.#check = compileCheck(schema, 'body')
-    this.#checkRest = compileCheck({ ...schema, minProperties: 0 }, 'body')
+    this.#checkAllowingEmpty = compileCheck({ ...schema, minProperties: 0 }, 'body')
   }
 
   /** @returns the validated body, without the dropped fields @throws ApiError 400 */
-  async taken(call: Call, body: unknown): Promise<unknown> {
+  async validate(call: Call, body: unknown): Promise<unknown> {
     try {
       this.#check(body)
       return body
     } catch (error) {
       const cleaned = withoutNulls(this.schema, body)
-      const rest = await this.#withoutSentBack(call, cleaned)
-      if (rest !== null) {
-        this.#checkRest(rest.changed)
-        return rest.left
+      const stripped = await this.#withoutSentBack(call, cleaned)
+      if (stripped !== null) {
+        this.#checkAllowingEmpty(stripped.changed)
+        return stripped.remaining
       }
       if (cleaned === body) throw error
-      this.#checkRest(cleaned)
+      this.#checkAllowingEmpty(cleaned)
       return cleaned
     }
   }
 
   async #withoutSentBack(call: Call, body: unknown) {
     if (this.shown === null || !isObject(body)) return null
-    const wrong = wrongFields(this.schema, body)
-    return withoutSentBack(call, body, wrong, this.shown, this.schema)
+    const invalidFields = wrongFields(this.schema, body)
+    return withoutSentBack(call, body, invalidFields, this.shown, this.schema)
   }
 }
 
@@ -58,7 +58,7 @@ export function withoutNulls(schema: TSchema, value: unknown): unknown {
   if (Array.isArray(value)) {
     if (schema.items === undefined) return value
     const items = value.map(item => withoutNulls(schema.items, item))
-    return items.every((item, n) => item === value[n]) ? value : items
+    return items.every((item, index) => item === value[index]) ? value : items
   }
   if (!isObject(value)) return value
   const { properties = {}, required = [], [FILTERS]: isFilters = false } = schema
@@ -66,8 +66,8 @@ export function withoutNulls(schema: TSchema, value: unknown): unknown {
   const cleaned = entries.flatMap(([name, member]): [string, unknown][] => {
     const property = Object.hasOwn(properties, name) ? properties[name] : undefined
     if (property === undefined) return [[name, member]]
-    const isNothing = member === null ? property.nullable !== true : isFilters && member === ''
-    if (isNothing && !required.includes(name)) return []
+    const isEmpty = member === null ? property.nullable !== true : isFilters && member === ''
+    if (isEmpty && !required.includes(name)) return []
     return [[name, withoutNulls(property, member)]]
   })
   const isUnchanged =

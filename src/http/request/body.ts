@@ -91,20 +91,20 @@ const BYTE_ORDER_MARK = '\uFEFF'
 function parse(bytes: Buffer): unknown {
   if (!isUtf8(bytes))
     throw new ApiError(400, 'malformed-json', 'The body is not valid JSON: it is not UTF-8 text.')
-  const whole = bytes.toString('utf8')
+  const decoded = bytes.toString('utf8')
   // Windows PowerShell and .NET start files with a byte order mark.
-  const text = whole.startsWith(BYTE_ORDER_MARK) ? whole.slice(1) : whole
+  const text = decoded.startsWith(BYTE_ORDER_MARK) ? decoded.slice(1) : decoded
   try {
     return JSON.parse(text)
   } catch (error) {
     const position = jsonErrorPosition(text)
-    const found = text[position]
+    const character = text[position]
     throw new ApiError(
       400,
       'malformed-json',
-      found === undefined
+      character === undefined
         ? `The body is not valid JSON: it ends too early, at position ${position}.`
-        : `The body is not valid JSON: unexpected ${JSON.stringify(found)} at position ${position}.`,
+        : `The body is not valid JSON: unexpected ${JSON.stringify(character)} at position ${position}.`,
       { position, cause: error instanceof Error ? error.message.slice(0, 200) : '' },
     )
   }

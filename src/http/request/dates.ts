@@ -5,9 +5,9 @@ import { ERROR_CLAUSE } from './validation.js'
 
 export const DAY_MS = 86_400_000
 const DAY = '\\d{4}-\\d{2}-\\d{2}'
-const CLOCK = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2})'
+const TIME_OF_DAY = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2})'
 /** An unencoded `+` in a query string is decoded as a space. */
-const QUERY_CLOCK = CLOCK.replace('[+-]', '[+ -]')
+const QUERY_TIME_OF_DAY = TIME_OF_DAY.replace('[+-]', '[+ -]')
 /** A time without a fraction covers the whole second. */
 const SECOND_MS = 1000
 const DAY_CLAUSE = 'it must be a day like 2024-01-31'
@@ -22,7 +22,7 @@ export const dayText = Type.String({
 })
 
 export const momentText = Type.String({
-  pattern: `^${DAY}(?:${QUERY_CLOCK})?$`,
+  pattern: `^${DAY}(?:${QUERY_TIME_OF_DAY})?$`,
   [ERROR_CLAUSE]: TIME_CLAUSE,
   description: 'A date (UTC) or time, inclusive.',
   examples: ['2024-01-31', '2024-01-31T23:59:59Z'],
@@ -30,7 +30,7 @@ export const momentText = Type.String({
 
 export const endText = (description: string) =>
   Type.String({
-    pattern: `^${DAY}${CLOCK}$`,
+    pattern: `^${DAY}${TIME_OF_DAY}$`,
     [ERROR_CLAUSE]: END_CLAUSE,
     nullable: true,
     description,
@@ -41,7 +41,7 @@ const TIME_MS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999)
 
 /** @throws ApiError 400 if the time is invalid or not in the future */
 export function parseFutureTime(field: string, text: string, nowMs: number): number {
-  midnight(field, text.slice(0, 'YYYY-MM-DD'.length), END_CLAUSE)
+  midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), END_CLAUSE)
   const timeMs = Date.parse(text)
   if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, END_CLAUSE)
   if (timeMs <= nowMs) throw invalid(field, text, 'it must be a time to come')
@@ -50,7 +50,7 @@ export function parseFutureTime(field: string, text: string, nowMs: number): num
 
 /** @returns days since 1970-01-01 @throws ApiError 400 when the calendar has no such day */
 export function dayOf(field: string, text: string): number {
-  return Math.floor(midnight(field, text, DAY_CLAUSE) / DAY_MS)
+  return Math.floor(midnightOf(field, text, DAY_CLAUSE) / DAY_MS)
 }
 
 export function dayName(day: number): string {
@@ -59,7 +59,7 @@ export function dayName(day: number): string {
 
 /** @returns the first millisecond of the day or time @throws ApiError 400 */
 export function beginOf(field: string, text: string): number {
-  const dayMs = midnight(field, text.slice(0, 'YYYY-MM-DD'.length), TIME_CLAUSE)
+  const dayMs = midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), TIME_CLAUSE)
   if (!text.includes('T')) return dayMs
   const timeMs = Date.parse(text.replace(' ', '+'))
   if (Number.isNaN(timeMs)) throw invalid(field, text, TIME_CLAUSE)
@@ -74,7 +74,7 @@ export function endOf(field: string, text: string): number {
 }
 
 /** Validates by round trip, as Date.parse accepts 2024-02-30 as a day in March. */
-function midnight(field: string, text: string, clause: string): number {
+function midnightOf(field: string, text: string, clause: string): number {
   const timeMs = Date.parse(`${text}T00:00:00Z`)
   if (Number.isNaN(timeMs) || new Date(timeMs).toISOString().slice(0, 10) !== text)
     throw invalid(field, text, clause)

@@ -9,62 +9,62 @@ type Expected = 'value' | 'key' | 'colon' | 'after'
 
 /** @returns the offset of the first invalid character, or the text's length if it ends too early */
 export function jsonErrorPosition(text: string): number {
-  const open: ('{' | '[')[] = []
-  let at = 0
+  const openBrackets: ('{' | '[')[] = []
+  let offset = 0
   let expected: Expected = 'value'
   /** True right after an opening bracket, where the closing one may follow. */
   let mayClose = false
   for (;;) {
-    at = skip(WHITESPACE, text, at) ?? at
-    const character = text[at]
-    if (character === undefined) return at
-    if (mayClose && character === (open.at(-1) === '{' ? '}' : ']')) {
-      open.pop()
+    offset = skip(WHITESPACE, text, offset) ?? offset
+    const character = text[offset]
+    if (character === undefined) return offset
+    if (mayClose && character === (openBrackets.at(-1) === '{' ? '}' : ']')) {
+      openBrackets.pop()
       expected = 'after'
-      at++
+      offset++
     } else if (expected === 'value' && (character === '{' || character === '[')) {
-      open.push(character)
+      openBrackets.push(character)
       expected = character === '{' ? 'key' : 'value'
-      at++
+      offset++
       mayClose = true
       continue
     } else if (expected === 'after') {
-      const bracket = open.at(-1)
-      if (bracket === undefined) return at
+      const bracket = openBrackets.at(-1)
+      if (bracket === undefined) return offset
       if (character === ',') expected = bracket === '{' ? 'key' : 'value'
-      else if (character === (bracket === '{' ? '}' : ']')) open.pop()
-      else return at
-      at++
+      else if (character === (bracket === '{' ? '}' : ']')) openBrackets.pop()
+      else return offset
+      offset++
     } else if (expected === 'colon') {
-      if (character !== ':') return at
+      if (character !== ':') return offset
       expected = 'value'
-      at++
+      offset++
     } else {
       const isString = character === '"'
-      if (!isString && expected === 'key') return at
-      const end: number | null = isString ? stringEnd(text, at) : skip(LITERAL, text, at)
-      if (end === null) return isString ? stringStop(text, at) : at
-      at = end
+      if (!isString && expected === 'key') return offset
+      const end: number | null = isString ? stringEnd(text, offset) : skip(LITERAL, text, offset)
+      if (end === null) return isString ? stringStop(text, offset) : offset
+      offset = end
       expected = expected === 'key' ? 'colon' : 'after'
     }
     mayClose = false
   }
 }
 
-function skip(pattern: RegExp, text: string, at: number): number | null {
-  pattern.lastIndex = at
+function skip(pattern: RegExp, text: string, offset: number): number | null {
+  pattern.lastIndex = offset
   return pattern.test(text) ? pattern.lastIndex : null
 }
 
-/** @returns the offset after the closing quote of the string starting at `at`; null if the string is invalid */
-function stringEnd(text: string, at: number): number | null {
-  const stop = stringStop(text, at)
+/** @returns the offset after the closing quote of the string starting at `offset`; null if the string is invalid */
+function stringEnd(text: string, offset: number): number | null {
+  const stop = stringStop(text, offset)
   return text[stop] === '"' ? stop + 1 : null
 }
 
 /** @returns the offset of the closing quote or first invalid character; the text's length if unterminated */
-function stringStop(text: string, at: number): number {
-  let position = at + 1
+function stringStop(text: string, offset: number): number {
+  let position = offset + 1
   while (position < text.length) {
     const character = text[position]
     if (character === '"' || text.charCodeAt(position) < SPACE_CODE) return position

@@ -11,7 +11,7 @@ export function languageOf(header: string | undefined, locale: Language): Langua
   let bestQuality = 0
   for (const part of header?.split(',') ?? []) {
     const [range = '', ...parameters] = part.split(';').map(piece => piece.trim().toLowerCase())
-    const language = range === '*' ? locale : spoken(range.split('-', 1)[0])
+    const language = range === '*' ? locale : supportedLanguage(range.split('-', 1)[0])
     const quality = qualityOf(parameters)
     if (language === null || quality <= bestQuality) continue
     best = language
@@ -20,7 +20,7 @@ export function languageOf(header: string | undefined, locale: Language): Langua
   return best
 }
 
-function spoken(primary: string | undefined): Language | null {
+function supportedLanguage(primary: string | undefined): Language | null {
   return primary === 'en' || primary === 'zh' ? primary : null
 }
 

@@ -10,16 +10,16 @@ const REQUEST_ID = /^[\x21-\x7e]{1,128}$/
 const TIMEOUT_SECONDS_MIN = 0.1
 const TIMEOUT_SECONDS_MAX = 300
 
-let requestsNamed = 0
+let requestCount = 0
 const requestPrefix = createHash('sha256')
   .update(`${process.pid} ${process.hrtime.bigint()}`)
   .digest('hex')
   .slice(0, 8)
 
 /** The client's X-Request-Id when it is fit to be echoed and logged, else a new one. */
-export function requestIdOf(given: string | string[] | undefined): string {
-  if (typeof given === 'string' && REQUEST_ID.test(given)) return given
-  return `${requestPrefix}-${(++requestsNamed).toString(36)}`
+export function requestIdOf(header: string | string[] | undefined): string {
+  if (typeof header === 'string' && REQUEST_ID.test(header)) return header
+  return `${requestPrefix}-${(++requestCount).toString(36)}`
 }
 
 /** Applies Request-Timeout, minus any time spent waiting for the node to start. @throws ApiError 400 */
@@ -33,9 +33,9 @@ export function takeTimeout(call: Call): void {
 }
 
 /** Parses seconds, fractions allowed. @returns null if the header is absent @throws ApiError 400 */
-export function timeoutMsOf(given: string | string[] | undefined): number | null {
-  if (given === undefined) return null
-  const text = String(given)
+export function timeoutMsOf(header: string | string[] | undefined): number | null {
+  if (header === undefined) return null
+  const text = String(header)
   const seconds = /^\d{1,3}(\.\d{1,3})?$/.test(text) ? Number(text) : Number.NaN
   if (!(seconds >= TIMEOUT_SECONDS_MIN && seconds <= TIMEOUT_SECONDS_MAX))
     throw invalid(

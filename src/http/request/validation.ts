@@ -24,8 +24,8 @@ ajv.addVocabulary([ERROR_CLAUSE, FILTERS])
 /** @throws ApiError 400 */
 export type Check = (value: unknown) => void
 
-/** Compiled on first use. @param whole name of the value in errors: 'body' */
-export function compileCheck(schema: TSchema, whole: string): Check {
+/** Compiled on first use. @param rootName name of the value in errors: 'body' */
+export function compileCheck(schema: TSchema, rootName: string): Check {
   let validate: ValidateFunction | null = null
   return value => {
     validate ??= ajv.compile(schema)
@@ -33,8 +33,8 @@ export function compileCheck(schema: TSchema, whole: string): Check {
     const errors = validate.errors ?? []
     // For anyOf, only the last error is helpful.
     const error = errors.at(-1)?.keyword === 'anyOf' ? errors.at(-1) : errors[0]
-    if (error === undefined) throw invalid(whole, value, 'it is not valid')
-    throw explained(error, whole).withClauses(() => clausesOf(schema, value))
+    if (error === undefined) throw invalid(rootName, value, 'it is not valid')
+    throw toApiError(error, rootName).withClauses(() => clausesOf(schema, value))
   }
 }
 
@@ -51,7 +51,7 @@ function clausesOf(schema: TSchema, value: unknown): Clauses {
     }
     const [error] = errorsOf(properties[field], given)
     if (error !== undefined)
-      clauses[placeOf(error, pointerTo(field) + error.instancePath)] = clauseOf(error)
+      clauses[fieldPathOf(error, pointerTo(field) + error.instancePath)] = clauseOf(error)
   }
   return clauses
 }
@@ -66,11 +66,11 @@ export function wrongFields(schema: TSchema, value: object): string[] {
 }
 
 /** Path of the missing, unknown or wrong field. */
-function placeOf({ keyword, params }: ErrorObject, pointer: string): string {
-  const place = fieldName(pointer)
-  if (keyword === 'required') return joined(place, String(params.missingProperty))
-  if (keyword === 'additionalProperties') return joined(place, String(params.additionalProperty))
-  return place
+function fieldPathOf({ keyword, params }: ErrorObject, pointer: string): string {
+  const path = fieldName(pointer)
+  if (keyword === 'required') return joined(path, String(params.missingProperty))
+  if (keyword === 'additionalProperties') return joined(path, String(params.additionalProperty))
+  return path
 }
 
 function pointerTo(field: string): string {
@@ -82,13 +82,13 @@ function errorsOf(schema: TSchema, value: unknown): readonly ErrorObject[] {
   return validate(value) ? [] : (validate.errors ?? [])
 }
 
-function explained(error: ErrorObject, whole: string): ApiError {
-  const field = placeOf(error, error.instancePath)
+function toApiError(error: ErrorObject, rootName: string): ApiError {
+  const field = fieldPathOf(error, error.instancePath)
   const why = clauseOf(error)
   switch (error.keyword) {
     case 'required': {
-      const what = whole === 'query' ? 'query parameter' : 'field'
-      return new ApiError(400, 'invalid', `Missing ${what} ${field}.`, { field }, [], why)
+      const noun = rootName === 'query' ? 'query parameter' : 'field'
+      return new ApiError(400, 'invalid', `Missing ${noun} ${field}.`, { field }, [], why)
     }
     case 'additionalProperties': {
       const known = Object.keys((error.parentSchema as TSchema).properties ?? {})
@@ -98,7 +98,7 @@ function explained(error: ErrorObject, whole: string): ApiError {
     }
     default: {
       const isSecret = (error.parentSchema as TSchema).writeOnly === true
-      return isSecret ? invalidSecret(field, why) : invalid(field || whole, error.data, why)
+      return isSecret ? invalidSecret(field, why) : invalid(field || rootName, error.data, why)
     }
   }
 }

@@ -32,7 +32,7 @@ export class ChangeFeed {
   constructor(
     readonly store: StoreView,
     readonly render: RenderChange,
-    readonly keptCheck: (position: ChangePosition) => void,
+    readonly requireRetained: (position: ChangePosition) => void,
   ) {
     this.#unsubscribe = store.onApplied(() => this.#pullSoon())
   }
@@ -52,7 +52,7 @@ export class ChangeFeed {
     return () => this.#watchers.delete(wake)
   }
 
-  /** The next page of events after a position. @throws whatever `keptCheck` throws if that history was pruned */
+  /** The next page of events after a position. @throws whatever `requireRetained` throws if that history was pruned */
   after(position: ChangePosition): FeedPage {
     if (isAfter(this.#tailStart, position)) return this.#fromStore(position)
     const first = this.#firstAfter(position)
@@ -60,7 +60,7 @@ export class ChangeFeed {
   }
 
   #fromStore(position: ChangePosition): FeedPage {
-    this.keptCheck(position)
+    this.requireRetained(position)
     const rows = this.store.reads.changesAfter(position, PAGE_ROWS)
     return pageOf(
       rows.map(row => this.#rendered(row)),

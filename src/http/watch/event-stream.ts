@@ -21,13 +21,13 @@ export function openEventStream(call: Call, position: ChangePosition): WatchSink
   // An id without data fires no event, but browsers resume from it.
   response.write(`retry: ${RETRY_MS}\nid: ${positionId(position)}\n\n`)
   return {
-    write: (events, taken) => {
+    write: (events, onDrain) => {
       const accepted = response.write(events.map(eventText).join(''))
-      if (!accepted) response.once('drain', taken)
+      if (!accepted) response.once('drain', onDrain)
       return accepted
     },
-    heartbeat: now => {
-      response.write(`: heartbeat\nid: ${positionId(now)}\n\n`)
+    heartbeat: current => {
+      response.write(`: heartbeat\nid: ${positionId(current)}\n\n`)
     },
     end: ({ code, message }) => {
       const data = JSON.stringify({ error: message, reason: code })

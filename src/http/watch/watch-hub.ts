@@ -22,21 +22,21 @@ export class WatchHub {
   /**
    * Runs all checks before `open`, so that a refusal is an ordinary HTTP response.
    * @param open creates the sink; returns null if the connection is already closed
-   * @param mayGoOn polled; false ends the watch
+   * @param isAuthorized polled; false ends the watch
    * @returns a function to call when the connection closes
    * @throws ApiError 400, 410, 503
    */
   begin(
     start: WatchStart,
     open: (position: ChangePosition) => WatchSink | null,
-    mayGoOn: () => boolean,
+    isAuthorized: () => boolean,
   ): () => void {
     if (this.#isClosed) throw new GatewayError('stopping', 'known', 'this node is stopping')
-    this.#requireRoom()
+    this.#requireCapacity()
     const position = startPosition(this.app, start)
     const sink = open(position)
     if (sink === null) return () => undefined
-    const watcher = new Watcher(this.app, this.#feed, position, { ...sink, mayGoOn })
+    const watcher = new Watcher(this.app, this.#feed, position, { ...sink, isAuthorized })
     this.#watchers.add(watcher)
     return () => {
       watcher.stop()
@@ -45,7 +45,7 @@ export class WatchHub {
   }
 
   /** @throws ApiError 503 */
-  #requireRoom(): void {
+  #requireCapacity(): void {
     if (this.app.watchers < this.app.options.watchersMax) return
     throw new ApiError(
       503,

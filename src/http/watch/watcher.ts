@@ -5,8 +5,8 @@ import type { ChangeFeed, WatchEvent } from './change-feed.js'
 
 /** The connection as a watcher sees it. */
 export type WatchSink = {
-  /** @returns false when the client is behind; wait for `taken` then */
-  write(events: readonly WatchEvent[], taken: () => void): boolean
+  /** @returns false when the client is behind; wait for `onDrain` then */
+  write(events: readonly WatchEvent[], onDrain: () => void): boolean
   /** Not called while the client is behind. */
   heartbeat(position: ChangePosition): void
   /** Sends the reason if the client still reads, then closes. */
@@ -16,7 +16,7 @@ export type WatchSink = {
 }
 
 /** A sink, and whether its client may still watch. */
-export type WatchClient = WatchSink & { mayGoOn(): boolean }
+export type WatchClient = WatchSink & { isAuthorized(): boolean }
 
 export type WatchEnd =
   | { readonly code: 'signed-out'; readonly message: string }
@@ -41,7 +41,7 @@ export class Watcher {
     app.watchers++
     app.metrics.watchers.inc()
     this.#unsubscribe = feed.subscribe(() => this.#pump())
-    this.#beatLater()
+    this.#scheduleHeartbeat()
     this.#pump()
   }
 
@@ -62,11 +62,11 @@ export class Watcher {
   }
 
   #pump(): void {
-    if (this.#ended || this.#blocked || !this.#mayGoOn()) return
+    if (this.#ended || this.#blocked || !this.#checkAuthorized()) return
     try {
       const page = this.feed.after(this.#position)
       this.#position = page.position
-      if (page.events.length > 0 && !this.sink.write(page.events, () => this.#taken()))
+      if (page.events.length > 0 && !this.sink.write(page.events, () => this.#onDrain()))
         this.#block()
       else if (page.more) setImmediate(() => this.#pump())
     } catch (error) {
@@ -78,8 +78,8 @@ export class Watcher {
     }
   }
 
-  #mayGoOn(): boolean {
-    if (this.sink.mayGoOn()) return true
+  #checkAuthorized(): boolean {
+    if (this.sink.isAuthorized()) return true
     this.stop()
     const message = 'The sign-in that this watch began with has ended.'
     this.sink.end({ code: 'signed-out', message })
@@ -97,19 +97,19 @@ export class Watcher {
     })
   }
 
-  #taken(): void {
+  #onDrain(): void {
     if (!this.#blocked || this.#ended) return
     this.#blocked = false
-    this.#beatLater()
+    this.#scheduleHeartbeat()
     this.#pump()
   }
 
-  #beatLater(): void {
+  #scheduleHeartbeat(): void {
     this.#cancelTimer()
     this.#cancelTimer = this.app.clock.after(this.app.options.watchHeartbeatMs, () => {
-      if (!this.#mayGoOn()) return
+      if (!this.#checkAuthorized()) return
       this.sink.heartbeat(this.#position)
-      this.#beatLater()
+      this.#scheduleHeartbeat()
     })
   }
 }

@@ -34,7 +34,7 @@ export function acceptWebSocket(
   begin: (open: () => WatchSink | null) => () => void,
 ): void {
   const opened: WebSocket[] = []
-  const gone = begin(() => {
+  const onClose = begin(() => {
     call.response.detachSocket(call.request.socket)
     handshakes.handleUpgrade(call.request, socket, head, webSocket => opened.push(webSocket))
     const [webSocket] = opened
@@ -42,7 +42,7 @@ export function acceptWebSocket(
   })
   const [webSocket] = opened
   countAnswer(call, webSocket === undefined ? 400 : 101)
-  webSocket?.on('close', gone)
+  webSocket?.on('close', onClose)
   // 'close' follows.
   webSocket?.on('error', () => undefined)
 }
@@ -54,25 +54,25 @@ const closeCodes = {
 } as const
 
 function openSink(socket: WebSocket, clock: HttpClock): WatchSink {
-  let heard = true
+  let gotPong = true
   socket.on('pong', () => {
-    heard = true
+    gotPong = true
   })
   return {
-    write: (events, taken) => {
+    write: (events, onDrain) => {
       for (const { json } of events.slice(0, -1)) socket.send(json)
       const last = events.at(-1)?.json ?? ''
-      let behind = false
+      let isBackedUp = false
       socket.send(last, () => {
-        if (behind) taken()
+        if (isBackedUp) onDrain()
       })
-      behind = socket.bufferedAmount > UNREAD_BYTES_MAX
-      return !behind
+      isBackedUp = socket.bufferedAmount > UNREAD_BYTES_MAX
+      return !isBackedUp
     },
     heartbeat: () => {
       // Two heartbeats without a pong: the client is gone.
-      if (!heard) socket.terminate()
-      heard = false
+      if (!gotPong) socket.terminate()
+      gotPong = false
       socket.ping()
     },
     end: ({ code, message }) => {

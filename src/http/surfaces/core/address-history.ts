@@ -35,8 +35,8 @@ const addressHistory = defineRoute({
     await call.awaitRead()
     const { finder } = call.app.store
     const page = { skip: 0, limit: query.limit ?? LIMIT }
-    const asked = { ...changesOfAddress, ...inVrf(call, query.vrf), address, ...page }
-    const { rows } = await withSignal(call, signal => finder.changes(asked, signal))
+    const changeQuery = { ...changesOfAddress, ...inVrf(call, query.vrf), address, ...page }
+    const { rows } = await withSignal(call, signal => finder.changes(changeQuery, signal))
     const events = rows.flatMap(row => watchEvent(row)?.json ?? [])
     return { status: 200, body: `[${events.join(',')}]` }
   },

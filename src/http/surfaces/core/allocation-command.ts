@@ -27,7 +27,7 @@ export function allocationCommand<Ref extends StepReference>(
   return {
     type: 'allocation.create' as const,
     networkId: idOrStep<Ref>('Network', body.network_id),
-    place: place(body, prefix),
+    place: placeOf(body, prefix),
     // Treat an empty hostname as none: shell scripts send one for an unset variable.
     hostname: body.hostname || null,
     description: body.description ?? null,
@@ -88,7 +88,7 @@ export function renewCommand(
   return { type: 'allocation.renew', id: requireId('Allocation', id), ifRevision, ttlMs: ttl }
 }
 
-function place(
+function placeOf(
   body: Omit<NewAllocation, 'network_id'>,
   prefix: string,
 ): CreateAllocationCommand['place'] {

@@ -17,9 +17,10 @@ type Query = EndingQuery & {
 
 /** @throws ApiError 400 for parameters that cannot be combined */
 export function listExpiringOrConflicting(call: Call, query: Query): Answer {
-  const by = query.conflict === true ? 'conflict' : 'sort'
+  const selector = query.conflict === true ? 'conflict' : 'sort'
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
-    if (query[field] !== undefined) throw invalid(field, query[field], `it does not go with ${by}`)
+    if (query[field] !== undefined)
+      throw invalid(field, query[field], `it does not go with ${selector}`)
   const { reads } = call.app.store
   if (query.conflict !== true)
     return answerByExpiry(

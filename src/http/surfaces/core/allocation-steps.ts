@@ -17,7 +17,9 @@ type BulkStep = BulkCommand['steps'][number]
 
 /** Uses the older `bulk` command if possible, so that older nodes understand it. @throws ApiError 400, 404 */
 export function bulkCommand({ steps }: Bulk, nowMs: number): Command {
-  const commands = steps.map((step, index) => commandOf(step, { nowMs, at: `steps[${index}]` }))
+  const commands = steps.map((step, index) =>
+    commandOf(step, { nowMs, fieldPath: `steps[${index}]` }),
+  )
   return commands.every(isBulkStep)
     ? { type: 'bulk', steps: commands }
     : { type: 'transaction', steps: commands }
@@ -25,16 +27,16 @@ export function bulkCommand({ steps }: Bulk, nowMs: number): Command {
 
 function commandOf(
   { allocate, release, restore, renew, update, reserve, unreserve }: Bulk['steps'][number],
-  { nowMs, at }: { readonly nowMs: number; readonly at: string },
+  { nowMs, fieldPath }: { readonly nowMs: number; readonly fieldPath: string },
 ): TransactionStep {
-  if (allocate !== undefined) return allocationCommand<never>(allocate, `${at}.allocate.`)
+  if (allocate !== undefined) return allocationCommand<never>(allocate, `${fieldPath}.allocate.`)
   if (reserve !== undefined)
-    return reserveCommand<never>(reserve, { nowMs, prefix: `${at}.reserve.` })
+    return reserveCommand<never>(reserve, { nowMs, prefix: `${fieldPath}.reserve.` })
   if (unreserve !== undefined) return unreserveCommand(unreserve)
   if (update !== undefined) return updateCommand(update.id, update.revision ?? null, update)
   if (restore !== undefined) return restoreCommand(restore, restore.revision ?? null)
   if (renew !== undefined) return renewCommand(renew, renew.revision ?? null)
-  if (release === undefined) throw invalid(at, {}, 'it asks for nothing')
+  if (release === undefined) throw invalid(fieldPath, {}, 'it asks for nothing')
   return releaseCommand<never>(release)
 }
 
@@ -47,12 +49,13 @@ export function presentBulk(result: Result): string {
   if (result.type === 'bulk')
     return `{"allocations":[${result.allocations.map(Allocation.text).join(',')}]}`
   const { results } = resultOf(result, 'transaction')
-  const allocations = results.flatMap(one =>
-    one.type === 'allocation' ? [Allocation.text(one.allocation)] : [],
+  const allocations = results.flatMap(stepResult =>
+    stepResult.type === 'allocation' ? [Allocation.text(stepResult.allocation)] : [],
   )
-  const reservations = results.flatMap(one =>
-    one.type === 'reservation' ? [Reservation.text(one.reservation)] : [],
+  const reservations = results.flatMap(stepResult =>
+    stepResult.type === 'reservation' ? [Reservation.text(stepResult.reservation)] : [],
   )
-  const more = reservations.length === 0 ? '' : `,"reservations":[${reservations.join(',')}]`
-  return `{"allocations":[${allocations.join(',')}]${more}}`
+  const reservationsField =
+    reservations.length === 0 ? '' : `,"reservations":[${reservations.join(',')}]`
+  return `{"allocations":[${allocations.join(',')}]${reservationsField}}`
 }

@@ -194,10 +194,10 @@ const listAllocations = defineRoute({
     if (query.ip !== undefined) {
       if (query.all === true) throw invalid('all', 'true', 'it does not go with ip')
       const found = await allocationsAt(call, query.ip, query.vrf)
-      const shown = found.filter(
+      const matching = found.filter(
         allocation => query.network_id === undefined || allocation.networkId === networkId,
       )
-      return { status: 200, body: `[${shown.map(views.Allocation.text).join(',')}]` }
+      return { status: 200, body: `[${matching.map(views.Allocation.text).join(',')}]` }
     }
     if (query.vrf !== undefined) throw invalid('vrf', query.vrf, 'it goes with ip only')
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }

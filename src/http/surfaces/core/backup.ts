@@ -50,11 +50,11 @@ const backup = defineRoute({
 async function sendCopy(call: Call): Promise<void> {
   const { app, revision } = call
   const cluster = app.store.reads.cluster()
-  const copy = await take(call)
+  const copy = await takeSnapshot(call)
   try {
     const { mark, bytes, sha256 } = copy.header
     call.revision = Math.max(revision, mark.index)
-    const facts = {
+    const header = {
       clusterId: cluster?.clusterId ?? app.cluster.clusterId,
       clusterUuid: cluster?.clusterUuid ?? '',
       index: mark.index,
@@ -65,14 +65,14 @@ async function sendCopy(call: Call): Promise<void> {
       stateBytes: bytes,
       stateSha256: sha256,
     }
-    await stream(call, backupBytes(facts), writeBackup(facts, copy))
+    await stream(call, backupBytes(header), writeBackup(header, copy))
   } finally {
     copy.release()
   }
 }
 
 /** @throws ApiError 507 */
-async function take({ app, revision }: Call) {
+async function takeSnapshot({ app, revision }: Call) {
   try {
     return await app.store.take(revision)
   } catch (error) {
@@ -82,17 +82,17 @@ async function take({ app, revision }: Call) {
 }
 
 /** Streams with backpressure. A failure cuts the response short. */
-async function stream(call: Call, bytes: number, pieces: AsyncIterable<Uint8Array>): Promise<void> {
+async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Array>): Promise<void> {
   const { app, response } = call
   if (response.destroyed) return
   const head = headOf(call)
   head.push('Content-Type', 'application/octet-stream', 'Content-Length', String(bytes))
   head.push('Content-Disposition', 'attachment; filename="ipam.backup"')
   response.writeHead(200, head)
-  for await (const piece of pieces) {
+  for await (const chunk of chunks) {
     // HEAD is answered as GET, without the body.
     if (response.destroyed || call.request.method === 'HEAD') break
-    await writeAtPace(call, piece)
+    await writeAtPace(call, chunk)
   }
   if (response.destroyed) {
     app.log.info({ requestId: call.requestId }, 'a backup was not taken to its end')

@@ -62,7 +62,7 @@ export const Clock = view<App, LeaderView | null>('Clock', {
   ],
 })
 
-const show = defineRoute({
+const readClock = defineRoute({
   method: 'GET',
   paths: ['/api/v1/cluster/clock', '/cluster/clock'],
   id: 'clock',
@@ -77,7 +77,7 @@ const show = defineRoute({
   },
 })
 
-const settle = defineRoute({
+const settleClock = defineRoute({
   method: 'POST',
   paths: ['/api/v1/cluster/clock', '/cluster/clock'],
   id: 'settleClock',
@@ -120,4 +120,4 @@ export async function tryLeaderView(call: Call): Promise<LeaderView | null> {
   }
 }
 
-export const clockRoutes: readonly Route[] = [show, settle]
+export const clockRoutes: readonly Route[] = [readClock, settleClock]

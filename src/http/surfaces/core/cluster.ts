@@ -125,8 +125,8 @@ const stateHash = defineRoute({
     requireCluster(call)
     const controller = new AbortController()
     const cancel = call.app.clock.after(call.timeoutMs, () => controller.abort())
-    const gone = () => controller.abort()
-    call.response.once('close', gone)
+    const onClose = () => controller.abort()
+    call.response.once('close', onClose)
     try {
       const found = await call.app.store.scans.stateHash(controller.signal)
       return { status: 200, body: StateHash.text(found) }
@@ -141,7 +141,7 @@ const stateHash = defineRoute({
       )
     } finally {
       cancel()
-      call.response.off('close', gone)
+      call.response.off('close', onClose)
     }
   },
 })

@@ -16,7 +16,7 @@ const Effects = view<boolean>('Effects', {
   ],
 })
 
-const show = defineRoute({
+const readEffects = defineRoute({
   method: 'GET',
   paths: ['/api/v1/effects'],
   id: 'effects',
@@ -51,4 +51,4 @@ const switchEffects = defineRoute({
   },
 })
 
-export const effectsRoutes: readonly Route[] = [show, switchEffects]
+export const effectsRoutes: readonly Route[] = [readEffects, switchEffects]

@@ -34,49 +34,52 @@ export type ExportSelection = {
   readonly filter: ExportFilter
 }
 
-const PAGE = 128
+const PAGE_ROWS = 128
 const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 
 /** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
 export async function* entriesOf(
   reads: Reads,
-  asked: ExportSelection,
-  turns: TimeSlicer,
+  selection: ExportSelection,
+  slicer: TimeSlicer,
 ): AsyncGenerator<readonly Entry[], void, void> {
   let entries: Entry[] = []
-  for (const entry of all(reads, asked)) {
+  for (const entry of allEntries(reads, selection)) {
     // A null entry is only a chance to check whether the time slice is used up.
     if (entry !== null) entries.push(entry)
-    const over = turns.over()
-    if (over === null && entries.length < PAGE) continue
+    const pause = slicer.pauseIfDue()
+    if (pause === null && entries.length < PAGE_ROWS) continue
     yield entries
     entries = []
-    if (over !== null) await over
+    if (pause !== null) await pause
   }
   yield entries
 }
 
-function* all(reads: Reads, asked: ExportSelection): Generator<Entry | null, void, void> {
-  const { kinds, cidr, pool, filter } = asked
-  const vrfs = asked.vrf === null ? reads.vrfs() : [asked.vrf]
+function* allEntries(
+  reads: Reads,
+  selection: ExportSelection,
+): Generator<Entry | null, void, void> {
+  const { kinds, cidr, pool, filter } = selection
+  const vrfs = selection.vrf === null ? reads.vrfs() : [selection.vrf]
   const isPartial = cidr !== null || pool !== null
   if (kinds.has('vrf') && !isPartial) yield* vrfs.map(vrfEntry).filter(filter.other)
-  if (inNetworks.some(kind => kinds.has(kind)))
-    for (const vrf of vrfs) yield* networks(reads, vrf, asked)
-  if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, asked)
-  if (cidr === null && asked.vrf === null) yield* numbers(reads, asked)
+  if (networkKinds.some(kind => kinds.has(kind)))
+    for (const vrf of vrfs) yield* networks(reads, vrf, selection)
+  if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, selection)
+  if (cidr === null && selection.vrf === null) yield* numbers(reads, selection)
 }
 
-const claimed: readonly EntryKind[] = ['address', 'range', 'block']
-const inNetworks: readonly EntryKind[] = ['network', 'region', 'pool', ...claimed]
+const claimKinds: readonly EntryKind[] = ['address', 'range', 'block']
+const networkKinds: readonly EntryKind[] = ['network', 'region', 'pool', ...claimKinds]
 
 function* networks(
   reads: Reads,
   vrf: Vrf,
-  asked: ExportSelection,
+  selection: ExportSelection,
 ): Generator<Entry | null, void, void> {
-  const { kinds, cidr, pool, filter } = asked
-  const hasClaims = claimed.some(kind => kinds.has(kind))
+  const { kinds, cidr, pool, filter } = selection
+  const hasClaims = claimKinds.some(kind => kinds.has(kind))
   for (const network of reads.networksInTreeOrder(vrf.id)) {
     yield null
     if (cidr !== null && !overlaps(cidr, network)) continue
@@ -85,7 +88,7 @@ function* networks(
       yield* [networkEntry, regionEntry, ipPoolEntry]
         .map(entryOf => entryOf(vrf, network))
         .filter(entry => entry !== null && kinds.has(entry.entry))
-    if (hasClaims) yield* claims(reads, vrf, network, asked)
+    if (hasClaims) yield* claims(reads, vrf, network, selection)
   }
 }
 
@@ -102,7 +105,7 @@ function* claims(
   const text = formatCidr(network)
   let { first } = within
   while (first <= within.last) {
-    const page = reads.occupants(network.id, first, within.last, PAGE)
+    const page = reads.occupants(network.id, first, within.last, PAGE_ROWS)
     yield null
     for (const occupant of page) {
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue
@@ -110,7 +113,7 @@ function* claims(
       if (kinds.has(entry.entry)) yield entry
     }
     const end = page.at(-1)
-    if (end === undefined || page.length < PAGE) return
+    if (end === undefined || page.length < PAGE_ROWS) return
     first = rangeOfOccupant(end).last + 1n
   }
 }
@@ -129,11 +132,11 @@ function* reservations(
   }
 }
 
-function* numbers(reads: Reads, asked: ExportSelection): Generator<Entry | null, void, void> {
-  const { kinds, filter } = asked
+function* numbers(reads: Reads, selection: ExportSelection): Generator<Entry | null, void, void> {
+  const { kinds, filter } = selection
   if (!kinds.has('pool') && !kinds.has('number')) return
   for (const pool of paged(page => reads.numberPoolPage(numberKinds, page))) {
-    if (asked.pool !== null && pool.name !== asked.pool) continue
+    if (selection.pool !== null && pool.name !== selection.pool) continue
     const entry = poolEntry(pool)
     yield kinds.has('pool') && filter.other(entry) ? entry : null
     if (!kinds.has('number')) continue
@@ -144,14 +147,14 @@ function* numbers(reads: Reads, asked: ExportSelection): Generator<Entry | null,
   }
 }
 
-function* paged<One extends { readonly id: number }>(
-  pageOf: (page: PageRequest) => readonly One[],
-): Generator<One, void, void> {
+function* paged<Row extends { readonly id: number }>(
+  pageOf: (page: PageRequest) => readonly Row[],
+): Generator<Row, void, void> {
   for (let afterId = 0; ; ) {
-    const page = pageOf({ afterId, limit: PAGE })
+    const page = pageOf({ afterId, limit: PAGE_ROWS })
     yield* page
     const last = page.at(-1)
-    if (last === undefined || page.length < PAGE) return
+    if (last === undefined || page.length < PAGE_ROWS) return
     afterId = last.id
   }
 }
@@ -160,6 +163,6 @@ function contains(outer: Cidr, inner: Cidr): boolean {
   return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))
 }
 
-function overlaps(one: Cidr, other: Cidr): boolean {
-  return contains(one, other) || contains(other, one)
+function overlaps(left: Cidr, right: Cidr): boolean {
+  return contains(left, right) || contains(right, left)
 }

@@ -39,22 +39,26 @@ export type ExportFilter = {
   readonly other: (entry: Entry) => boolean
 }
 
-const all = () => true
+const matchAll = () => true
 
 /** @throws ApiError 400 */
 export function exportFilter({ q, tags, state, expires_before: before }: Conditions): ExportFilter {
   const hasTag = tagMatcher(tags)
-  const matchesNetwork = q === undefined ? all : networkMatcher(q)
-  const hasWords = q === undefined ? all : occupantMatcher(q)
-  const matchesEntry = q === undefined ? all : entryMatcher(q)
+  const matchesNetwork = q === undefined ? matchAll : networkMatcher(q)
+  const hasWords = q === undefined ? matchAll : occupantMatcher(q)
+  const matchesEntry = q === undefined ? matchAll : entryMatcher(q)
   const addressesOnly = state !== undefined || before !== undefined
-  const hasState = state === undefined ? all : stateMatcher(state)
-  const endsInTime = before === undefined ? all : endMatcher(beginOf('expires_before', before))
+  const hasState = state === undefined ? matchAll : stateMatcher(state)
+  const expiresBefore =
+    before === undefined ? matchAll : endMatcher(beginOf('expires_before', before))
   return {
     network: (network, vrf) =>
       !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
     occupant: occupant =>
-      hasTag(tagsOf(occupant)) && hasState(occupant) && endsInTime(occupant) && hasWords(occupant),
+      hasTag(tagsOf(occupant)) &&
+      hasState(occupant) &&
+      expiresBefore(occupant) &&
+      hasWords(occupant),
     other: entry =>
       !addressesOnly && hasTag(Array.isArray(entry.tags) ? entry.tags : []) && matchesEntry(entry),
   }

@@ -63,13 +63,13 @@ export function claimEntry(vrf: Vrf, network: string, allocation: Allocation): E
   const { family, first, last, prefixLength, details, expiresMs } = allocation
   const address = formatAddress(family, first)
   const isBlock = prefixLength !== null
-  const isOne = first === last
+  const isSingle = first === last
   return {
-    entry: isBlock ? 'block' : isOne ? 'address' : 'range',
+    entry: isBlock ? 'block' : isSingle ? 'address' : 'range',
     vrf: vrf.name,
     network,
     address: isBlock ? undefined : address,
-    last_address: isBlock || isOne ? undefined : formatAddress(family, last),
+    last_address: isBlock || isSingle ? undefined : formatAddress(family, last),
     block: isBlock ? `${address}/${prefixLength}` : undefined,
     hostname: nonEmpty(allocation.hostname),
     mac: nonEmpty(details?.mac),
@@ -132,10 +132,10 @@ function detailsOf(details: Details | null) {
 }
 
 /** Maps null and empty strings, arrays and objects to undefined, so that the field is omitted. */
-function nonEmpty<Fact extends string | number | readonly string[] | CustomFields>(
-  fact: Fact | null | undefined,
-): Fact | undefined {
-  if (fact === null || fact === undefined || fact === '') return undefined
-  if (typeof fact === 'object') for (const _ in fact) return fact
-  return typeof fact === 'object' ? undefined : fact
+function nonEmpty<Value extends string | number | readonly string[] | CustomFields>(
+  value: Value | null | undefined,
+): Value | undefined {
+  if (value === null || value === undefined || value === '') return undefined
+  if (typeof value === 'object') for (const _ in value) return value
+  return typeof value === 'object' ? undefined : value
 }

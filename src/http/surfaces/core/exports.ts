@@ -92,19 +92,19 @@ const exportState = defineRoute({
     await call.awaitRead()
     if (name === XLSX) return sendWorkbook(call, query, cidr)
     const format = formats[name as FormatName]
-    const asked = selectionOf(call, query, cidr, format)
+    const selection = selectionOf(call, query, cidr, format)
     const { domain = null } = query
-    const kinds = [...asked.kinds]
+    const kinds = [...selection.kinds]
     const reverseZone =
       cidr === null ? null : reverseZoneOf({ ...cidr, value: cidr.first }, cidr.prefixLength)
     if (name === 'reverse-zone' && reverseZone === null)
       throw invalid('network', '', 'a reverse zone is that of a network; name its CIDR')
     if (name === 'zone' && domain === null)
       throw invalid('domain', '', 'a zone file is that of a domain; name it')
-    const about: ExportContext = { kinds, domain, revision: call.revision, reverseZone }
+    const context: ExportContext = { kinds, domain, revision: call.revision, reverseZone }
     await stream(
       call,
-      signal => pieces(call, asked, format.open(about), signal),
+      signal => exportChunks(call, selection, format.open(context), signal),
       fileName(call, name, format.extension),
       format.mediaType,
     )
@@ -112,28 +112,28 @@ const exportState = defineRoute({
   },
 })
 
-async function* pieces(
+async function* exportChunks(
   call: Call,
-  asked: ExportSelection,
+  selection: ExportSelection,
   writer: ReturnType<(typeof formats)['csv']['open']>,
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
   yield writer.head
   const { clock, store } = call.app
-  for await (const entries of entriesOf(store.reads, asked, new TimeSlicer(clock, signal)))
+  for await (const entries of entriesOf(store.reads, selection, new TimeSlicer(clock, signal)))
     if (entries.length > 0) yield writer.write(entries)
   yield writer.end
 }
 
 async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
-  const asked = selectionOf(call, query, cidr, { kinds: entryKinds })
+  const selection = selectionOf(call, query, cidr, { kinds: entryKinds })
   const workbook = new Workbook()
-  const gone = new AbortController()
-  call.response.once('close', () => gone.abort())
-  const turns = new TimeSlicer(call.app.clock, gone.signal)
-  for await (const entries of entriesOf(call.app.store.reads, asked, turns))
+  const controller = new AbortController()
+  call.response.once('close', () => controller.abort())
+  const slicer = new TimeSlicer(call.app.clock, controller.signal)
+  for await (const entries of entriesOf(call.app.store.reads, selection, slicer))
     for (const entry of entries) addTo(workbook, entry)
-  const bytes = await workbook.bytes([...asked.kinds], gone.signal)
+  const bytes = await workbook.bytes([...selection.kinds], controller.signal)
   await stream(call, () => once(bytes), fileName(call, XLSX, XLSX), WORKBOOK_TYPE)
   return null
 }

@@ -5,14 +5,14 @@ import type { Member } from '../../../ledger/index.js'
 /** @returns the reason as a clause, or null if the change is not blocked */
 export function heldReason(
   member: Member,
-  book: readonly Member[],
+  members: readonly Member[],
   view: LeaderView,
 ): string | null {
   const { nodeId, leaving, forced, replaces } = member
   const { voters, learners, progress } = view
   const isActive = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
   if (leaving === true) {
-    const successor = book.find(other => other.replaces === nodeId)
+    const successor = members.find(other => other.replaces === nodeId)
     if (successor !== undefined && !voters.includes(successor.nodeId))
       return `node ${successor.nodeId} has to catch up first`
     const risk = forced === true ? null : riskWithout(nodeId, voters, isActive)

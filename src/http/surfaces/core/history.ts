@@ -29,12 +29,12 @@ export const AuditEntry = view<Change, ReturnType<typeof subjectOf>>('AuditEntry
       nullable: true,
       description: 'An address, a CIDR, a number, or a name; null where there is none.',
     }),
-    (_, about) => about.subject,
+    (_, summary) => summary.subject,
   ],
-  hostname: [stringOrNull, (_, about) => about.hostname],
+  hostname: [stringOrNull, (_, summary) => summary.hostname],
   network_id: [
     Type.String({ nullable: true, description: 'The network the subject is or was in.' }),
-    (_, about) => about.network_id,
+    (_, summary) => summary.network_id,
   ],
   user: [Type.String(), ({ origin }) => origin.actor],
   revision: [Type.Integer(), ({ revision }) => revision],
@@ -63,28 +63,28 @@ export function auditEntry(change: Change): string | null {
 /** The human-readable subject of a change, for clients that build a translated version of `details`. */
 function subjectOf({ entity, entityId, before, after }: Change) {
   const image = after ?? before ?? {}
-  const nothing = { subject: null, hostname: null, network_id: null }
+  const empty = { subject: null, hostname: null, network_id: null }
   const networkId = typeof image.network_id === 'number' ? spell.network(image.network_id) : null
   switch (entity) {
     case 'allocation':
       return { subject: claimOf(image), hostname: image.hostname ?? null, network_id: networkId }
     case 'reservation':
-      return { ...nothing, subject: reservedOf(image), network_id: networkId }
+      return { ...empty, subject: reservedOf(image), network_id: networkId }
     case 'network': {
       const exists = after !== null
       return {
-        ...nothing,
+        ...empty,
         subject: image.cidr,
         network_id: exists ? spell.network(entityId) : null,
       }
     }
     case 'number':
-      return { ...nothing, subject: image.value }
+      return { ...empty, subject: image.value }
     case 'vrf':
     case 'number-pool':
-      return { ...nothing, subject: image.name }
+      return { ...empty, subject: image.name }
     default:
-      return nothing
+      return empty
   }
 }
 
@@ -96,9 +96,9 @@ export function watchEvent(change: ChangeRow): { action: string; json: string } 
 }
 
 function detailsOf(change: Change): string | undefined {
-  const words = actions[change.action]
-  if (words.event === undefined) return undefined
-  return words.details(change.after ?? change.before ?? {}, change)
+  const entry = actions[change.action]
+  if (entry.event === undefined) return undefined
+  return entry.details(change.after ?? change.before ?? {}, change)
 }
 
 function resourceOf({ entity, entityId }: Change): string {

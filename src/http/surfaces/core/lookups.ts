@@ -66,8 +66,8 @@ async function inVrfs<Found>(
   const { reads } = call.app.store
   const found: Found[] = []
   const visit = (vrf: Vrf) => {
-    const one = find(vrf)
-    if (one !== null) found.push(one)
+    const match = find(vrf)
+    if (match !== null) found.push(match)
   }
   if (name === undefined) await visitInSlices(call, reads.vrfs(), visit)
   else visit(reads.vrfNamed(name) ?? notFound('VRF', name))

@@ -4,7 +4,7 @@ import type { NodeFacts } from '../../../gateway/index.js'
 import type { ViewFields } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
-const ANSWER_MS = 500
+const RESPONSE_TIMEOUT_MS = 500
 /** First command version that supports this query. */
 const FACTS_VERSION = 7
 /** Members that have been silent for longer are not queried. */
@@ -54,12 +54,12 @@ export const machineFields: ViewFields<{ readonly machine: Machine }> = {
 export async function machinesOf({ app }: Call, nodeIds: readonly number[]): Promise<Machines> {
   const { cluster, gateway } = app
   const heardMs = (nodeId: number) => (nodeId === cluster.nodeId ? 0 : cluster.heardMs(nodeId))
-  const asked = nodeIds.filter(nodeId => {
+  const queriedIds = nodeIds.filter(nodeId => {
     if (nodeId === cluster.nodeId) return true
-    const isNew = (cluster.programOf(nodeId)?.commandVersion ?? 0) >= FACTS_VERSION
-    return isNew && (heardMs(nodeId) ?? Number.POSITIVE_INFINITY) <= HEARD_WITHIN_MS
+    const supportsQuery = (cluster.programOf(nodeId)?.commandVersion ?? 0) >= FACTS_VERSION
+    return supportsQuery && (heardMs(nodeId) ?? Number.POSITIVE_INFINITY) <= HEARD_WITHIN_MS
   })
-  const facts = await gateway.memberFacts(asked, ANSWER_MS)
+  const facts = await gateway.memberFacts(queriedIds, RESPONSE_TIMEOUT_MS)
   const medianMs = median([...facts.values()])
   return { of: nodeId => ({ facts: facts.get(nodeId), heardMs: heardMs(nodeId), medianMs }) }
 }

@@ -7,10 +7,10 @@ import { timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
-const REQUESTS: readonly ChangeAction[] = ['member.added', 'member.leaving']
+const REQUEST_ACTIONS: readonly ChangeAction[] = ['member.added', 'member.leaving']
 /** Timeout, so that the status endpoint responds even if history search is unavailable. */
-const SEARCH_MS = 500
-const REQUESTS_LOOKED_AT = 20
+const SEARCH_TIMEOUT_MS = 500
+const REQUESTS_SEARCHED_MAX = 20
 
 type PendingChange = {
   readonly member: Member
@@ -57,10 +57,12 @@ function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {
 
 /** null when no change is under way. */
 export async function memberChange(call: Call, leader: LeaderView | null) {
-  const book = call.app.store.reads.cluster()?.members ?? []
+  const members = call.app.store.reads.cluster()?.members ?? []
   const { voters } = call.app.raft.status().membership
-  const newcomer = book.find(({ nodeId, leaving }) => leaving !== true && !voters.includes(nodeId))
-  const member = newcomer ?? book.find(({ leaving }) => leaving === true)
+  const newcomer = members.find(
+    ({ nodeId, leaving }) => leaving !== true && !voters.includes(nodeId),
+  )
+  const member = newcomer ?? members.find(({ leaving }) => leaving === true)
   if (member === undefined) return null
   const peer = leader?.progress.find(({ nodeId }) => nodeId === newcomer?.nodeId)
   const request = await requestFor(call, member)
@@ -69,11 +71,11 @@ export async function memberChange(call: Call, leader: LeaderView | null) {
 
 /** The history entry that started the change, or null if it is not found in time. */
 async function requestFor(call: Call, { nodeId }: Member): Promise<ChangeRow | null> {
-  const nothing = { userId: null, entities: null, address: null, fromMs: null, beforeMs: null }
-  const query = { ...nothing, actions: REQUESTS, skip: 0, limit: REQUESTS_LOOKED_AT }
+  const noFilters = { userId: null, entities: null, address: null, fromMs: null, beforeMs: null }
+  const query = { ...noFilters, actions: REQUEST_ACTIONS, skip: 0, limit: REQUESTS_SEARCHED_MAX }
   try {
     const { finder } = call.app.store
-    const { rows } = await finder.changes(query, AbortSignal.timeout(SEARCH_MS))
+    const { rows } = await finder.changes(query, AbortSignal.timeout(SEARCH_TIMEOUT_MS))
     return rows.find(({ before, after }) => (after ?? before)?.node_id === nodeId) ?? null
   } catch {
     return null

@@ -17,15 +17,15 @@ export type Cluster = {
 
 /** Gathers a node's details from Raft, the address book, the leader and the node itself. */
 function lookUp({ app, raft, leader, machines }: Cluster, nodeId: number) {
-  const { members: book = [], removed = [] } = app.store.reads.cluster() ?? {}
+  const { members = [], removed = [] } = app.store.reads.cluster() ?? {}
   return {
     // Raft's status is read before the leader is asked, so it may list a node that has been removed since.
     isRemoved: removed.includes(nodeId),
     nodeId,
     raft,
     leader,
-    book,
-    line: book.find(member => member.nodeId === nodeId),
+    members,
+    member: members.find(member => member.nodeId === nodeId),
     address: app.cluster.addressBook().find(entry => entry.nodeId === nodeId),
     progress: leader?.progress.find(peer => peer.nodeId === nodeId),
     program: app.cluster.programOf(nodeId),
@@ -62,14 +62,14 @@ const Member = view<NodeInfo>('Member', {
   ],
   leaving: [
     Type.Boolean({ description: 'It is being removed or replaced.' }),
-    ({ line, isRemoved }) => isRemoved || line?.leaving === true,
+    ({ member, isRemoved }) => isRemoved || member?.leaving === true,
   ],
   replaces: [
     Type.Integer({
       nullable: true,
       description: 'The node it will replace once it has caught up.',
     }),
-    ({ line }) => line?.replaces ?? null,
+    ({ member }) => member?.replaces ?? null,
   ],
   program: [
     Type.String({
@@ -100,8 +100,8 @@ const Member = view<NodeInfo>('Member', {
       nullable: true,
       description: 'Why its removal or promotion has to wait; null when it does not.',
     }),
-    ({ line, book, leader }) =>
-      line === undefined || leader === null ? null : heldReason(line, book, leader),
+    ({ member, members, leader }) =>
+      member === undefined || leader === null ? null : heldReason(member, members, leader),
   ],
   ...machineFields,
 })
@@ -115,15 +115,15 @@ export function membersOf(cluster: Cluster): readonly object[] {
 
 export function memberIds({ store }: App, { membership }: RaftStatusView): number[] {
   const { voters, votersOutgoing, learners, learnersNext } = membership
-  const book = (store.reads.cluster()?.members ?? []).map(({ nodeId }) => nodeId)
-  const ids = new Set([...voters, ...votersOutgoing, ...learners, ...learnersNext, ...book])
+  const listedIds = (store.reads.cluster()?.members ?? []).map(({ nodeId }) => nodeId)
+  const ids = new Set([...voters, ...votersOutgoing, ...learners, ...learnersNext, ...listedIds])
   return [...ids].sort((left, right) => left - right)
 }
 
 function roleOf({ nodeId, raft }: NodeInfo): 'leader' | 'follower' | 'learner' {
   if (nodeId === raft.leaderId) return 'leader'
   const { voters, votersOutgoing, learners, learnersNext } = raft.membership
-  const isLearning = [...learners, ...learnersNext].includes(nodeId)
-  const votes = voters.includes(nodeId) || (!isLearning && votersOutgoing.includes(nodeId))
-  return votes ? 'follower' : 'learner'
+  const isLearner = [...learners, ...learnersNext].includes(nodeId)
+  const isVoter = voters.includes(nodeId) || (!isLearner && votersOutgoing.includes(nodeId))
+  return isVoter ? 'follower' : 'learner'
 }

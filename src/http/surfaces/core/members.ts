@@ -40,7 +40,7 @@ const addNode = defineRoute({
   answers: { 204: { description: 'It is being added.' }, 409: conflict },
   handle: async (call, { body }) => {
     requireCluster(call)
-    const { headers } = await submit(call, { ...newcomer(body), replaces: null }, body)
+    const { headers } = await submit(call, { ...addMemberCommand(body), replaces: null }, body)
     return { status: 204, body: null, headers }
   },
 })
@@ -68,7 +68,7 @@ const removeNode = defineRoute({
     const forced = query.force === true ? ({ forced: true } as const) : {}
     const { headers } = await submit(call, { type: 'member.remove', nodeId, ...forced }, null)
     const { cluster, store } = call.app
-    await until(call, `node ${nodeId} is leaving`, () => {
+    await pollUntil(call, `node ${nodeId} is leaving`, () => {
       if (nodeId === cluster.nodeId && cluster.removed()) return true
       return store.reads.cluster()?.removed?.includes(nodeId) === true
     })
@@ -92,7 +92,7 @@ const replaceNode = defineRoute({
   handle: async (call, { body }) => {
     requireCluster(call)
     const { old_node_id: replaces } = body
-    const added = newcomer(body)
+    const added = addMemberCommand(body)
     const old = call.app.store.reads.cluster()?.members.find(({ nodeId }) => nodeId === replaces)
     const isInPlace = old?.raftAddress === added.raftAddress
     const command = { ...added, replaces, ...(isInPlace ? ({ inPlace: true } as const) : {}) }
@@ -148,7 +148,7 @@ const transferLeadership = defineRoute({
     requireElectable(view, target)
     raft.transferLeadership(target)
     let askedTerm = raft.status().term
-    await until(call, `node ${target} does not lead yet`, () => {
+    await pollUntil(call, `node ${target} does not lead yet`, () => {
       const { leaderId, term } = raft.status()
       // A different node won the election, so ask the new leader to transfer.
       if (leaderId !== 0 && leaderId !== target && term !== askedTerm) {
@@ -197,7 +197,7 @@ function needsOtherAddress({ raftAddress, replaces }: AddMemberCommand): ApiErro
   )
 }
 
-function newcomer(body: { node_id: number; addr: string; api_addr?: string }) {
+function addMemberCommand(body: { node_id: number; addr: string; api_addr?: string }) {
   checkAddress('addr', body.addr)
   if (body.api_addr !== undefined) checkAddress('api_addr', body.api_addr)
   const { node_id: nodeId, addr: raftAddress, api_addr: apiAddress = '' } = body
@@ -222,14 +222,14 @@ function requireMember(call: Call, nodeId: number): void {
 }
 
 /** @throws ApiError 409 */
-function requireLiveQuorum({ voters, progress }: LeaderView, gone: number): void {
+function requireLiveQuorum({ voters, progress }: LeaderView, removedId: number): void {
   const isActive = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
-  const risk = riskWithout(gone, voters, isActive)
+  const risk = riskWithout(removedId, voters, isActive)
   if (risk === null) return
   throw new ApiError(
     409,
     'quorum-at-risk',
-    `Without node ${gone} ${describeRisk(risk)}. With force=true it is removed all the same.`,
+    `Without node ${removedId} ${describeRisk(risk)}. With force=true it is removed all the same.`,
     risk,
   )
 }
@@ -244,14 +244,14 @@ function mostCaughtUp({ leaderId, voters, progress }: LeaderView): number {
 }
 
 /** Polls until `isDone` returns true. @throws ApiError 503 if the request times out first */
-async function until(call: Call, what: string, isDone: () => boolean): Promise<void> {
+async function pollUntil(call: Call, pendingState: string, isDone: () => boolean): Promise<void> {
   const { clock } = call.app
   while (!isDone()) {
     if (clock.monotonicMs() - call.startedMs >= call.timeoutMs)
       throw new ApiError(
         503,
         'timeout',
-        `After ${call.timeoutMs / 1000} s ${what}; it may still come about. Look at the status, or ask again.`,
+        `After ${call.timeoutMs / 1000} s ${pendingState}; it may still come about. Look at the status, or ask again.`,
         { outcome: 'unknown' },
         ['Retry-After', '1'],
       )
@@ -264,10 +264,10 @@ function checkAddress(field: string, text: string): void {
   const colon = text.lastIndexOf(':')
   const host = text.slice(0, colon)
   const port = text.slice(colon + 1)
-  const hostIsGood = host.startsWith('[')
+  const isValidHost = host.startsWith('[')
     ? host.endsWith(']') && isIP(host.slice(1, -1)) === 6
     : /^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/.test(host)
-  if (colon < 0 || !hostIsGood || !/^[1-9]\d{0,4}$/.test(port) || Number(port) > 65_535)
+  if (colon < 0 || !isValidHost || !/^[1-9]\d{0,4}$/.test(port) || Number(port) > 65_535)
     throw invalid(field, text, 'it must be host:port, with a port from 1 to 65535')
 }
 

@@ -19,8 +19,8 @@ import { presentTaken, TakenAddress } from './taken-address.js'
 
 /** Enough for a /20. */
 const COUNT_MAX = 4096
-const PAGE = 256n
-const MAPPED_MAX = 65_536n
+const PAGE_ADDRESSES = 256n
+const PAGED_ADDRESSES_MAX = 65_536n
 const RANGES_AT_ONCE = 256
 
 const NetworkAddresses = Type.Object(
@@ -70,13 +70,13 @@ export const networkAddresses = defineRoute({
     const { reads } = call.app.store
     const network = reads.network(requireId('Network', text)) ?? notFound('Network', text)
     const first = query.from === undefined ? network.first : addressIn(network, query.from)
-    const asked = first + BigInt(query.count ?? 256) - 1n
-    const last = asked < lastAddress(network) ? asked : lastAddress(network)
+    const requestedLast = first + BigInt(query.count ?? 256) - 1n
+    const last = requestedLast < lastAddress(network) ? requestedLast : lastAddress(network)
     const count = Number(last - first + 1n)
     const taken = reads.occupants(network.id, first, last, count).map(presentTaken)
     const from = formatAddress(network.family, first)
     const next = nextTaken(reads, network, last + 1n)
-    const pages = isMapped(network) ? await freeByPage(call, network) : null
+    const pages = hasPageCounts(network) ? await freeByPage(call, network) : null
     return { status: 200, body: write({ from, count, taken, next, pages }) }
   },
 })
@@ -92,20 +92,23 @@ function nextTaken(reads: Reads, network: Network, from: bigint): string | null 
   return formatAddress(network.family, first > from ? first : from)
 }
 
-function isMapped(network: Network): boolean {
-  return lastAddress(network) - network.first < MAPPED_MAX
+function hasPageCounts(network: Network): boolean {
+  return lastAddress(network) - network.first < PAGED_ADDRESSES_MAX
 }
 
 async function freeByPage(call: Call, network: Network): Promise<number[]> {
   const size = lastAddress(network) - network.first + 1n
-  const pages = Array.from({ length: Number((size + PAGE - 1n) / PAGE) }, () => 0)
+  const pages = Array.from(
+    { length: Number((size + PAGE_ADDRESSES - 1n) / PAGE_ADDRESSES) },
+    () => 0,
+  )
   await visitInSlices(call, freeRangesOf(call.app.store.reads, network), ({ first, last }) => {
-    for (let at = first; at <= last; ) {
-      const page = (at - network.first) / PAGE
-      const end = network.first + (page + 1n) * PAGE - 1n
+    for (let address = first; address <= last; ) {
+      const page = (address - network.first) / PAGE_ADDRESSES
+      const end = network.first + (page + 1n) * PAGE_ADDRESSES - 1n
       const until = end < last ? end : last
-      pages[Number(page)] = (pages[Number(page)] ?? 0) + Number(until - at + 1n)
-      at = until + 1n
+      pages[Number(page)] = (pages[Number(page)] ?? 0) + Number(until - address + 1n)
+      address = until + 1n
     }
   })
   return pages

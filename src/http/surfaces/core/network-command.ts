@@ -48,30 +48,30 @@ function placeInParent<Ref>(body: NewNetworkIn<Ref>, prefix: string) {
   return { parentId: idOrStep('Network', parent), prefixLength }
 }
 
-type ChangeOfNetwork = Extract<Command, { type: 'network.update' | 'subnet.update' }>
+type NetworkUpdate = Extract<Command, { type: 'network.update' | 'subnet.update' }>
 
 /** Uses `subnet.update` if the patch sets the gateway, VLAN or location, and `network.update` otherwise. */
 export function changeCommand(
   id: number,
   ifRevision: number | null,
   body: NetworkPatch,
-): ChangeOfNetwork {
+): NetworkUpdate {
   const { description, tags, hold_hours: holdHours, gateway, vlan_id: vlanId, location } = body
   const common = {
     ...(description === undefined ? {} : { description }),
     ...(tags === undefined ? {} : { tags: tags ?? [] }),
     ...(holdHours === undefined ? {} : { holdHours }),
   }
-  const facts = {
+  const subnetFields = {
     ...(gateway === undefined ? {} : { gateway: gateway || null }),
     ...(vlanId === undefined ? {} : { vlanId }),
     ...(location === undefined ? {} : { location: location || null }),
   }
-  const isPlain = Object.keys(facts).length === 0
+  const isPlain = Object.keys(subnetFields).length === 0
   return {
     type: isPlain ? 'network.update' : 'subnet.update',
     id,
     ifRevision,
-    set: { ...common, ...facts },
+    set: { ...common, ...subnetFields },
   }
 }

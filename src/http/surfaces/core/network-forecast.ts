@@ -62,8 +62,8 @@ async function forecastFor(call: Call, text: string) {
   const networkId = requireId('Network', text)
   const figures = reads.statistics(networkId) ?? notFound('Network', text)
   const today = Math.floor(call.app.nowMs() / DAY_MS)
-  const asked = { networkId, fromDay: today - FORECAST_DAYS + 1, toDay: today }
-  const days = (await withSignal(call, signal => finder.days(asked, signal))).map(seriesDay)
+  const dayQuery = { networkId, fromDay: today - FORECAST_DAYS + 1, toDay: today }
+  const days = (await withSignal(call, signal => finder.days(dayQuery, signal))).map(seriesDay)
   const [capacity, available] = [Number(figures.total), Number(figures.available)]
   const forecast = forecastOf({ days, today, capacity, used: capacity - available })
   return {

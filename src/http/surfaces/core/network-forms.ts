@@ -11,7 +11,7 @@ import { ifMatchNetwork } from './networks.js'
 import * as views from './views.js'
 
 const tag = 'Networks'
-const refused =
+const refusalNote =
   'Refused, with no changes, if an address in use would be left without a network or become an unusable first or last address.'
 
 type Target = { readonly id: number; readonly ifRevision: number | null }
@@ -26,14 +26,14 @@ const resizeNetwork = defineRoute({
   id: 'resizeNetwork',
   tag,
   summary: 'Make a network larger or smaller',
-  description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range. ${refused}`,
+  description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range. ${refusalNote}`,
   permission: 'update',
   conditional: true,
   example: { cidr: '10.0.0.0/23' },
   body: bodyOf('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) =>
-    changed(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
+    submitReshape(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
 })
 
 const splitNetwork = defineRoute({
@@ -42,7 +42,7 @@ const splitNetwork = defineRoute({
   id: 'splitNetwork',
   tag,
   summary: 'Split a network into equal parts',
-  description: `At most ${SPLIT_PARTS_MAX} parts. The first keeps the id, and all inherit the network's attributes. ${refused}`,
+  description: `At most ${SPLIT_PARTS_MAX} parts. The first keeps the id, and all inherit the network's attributes. ${refusalNote}`,
   permission: 'update',
   conditional: true,
   example: { prefix_length: 24 },
@@ -65,7 +65,7 @@ const mergeNetworks = defineRoute({
   id: 'mergeNetworks',
   tag,
   summary: 'Merge networks into one',
-  description: `This network grows to the smallest CIDR that covers them all, and keeps its id and attributes; the others are deleted. ${refused}`,
+  description: `This network grows to the smallest CIDR that covers them all, and keeps its id and attributes; the others are deleted. ${refusalNote}`,
   permission: 'update',
   conditional: true,
   example: { with: ['net-2'] },
@@ -78,7 +78,7 @@ const mergeNetworks = defineRoute({
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) => {
     const others = body.with.map(text => requireId('Network', text))
-    return changed(call, body, target => ({ type: 'network.merge', ...target, others }))
+    return submitReshape(call, body, target => ({ type: 'network.merge', ...target, others }))
   },
 })
 
@@ -96,10 +96,14 @@ const moveNetwork = defineRoute({
   body: bodyOf('Move', { vrf: Type.String({ ...line(1, 100), examples: ['guest'] }) }),
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) =>
-    changed(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
+    submitReshape(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
 })
 
-async function changed(call: Call, body: object, commandOf: (target: Target) => ReshapeCommand) {
+async function submitReshape(
+  call: Call,
+  body: object,
+  commandOf: (target: Target) => ReshapeCommand,
+) {
   const { result, headers } = await submit(call, commandOf(await targetOf(call)), body)
   const network = expectNetwork(result)
   headers.push('ETag', `"${network.revision}"`)

@@ -9,32 +9,33 @@ const LEVEL_MAX = 15n
 /** Below this many free ranges (true of any /24), one read gets them all. A request may cover thousands of networks. */
 const RANGES_MAX = 256
 /** Otherwise, this many ranges are read per part and the rest is extrapolated. */
-const RANGES_OF_PART_MAX = 16
+const RANGES_PER_PART_MAX = 16
 
 /** 32 digits, fewer for small networks. */
 export function stripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): string {
   const size = lastAddress(network) - network.first + 1n
   const parts = size < PARTS ? size : PARTS
   const usable = usableRange(network)
-  const all = reads.freeRanges(network.id, usable.first, RANGES_MAX)
-  const knowsAll = all.length < RANGES_MAX
+  const ranges = reads.freeRanges(network.id, usable.first, RANGES_MAX)
+  const isComplete = ranges.length < RANGES_MAX
   let strip = ''
   let next = 0
   for (let part = 0n; part < parts; part++) {
     const first = larger(network.first + (part * size) / parts, usable.first)
     const last = smaller(network.first + ((part + 1n) * size) / parts - 1n, usable.last)
     if (first > last) strip += '0'
-    else if (knowsAll) {
-      while (next < all.length && (all[next] as AddressRange).last < first) next++
+    else if (isComplete) {
+      while (next < ranges.length && (ranges[next] as AddressRange).last < first) next++
       let end = next
-      while (end < all.length && (all[end] as AddressRange).first <= last) end++
-      strip += levelOf(all.slice(next, end), { first, last })
+      while (end < ranges.length && (ranges[end] as AddressRange).first <= last) end++
+      strip += levelOf(ranges.slice(next, end), { first, last })
     } else {
       const free = reads
-        .freeRanges(network.id, first, RANGES_OF_PART_MAX)
+        .freeRanges(network.id, first, RANGES_PER_PART_MAX)
         .filter(range => range.first <= last)
-      const seenTo = free.length === RANGES_OF_PART_MAX ? (free.at(-1) as AddressRange).last : last
-      strip += levelOf(free, { first, last: smaller(seenTo, last) })
+      const readUpTo =
+        free.length === RANGES_PER_PART_MAX ? (free.at(-1) as AddressRange).last : last
+      strip += levelOf(free, { first, last: smaller(readUpTo, last) })
     }
   }
   return strip
@@ -44,17 +45,17 @@ export function stripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): str
 function levelOf(free: readonly AddressRange[], { first, last }: AddressRange): string {
   const size = last - first + 1n
   const taken = free.reduce(
-    (left, range) => left - (smaller(range.last, last) - larger(range.first, first) + 1n),
+    (remaining, range) => remaining - (smaller(range.last, last) - larger(range.first, first) + 1n),
     size,
   )
   // Rounded up, so that a single address shows.
   return ((taken * LEVEL_MAX + size - 1n) / size).toString(16)
 }
 
-function smaller(one: bigint, other: bigint): bigint {
-  return one < other ? one : other
+function smaller(left: bigint, right: bigint): bigint {
+  return left < right ? left : right
 }
 
-function larger(one: bigint, other: bigint): bigint {
-  return one > other ? one : other
+function larger(left: bigint, right: bigint): bigint {
+  return left > right ? left : right
 }

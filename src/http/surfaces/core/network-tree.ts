@@ -12,11 +12,11 @@ import { stripOf } from './network-strip.js'
 import * as schemas from './schemas.js'
 import { gatewayOf, networkCidr, networkId, networkVrf } from './views.js'
 
-const nothing: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
+const zeroFigures: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
 
-type Place = { readonly reads: Reads; readonly vrf: string; readonly figures: Figures }
+type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: Figures }
 
-const NetworkInTree = view<Network, Place>('NetworkInTree', {
+const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
   id: [networkId, ({ id }) => spell.network(id)],
   cidr: [networkCidr, formatCidr],
   vrf: [networkVrf, (_, { vrf }) => vrf],
@@ -67,7 +67,7 @@ export const networkTree = defineRoute({
     const vrfs = name === undefined ? reads.vrfs() : [reads.vrfNamed(name) ?? notFound('VRF', name)]
     const shown: string[] = []
     await visitInSlices(call, networksOf(reads, vrfs), ([vrf, network]) => {
-      const figures = reads.figures(network.id) ?? nothing
+      const figures = reads.figures(network.id) ?? zeroFigures
       shown.push(NetworkInTree.text(network, { reads, vrf: vrf.name, figures }))
     })
     return compressed(call, `[${shown.join(',')}]`)

@@ -97,7 +97,7 @@ const readNetwork = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const network = findNetwork(call)
-    const tag = tagOf(call, network)
+    const tag = etagOf(call, network)
     if (isNotModified(call, tag)) return notModified(tag)
     return networkAnswer(call, network, 200, [])
   },
@@ -164,7 +164,7 @@ function findNetwork(call: Call): Network {
 }
 
 function networkAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
-  headers.push('ETag', `"${tagOf(call, network)}"`)
+  headers.push('ETag', `"${etagOf(call, network)}"`)
   return { status, body: networkText(call, network), headers }
 }
 
@@ -173,10 +173,10 @@ function vrfOf({ app }: Call, { vrfId }: Network): Vrf | null {
 }
 
 /** ETag: the network's revision, and its VRF's if that was renamed later. */
-function tagOf(call: Call, network: Network): string {
+function etagOf(call: Call, network: Network): string {
   const { revision } = network
-  const shownRevision = vrfOf(call, network)?.revision ?? 0
-  return shownRevision > revision ? `${revision}-${shownRevision}` : String(revision)
+  const vrfRevision = vrfOf(call, network)?.revision ?? 0
+  return vrfRevision > revision ? `${revision}-${vrfRevision}` : String(revision)
 }
 
 /** Like `ifMatchRevision`, but also checks the VRF revision in the ETag. @throws ApiError 400, 412 */
@@ -188,7 +188,7 @@ export async function ifMatchNetwork(call: Call): Promise<number | null> {
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
   // An earlier attempt at this request may have changed the network. Let the ledger replay or refuse it.
   if (network === null || !revisionsOf(tags).includes(network.revision)) return revision
-  const [tag, plain] = [tagOf(call, network), String(network.revision)]
+  const [tag, plain] = [etagOf(call, network), String(network.revision)]
   if (tags.includes(`"${tag}"`) || tags.includes(`"${plain}"`)) return network.revision
   throw new Refused({
     code: 'revision-mismatch',

@@ -5,9 +5,9 @@ import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request
 
 /** @returns null if neither is given @throws ApiError 400 when both are given and differ */
 export function releaseRevision(call: Call, revision: number | undefined): number | null {
-  const matched = ifMatchRevision(call)
-  const isNamed = revisionsOf(ifMatchTags(call) ?? []).includes(revision ?? 0)
-  if (matched !== null && revision !== undefined && !isNamed)
-    throw invalid('revision', revision, `If-Match says ${matched}`)
-  return revision ?? matched
+  const headerRevision = ifMatchRevision(call)
+  const isInHeader = revisionsOf(ifMatchTags(call) ?? []).includes(revision ?? 0)
+  if (headerRevision !== null && revision !== undefined && !isInHeader)
+    throw invalid('revision', revision, `If-Match says ${headerRevision}`)
+  return revision ?? headerRevision
 }

@@ -29,7 +29,7 @@ export function addressIn(text: string): Address | null {
 /** If the text is an address, matches networks that contain it; otherwise, networks that match every word. */
 export function networkMatcher(text: string): (network: Network, vrf: Vrf) => boolean {
   const address = addressIn(text)
-  if (address !== null) return network => holds(network, address)
+  if (address !== null) return network => containsAddress(network, address)
   const words = fold(text).split(/\s+/).filter(Boolean)
   return (network, vrf) => {
     const haystack = textOf(network, vrf)
@@ -37,13 +37,13 @@ export function networkMatcher(text: string): (network: Network, vrf: Vrf) => bo
   }
 }
 
-function holds(network: Network, { family, value }: Address): boolean {
+function containsAddress(network: Network, { family, value }: Address): boolean {
   return network.family === family && network.first <= value && value <= lastAddress(network)
 }
 
 function textOf(network: Network, vrf: Vrf): string {
   const { description, subnet, tags } = network
-  const known = [formatCidr(network), vrf.name, description, subnet?.location, ...tags]
-  if (subnet?.vlanId) known.push(`vlan ${subnet.vlanId}`)
-  return fold(known.filter(part => part !== null && part !== undefined).join('\n'))
+  const fields = [formatCidr(network), vrf.name, description, subnet?.location, ...tags]
+  if (subnet?.vlanId) fields.push(`vlan ${subnet.vlanId}`)
+  return fold(fields.filter(part => part !== null && part !== undefined).join('\n'))
 }

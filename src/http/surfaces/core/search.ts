@@ -25,7 +25,7 @@ import { networkCidr, networkId, networkVrf } from './views.js'
 const LIMIT_MAX = 100
 const LIMIT = 20
 
-const Found = Type.Object(
+const SearchResult = Type.Object(
   {
     kind: Type.String({ enum: ['address', 'network'] }),
     network_id: networkId,
@@ -41,7 +41,7 @@ const Found = Type.Object(
   },
   { title: 'SearchResult', ...strict },
 )
-const write = jsonWriter(Found)
+const write = jsonWriter(SearchResult)
 
 const search = defineRoute({
   method: 'GET',
@@ -62,7 +62,7 @@ const search = defineRoute({
       Type.String({ maxLength: 30, description: 'Only addresses of the network with this id.' }),
     ),
   }),
-  answers: { 200: { description: 'Best match first.', schema: listOf(Found) } },
+  answers: { 200: { description: 'Best match first.', schema: listOf(SearchResult) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const limit = query.limit ?? LIMIT
@@ -84,8 +84,8 @@ const search = defineRoute({
 
 /** Shares the limit between addresses and networks, so that neither crowds out the other. */
 function answer(addresses: readonly string[], networks: readonly string[], limit: number) {
-  const part = Math.max(Math.ceil(limit / 2), limit - networks.length)
-  const found = [...addresses.slice(0, part), ...networks]
+  const addressesMax = Math.max(Math.ceil(limit / 2), limit - networks.length)
+  const found = [...addresses.slice(0, addressesMax), ...networks]
   return { status: 200, body: `[${found.slice(0, limit).join(',')}]` }
 }
 
@@ -99,27 +99,27 @@ async function exactMatches(call: Call, address: Address): Promise<string[]> {
     const [occupant] = reads.occupants(network.id, address.value, address.value, 1)
     const taken = occupant === undefined ? null : presentTaken(occupant)
     const ip = formatAddress(address.family, address.value)
-    found.push(write({ kind: 'address', ...placeOf(network, vrf), ip, taken }))
+    found.push(write({ kind: 'address', ...networkFields(network, vrf), ip, taken }))
   })
   return found
 }
 
-/** @param known an address already in the results; occupants that cover it are skipped */
+/** @param exactMatch an address already in the results; occupants that cover it are skipped */
 async function addressesWith(
   call: Call,
   query: OtherVrfQuery,
-  known: Address | null = null,
+  exactMatch: Address | null = null,
 ): Promise<string[]> {
   const { reads } = call.app.store
   const rows = await withSignal(call, signal => occupantsWith(call.app.store, query, signal))
   return rows.flatMap(row => {
     const { first, last } = rangeOfOccupant(row)
-    if (known !== null && first <= known.value && known.value <= last) return []
+    if (exactMatch !== null && first <= exactMatch.value && exactMatch.value <= last) return []
     const network = reads.network(networkIdOf(row))
     const vrf = network === null ? null : reads.vrf(network.vrfId)
     if (network === null || vrf === null) return []
     const taken = presentTaken(row)
-    return [write({ kind: 'address', ...placeOf(network, vrf), ip: taken.ip, taken })]
+    return [write({ kind: 'address', ...networkFields(network, vrf), ip: taken.ip, taken })]
   })
 }
 
@@ -132,16 +132,16 @@ async function occupantsWith(
   const { networkId, limit, text } = query
   const vrfId = networkId === null ? null : (reads.network(networkId)?.vrfId ?? DEFAULT_VRF_ID)
   if (vrfId !== null && vrfId !== DEFAULT_VRF_ID) return finder.elsewhere(query, signal)
-  const rest = { fields: [], tags: [], status: null, isClaimed: true } as const
+  const filters = { fields: [], tags: [], status: null, isClaimed: true } as const
   const order = { order: 'ip_address', descending: false, skip: 0 } as const
-  const { rows: named } = await finder.addresses({ ...query, ...rest, ...order }, signal)
-  const tags = named.length >= limit ? [] : tagsAsked(text)
-  const tagged =
+  const { rows: textMatches } = await finder.addresses({ ...query, ...filters, ...order }, signal)
+  const tags = textMatches.length >= limit ? [] : tagsAsked(text)
+  const tagMatches =
     tags.length === 0
       ? []
-      : (await finder.addresses({ ...query, ...rest, ...order, text: null, tags }, signal)).rows
-  const known = new Set(named.map(row => rangeOfOccupant(row).first))
-  const rows = [...named, ...tagged.filter(row => !known.has(rangeOfOccupant(row).first))]
+      : (await finder.addresses({ ...query, ...filters, ...order, text: null, tags }, signal)).rows
+  const seen = new Set(textMatches.map(row => rangeOfOccupant(row).first))
+  const rows = [...textMatches, ...tagMatches.filter(row => !seen.has(rangeOfOccupant(row).first))]
   if (vrfId !== null || rows.length >= limit) return rows.slice(0, limit)
   return [...rows, ...(await finder.elsewhere({ ...query, limit: limit - rows.length }, signal))]
 }
@@ -154,12 +154,12 @@ async function networksWith(call: Call, text: string): Promise<string[]> {
   await visitInSlices(call, networksOf(reads, reads.vrfs()), ([vrf, network]) => {
     if (found.length >= LIMIT_MAX || !matches(network, vrf)) return
     const free = reads.figures(network.id)?.available ?? 0n
-    found.push(write({ kind: 'network', ...placeOf(network, vrf), free }))
+    found.push(write({ kind: 'network', ...networkFields(network, vrf), free }))
   })
   return found
 }
 
-function placeOf(network: Network, vrf: Vrf) {
+function networkFields(network: Network, vrf: Vrf) {
   const { id, description, subnet } = network
   const details = { description, location: subnet?.location ?? null }
   return { network_id: spell.network(id), cidr: formatCidr(network), vrf: vrf.name, ...details }

@@ -10,12 +10,12 @@ import { AuditEntry, auditEntry } from './history.js'
 
 const tag = 'System'
 
-type Condition = Pick<Starting, 'mode' | 'version' | 'uptimeMs'> & {
+type HealthState = Pick<Starting, 'mode' | 'version' | 'uptimeMs'> & {
   /** Why the node is not ready, or null if it is ready. */
   readonly reason: string | null
 }
 
-const Health = view<Condition>('Health', {
+const Health = view<HealthState>('Health', {
   status: [
     Type.String({ enum: ['healthy', 'unhealthy'] }),
     ({ reason }) => (reason === null ? 'healthy' : 'unhealthy'),

@@ -30,30 +30,30 @@ export const TakenAddress = Type.Object(
 
 export function presentTaken(occupant: Occupant) {
   const { first, last } = rangeOfOccupant(occupant)
-  const nothing = { hostname: null, description: null, ends_at: null }
-  const place = (family: Network['family']) => ({
-    ...nothing,
+  const defaults = { hostname: null, description: null, ends_at: null }
+  const baseFields = (family: Network['family']) => ({
+    ...defaults,
     ip: formatAddress(family, first),
     end_ip: first === last ? null : formatAddress(family, last),
   })
   switch (occupant.kind) {
     case 'gateway':
-      return { ...place(occupant.network.family), state: 'gateway' }
+      return { ...baseFields(occupant.network.family), state: 'gateway' }
     case 'reservation': {
       const { family, reason, holder, expiresMs } = occupant.reservation
       const fields = { description: reason, owner: holder, ends_at: timeOrNull(expiresMs) }
-      return { ...place(family), state: 'reserved', ...fields }
+      return { ...baseFields(family), state: 'reserved', ...fields }
     }
     case 'hold': {
       const { family, heldUntilMs } = occupant.allocation
-      return { ...place(family), state: 'held', ends_at: timeOrNull(heldUntilMs) }
+      return { ...baseFields(family), state: 'held', ends_at: timeOrNull(heldUntilMs) }
     }
     case 'allocation': {
       const { id, family, hostname, description, owner, tags, details, expiresMs } =
         occupant.allocation
       const isConflict = (details?.formerMacs.length ?? 0) > 0
       return {
-        ...place(family),
+        ...baseFields(family),
         state: isConflict ? 'conflict' : first === last ? 'used' : 'block',
         hostname,
         description,

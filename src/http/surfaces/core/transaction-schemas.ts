@@ -26,10 +26,10 @@ const StepReference = Type.Object(
   },
 )
 
-/** @param says describes the value in error messages, including the article, e.g. "a network's id" */
-const orStep = <Value extends TSchema>(value: Value, says: string) =>
+/** @param description describes the value in error messages, including the article, e.g. "a network's id" */
+const orStep = <Value extends TSchema>(value: Value, description: string) =>
   Type.Union([value, StepReference], {
-    [ERROR_CLAUSE]: `it must be ${says}, or {"step": n} for what an earlier step made`,
+    [ERROR_CLAUSE]: `it must be ${description}, or {"step": n} for what an earlier step made`,
   })
 
 const networkId = orStep(idText('net-123'), "a network's id")

@@ -17,14 +17,14 @@ import type { StepBody, StepKind } from './transaction-schemas.js'
 
 type StepRule<Kind extends StepKind> = {
   readonly permission: Permission
-  /** @param place prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
-  command(body: StepBody<Kind>, place: string, nowMs: number): TransactionStep
+  /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
+  command(body: StepBody<Kind>, prefix: string, nowMs: number): TransactionStep
 }
 
 const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   create_network: {
     permission: 'update',
-    command: (body, place) => networkCommand<StepReference>(body, place),
+    command: (body, prefix) => networkCommand<StepReference>(body, prefix),
   },
   create_pool: { permission: 'update', command: createPoolStep },
   create_number_pool: {
@@ -33,7 +33,7 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   },
   allocate: {
     permission: 'allocate',
-    command: (body, place) => allocationCommand<StepReference>(body, place),
+    command: (body, prefix) => allocationCommand<StepReference>(body, prefix),
   },
   allocate_block: { permission: 'allocate', command: body => allocateBlock(body.pool, body) },
   allocate_number: { permission: 'allocate', command: body => allocateNumber(body.pool, body) },
@@ -83,11 +83,11 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   },
 }
 
-function createPoolStep(body: StepBody<'create_pool'>, place: string): TransactionStep {
+function createPoolStep(body: StepBody<'create_pool'>, prefix: string): TransactionStep {
   const { cidr, pool_type: poolType } = body
-  if (typeof cidr === 'string') return createPool(body, checkedCidr(cidr, poolType, place))
+  if (typeof cidr === 'string') return createPool(body, checkedCidr(cidr, poolType, prefix))
   if (poolType !== undefined)
-    throw invalid(`${place}pool_type`, poolType, 'it is that of the step that cidr names')
+    throw invalid(`${prefix}pool_type`, poolType, 'it is that of the step that cidr names')
   return createPool(body, cidr)
 }
 
@@ -101,6 +101,6 @@ export function planStep(
 ): PlannedStep {
   const [[kind, body] = ['', null]] = Object.entries(step)
   const { permission, command } = rules[kind as StepKind]
-  const run = command as (body: unknown, place: string, nowMs: number) => TransactionStep
+  const run = command as (body: unknown, prefix: string, nowMs: number) => TransactionStep
   return { permission, command: run(body, `steps[${index}].${kind}.`, nowMs) }
 }

@@ -36,20 +36,22 @@ const transact = defineRoute({
     412: { description: 'The revision in the request is out of date.', schema: ErrorBody },
   },
   handle: async (call, { body }) => {
-    const planned = body.steps.map((step, index) => planNumbered(step, index, call.app.nowMs()))
+    const planned = body.steps.map((step, index) =>
+      planStepWithIndex(step, index, call.app.nowMs()),
+    )
     for (const permission of new Set(planned.map(step => step.permission)))
       await demand(call, permission)
     const steps = planned.map(step => step.command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
     const { results } = resultOf(result, 'transaction')
-    const shown = results.map(one => presentResult(call, one))
+    const shown = results.map(stepResult => presentResult(call, stepResult))
     const onlyReleases = planned.every(step => step.permission === 'release')
     return { status: onlyReleases ? 200 : 201, body: `{"results":[${shown.join(',')}]}`, headers }
   },
 })
 
 /** @throws ApiError 400, 404, with the index in `step`, as in ledger refusals */
-function planNumbered(
+function planStepWithIndex(
   step: { readonly [kind: string]: unknown },
   index: number,
   nowMs: number,

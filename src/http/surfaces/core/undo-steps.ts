@@ -35,20 +35,20 @@ export type UndoContext = {
 }
 
 /** @returns the undo steps, or a clause explaining why the change cannot be undone */
-export function undoStepsOf(deed: NetChange, asker: UndoContext): readonly UndoStep[] | string {
-  switch (deed.entity) {
+export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
+  switch (change.entity) {
     case 'allocation':
-      return undoAllocation(deed, asker)
+      return undoAllocation(change, context)
     case 'network':
-      return deed.before === null || deed.after === null
+      return change.before === null || change.after === null
         ? 'a network that was made or deleted is not brought back as it was'
-        : editing(networkEdits(deed))
+        : asUpdateSteps(networkEdits(change))
     case 'reservation':
-      return undoReservation(deed, asker)
+      return undoReservation(change, context)
     case 'number':
-      return undoNumber(deed)
+      return undoNumber(change)
     default:
-      return `a change of this kind (${deed.entity}) is not undone`
+      return `a change of this kind (${change.entity}) is not undone`
   }
 }
 
@@ -66,13 +66,13 @@ function isAddressInNetwork(reservation: Image | null): boolean {
 }
 
 function undoAllocation(
-  deed: NetChange,
+  change: NetChange,
   { nowMs, isFresh }: UndoContext,
 ): readonly UndoStep[] | string {
-  const { id, revision, before, after } = deed
+  const { id, revision, before, after } = change
   if (isLive(before) && isLive(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
-    return editing(allocationEdits(deed, nowMs))
+    return asUpdateSteps(allocationEdits(change, nowMs))
   }
   if (isLive(after)) {
     const hold = before === null && isFresh ? ({ hold: false } as const) : {}
@@ -87,7 +87,7 @@ function undoAllocation(
 
 function undoReservation(
   { before, after }: NetChange,
-  asker: UndoContext,
+  context: UndoContext,
 ): readonly UndoStep[] | string {
   const image = after ?? before
   const { network_id: networkId, ip, holder, holder_id: holderId, reason } = image ?? {}
@@ -99,10 +99,10 @@ function undoReservation(
     const command = { type: 'reservation.drop', ...place } as const
     return [{ permission: 'release', command, frees: true }]
   }
-  const isOwn = holderId === null ? asker.userId === null : holderId === asker.userId
+  const isOwn = holderId === null ? context.userId === null : holderId === context.userId
   if (!isOwn) return `only ${holder} can reserve it again`
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
-  if (expiresMs !== null && expiresMs <= asker.nowMs) return 'its time is over'
+  if (expiresMs !== null && expiresMs <= context.nowMs) return 'its time is over'
   const fields = {
     uid: randomUUID(),
     reason: typeof reason === 'string' ? reason : null,
@@ -123,15 +123,17 @@ function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[]
   const fields = { description: text('description'), owner: text('owner') }
   const name = text('name')
   const { title, tags, custom_fields: customFields } = after ?? {}
-  const more = {
+  const optionalFields = {
     ...(name !== null && { name }),
     ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
   }
-  const command = { type: 'number.allocate', pool, value, ...fields, ...more } as const
+  const command = { type: 'number.allocate', pool, value, ...fields, ...optionalFields } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
 
-function editing(commands: readonly TransactionStep[] | string): readonly UndoStep[] | string {
+function asUpdateSteps(
+  commands: readonly TransactionStep[] | string,
+): readonly UndoStep[] | string {
   if (typeof commands === 'string') return commands
   return commands.map(command => ({ permission: 'update', command, frees: false }))
 }

@@ -43,9 +43,11 @@ const undo = defineRoute({
       await demand(call, permission)
     const steps = planned.map(({ command }) => command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body).catch(
-      error => changedSince(error, revision),
+      error => rethrowAsChanged(error, revision),
     )
-    const shown = resultOf(result, 'transaction').results.map(one => presentResult(call, one))
+    const shown = resultOf(result, 'transaction').results.map(stepResult =>
+      presentResult(call, stepResult),
+    )
     return { status: 200, body: `{"results":[${shown.join(',')}]}`, headers }
   },
 })
@@ -70,40 +72,43 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const [first] = changes
   const isOwn = (first?.origin.userId ?? null) === userId
   const isFresh = isOwn && nowMs - (first?.timeMs ?? 0) < FRESH_MS
-  const asker = { userId, nowMs, isFresh }
-  const steps = deedsOf(changes).flatMap(deed => {
+  const context = { userId, nowMs, isFresh }
+  const steps = netChangesOf(changes).flatMap(change => {
     // A reservation is dropped by its address, where a newer one may stand by now.
-    if (isReservedAnew(call, deed)) throw changedError(deed.revision)
-    const planned = undoStepsOf(deed, asker)
+    if (isReservedAgain(call, change)) throw changedError(change.revision)
+    const planned = undoStepsOf(change, context)
     if (typeof planned !== 'string') return planned
     throw new ApiError(409, 'not-undoable', `This cannot be undone: ${planned}.`)
   })
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
-function isReservedAnew({ app }: Call, { entity, id, after }: NetChange): boolean {
+function isReservedAgain({ app }: Call, { entity, id, after }: NetChange): boolean {
   if (entity !== 'reservation' || after?.status !== 'active') return false
-  const now = app.store.reads.reservation(id)
-  return now === null || (now.status !== 'active' && app.store.reads.isReserved(now.vrfId, now))
+  const current = app.store.reads.reservation(id)
+  return (
+    current === null ||
+    (current.status !== 'active' && app.store.reads.isReserved(current.vrfId, current))
+  )
 }
 
 /** Collapses the changes to one per entity, latest first. */
-function deedsOf(changes: readonly Change[]): NetChange[] {
-  const deeds = new Map<string, NetChange>()
+function netChangesOf(changes: readonly Change[]): NetChange[] {
+  const netChanges = new Map<string, NetChange>()
   for (const { entity, entityId: id, revision, before, after } of changes) {
     const key = `${entity} ${id}`
-    const first = deeds.get(key)
-    deeds.set(key, { entity, id, revision, before: first ? first.before : before, after })
+    const first = netChanges.get(key)
+    netChanges.set(key, { entity, id, revision, before: first ? first.before : before, after })
   }
-  return [...deeds.values()].reverse()
+  return [...netChanges.values()].reverse()
 }
 
 /** @throws ApiError 409 if the entity has changed since; otherwise rethrows the error */
-function changedSince(error: unknown, revision: number): Decided {
+function rethrowAsChanged(error: unknown, revision: number): Decided {
   if (!(error instanceof Refused)) throw error
   const { refusal } = error
-  const why = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code
-  if (why !== 'revision-mismatch' && why !== 'allocation-ended') throw error
+  const code = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code
+  if (code !== 'revision-mismatch' && code !== 'allocation-ended') throw error
   throw changedError(revision)
 }
 

@@ -86,10 +86,10 @@ export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', 
 })
 
 /** An address's single-line text fields. */
-const lines: ViewFields<AllocationRow> = Object.fromEntries(
-  Object.entries(factNames).map(([name, fact]) => [
+const textFields: ViewFields<AllocationRow> = Object.fromEntries(
+  Object.entries(factNames).map(([name, field]) => [
     name,
-    [Type.Optional(stringOrNull), ({ details }) => details?.[fact]],
+    [Type.Optional(stringOrNull), ({ details }) => details?.[field]],
   ]),
 )
 
@@ -131,7 +131,7 @@ export const Allocation = view<AllocationRow>('Allocation', {
     ),
     ({ details }) => (details?.formerMacs.length ? details.formerMacs : undefined),
   ],
-  ...lines,
+  ...textFields,
   assigned_to: [Type.Optional(stringOrNull), ownerOf],
   custom_fields: [Type.Optional(shownCustomFields), ({ details }) => details?.customFields],
   release_reason: [

@@ -138,9 +138,9 @@ function pageAfter(vrfs: readonly Vrf[], afterId: number, limit: number): readon
 }
 
 async function* inSlices(vrfs: readonly Vrf[], signal: AbortSignal) {
-  for (let at = 0; at < vrfs.length; at += SLICE_VRFS) {
+  for (let offset = 0; offset < vrfs.length; offset += SLICE_VRFS) {
     signal.throwIfAborted()
-    yield vrfs.slice(at, at + SLICE_VRFS)
+    yield vrfs.slice(offset, offset + SLICE_VRFS)
     await setImmediate()
   }
 }

@@ -16,47 +16,47 @@ export const ownOrAll = Type.Object({
 /** Response field that accompanies the list when `all=true`. */
 export const pagedIfAll = { pagination: Type.Optional(Pagination) }
 
-type Asked = PageAsked & { readonly all?: boolean }
+type ListQuery = PageAsked & { readonly all?: boolean }
 type Created = { readonly id: number; readonly createdMs: number }
-type Found<Item> = {
-  readonly things: readonly Item[]
+type ListResult<Item> = {
+  readonly items: readonly Item[]
   readonly page: { readonly pagination?: ReturnType<typeof paginationOf> }
 }
 
-/** @param of returns one user's resources, newest first @throws ApiError 400; 403 for non-admins */
+/** @param itemsOf returns one user's resources, newest first @throws ApiError 400; 403 for non-admins */
 export async function listOwnOrAll<Item extends Created>(
   call: Call,
-  asked: Asked,
-  of: (userId: number) => readonly Item[],
-): Promise<Found<Item>> {
-  if (asked.all === true) await demand(call, 'admin')
-  else refusePages(asked)
+  query: ListQuery,
+  itemsOf: (userId: number) => readonly Item[],
+): Promise<ListResult<Item>> {
+  if (query.all === true) await demand(call, 'admin')
+  else refusePages(query)
   await call.awaitRead()
-  if (asked.all !== true) return { things: of(callerIdOf(call)), page: {} }
-  const { skip, limit } = windowOf(asked)
+  if (query.all !== true) return { items: itemsOf(callerIdOf(call)), page: {} }
+  const { skip, limit } = windowOf(query)
   const newest = new TopK<Item>(
     skip + limit,
     newestFirst(({ createdMs }) => createdMs),
   )
-  await visitInSlices(call, ofAll(call, of), thing => {
-    if (thing !== null) newest.add(thing)
+  await visitInSlices(call, itemsOfAllUsers(call, itemsOf), item => {
+    if (item !== null) newest.add(item)
   })
-  return { things: newest.take(skip), page: { pagination: paginationOf(asked, newest.count) } }
+  return { items: newest.take(skip), page: { pagination: paginationOf(query, newest.count) } }
 }
 
 /** Pagination is only supported with `all=true`. @throws ApiError 400 */
-function refusePages({ page, page_size: size }: Asked): void {
+function refusePages({ page, page_size: size }: ListQuery): void {
   if (page !== undefined) throw invalid('page', page, 'it goes with all=true only')
   if (size !== undefined) throw invalid('page_size', size, 'it goes with all=true only')
 }
 
 /** Yields null for each user, so that time slicing still works across users who own nothing. */
-function* ofAll<Item>(
+function* itemsOfAllUsers<Item>(
   { app }: Call,
-  of: (userId: number) => readonly Item[],
+  itemsOf: (userId: number) => readonly Item[],
 ): Generator<Item | null> {
   for (const { id } of app.store.reads.identities().users()) {
     yield null
-    yield* of(id)
+    yield* itemsOf(id)
   }
 }

@@ -4,31 +4,31 @@ import type { Call } from '../../call.js'
 
 const ENTRIES_MAX = 256
 
-type CacheEntry = { readonly text: string; readonly madeMs: number }
+type CacheEntry = { readonly text: string; readonly createdMs: number }
 
 export class AnswerCache {
   readonly #maxAgeMs: number
   /** In LRU order, most recently used last. */
-  readonly #kept = new WeakMap<App, Map<string, CacheEntry>>()
+  readonly #caches = new WeakMap<App, Map<string, CacheEntry>>()
 
   constructor(maxAgeMs: number) {
     this.#maxAgeMs = maxAgeMs
   }
 
-  /** Call `awaitRead` first. @param make called on a cache miss; errors are not cached */
-  async answer(call: Call, query: unknown, make: () => Promise<string>): Promise<string> {
+  /** Call `awaitRead` first. @param compute called on a cache miss; errors are not cached */
+  async answer(call: Call, query: unknown, compute: () => Promise<string>): Promise<string> {
     const { app, caller } = call
-    const cache = this.#keptOf(app)
+    const cache = this.#cacheOf(app)
     const key = JSON.stringify([app.store.appliedIndex(), caller?.user.id ?? null, query])
-    const known = cache.get(key)
+    const cached = cache.get(key)
     cache.delete(key)
-    if (known !== undefined && app.clock.monotonicMs() - known.madeMs < this.#maxAgeMs) {
-      cache.set(key, known)
-      return known.text
+    if (cached !== undefined && app.clock.monotonicMs() - cached.createdMs < this.#maxAgeMs) {
+      cache.set(key, cached)
+      return cached.text
     }
-    const madeMs = app.clock.monotonicMs()
-    const text = await make()
-    cache.set(key, { text, madeMs })
+    const createdMs = app.clock.monotonicMs()
+    const text = await compute()
+    cache.set(key, { text, createdMs })
     for (const oldest of cache.keys()) {
       if (cache.size <= ENTRIES_MAX) break
       cache.delete(oldest)
@@ -36,11 +36,11 @@ export class AnswerCache {
     return text
   }
 
-  #keptOf(app: App): Map<string, CacheEntry> {
-    const known = this.#kept.get(app)
-    if (known !== undefined) return known
-    const made = new Map<string, CacheEntry>()
-    this.#kept.set(app, made)
-    return made
+  #cacheOf(app: App): Map<string, CacheEntry> {
+    const cached = this.#caches.get(app)
+    if (cached !== undefined) return cached
+    const created = new Map<string, CacheEntry>()
+    this.#caches.set(app, created)
+    return created
   }
 }

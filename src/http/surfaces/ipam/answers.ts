@@ -9,16 +9,16 @@ import { Pagination } from './pages.js'
 export const pageOf = <Item extends TSchema>(item: Item, title: string) =>
   Type.Object({ results: Type.Array(item), pagination: Pagination }, { title, ...strict })
 
-type Revised = { readonly revision: number }
+type WithRevision = { readonly revision: number }
 
-export function etag({ revision }: Revised): [string, string] {
+export function etag({ revision }: WithRevision): [string, string] {
   return ['ETag', `"${revision}"`]
 }
 
 /** The response to a write. @param location the path of a newly created entity; makes the status 201 */
 export function changed(
   { headers }: Decided,
-  entity: Revised,
+  entity: WithRevision,
   body: string,
   location?: string,
 ): Answer {

@@ -9,21 +9,21 @@ import * as schemas from './region-schemas.js'
 
 const writePage = jsonWriter(schemas.CommentPage)
 
-type About = Pick<Comment, 'resourceType' | 'resourceId'>
+type CommentTarget = Pick<Comment, 'resourceType' | 'resourceId'>
 
 /** Call `awaitRead` first. */
-export function commentsAnswer(call: Call, about: About, query: PageAsked): Answer {
-  const { rows, total } = call.app.store.reads.regions.commentPage(about, windowOf(query))
+export function commentsAnswer(call: Call, target: CommentTarget, query: PageAsked): Answer {
+  const { rows, total } = call.app.store.reads.regions.commentPage(target, windowOf(query))
   const results = rows.map(comment => schemas.Comment.show(comment, call))
   return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
 }
 
 export async function addComment(
   call: Call,
-  about: About,
+  target: CommentTarget,
   body: { readonly text: string },
 ): Promise<Answer> {
-  const command = { type: 'comment.create', ...about, text: body.text } as const
+  const command = { type: 'comment.create', ...target, text: body.text } as const
   const { result, headers } = await submit(call, command, body)
   const { comment } = resultOf(result, 'comment')
   return { status: 201, body: schemas.Comment.text(comment, call), headers }

@@ -15,7 +15,7 @@ import { at, IPAM_PATH } from './paths.js'
 import { regionTotals } from './totals.js'
 
 const tag = 'Countries'
-const one = at('/countries/:country')
+const itemPaths = at('/countries/:country')
 
 const writeCountries = jsonWriter(schemas.Countries)
 
@@ -45,7 +45,7 @@ const listCountries = defineRoute({
 
 const readCountry = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamReadCountry',
   tag,
   summary: 'Read a country',
@@ -118,7 +118,7 @@ const createCountry = defineRoute({
 
 const updateCountry = defineRoute({
   method: 'PATCH',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamUpdateCountry',
   tag,
   summary: 'Change a country',
@@ -147,7 +147,7 @@ const updateCountry = defineRoute({
 
 const deleteCountry = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamDeleteCountry',
   tag,
   summary: 'Delete a country',
@@ -166,8 +166,8 @@ const deleteCountry = defineRoute({
 /** Resolves the country in the path to its code. An unknown name is passed through for the ledger to handle. */
 async function codeOf(call: Call): Promise<string> {
   await call.awaitNewest()
-  const named = call.param('country')
-  return countryNamed(call, named)?.code ?? named
+  const nameOrCode = call.param('country')
+  return countryNamed(call, nameOrCode)?.code ?? nameOrCode
 }
 
 /** Maps ledger field names to this surface's. */

@@ -7,7 +7,7 @@ import { type ViewFields, view } from '../../answer/view.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { countryName, octet } from './parts.js'
 
-const REGIONS_OF_X = 256
+const REGIONS_PER_X = 256
 
 const code = Type.String({
   pattern: '^[A-Za-z]{2}$',
@@ -20,7 +20,7 @@ const continent = Type.String({ ...line(2, 100), examples: ['North America'] })
 const regionsOf = ({ xFirst, xLast }: CountryRow, { regions }: RegionTotals) =>
   regions.slice(xFirst, xLast + 1).reduce((sum, count) => sum + count, 0)
 const blocksOf = ({ xFirst, xLast }: CountryRow) => xLast - xFirst + 1
-const capacityOf = (country: CountryRow) => blocksOf(country) * REGIONS_OF_X
+const capacityOf = (country: CountryRow) => blocksOf(country) * REGIONS_PER_X
 const freeOf = (country: CountryRow, totals: RegionTotals) =>
   capacityOf(country) - regionsOf(country, totals)
 const utilizationOf = (country: CountryRow, totals: RegionTotals) =>
@@ -59,7 +59,7 @@ export const Countries = Type.Array(Country.schema)
 const CountryBlock = view<number, RegionTotals>('IpamCountryBlock', {
   x_octet: [octet, x => x],
   allocated: [Type.Integer(), (x, { regions }) => regions[x] ?? 0],
-  capacity: [Type.Integer(), () => REGIONS_OF_X],
+  capacity: [Type.Integer(), () => REGIONS_PER_X],
 })
 
 export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUtilization', {
@@ -72,8 +72,8 @@ export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUti
   breakdown: [
     Type.Array(CountryBlock.schema, { description: 'Per X (second octet).' }),
     (country, totals) =>
-      Array.from({ length: blocksOf(country) }, (_, at) =>
-        CountryBlock.show(country.xFirst + at, totals),
+      Array.from({ length: blocksOf(country) }, (_, offset) =>
+        CountryBlock.show(country.xFirst + offset, totals),
       ),
   ],
 })

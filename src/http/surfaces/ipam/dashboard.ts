@@ -44,18 +44,18 @@ async function recentCount(call: Call, today: number): Promise<number> {
 }
 
 function topCountries(call: Call, totals: RegionTotals) {
-  const within = (list: readonly number[], from: number, to: number) =>
+  const sumBetween = (list: readonly number[], from: number, to: number) =>
     sum(list.slice(from, to + 1))
   return call.app.store.reads.regions
     .countries()
     .map(({ code, name, xFirst, xLast }) => {
-      const regions = within(totals.regions, xFirst, xLast)
+      const regions = sumBetween(totals.regions, xFirst, xLast)
       return {
         country_code: code,
         country_name: name,
         region_count: regions,
-        host_count: within(totals.hosts, xFirst, xLast),
-        utilization: utilization(within(totals.allocated, xFirst, xLast), regions),
+        host_count: sumBetween(totals.hosts, xFirst, xLast),
+        utilization: utilization(sumBetween(totals.allocated, xFirst, xLast), regions),
       }
     })
     .filter(({ region_count: regions }) => regions > 0)
@@ -68,5 +68,5 @@ export function utilization(allocated: number, regions: number): number {
 }
 
 export function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0)
+  return numbers.reduce((total, value) => total + value, 0)
 }

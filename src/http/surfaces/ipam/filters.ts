@@ -25,7 +25,7 @@ const criteria = Type.Object(
   {},
   { additionalProperties: true, description: 'Any client data; stored and returned unchanged.' },
 ) as TSchema
-const head: ViewFields<Filter, Call> = {
+const summaryFields: ViewFields<Filter, Call> = {
   filter_id: [
     Type.String({ examples: ['filter_000000000001-…'] }),
     ({ id }, call) => `${ID_PREFIX}${uuidOf(call, 'filter', id)}`,
@@ -35,10 +35,10 @@ const head: ViewFields<Filter, Call> = {
 }
 
 export const SavedFilter = view<Filter, Call>('SavedFilter', {
-  ...head,
+  ...summaryFields,
   criteria: [criteria, filter => JSON.parse(filter.criteria)],
 })
-const MadeFilter = view<Filter, Call>('MadeFilter', head)
+const MadeFilter = view<Filter, Call>('MadeFilter', summaryFields)
 const NewFilter = Type.Object(
   { name: Type.String(nameLine(NAME_CHARS_MAX)), criteria },
   { title: 'NewFilter', ...strict },
@@ -56,7 +56,11 @@ const createFilter = defineRoute({
   example: { name: 'Production', criteria: { tags: { environment: 'production' } } },
   answers: { 201: { description: 'The filter.', schema: MadeFilter.schema } },
   handle: async (call, { body }) => {
-    const command = { type: 'filter.create', name: body.name, criteria: textOf(body) } as const
+    const command = {
+      type: 'filter.create',
+      name: body.name,
+      criteria: criteriaText(body),
+    } as const
     const { result, headers } = await submit(call, command, body)
     const { filter } = resultOf(result, 'filter')
     return { status: 201, body: MadeFilter.text(filter, call), headers }
@@ -82,8 +86,8 @@ const listFilters = defineRoute({
   },
   handle: async call => {
     await call.awaitRead()
-    const kept = call.app.store.reads.personal.filtersOf(callerIdOf(call))
-    const filters = kept.map(filter => SavedFilter.show(filter, call))
+    const saved = call.app.store.reads.personal.filtersOf(callerIdOf(call))
+    const filters = saved.map(filter => SavedFilter.show(filter, call))
     return { status: 200, body: JSON.stringify({ filters }) }
   },
 })
@@ -107,7 +111,7 @@ const deleteFilter = defineRoute({
 })
 
 /** @throws ApiError 400 */
-function textOf({ criteria: given }: { readonly criteria: unknown }): string {
+function criteriaText({ criteria: given }: { readonly criteria: unknown }): string {
   if (isTooDeep(given)) throw invalid('criteria', '…', 'its objects are nested too deeply')
   const text = JSON.stringify(given)
   const bytes = Buffer.byteLength(text)

@@ -24,7 +24,7 @@ export const hostname = Type.String({
   examples: ['db-server-01'],
 })
 
-const minimum = {
+const minimumFlag = {
   total_is_minimum: Type.Optional(
     Type.Boolean({
       description: '`total_count` is a minimum: not all hosts were counted.',
@@ -33,7 +33,7 @@ const minimum = {
 }
 const page = pageOf(hostSchema, 'IpamHostPage')
 export const HostPage = Type.Object(
-  { ...page.properties, ...minimum },
+  { ...page.properties, ...minimumFlag },
   { title: 'IpamHostPage', ...strict },
 )
 

@@ -13,12 +13,12 @@ import { uuidOf } from './uuids.js'
 export const hostStatuses = ['Active', 'Reserved', 'Released']
 
 /** `region` is null if the host is outside all regions or its region was deleted. */
-type Place = { readonly call: Call; readonly region: Region | null }
+type HostContext = { readonly call: Call; readonly region: Region | null }
 
-const fact = (name: keyof HostFacts) =>
+const hostField = (name: keyof HostFacts) =>
   [stringOrNull, ({ details }: Allocation) => details?.host?.[name] ?? null] as const
 
-const HostView = view<Allocation, Place>('IpamHost', {
+const HostView = view<Allocation, HostContext>('IpamHost', {
   host_id: [id, ({ id }, { call }) => uuidOf(call, 'host', id)],
   hostname: [stringOrNull, ({ hostname }) => hostname],
   ip_address: [
@@ -42,13 +42,13 @@ const HostView = view<Allocation, Place>('IpamHost', {
     (host, { call }) => call.app.store.reads.regions.countryOfX(octetsOf(host).x)?.code ?? null,
   ],
   device_type: [stringOrNull, ({ details }) => details?.deviceType ?? null],
-  os_type: fact('osType'),
-  application: fact('application'),
-  cost_center: fact('costCenter'),
+  os_type: hostField('osType'),
+  application: hostField('application'),
+  cost_center: hostField('costCenter'),
   owner: [stringOrNull, ({ owner }) => owner],
-  purpose: fact('purpose'),
+  purpose: hostField('purpose'),
   description: [stringOrNull, ({ description }) => description],
-  notes: fact('notes'),
+  notes: hostField('notes'),
   tags: [shownTags, ({ tags }) => tagMapOf(tags)],
   status: [
     Type.String({ enum: hostStatuses }),
@@ -64,7 +64,7 @@ const HostView = view<Allocation, Place>('IpamHost', {
 })
 export const { schema: hostSchema } = HostView
 
-function creatorOf({ details }: Allocation, { call }: Place): string | null {
+function creatorOf({ details }: Allocation, { call }: HostContext): string | null {
   const id = details?.allocatedBy ?? null
   return id === null ? null : (call.app.store.reads.identities().user(id)?.username ?? null)
 }

@@ -33,10 +33,10 @@ export const HOSTS_TAG = 'Hosts'
 const tag = HOSTS_TAG
 
 const writePage = jsonWriter(schemas.HostPage)
-const writeLooked = jsonWriter(schemas.LookupResult)
+const writeLookupResult = jsonWriter(schemas.LookupResult)
 const writeNext = jsonWriter(schemas.NextHost)
 
-const anything: Omit<HostQuery, 'skip' | 'limit'> = {
+const defaultQuery: Omit<HostQuery, 'skip' | 'limit'> = {
   ranges: [],
   beginning: null,
   hostname: null,
@@ -66,8 +66,8 @@ const listHosts = defineRoute({
     await call.awaitRead()
     const { region_id: regionId, status = 'Active' } = query
     const ranges = regionId === undefined ? [] : rangesOf(call, regionId)
-    const asked: HostQuery = {
-      ...anything,
+    const hostQuery: HostQuery = {
+      ...defaultQuery,
       ...windowOf(query),
       ranges,
       hostname: query.hostname || null,
@@ -75,13 +75,14 @@ const listHosts = defineRoute({
       owner: query.owner || null,
     }
     // Without filters, the total is known and need not be counted.
-    const isUnfiltered = ranges.length === 0 && !asked.hostname && !asked.deviceType && !asked.owner
+    const isUnfiltered =
+      ranges.length === 0 && !hostQuery.hostname && !hostQuery.deviceType && !hostQuery.owner
     const hostCount = isUnfiltered ? sum(regionTotals(call).hosts) : null
-    const isNone = status !== 'Active' || (regionId !== undefined && ranges.length === 0)
-    const { rows, total, totalIsExact } = isNone
+    const matchesNothing = status !== 'Active' || (regionId !== undefined && ranges.length === 0)
+    const { rows, total, totalIsExact } = matchesNothing
       ? { rows: [], total: 0, totalIsExact: true }
       : await withSignal(call, signal =>
-          call.app.store.finder.hosts({ ...asked, total: hostCount }, signal),
+          call.app.store.finder.hosts({ ...hostQuery, total: hostCount }, signal),
         )
     const body = writePage({
       results: presentHosts(call, rows),
@@ -189,14 +190,14 @@ const lookup = defineRoute({
     const { host_ids: ids, ip_addresses: ips } = body
     if ((ids === undefined) === (ips === undefined))
       throw invalid('host_ids', ids ?? null, 'it or ip_addresses says which hosts, one of them')
-    const addresses = (ips ?? []).map((ip, n) => addressOf(`ip_addresses[${n}]`, ip))
+    const addresses = (ips ?? []).map((ip, index) => addressOf(`ip_addresses[${index}]`, ip))
     await call.awaitRead()
     const found = ids?.map(id => liveHost(call, id)) ?? addresses.map(ip => hostAt(call, ip))
-    const asked = ids ?? ips ?? []
+    const requested = ids ?? ips ?? []
     const hosts = found.filter(host => host !== null)
-    const missing = asked.filter((_text, n) => found[n] === null)
+    const missing = requested.filter((_text, index) => found[index] === null)
     const shown = { results: presentHosts(call, hosts), not_found: missing }
-    return { status: 200, body: writeLooked(shown) }
+    return { status: 200, body: writeLookupResult(shown) }
   },
 })
 

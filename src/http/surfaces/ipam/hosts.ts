@@ -26,9 +26,9 @@ import { tagListOf } from './tag-map.js'
 import { idOf, uuidOf } from './uuids.js'
 
 const tag = HOSTS_TAG
-const one = at('/hosts/:id')
+const itemPaths = at('/hosts/:id')
 
-const writeMade = jsonWriter(schemas.MadeHosts)
+const writeCreated = jsonWriter(schemas.MadeHosts)
 const writeReleased = jsonWriter(schemas.Released)
 const writeBulkReleased = jsonWriter(schemas.BulkReleased)
 
@@ -68,17 +68,17 @@ const createHosts = defineRoute({
   handle: async (call, { body }) => {
     const names = Array.from(
       { length: body.count },
-      (_, n) => `${body.hostname_prefix}-${String(n + 1).padStart(NUMBER_DIGITS, '0')}`,
+      (_, index) => `${body.hostname_prefix}-${String(index + 1).padStart(NUMBER_DIGITS, '0')}`,
     )
-    const { result, headers } = await submitHosts(call, body, names).catch(blamePrefix)
+    const { result, headers } = await submitHosts(call, body, names).catch(rethrowForPrefix)
     const { allocations } = resultOf(result, 'bulk')
     const hosts = allocations.map(host => presentHost(call, host))
-    return { status: 201, body: writeMade({ hosts, count: hosts.length }), headers }
+    return { status: 201, body: writeCreated({ hosts, count: hosts.length }), headers }
   },
 })
 
 /** Rethrows the error, attributing an invalid hostname to `hostname_prefix`. */
-function blamePrefix(error: unknown): never {
+function rethrowForPrefix(error: unknown): never {
   if (!(error instanceof Refused)) throw error
   const { refusal, headers } = error
   if (refusal.code !== 'invalid' || refusal.field !== 'hostname') throw error
@@ -96,7 +96,7 @@ function submitHosts(
 
 const updateHost = defineRoute({
   method: 'PATCH',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamUpdateHost',
   tag,
   summary: 'Change a host, or release it',
@@ -115,7 +115,7 @@ const updateHost = defineRoute({
       const decided = await release(call, { ifRevision }, body)
       return hostAnswer(call, decided, expectAllocation(decided.result))
     }
-    const command = { type: 'host.update', id, ifRevision, set: setOf(body) } as const
+    const command = { type: 'host.update', id, ifRevision, set: changesOf(body) } as const
     const decided = await submit(call, command, body)
     return hostAnswer(call, decided, expectAllocation(decided.result))
   },
@@ -143,7 +143,7 @@ async function isRelease(call: Call, { status, ...others }: HostChange): Promise
 }
 
 /** @throws ApiError 400 */
-function setOf(body: HostChange): Command<'host.update'>['set'] {
+function changesOf(body: HostChange): Command<'host.update'>['set'] {
   return {
     ...(body.hostname === undefined ? {} : { hostname: body.hostname }),
     ...(body.description === undefined ? {} : { description: body.description || null }),
@@ -154,7 +154,7 @@ function setOf(body: HostChange): Command<'host.update'>['set'] {
 
 const releaseHost = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamReleaseHost',
   tag,
   summary: 'Release a host',
@@ -222,8 +222,8 @@ const releaseHosts = defineRoute({
 /** @throws ApiError 400 */
 function refuseRepeated(call: Call, texts: readonly string[]): void {
   const keys = texts.map(text => idOf(call, 'host', text) ?? text)
-  const again = texts.find((_text, n) => keys.indexOf(keys[n] ?? '') !== n)
-  if (again !== undefined) throw invalid('host_ids', again, 'it must be there only once')
+  const duplicate = texts.find((_text, index) => keys.indexOf(keys[index] ?? '') !== index)
+  if (duplicate !== undefined) throw invalid('host_ids', duplicate, 'it must be there only once')
 }
 
 /** Reports released hosts as not found. @param missing the error, or a function from step index to error */

@@ -14,19 +14,19 @@ import { at } from './paths.js'
 import { uuidOf } from './uuids.js'
 
 const tag = 'Notifications'
-const one = at('/notifications/:id')
+const itemPaths = at('/notifications/:id')
 const RECENT_SHOWN = 10
 
 export const severity = nameIn(notificationSeverities)
 
-const head: ViewFields<Row, Call> = {
+const summaryFields: ViewFields<Row, Call> = {
   notification_id: [Type.String(), ({ id }, call) => uuidOf(call, 'notification', id)],
   severity: [severity, row => row.severity],
   message: [Type.String(), row => row.message],
   created_at: time(row => row.createdMs),
 }
 const Notification = view<Row, Call>('Notification', {
-  ...head,
+  ...summaryFields,
   notification_type: [Type.String({ examples: ['capacity_warning'] }), ({ type }) => type],
   resource_type: [resourceType, row => row.resourceType],
   resource_id: [
@@ -40,7 +40,7 @@ const Notification = view<Row, Call>('Notification', {
   is_read: [Type.Boolean(), ({ readMs }) => readMs !== null],
   read_at: timeOrNull(({ readMs }) => readMs),
 })
-const Recent = view<Row, Call>(null, head)
+const Recent = view<Row, Call>(null, summaryFields)
 const unread_count = Type.Integer({ description: 'Total unread, ignoring filters.' })
 
 const listNotifications = defineRoute({
@@ -113,7 +113,7 @@ const readUnread = defineRoute({
 
 const markNotification = defineRoute({
   method: 'PATCH',
-  paths: one,
+  paths: itemPaths,
   id: 'markNotification',
   tag,
   summary: 'Mark a notification as read, or as unread',
@@ -152,7 +152,7 @@ const markNotification = defineRoute({
 
 const deleteNotification = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteNotification',
   tag,
   summary: 'Dismiss a notification',

@@ -26,14 +26,14 @@ export function requireOwnId(call: Call, noun: Noun, text = call.param('id')): n
  * Returns the resource if the caller owns it or is an admin. Call `awaitRead` first.
  * @throws ApiError 404
  */
-export function requireOwn<Thing extends { readonly userId: number }>(
+export function requireOwn<Resource extends { readonly userId: number }>(
   call: Call,
   noun: Noun,
-  thing: Thing | null,
-): Thing {
+  resource: Resource | null,
+): Resource {
   const user = call.app.store.reads.identities().user(callerIdOf(call))
-  if (thing !== null && user !== null)
-    if (thing.userId === user.id || permits(user.role, 'admin')) return thing
+  if (resource !== null && user !== null)
+    if (resource.userId === user.id || permits(user.role, 'admin')) return resource
   throw notFound(noun, call.param('id'))
 }
 

@@ -39,8 +39,8 @@ export const Pagination = Type.Object(
   { title: 'IpamPagination', ...strict },
 )
 
-export function paginationOf(asked: PageAsked, total: number) {
-  const { page = 1, page_size: size = PAGE_SIZE_DEFAULT } = asked
+export function paginationOf(query: PageAsked, total: number) {
+  const { page = 1, page_size: size = PAGE_SIZE_DEFAULT } = query
   const pages = Math.ceil(total / size)
   return {
     page,

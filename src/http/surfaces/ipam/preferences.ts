@@ -29,8 +29,8 @@ const defaults: JsonObject = {
 }
 
 /** An object with arbitrary client-defined content. */
-const freeObject = (more: object) =>
-  Type.Object({}, { additionalProperties: true, ...more }) as TSchema
+const freeObject = (options: object) =>
+  Type.Object({}, { additionalProperties: true, ...options }) as TSchema
 const knownFields = {
   dashboard_layout: freeObject({}),
   notification_settings: freeObject({}),

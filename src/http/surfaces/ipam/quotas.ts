@@ -95,19 +95,19 @@ const readQuotas = defineRoute({
 
 function quotasOf({ app }: Call, userId: number) {
   const { personal, rows, webhooks } = app.store.reads
-  const everything = { userId, isRead: null, severity: null }
+  const unfiltered = { userId, isRead: null, severity: null }
   const { document = '' } = rows.preferences.byKey(userId) ?? {}
-  const of = (used: number, limit: number) => ({ used, limit })
+  const usage = (used: number, limit: number) => ({ used, limit })
   return {
-    saved_filters: of(personal.filtersOf(userId).length, SAVED_FILTERS_MAX),
-    preferences_bytes: of(Buffer.byteLength(document), PREFERENCES_BYTES_MAX),
-    shares: of(personal.sharesOf(userId).length, SHARES_MAX),
-    notification_rules: of(personal.rulesOf(userId).length, RULES_MAX),
-    notifications: of(
-      personal.notificationPage(everything, { skip: 0, limit: 1 }).total,
+    saved_filters: usage(personal.filtersOf(userId).length, SAVED_FILTERS_MAX),
+    preferences_bytes: usage(Buffer.byteLength(document), PREFERENCES_BYTES_MAX),
+    shares: usage(personal.sharesOf(userId).length, SHARES_MAX),
+    notification_rules: usage(personal.rulesOf(userId).length, RULES_MAX),
+    notifications: usage(
+      personal.notificationPage(unfiltered, { skip: 0, limit: 1 }).total,
       NOTIFICATIONS_MAX,
     ),
-    webhooks: of(webhooks.webhooksOf(userId).length, WEBHOOKS_MAX),
+    webhooks: usage(webhooks.webhooksOf(userId).length, WEBHOOKS_MAX),
   }
 }
 

@@ -46,11 +46,11 @@ export class RegionHit implements Sortable {
   }
 
   get allocated(): number {
-    return this.#inUse.allocated
+    return this.#usage.allocated
   }
 
   get hosts(): number {
-    return this.#inUse.hosts
+    return this.#usage.hosts
   }
 
   get #country() {
@@ -58,7 +58,7 @@ export class RegionHit implements Sortable {
   }
 
   /** Read once, so that sorting stays consistent. */
-  get #inUse(): RegionFigures {
+  get #usage(): RegionFigures {
     this.#figures ??= figuresOf(this.#call, this.region.id)
     return this.#figures
   }

@@ -13,7 +13,7 @@ import {
 } from './search-order.js'
 
 /** Rank of each value among the distinct ones. */
-type Ranking = { readonly of: readonly number[]; readonly count: number }
+type Ranking = { readonly ranks: readonly number[]; readonly count: number }
 
 /** @throws ClientGone */
 export async function ranked(
@@ -22,17 +22,19 @@ export async function ranked(
   { keys }: SearchOrder,
 ): Promise<NonNullable<HostQuery['regions']>> {
   const [first, ...rest] = keys
-  let ranks =
-    first === undefined ? { of: hits.map(() => 0), count: 1 } : await rankByKey(call, hits, first)
+  let ranking =
+    first === undefined
+      ? { ranks: hits.map(() => 0), count: 1 }
+      : await rankByKey(call, hits, first)
   for (const key of rest) {
-    const { of, count } = await rankByKey(call, hits, key)
+    const { ranks, count } = await rankByKey(call, hits, key)
     // Combines two ranks into one number.
-    const both = ranks.of.map((rank, at) => rank * count + (of[at] ?? 0))
-    ranks = await rankValues(call, both, compareValues)
+    const combined = ranking.ranks.map((rank, index) => rank * count + (ranks[index] ?? 0))
+    ranking = await rankValues(call, combined, compareValues)
   }
   return {
     keys: Uint16Array.from(hits, ({ key }) => key),
-    ranks: Uint16Array.from(ranks.of),
+    ranks: Uint16Array.from(ranking.ranks),
   }
 }
 
@@ -43,22 +45,22 @@ async function rankByKey(
 ): Promise<Ranking> {
   const values: SortValue[] = []
   await visitInSlices(call, hits, hit => values.push(valueIn(hit, field)))
-  const compare = (one: SortValue, other: SortValue) =>
-    descending ? compareValues(other, one) : compareValues(one, other)
+  const compare = (left: SortValue, right: SortValue) =>
+    descending ? compareValues(right, left) : compareValues(left, right)
   return rankValues(call, values, compare)
 }
 
 async function rankValues<Value extends SortValue>(
   call: Call,
   values: readonly Value[],
-  compare: (one: Value, other: Value) => number,
+  compare: (left: Value, right: Value) => number,
 ): Promise<Ranking> {
   const distinct = new Set<Value>()
   await visitInSlices(call, values, value => distinct.add(value))
   const sorted = await sortInSlices(call, [...distinct], compare)
-  const places = new Map<Value, number>()
-  await visitInSlices(call, sorted, value => places.set(value, places.size))
-  const of: number[] = []
-  await visitInSlices(call, values, value => of.push(places.get(value) ?? 0))
-  return { of, count: sorted.length }
+  const rankOfValue = new Map<Value, number>()
+  await visitInSlices(call, sorted, value => rankOfValue.set(value, rankOfValue.size))
+  const ranks: number[] = []
+  await visitInSlices(call, values, value => ranks.push(rankOfValue.get(value) ?? 0))
+  return { ranks, count: sorted.length }
 }

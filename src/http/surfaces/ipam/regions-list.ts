@@ -20,10 +20,10 @@ export type AskedRegions = PageAsked & {
 /** Call `awaitRead` first. @returns the requested page, newest first */
 export async function findRegions(
   call: Call,
-  asked: AskedRegions,
+  query: AskedRegions,
 ): Promise<{ readonly page: readonly Region[]; readonly total: number }> {
-  const { skip, limit } = windowOf(asked)
-  const matches = filterOf(call, asked)
+  const { skip, limit } = windowOf(query)
+  const matches = filterOf(call, query)
   const newest = new TopK<Region>(
     skip + limit,
     newestFirst(({ region }) => region.createdMs),
@@ -35,14 +35,14 @@ export async function findRegions(
   return { page: newest.take(skip), total: newest.count }
 }
 
-function filterOf(call: Call, asked: AskedRegions): (network: Region) => boolean {
-  const { status, country, country_code } = asked
-  const [name, owner] = [fold(asked.region_name ?? ''), fold(asked.owner ?? '')]
-  const named = [country, country_code].filter(text => text !== undefined)
-  const countries = named.map(text => countryNamed(call, text))
+function filterOf(call: Call, query: AskedRegions): (network: Region) => boolean {
+  const { status, country, country_code } = query
+  const [name, owner] = [fold(query.region_name ?? ''), fold(query.owner ?? '')]
+  const countryTexts = [country, country_code].filter(text => text !== undefined)
+  const countries = countryTexts.map(text => countryNamed(call, text))
   const isInCountry = (network: Network) => {
     const { x } = octetsOf(network)
-    return countries.every(one => one !== null && one.xFirst <= x && x <= one.xLast)
+    return countries.every(match => match !== null && match.xFirst <= x && x <= match.xLast)
   }
   return network =>
     (status === undefined || network.region.status === status) &&

@@ -30,7 +30,7 @@ import { regionTotals } from './totals.js'
 import { uuidOf } from './uuids.js'
 
 const tag = 'Regions'
-const one = at('/regions/:id')
+const itemPaths = at('/regions/:id')
 
 const writePage = jsonWriter(schemas.RegionPage)
 const writeNext = jsonWriter(schemas.NextRegion)
@@ -75,7 +75,7 @@ const createRegion = defineRoute({
   },
 })
 
-type PlaceAsked = {
+type PlaceInput = {
   readonly country?: string
   readonly country_code?: string
   readonly cidr?: string
@@ -84,8 +84,8 @@ type PlaceAsked = {
 }
 
 /** `country` and `country_code` must agree. @throws ApiError 400, 404 */
-async function requireOneCountry(call: Call, asked: PlaceAsked): Promise<void> {
-  const { country, country_code: code } = asked
+async function requireOneCountry(call: Call, body: PlaceInput): Promise<void> {
+  const { country, country_code: code } = body
   if (country === undefined || code === undefined) return
   await call.awaitNewest()
   if (findCountry(call, country).code !== findCountry(call, code).code)
@@ -93,14 +93,14 @@ async function requireOneCountry(call: Call, asked: PlaceAsked): Promise<void> {
 }
 
 /** @throws ApiError 400 */
-function placeOf(body: PlaceAsked): Command<'region.create'>['place'] {
+function placeOf(body: PlaceInput): Command<'region.create'>['place'] {
   const { country = body.country_code, cidr, x_octet: x, y_octet: y } = body
-  const octets = x === undefined && y === undefined ? undefined : octetPlace(x, y)
+  const octets = x === undefined && y === undefined ? undefined : cidrOfOctets(x, y)
   const places = [country, cidr, octets].filter(place => place !== undefined)
   if (places.length !== 1)
     throw invalid('country', country ?? null, 'it, cidr or both octets say where, one of them')
   if (country !== undefined) return { country: normalizeCountry(country) }
-  return cidr === undefined ? { cidr: octets ?? '' } : { cidr: canonical(cidr) }
+  return cidr === undefined ? { cidr: octets ?? '' } : { cidr: canonicalCidr(cidr) }
 }
 
 /** Uppercases a two-letter country code and leaves a name unchanged. */
@@ -109,14 +109,14 @@ function normalizeCountry(country: string): string {
 }
 
 /** @throws ApiError 400 */
-function octetPlace(x: number | undefined, y: number | undefined): string {
+function cidrOfOctets(x: number | undefined, y: number | undefined): string {
   if (x === undefined) throw missing('x_octet', 'y_octet alone is no place')
   if (y === undefined) throw missing('y_octet', 'x_octet alone is no place')
   return `10.${x}.${y}.0/24`
 }
 
 /** @throws ApiError 400 */
-function canonical(text: string): string {
+function canonicalCidr(text: string): string {
   const cidr = parseCidr(text)
   if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
   return formatCidr(cidr)
@@ -156,8 +156,8 @@ const previewNext = defineRoute({
     const { name, code, xFirst, xLast } = findCountry(call, query.country)
     const cidr = call.app.store.reads.regions.nextRegion(code)
     if (cidr === null) {
-      const made = regionTotals(call).regions.slice(xFirst, xLast + 1)
-      const regions = made.reduce((sum, count) => sum + count, 0)
+      const regionsPerX = regionTotals(call).regions.slice(xFirst, xLast + 1)
+      const regions = regionsPerX.reduce((sum, count) => sum + count, 0)
       throw new Refused({ code: 'country-exhausted', country: code, regions })
     }
     const { x, y } = octetsOf(cidr)
@@ -168,7 +168,7 @@ const previewNext = defineRoute({
 
 const readRegion = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamReadRegion',
   tag,
   summary: 'Read a region',
@@ -214,7 +214,7 @@ const readUtilization = defineRoute({
 
 const updateRegion = defineRoute({
   method: 'PATCH',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamUpdateRegion',
   tag,
   summary: 'Change a region',
@@ -249,7 +249,7 @@ function statusOf(text: string): NonNullable<Command<'region.update'>['set']['st
 
 const retireRegion = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamRetireRegion',
   tag,
   summary: 'Retire a region',
@@ -322,8 +322,8 @@ const createComment = defineRoute({
 function regionAnswer(call: Call, decided: Decided, status: 200 | 201): Answer {
   const network = expectNetwork(decided.result)
   if (!isRegion(network)) throw new Error('The ledger made or changed a region that is none.')
-  const place = `${IPAM_PATH}/regions/${uuidOf(call, 'region', network.id)}`
-  return changed(decided, network, regionText(call, network), status === 201 ? place : undefined)
+  const location = `${IPAM_PATH}/regions/${uuidOf(call, 'region', network.id)}`
+  return changed(decided, network, regionText(call, network), status === 201 ? location : undefined)
 }
 
 /** Fixed paths come before those with an id. */

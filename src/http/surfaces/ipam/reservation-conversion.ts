@@ -26,11 +26,11 @@ export function targetOf(
   const { region_name, hostname } = body
   if (isRegionSized(reservation)) {
     if (region_name === undefined) throw missing('region_name', 'a region has one')
-    const foreign = Object.keys(body).find(
+    const hostField = Object.keys(body).find(
       field => field !== 'region_name' && !sharedFields.includes(field),
     )
-    if (foreign !== undefined)
-      throw invalid(foreign, Reflect.get(body, foreign), 'it is said of hosts, not of a region')
+    if (hostField !== undefined)
+      throw invalid(hostField, Reflect.get(body, hostField), 'it is said of hosts, not of a region')
     return { region: factsOf({ ...body, region_name }) }
   }
   if (hostname === undefined) throw missing('hostname', 'a host has one')
@@ -40,8 +40,8 @@ export function targetOf(
 }
 
 /** This surface only shows hosts in regions, so the address must be in one. @throws ApiError 409 */
-export function checkRegionAround(call: Call, found: Reservation): void {
-  const { status, networkId, family, first: value } = found
+export function checkRegionAround(call: Call, reservation: Reservation): void {
+  const { status, networkId, family, first: value } = reservation
   if (status !== 'active' || networkId === null) return
   if (call.app.store.reads.regions.regionAt({ family, value }) !== null) return
   const message = `Address ${formatAddress(family, value)} lies in no region; make one first.`
@@ -53,18 +53,18 @@ export function convertedAnswer(
   { network, allocation }: ResultOf<'conversion'>,
   headers: string[],
 ): Answer {
-  const body = network === null ? hostMade(call, allocation) : regionMade(call, network)
+  const body = network === null ? convertedHost(call, allocation) : convertedRegion(call, network)
   headers.push('Location', `${IPAM_PATH}/${body.resource_type}s/${body.resource_id}`)
   return { status: 201, body: JSON.stringify(body), headers }
 }
 
-function regionMade(call: Call, network: NonNullable<ResultOf<'conversion'>['network']>) {
+function convertedRegion(call: Call, network: NonNullable<ResultOf<'conversion'>['network']>) {
   if (!isRegion(network)) throw new Error('The ledger converted a reservation to no region.')
   const shown = presentRegion(call, network)
   return { resource_id: shown.region_id, resource_type: 'region', allocation: shown }
 }
 
-function hostMade(call: Call, allocation: ResultOf<'conversion'>['allocation']) {
+function convertedHost(call: Call, allocation: ResultOf<'conversion'>['allocation']) {
   if (allocation === null) throw new Error('The ledger converted a reservation to nothing.')
   const shown = presentHost(call, allocation)
   return { resource_id: shown.host_id, resource_type: 'host', allocation: shown }

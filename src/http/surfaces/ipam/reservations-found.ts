@@ -6,8 +6,8 @@ import { notFound } from './lookup.js'
 
 const REGION_BITS = 24
 /** First octet of 10.0.0.0/8. */
-const TEN = 10n
-const TEN_SHIFT = 24n
+const FIRST_OCTET = 10n
+const FIRST_OCTET_SHIFT = 24n
 
 /**
  * Finds a reservation that is neither cancelled nor hidden, if the caller owns it or is an admin. Call `awaitRead`
@@ -41,6 +41,6 @@ export function isRegionSized({ prefixLength }: Reservation): boolean {
 
 function isRegionOrHost(reservation: Reservation): boolean {
   const { family, first, prefixLength } = reservation
-  if (family !== 4 || first >> TEN_SHIFT !== TEN) return false
+  if (family !== 4 || first >> FIRST_OCTET_SHIFT !== FIRST_OCTET) return false
   return isRegionSized(reservation) || prefixLength === IPV4_BITS
 }

@@ -17,7 +17,7 @@ import * as schemas from './reservation-schemas.js'
 import { callerOf, findReservation, findReservationInAnyStatus } from './reservations-found.js'
 
 const tag = 'Reservations'
-const one = at('/reservations/:id')
+const itemPaths = at('/reservations/:id')
 const DAY_MS = 86_400_000
 
 const writePage = jsonWriter(schemas.ReservationPage)
@@ -52,12 +52,12 @@ const createReservation = defineRoute({
     } as const
     const decided = await submit(call, command, body)
     const { reservation } = resultOf(decided.result, 'reservation')
-    const place = `${IPAM_PATH}/reservations/${reservation.uid}`
-    return changed(decided, reservation, schemas.Reservation.text(reservation, call), place)
+    const location = `${IPAM_PATH}/reservations/${reservation.uid}`
+    return changed(decided, reservation, schemas.Reservation.text(reservation, call), location)
   },
 })
 
-type PlaceAsked = {
+type PlaceInput = {
   readonly resource_type: string
   readonly x_octet: number
   readonly y_octet: number
@@ -69,7 +69,7 @@ const Z_FIRST = 1
 const Z_LAST = 254
 
 /** @throws ApiError 400 */
-function cidrOf({ resource_type, x_octet: x, y_octet: y, z_octet: z }: PlaceAsked): string {
+function cidrOf({ resource_type, x_octet: x, y_octet: y, z_octet: z }: PlaceInput): string {
   if (resource_type === 'region') return `10.${x}.${y}.0/24`
   if (z === undefined || z === null) throw missing('z_octet', 'a host has one')
   if (z < Z_FIRST || z > Z_LAST)
@@ -105,7 +105,7 @@ const listReservations = defineRoute({
 
 const readReservation = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamReadReservation',
   tag,
   summary: 'Read a reservation',
@@ -141,10 +141,10 @@ const convertReservation = defineRoute({
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
     await call.awaitNewest()
-    const found = findReservationInAnyStatus(call, call.param('id'))
-    const to: Command<'reservation.convert'>['to'] = targetOf(found, body)
-    if ('host' in to) checkRegionAround(call, found)
-    const command = { type: 'reservation.convert', id: found.id, ifRevision, to } as const
+    const reservation = findReservationInAnyStatus(call, call.param('id'))
+    const to: Command<'reservation.convert'>['to'] = targetOf(reservation, body)
+    if ('host' in to) checkRegionAround(call, reservation)
+    const command = { type: 'reservation.convert', id: reservation.id, ifRevision, to } as const
     const { result, headers } = await submit(call, command, body)
     return convertedAnswer(call, resultOf(result, 'conversion'), headers)
   },
@@ -152,7 +152,7 @@ const convertReservation = defineRoute({
 
 const deleteReservation = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'ipamDeleteReservation',
   tag,
   summary: 'Cancel a reservation',
@@ -165,8 +165,8 @@ const deleteReservation = defineRoute({
     const ifRevision = ifMatchRevision(call)
     await call.awaitNewest()
     // With an Idempotency-Key this may be a retry, so submit it even if the reservation is already cancelled.
-    const retried = call.header('idempotency-key') !== undefined
-    const find = retried ? findReservationInAnyStatus : findReservation
+    const mayBeRetry = call.header('idempotency-key') !== undefined
+    const find = mayBeRetry ? findReservationInAnyStatus : findReservation
     const { id, status } = find(call, call.param('id'))
     const command =
       status === 'active' || status === 'cancelled'

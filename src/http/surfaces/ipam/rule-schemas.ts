@@ -22,9 +22,9 @@ const threshold = Type.Number({
   ...between(0, 100),
   description: 'Percent, to two decimals.',
 })
-const watched = nameIn(watchedTypes)
+const watchedType = nameIn(watchedTypes)
 /** Not an enum, which would need null as a value. */
-const watchedOrNull = Type.Unsafe<NotificationRule['resourceType']>(
+const watchedTypeOrNull = Type.Unsafe<NotificationRule['resourceType']>(
   Type.String({
     pattern: '^(?:country|region)$',
     [ERROR_CLAUSE]: 'it must be country or region',
@@ -33,14 +33,14 @@ const watchedOrNull = Type.Unsafe<NotificationRule['resourceType']>(
   }),
 )
 const resourceIds = Type.Array(resourceId, { maxItems: RULE_RESOURCES_MAX, uniqueItems: true })
-const channelsTaken = Type.Array(nameIn(channels), {
+const channelList = Type.Array(nameIn(channels), {
   minItems: 1,
   uniqueItems: true,
   description: 'Only in_app is supported.',
 })
 
-const narrowing = {
-  resource_type: Type.Optional(watchedOrNull),
+const scopeFields = {
+  resource_type: Type.Optional(watchedTypeOrNull),
   resource_ids: Type.Optional({
     ...resourceIds,
     nullable: true,
@@ -52,10 +52,10 @@ export const NewRule = Type.Object(
   {
     rule_name: name,
     conditions: Type.Object(
-      { utilization_threshold: threshold, ...narrowing },
+      { utilization_threshold: threshold, ...scopeFields },
       { title: 'NewRuleConditions', ...strict },
     ),
-    notification_channels: Type.Optional(channelsTaken),
+    notification_channels: Type.Optional(channelList),
     severity: Type.Optional(severity),
   },
   { title: 'NewRule', ...strict },
@@ -66,11 +66,11 @@ export const RuleChange = Type.Object(
     rule_name: Type.Optional(name),
     conditions: Type.Optional(
       Type.Object(
-        { utilization_threshold: Type.Optional(threshold), ...narrowing },
+        { utilization_threshold: Type.Optional(threshold), ...scopeFields },
         { title: 'RuleConditionsChange', ...strict },
       ),
     ),
-    notification_channels: Type.Optional(channelsTaken),
+    notification_channels: Type.Optional(channelList),
     severity: Type.Optional(severity),
     is_active: Type.Optional(Type.Boolean()),
   },
@@ -79,7 +79,7 @@ export const RuleChange = Type.Object(
 
 const Conditions = view<NotificationRule, Call>('RuleConditions', {
   utilization_threshold: [Type.Number(), rule => rule.threshold / 100],
-  resource_type: [Type.Optional(watched), rule => rule.resourceType ?? undefined],
+  resource_type: [Type.Optional(watchedType), rule => rule.resourceType ?? undefined],
   resource_ids: [
     Type.Optional(
       Type.Array(Type.String({ nullable: true }) as TSchema, {

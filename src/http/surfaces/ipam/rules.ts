@@ -14,7 +14,7 @@ import * as schemas from './rule-schemas.js'
 
 const tag = 'Notification rules'
 const paths = at('/notifications/rules')
-const one = at('/notifications/rules/:id')
+const itemPaths = at('/notifications/rules/:id')
 
 const createRule = defineRoute({
   method: 'POST',
@@ -58,7 +58,7 @@ const listRules = defineRoute({
 
 const updateRule = defineRoute({
   method: 'PATCH',
-  paths: one,
+  paths: itemPaths,
   id: 'updateRule',
   tag,
   summary: 'Change a rule',
@@ -90,7 +90,7 @@ const updateRule = defineRoute({
 
 const deleteRule = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteRule',
   tag,
   summary: 'Delete a rule',
@@ -124,11 +124,11 @@ function changeOf(
   body: Static<typeof schemas.RuleChange>,
   rule: NotificationRule | null,
 ): Command<'rule.update'>['set'] {
-  const { utilization_threshold: threshold, ...narrowing } = body.conditions ?? {}
+  const { utilization_threshold: threshold, ...scope } = body.conditions ?? {}
   return {
     ...(body.rule_name === undefined ? {} : { name: body.rule_name }),
     ...(threshold === undefined ? {} : { threshold: hundredths(threshold) }),
-    ...narrowedBy(call, narrowing, rule),
+    ...scopeChanges(call, scope, rule),
     ...omitUndefined({
       channels: body.notification_channels,
       severity: body.severity,
@@ -137,14 +137,14 @@ function changeOf(
   }
 }
 
-type Narrowing = Pick<
+type RuleScope = Pick<
   NonNullable<Static<typeof schemas.RuleChange>['conditions']>,
   'resource_type' | 'resource_ids'
 >
 
 /** Changing the resource type requires new ids if the rule has any. @throws ApiError 400, 404 */
-function narrowedBy(call: Call, given: Narrowing, rule: NotificationRule | null) {
-  const { resource_type: type, resource_ids: ids } = given
+function scopeChanges(call: Call, scope: RuleScope, rule: NotificationRule | null) {
+  const { resource_type: type, resource_ids: ids } = scope
   const resourceType = type === undefined ? (rule?.resourceType ?? null) : type
   if (ids !== undefined)
     return {

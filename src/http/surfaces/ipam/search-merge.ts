@@ -18,14 +18,14 @@ export async function mergedPage<Region, Host>(
   const before = await regionsBefore(lists, skip)
   const hosts = await hostsAt(skip - before, limit)
   const page: (Region | Host)[] = []
-  let [at, host] = [before, 0]
+  let [regionIndex, hostIndex] = [before, 0]
   while (page.length < limit) {
-    const [nextRegion, nextHost] = [regions[at], hosts[host]]
+    const [nextRegion, nextHost] = [regions[regionIndex], hosts[hostIndex]]
     if (nextRegion === undefined && nextHost === undefined) break
     const isRegion =
       nextHost === undefined || (nextRegion !== undefined && compare(nextRegion, nextHost) < 0)
-    if (isRegion) at += 1
-    else host += 1
+    if (isRegion) regionIndex += 1
+    else hostIndex += 1
     page.push((isRegion ? nextRegion : nextHost) as Region | Host)
   }
   return page

@@ -39,24 +39,24 @@ export type Sortable = {
 
 export const byAddress: SortKey = { field: 'ip_address', descending: false }
 
-const EQUAL = 1
-const BEGINS = 0.9
-const WITHIN = 0.8
+const EXACT_SCORE = 1
+const PREFIX_SCORE = 0.9
+const SUBSTRING_SCORE = 0.8
 /** Relevance of a region when only the end of an address was searched. */
-const SUFFIX_ONLY = 0.7
+const SUFFIX_SCORE = 0.7
 
 /** Scores how well the text matches. @param word a lowercase substring of the text */
 export function matchScore(text: string, word: string): number {
-  const letters = fold(text)
-  if (letters === word) return EQUAL
-  return letters.startsWith(word) ? BEGINS : WITHIN
+  const folded = fold(text)
+  if (folded === word) return EXACT_SCORE
+  return folded.startsWith(word) ? PREFIX_SCORE : SUBSTRING_SCORE
 }
 
 export function regionRelevance(name: string, query: SearchQuery): number {
   if (query.regionName !== null) return matchScore(name, query.regionName)
-  if (query.address === null) return EQUAL
-  if (query.address.startsWith('.')) return SUFFIX_ONLY
-  return isFullAddress(query.address) ? WITHIN : BEGINS
+  if (query.address === null) return EXACT_SCORE
+  if (query.address.startsWith('.')) return SUFFIX_SCORE
+  return isFullAddress(query.address) ? SUBSTRING_SCORE : PREFIX_SCORE
 }
 
 /** Scores by hostname, else by region name (slightly lower), else by address. */
@@ -71,8 +71,8 @@ export function hostRelevance(
   if (query.hostname !== null) return matchScore(hostname ?? '', query.hostname)
   if (query.regionName !== null)
     return Math.round(matchScore(regionName, query.regionName) * 90) / 100
-  if (query.address === null || query.address === address) return EQUAL
-  return address.startsWith(query.address) ? BEGINS : WITHIN
+  if (query.address === null || query.address === address) return EXACT_SCORE
+  return address.startsWith(query.address) ? PREFIX_SCORE : SUBSTRING_SCORE
 }
 
 function isFullAddress(address: string): boolean {
@@ -86,10 +86,10 @@ export function readOrder(text: string | undefined, query: SearchQuery): SearchO
     .map(part => part.trim())
     .filter(part => part !== '')
     .map(part => readKey(part, text))
-  const asked: readonly SortKey[] =
+  const sortKeys: readonly SortKey[] =
     keys.length === 0 ? [{ field: 'relevance', descending: true }] : keys
-  const first = asked[0]?.field === 'type' ? asked[0] : null
-  const rest = first === null ? asked : asked.slice(1)
+  const first = sortKeys[0]?.field === 'type' ? sortKeys[0] : null
+  const rest = first === null ? sortKeys : sortKeys.slice(1)
   const column = rest.findIndex(({ field }) => variesByHost(field, query))
   checkRelevance(rest, query, text)
   return {
@@ -100,9 +100,9 @@ export function readOrder(text: string | undefined, query: SearchQuery): SearchO
 }
 
 function readKey(part: string, text: string | undefined): SortKey {
-  const [written = '', given, ...more] = part.split(':')
-  const name = written === 'relevance_score' ? 'relevance' : written
-  const direction = given ?? (name === 'relevance' ? 'desc' : 'asc')
+  const [rawName = '', rawDirection, ...more] = part.split(':')
+  const name = rawName === 'relevance_score' ? 'relevance' : rawName
+  const direction = rawDirection ?? (name === 'relevance' ? 'desc' : 'asc')
   const field = fields.find(known => known === name)
   if (field === undefined || more.length > 0)
     throw invalid('sort_by', text, `fields are ${fields.join(', ')}`)
@@ -118,11 +118,11 @@ function variesByHost(field: SortField, { hostname }: SearchQuery): boolean {
 }
 
 function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: string | undefined) {
-  const at = keys.findIndex(({ field }) => field === 'relevance')
-  if (at === -1) return
-  if (keys[at]?.descending === false)
+  const index = keys.findIndex(({ field }) => field === 'relevance')
+  if (index === -1) return
+  if (keys[index]?.descending === false)
     throw invalid('sort_by', text, 'relevance has only one direction, desc')
-  if (at > 0 && variesByHost('relevance', query))
+  if (index > 0 && variesByHost('relevance', query))
     throw invalid(
       'sort_by',
       text,
@@ -131,28 +131,28 @@ function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: stri
 }
 
 /** Compares by the sort keys that hosts inherit from their region. */
-export function compareKeys(one: Sortable, other: Sortable, { keys }: SearchOrder): number {
+export function compareKeys(left: Sortable, right: Sortable, { keys }: SearchOrder): number {
   for (const { field, descending } of keys) {
-    const compared = compareIn(one, other, field)
+    const compared = compareIn(left, right, field)
     if (compared !== 0) return descending ? -compared : compared
   }
   return 0
 }
 
 /** For two hosts, this matches the order used by the store's finder. */
-export function compareHits(one: Sortable, other: Sortable, order: SearchOrder): number {
-  const byKeys = compareKeys(one, other, order)
+export function compareHits(left: Sortable, right: Sortable, order: SearchOrder): number {
+  const byKeys = compareKeys(left, right, order)
   if (byKeys !== 0) return byKeys
   const { field, descending } = order.column ?? byAddress
-  const compared = order.column === null ? 0 : compareIn(one, other, field)
+  const compared = order.column === null ? 0 : compareIn(left, right, field)
   if (compared !== 0) return descending ? -compared : compared
-  if (one.type !== other.type) return one.type === 'region' ? -1 : 1
-  const place = compareIn(one, other, 'ip_address')
-  return descending && field !== 'relevance' ? -place : place
+  if (left.type !== right.type) return left.type === 'region' ? -1 : 1
+  const addressOrder = compareIn(left, right, 'ip_address')
+  return descending && field !== 'relevance' ? -addressOrder : addressOrder
 }
 
-function compareIn(one: Sortable, other: Sortable, field: SortField): number {
-  return compareValues(valueIn(one, field), valueIn(other, field))
+function compareIn(left: Sortable, right: Sortable, field: SortField): number {
+  return compareValues(valueIn(left, field), valueIn(right, field))
 }
 
 export type SortValue = string | number | bigint | null
@@ -179,8 +179,8 @@ export function valueIn(hit: Sortable, field: SortField): SortValue {
 }
 
 /** Missing values come last. */
-export function compareValues(one: SortValue, other: SortValue): number {
-  if (one === other) return 0
-  if (one === null || other === null) return one === null ? 1 : -1
-  return one < other ? -1 : 1
+export function compareValues(left: SortValue, right: SortValue): number {
+  if (left === right) return 0
+  if (left === null || right === null) return left === null ? 1 : -1
+  return left < right ? -1 : 1
 }

@@ -25,7 +25,7 @@ export type SearchQuery = {
   readonly hostname: string | null
   readonly regionName: string | null
   /** `hostname` and `regionName` come from one word: either may match. */
-  readonly isEither: boolean
+  readonly matchesEitherName: boolean
   /** null: any; empty: no country matches. */
   readonly countries: readonly Country[] | null
   readonly status: RegionStatus | null
@@ -36,29 +36,29 @@ export type SearchQuery = {
   readonly type: 'region' | 'host' | null
 }
 
-const ADDRESS_BEGINNING = /^[\d.]+$/
+const ADDRESS_PREFIX = /^[\d.]+$/
 const RANGE = /^\s*([\d.]+)\s*-\s*([\d.]+)\s*$/
 
 /** Call `awaitRead` first. @throws ApiError 400 */
-export function readSearch(call: Call, asked: AskedSearch): SearchQuery {
-  const { q, tags, created_after: after, created_before: before } = asked
-  const isAddress = ADDRESS_BEGINNING.test(q?.trim() ?? '')
-  if (wordOf(q) !== null) checkAlone(asked, isAddress)
+export function readSearch(call: Call, params: AskedSearch): SearchQuery {
+  const { q, tags, created_after: after, created_before: before } = params
+  const isAddress = ADDRESS_PREFIX.test(q?.trim() ?? '')
+  if (wordOf(q) !== null) checkNoOverlapWithQ(params, isAddress)
   const word = isAddress ? null : wordOf(q)
-  const hostname = word ?? wordOf(asked.hostname)
+  const hostname = word ?? wordOf(params.hostname)
   return {
-    address: addressOf(isAddress ? q : asked.ip_address, isAddress ? 'q' : 'ip_address'),
-    range: rangeOf(asked),
+    address: addressOf(isAddress ? q : params.ip_address, isAddress ? 'q' : 'ip_address'),
+    range: rangeOf(params),
     hostname,
-    regionName: word ?? wordOf(asked.region_name),
-    isEither: word !== null,
-    countries: countriesOf(call, asked),
-    status: (asked.status as RegionStatus | undefined) ?? null,
-    owner: wordOf(asked.owner),
+    regionName: word ?? wordOf(params.region_name),
+    matchesEitherName: word !== null,
+    countries: countriesOf(call, params),
+    status: (params.status as RegionStatus | undefined) ?? null,
+    owner: wordOf(params.owner),
     tags: tags === undefined || tags.trim() === '' ? { tags: [], any: false } : readTagQuery(tags),
     fromMs: after === undefined ? null : beginOf('created_after', after),
     beforeMs: before === undefined ? null : beginOf('created_before', before),
-    type: (asked.resource_type as SearchQuery['type'] | undefined) ?? null,
+    type: (params.resource_type as SearchQuery['type'] | undefined) ?? null,
   }
 }
 
@@ -68,24 +68,24 @@ function wordOf(text: string | undefined): string | null {
   return word === '' ? null : word
 }
 
-function checkAlone(asked: AskedSearch, isAddress: boolean): void {
+function checkNoOverlapWithQ(params: AskedSearch, isAddress: boolean): void {
   const others = isAddress ? (['ip_address'] as const) : (['hostname', 'region_name'] as const)
-  const other = others.find(name => wordOf(asked[name]) !== null)
-  if (other !== undefined) throw invalid('q', asked.q, `it does not go with ${other}`)
+  const other = others.find(name => wordOf(params[name]) !== null)
+  if (other !== undefined) throw invalid('q', params.q, `it does not go with ${other}`)
 }
 
 function addressOf(text: string | undefined, field: string): string | null {
   const word = wordOf(text)
-  if (word === null || ADDRESS_BEGINNING.test(word)) return word
+  if (word === null || ADDRESS_PREFIX.test(word)) return word
   throw invalid(field, text, 'it must be an IPv4 address, or its beginning')
 }
 
 function rangeOf({ cidr, ip_range: range }: AskedSearch): AddressRange | null {
-  const ranges = [readCidr(cidr), readRange(range)].filter(each => each !== null)
-  const [one = null, other = one] = ranges
-  if (one === null || other === null) return null
-  const first = one.first > other.first ? one : other
-  const last = one.last < other.last ? one : other
+  const ranges = [readCidr(cidr), readRange(range)].filter(parsed => parsed !== null)
+  const [left = null, right = left] = ranges
+  if (left === null || right === null) return null
+  const first = left.first > right.first ? left : right
+  const last = left.last < right.last ? left : right
   return { first: first.first, last: last.last }
 }
 
@@ -109,10 +109,12 @@ function readRange(text: string | undefined): AddressRange | null {
 }
 
 function countriesOf(call: Call, { country, continent }: AskedSearch): readonly Country[] | null {
-  const [name, part] = [wordOf(country), wordOf(continent)]
-  if (name === null && part === null) return null
+  const [name, continentName] = [wordOf(country), wordOf(continent)]
+  if (name === null && continentName === null) return null
   const named = name === null ? null : countryNamed(call, name)
   const all = call.app.store.reads.regions.countries()
   const countries = name === null ? all : all.filter(({ id }) => id === named?.id)
-  return countries.filter(each => part === null || fold(each.continent) === part)
+  return countries.filter(
+    candidate => continentName === null || fold(candidate.continent) === continentName,
+  )
 }

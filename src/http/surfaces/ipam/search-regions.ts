@@ -33,7 +33,7 @@ export type SearchedRegions = {
   readonly shownCount: number
   readonly hostRegions: NonNullable<HostQuery['regions']> | null
   /** Only hosts in these regions can match; null means any region. */
-  readonly around: readonly RegionHit[] | null
+  readonly hostScope: readonly RegionHit[] | null
 }
 
 /** Call `awaitRead` first. @param rows how many results are needed, counted from the first @throws ClientGone */
@@ -42,43 +42,43 @@ export async function searchRegions(
   { query, order }: { readonly query: SearchQuery; readonly order: SearchOrder },
   rows: number,
 ): Promise<SearchedRegions> {
-  const showsRegions = query.type !== 'host' && (query.hostname === null || query.isEither)
+  const showsRegions = query.type !== 'host' && (query.hostname === null || query.matchesEitherName)
   const [isLimited, isOrdered] = [limitsHosts(query), ordersHosts(query, order)]
   if (!showsRegions && !isLimited && !isOrdered)
-    return { shown: [], shownCount: 0, hostRegions: null, around: null }
-  const compare = (one: RegionHit, other: RegionHit) => compareHits(one, other, order)
-  const around: RegionHit[] = []
+    return { shown: [], shownCount: 0, hostRegions: null, hostScope: null }
+  const compare = (left: RegionHit, right: RegionHit) => compareHits(left, right, order)
+  const hostScope: RegionHit[] = []
   const shown = new TopK<RegionHit>(rows, compare)
-  const hasHosts = regionFilter(query)
+  const passesRegionFilter = regionFilter(query)
   await visitInSlices(call, candidates(call, query), network => {
-    if (!isRegion(network) || !hasHosts(network)) return
-    const isHit = showsRegions && isShown(network, query)
+    if (!isRegion(network) || !passesRegionFilter(network)) return
+    const isHit = showsRegions && matchesRegion(network, query)
     if (!isHit && !isLimited && !isOrdered) return
     const hit = new RegionHit(call, network, query)
-    if (isLimited || isOrdered) around.push(hit)
+    if (isLimited || isOrdered) hostScope.push(hit)
     if (isHit) shown.add(hit)
   })
   const found = { shown: await sortInSlices(call, shown.kept, compare), shownCount: shown.count }
-  if (!isLimited && !isOrdered) return { ...found, hostRegions: null, around: null }
-  const hostRegions = await ranked(call, around, order)
-  return { ...found, hostRegions, around: isLimited ? around : null }
+  if (!isLimited && !isOrdered) return { ...found, hostRegions: null, hostScope: null }
+  const hostRegions = await ranked(call, hostScope, order)
+  return { ...found, hostRegions, hostScope: isLimited ? hostScope : null }
 }
 
 function ordersHosts({ hostname, regionName }: SearchQuery, { keys }: SearchOrder): boolean {
-  const isOfRegions = regionName !== null && hostname === null
-  return keys.some(({ field }) => field !== 'type' && (field !== 'relevance' || isOfRegions))
+  const scoresByRegionName = regionName !== null && hostname === null
+  return keys.some(({ field }) => field !== 'type' && (field !== 'relevance' || scoresByRegionName))
 }
 
 /** The regions in the queried address range if it is small; otherwise all regions. */
 function candidates(call: Call, query: SearchQuery): Iterable<Network> {
   const { regions } = call.app.store.reads
-  const asked = query.range ?? addressRange(query.address)
-  if (asked === null) return regions.regions()
-  const [first, last] = [asked.first >> REGION_BITS, asked.last >> REGION_BITS]
+  const range = query.range ?? addressRange(query.address)
+  if (range === null) return regions.regions()
+  const [first, last] = [range.first >> REGION_BITS, range.last >> REGION_BITS]
   if (last - first >= CANDIDATES_MAX) return regions.regions()
   const found: Network[] = []
-  for (let at = first; at <= last; at += 1n) {
-    const network = regions.regionAt({ family: 4, value: at << REGION_BITS })
+  for (let key = first; key <= last; key += 1n) {
+    const network = regions.regionAt({ family: 4, value: key << REGION_BITS })
     if (network !== null) found.push(network)
   }
   return found
@@ -91,47 +91,51 @@ function addressRange(text: string | null): AddressRange | null {
 }
 
 /** Whether conditions on regions also limit hosts. */
-function limitsHosts({ countries, status, regionName, isEither }: SearchQuery): boolean {
-  return countries !== null || status !== null || (regionName !== null && !isEither)
+function limitsHosts({ countries, status, regionName, matchesEitherName }: SearchQuery): boolean {
+  return countries !== null || status !== null || (regionName !== null && !matchesEitherName)
 }
 
-function regionFilter({ countries, status, regionName, isEither }: SearchQuery) {
+function regionFilter({ countries, status, regionName, matchesEitherName }: SearchQuery) {
   return (network: Region): boolean => {
     const { x } = octetsOf(network)
     if (countries !== null && !countries.some(({ xFirst, xLast }) => xFirst <= x && x <= xLast))
       return false
     if (status !== null && network.region.status !== status) return false
-    const isNamed = regionName !== null && !isEither
-    return !isNamed || fold(network.region.name).includes(regionName)
+    const filtersByName = regionName !== null && !matchesEitherName
+    return !filtersByName || fold(network.region.name).includes(regionName)
   }
 }
 
-function isShown(network: Region, query: SearchQuery): boolean {
-  const { isEither, regionName, owner, tags, fromMs, beforeMs, range } = query
+function matchesRegion(network: Region, query: SearchQuery): boolean {
+  const { matchesEitherName, regionName, owner, tags, fromMs, beforeMs, range } = query
   const { region } = network
   const { name, createdMs } = region
-  if (isEither && !fold(name).includes(regionName ?? '')) return false
+  if (matchesEitherName && !fold(name).includes(regionName ?? '')) return false
   if (owner !== null && fold(region.owner ?? '') !== owner) return false
   if (fromMs !== null && createdMs < fromMs) return false
   if (beforeMs !== null && createdMs >= beforeMs) return false
   if (range !== null && !overlap(range, networkRange(network))) return false
-  const hasTag = (tag: string) => network.tags.some(own => own === tag || own.startsWith(`${tag}=`))
+  const hasTag = (tag: string) =>
+    network.tags.some(networkTag => networkTag === tag || networkTag.startsWith(`${tag}=`))
   if (tags.tags.length > 0 && !(tags.any ? tags.tags.some(hasTag) : tags.tags.every(hasTag)))
     return false
   return query.address === null || hasAddress(network, query.address)
 }
 
-function overlap(one: AddressRange, other: AddressRange): boolean {
-  const isAny = one.first <= one.last
-  return isAny && one.first <= other.last && other.first <= one.last
+function overlap(left: AddressRange, right: AddressRange): boolean {
+  const isNonEmpty = left.first <= left.last
+  return isNonEmpty && left.first <= right.last && right.first <= left.last
 }
 
 /** A full address must lie in the region; a partial one must match its beginning or end. */
 function hasAddress(region: Region, address: string): boolean {
   const { x, y } = octetsOf(region)
   if (address.startsWith('.')) {
-    const own = address.slice(0, address.lastIndexOf('.') + 1)
-    return `10.${x}.${y}.0`.includes(address) || (own !== '.' && `10.${x}.${y}.`.endsWith(own))
+    const leadingOctets = address.slice(0, address.lastIndexOf('.') + 1)
+    return (
+      `10.${x}.${y}.0`.includes(address) ||
+      (leadingOctets !== '.' && `10.${x}.${y}.`.endsWith(leadingOctets))
+    )
   }
   const parts = address.split('.')
   if (parts.length === 4 && parts[3] !== '') return address.startsWith(`10.${x}.${y}.`)

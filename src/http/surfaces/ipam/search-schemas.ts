@@ -54,7 +54,7 @@ export const AskedSearch = Type.Object({
 })
 export type AskedSearch = Static<typeof AskedSearch>
 
-const both = {
+const commonFields = {
   region_name: Type.String(),
   region_id: Type.String(),
   country: stringOrNull,
@@ -66,7 +66,7 @@ const both = {
 const Hit = Type.Object(
   {
     type: Type.String({ enum: ['region', 'host'] }),
-    ...both,
+    ...commonFields,
     cidr: Type.Optional(Type.String({ description: 'Regions only.' })),
     status: Type.Optional(Type.String({ description: 'Regions only.' })),
     host_id: Type.Optional(Type.String({ description: 'Hosts only, like the fields after it.' })),

@@ -41,7 +41,7 @@ const writePage = jsonWriter(schemas.SearchPage)
 type HostHit = Sortable & {
   readonly type: 'host'
   readonly host: Allocation
-  readonly in: RegionHit
+  readonly regionHit: RegionHit
 }
 type Hit = RegionHit | HostHit
 type Search = {
@@ -72,15 +72,15 @@ const search = defineRoute({
   },
 })
 
-async function searchText(call: Call, asked: schemas.AskedSearch): Promise<string> {
-  const query = readSearch(call, asked)
-  const order = readOrder(asked.sort_by, query)
-  const window = windowOf(asked)
+async function searchText(call: Call, params: schemas.AskedSearch): Promise<string> {
+  const query = readSearch(call, params)
+  const order = readOrder(params.sort_by, query)
+  const window = windowOf(params)
   const regions = await searchRegions(call, { query, order }, window.skip + window.limit)
-  const hostCount = await knownHosts(call, query, regions)
+  const hostCount = await knownHostCount(call, query, regions)
   const found = await pageOf({ call, query, order, regions, hostCount }, window)
   const { rows, total, totalIsExact } = found
-  const pagination = paginationOf(asked, total)
+  const pagination = paginationOf(params, total)
   return writePage({
     results: rows.map(hit => presentHit(call, hit)),
     ...(totalIsExact
@@ -116,10 +116,10 @@ async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
 
 async function hostsOf(search: Search, window: Window): Promise<Found<Allocation>> {
   const { call, query, regions } = search
-  const isNone = query.type === 'region' || regions.hostRegions?.keys.length === 0
-  if (isNone || isEmpty(query)) return { rows: [], total: 0, totalIsExact: true }
-  const asked = hostQuery(search, window)
-  return withSignal(call, signal => call.app.store.finder.hosts(asked, signal))
+  const matchesNothing = query.type === 'region' || regions.hostRegions?.keys.length === 0
+  if (matchesNothing || isEmpty(query)) return { rows: [], total: 0, totalIsExact: true }
+  const finderQuery = hostQuery(search, window)
+  return withSignal(call, signal => call.app.store.finder.hosts(finderQuery, signal))
 }
 
 /** The CIDR and the range do not overlap. */
@@ -148,17 +148,17 @@ function hostQuery({ query, order, regions, hostCount }: Search, window: Window)
 }
 
 /** The number of matching hosts if the query filters only on regions; otherwise null. */
-async function knownHosts(
+async function knownHostCount(
   call: Call,
   { address, range, hostname, owner, tags, fromMs, beforeMs, type }: SearchQuery,
-  { around }: SearchedRegions,
+  { hostScope }: SearchedRegions,
 ): Promise<number | null> {
   if (type === 'region') return 0
   const conditions = [address, range, hostname, owner, fromMs, beforeMs]
-  if (tags.tags.length > 0 || conditions.some(each => each !== null)) return null
-  if (around === null) return sum(regionTotals(call).hosts)
+  if (tags.tags.length > 0 || conditions.some(condition => condition !== null)) return null
+  if (hostScope === null) return sum(regionTotals(call).hosts)
   let count = 0
-  await visitInSlices(call, around, ({ hosts }) => {
+  await visitInSlices(call, hostScope, ({ hosts }) => {
     count += hosts
   })
   return count
@@ -176,7 +176,7 @@ function hostHit({ call, query }: Search, host: Allocation): HostHit[] {
     {
       type: 'host',
       host,
-      in: region,
+      regionHit: region,
       ...{ relevance, country, allocated, regionName, address: first },
       hostname: hostname === null ? null : fold(hostname),
       createdMs: host.allocatedMs,
@@ -185,7 +185,7 @@ function hostHit({ call, query }: Search, host: Allocation): HostHit[] {
 }
 
 function presentHit(call: Call, hit: Hit) {
-  const { region, country, countryCode, allocated } = hit.type === 'region' ? hit : hit.in
+  const { region, country, countryCode, allocated } = hit.type === 'region' ? hit : hit.regionHit
   const shared = {
     region_name: region.region.name,
     region_id: uuidOf(call, 'region', region.id),

@@ -8,21 +8,21 @@ import type { App } from '../../app.js'
 const SHARES_WAITING_MAX = 10_000
 const COMMAND_TIMEOUT_MS = 5000
 
-type Waiting = { count: number; readonly done: Deferred<void> }
+type PendingViews = { count: number; readonly done: Deferred<void> }
 const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
 
 export class ShareViews {
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #waiting = new Map<number, PendingViews>()
   #isSending = false
 
   constructor(readonly app: Pick<App, 'gateway' | 'log'>) {}
 
   /** Resolves once the view has been counted or dropped. */
   count(shareId: number): Promise<void> {
-    const known = this.#waiting.get(shareId)
-    if (known !== undefined) {
-      known.count += 1
-      return known.done.promise
+    const existing = this.#waiting.get(shareId)
+    if (existing !== undefined) {
+      existing.count += 1
+      return existing.done.promise
     }
     if (this.#waiting.size >= SHARES_WAITING_MAX) return Promise.resolve()
     const waiting = { count: 1, done: deferred<void>() }
@@ -41,7 +41,7 @@ export class ShareViews {
     this.#isSending = false
   }
 
-  async #send(batch: readonly (readonly [number, Waiting])[]): Promise<void> {
+  async #send(batch: readonly (readonly [number, PendingViews])[]): Promise<void> {
     const views = batch.map(([id, { count }]) => ({ id, count }))
     const context = { origin: SYSTEM_ORIGIN, principal: null, idempotency: null }
     try {
@@ -59,9 +59,9 @@ export class ShareViews {
 const byApp = new WeakMap<App, ShareViews>()
 
 export function shareViewsOf(app: App): ShareViews {
-  const known = byApp.get(app)
-  if (known !== undefined) return known
-  const made = new ShareViews(app)
-  byApp.set(app, made)
-  return made
+  const existing = byApp.get(app)
+  if (existing !== undefined) return existing
+  const created = new ShareViews(app)
+  byApp.set(app, created)
+  return created
 }

@@ -21,7 +21,7 @@ const TOKEN_ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
 /** 134 random bits. */
 const TOKEN_CHARS = 26
 /** How long a response waits for its view to be counted. */
-const COUNTED_WITHIN_MS = 1000
+const VIEW_COUNT_WAIT_MS = 1000
 
 const createShare = defineRoute({
   method: 'POST',
@@ -72,9 +72,9 @@ const listShares = defineRoute({
   answers: { 200: { description: 'Your shares.', schema: schemas.Shares } },
   handle: async (call, { query }) => {
     const { personal } = call.app.store.reads
-    const { things, page } = await listOwnOrAll(call, query, id => personal.sharesOf(id))
+    const { items, page } = await listOwnOrAll(call, query, id => personal.sharesOf(id))
     const body = JSON.stringify({
-      shares: things.map(share => schemas.Share.show(share, call)),
+      shares: items.map(share => schemas.Share.show(share, call)),
       ...page,
     })
     return { status: 200, body, headers: noStoreHeaders }
@@ -135,7 +135,7 @@ function findShared({ app }: Call, token: string): Share | null {
 
 function countView(app: App, shareId: number): Promise<void> {
   return new Promise(resolve => {
-    const cancel = app.clock.after(COUNTED_WITHIN_MS, resolve)
+    const cancel = app.clock.after(VIEW_COUNT_WAIT_MS, resolve)
     void shareViewsOf(app)
       .count(shareId)
       .then(() => {

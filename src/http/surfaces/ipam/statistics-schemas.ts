@@ -36,7 +36,7 @@ export const Dashboard = Type.Object(
   { title: 'IpamDashboard', ...strict },
 )
 
-const about = {
+const resourceFields = {
   resource_type: nameIn(resourceTypes),
   resource_id: Type.String({ description: 'As given in the request.' }),
 }
@@ -44,7 +44,7 @@ const about = {
 /** One schema for forecasts and for "not enough data". */
 export const Forecast = Type.Object(
   {
-    ...about,
+    ...resourceFields,
     status: Type.Optional(Type.String({ enum: ['insufficient_data'] })),
     message: Type.Optional(Type.String()),
     current_data_points: Type.Optional(Type.Integer()),

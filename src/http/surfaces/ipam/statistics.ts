@@ -27,7 +27,7 @@ import { periodOf, trendsText } from './trends.js'
 const tag = 'Statistics'
 const DASHBOARD_AGE_MS = 5 * 60_000
 const FORECAST_AGE_MS = DAY_MS
-const REGIONS_OF_X = 256
+const REGIONS_PER_X = 256
 const X_MAX = 255
 
 const dashboards = new AnswerCache(DASHBOARD_AGE_MS)
@@ -69,15 +69,15 @@ const readForecast = defineRoute({
   },
   handle: async call => {
     await call.awaitRead()
-    const asked = [call.param('resource_type'), call.param('resource_id')] as const
-    const body = await forecasts.answer(call, asked, () => forecastText(call, ...asked))
+    const resource = [call.param('resource_type'), call.param('resource_id')] as const
+    const body = await forecasts.answer(call, resource, () => forecastText(call, ...resource))
     return { status: 200, body }
   },
 })
 
-/** A resource's capacity and usage. `place` selects its history, and is null for a host. */
-type Measured = {
-  readonly place: {
+/** A resource's capacity and usage. `scope` selects its history, and is null for a host. */
+type Usage = {
+  readonly scope: {
     readonly regionId: number | null
     readonly xFirst: number
     readonly xLast: number
@@ -87,26 +87,26 @@ type Measured = {
 }
 
 /** @throws ApiError 400 and 404 */
-function measured(call: Call, type: string, id: string): Measured {
+function usageOf(call: Call, type: string, id: string): Usage {
   switch (type) {
     case 'country': {
       const { xFirst, xLast } = findCountry(call, id)
-      const capacity = (xLast - xFirst + 1) * REGIONS_OF_X * HOSTS_OF_REGION
+      const capacity = (xLast - xFirst + 1) * REGIONS_PER_X * HOSTS_OF_REGION
       const used = sum(regionTotals(call).allocated.slice(xFirst, xLast + 1))
-      return { place: { regionId: null, xFirst, xLast }, capacity, used }
+      return { scope: { regionId: null, xFirst, xLast }, capacity, used }
     }
     case 'region': {
       const region = findRegion(call, id)
       const used = call.app.store.reads.regions.regionFigures(region.id)?.allocated ?? 0
       return {
-        place: { regionId: region.id, xFirst: 0, xLast: X_MAX },
+        scope: { regionId: region.id, xFirst: 0, xLast: X_MAX },
         capacity: HOSTS_OF_REGION,
         used,
       }
     }
     case 'host':
       findHost(call, id)
-      return { place: null, capacity: 1, used: 1 }
+      return { scope: null, capacity: 1, used: 1 }
     default:
       throw invalid('resource_type', type, 'it must be country, region or host')
   }
@@ -115,21 +115,21 @@ function measured(call: Call, type: string, id: string): Measured {
 async function forecastText(call: Call, type: string, id: string): Promise<string> {
   const nowMs = call.app.nowMs()
   const today = Math.floor(nowMs / DAY_MS)
-  const { place, capacity, used } = measured(call, type, id)
-  const days = place === null ? [] : await daysOf(call, place, today)
-  const about = { resource_type: type, resource_id: id }
+  const { scope, capacity, used } = usageOf(call, type, id)
+  const days = scope === null ? [] : await daysOf(call, scope, today)
+  const resourceFields = { resource_type: type, resource_id: id }
   const forecast = forecastOf({ days, today, capacity, used })
-  if (forecast === null) return writeForecast({ ...about, ...insufficient(days) })
+  if (forecast === null) return writeForecast({ ...resourceFields, ...insufficient(days) })
   return writeForecast({
-    ...about,
+    ...resourceFields,
     current_utilization: percentTenths(BigInt(used), BigInt(capacity)),
     ...presentForecast(forecast, today),
     forecast_generated_at: timestamp(nowMs),
   })
 }
 
-function daysOf(call: Call, place: NonNullable<Measured['place']>, today: number) {
-  const query = { ...place, fromDay: today - FORECAST_DAYS + 1, toDay: today }
+function daysOf(call: Call, scope: NonNullable<Usage['scope']>, today: number) {
+  const query = { ...scope, fromDay: today - FORECAST_DAYS + 1, toDay: today }
   return withSignal(call, signal => call.app.store.finder.regionDays(query, signal))
 }
 
@@ -144,7 +144,7 @@ function insufficient(days: readonly RegionDay[]) {
 
 function presentForecast(forecast: Forecast, today: number) {
   const { points, perDay, daysLeft, confidence, recommendation } = forecast
-  const end =
+  const exhaustion =
     daysLeft === null
       ? {}
       : {
@@ -153,7 +153,7 @@ function presentForecast(forecast: Forecast, today: number) {
         }
   return {
     daily_allocation_rate: perDay,
-    ...end,
+    ...exhaustion,
     confidence_level: confidence,
     recommendation,
     historical_data_points: points,

@@ -43,8 +43,8 @@ export function tagListOf(map: TagMap): string[] {
 export function tagMapOf(tags: readonly string[]): TagMap {
   return Object.fromEntries(
     tags.map(tag => {
-      const at = tag.indexOf('=')
-      return at < 0 ? [tag, ''] : [tag.slice(0, at), tag.slice(at + 1)]
+      const separator = tag.indexOf('=')
+      return separator < 0 ? [tag, ''] : [tag.slice(0, separator), tag.slice(separator + 1)]
     }),
   )
 }

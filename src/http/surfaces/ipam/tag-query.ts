@@ -28,7 +28,7 @@ export function readTagQuery(text: string): TagQuery {
   if (logic !== 'AND' && logic !== 'OR') throw refuse('logic must be AND or OR')
   const maps = value.pairs.filter(([name]) => name === 'tags').map(([, map]) => map)
   if (!maps.every(isPairs)) throw refuse('tags must be an object')
-  const tags = maps.flatMap(({ pairs }) => pairs.flatMap(([key, each]) => tagsOf(key, each)))
+  const tags = maps.flatMap(({ pairs }) => pairs.flatMap(([key, item]) => tagsOf(key, item)))
   if (tags.includes(null)) throw refuse('the value of a tag must be a text, or a list of texts')
   const unique = new Set(tags.filter(tag => tag !== null))
   if (unique.size > TAGS_MAX) throw refuse(`it must have at most ${TAGS_MAX} tags`)
@@ -41,9 +41,9 @@ function isPairs(value: Value): value is Pairs {
 
 function tagsOf(key: string, value: Value): (string | null)[] {
   const values = Array.isArray(value) ? (value as readonly Value[]) : [value]
-  return values.map(each => {
-    if (typeof each === 'object') return null
-    const text = String(each)
+  return values.map(item => {
+    if (typeof item === 'object') return null
+    const text = String(item)
     return text === '' ? key : `${key}=${text}`
   })
 }

@@ -1,13 +1,13 @@
 // Finds the best of many items without sorting them all.
 
 /** Negative if the first item is better. */
-export type Compare<Item> = (one: Item, other: Item) => number
+export type Compare<Item> = (left: Item, right: Item) => number
 
 /** Breaks ties by id. */
 export function newestFirst<Item extends { readonly id: number }>(
   timeOf: (item: Item) => number,
 ): Compare<Item> {
-  return (one, other) => timeOf(other) - timeOf(one) || other.id - one.id
+  return (left, right) => timeOf(right) - timeOf(left) || right.id - left.id
 }
 
 /** Keeps the best `limit` items added to it. */
@@ -39,64 +39,64 @@ export class TopK<Item> {
     const heap = this.#heap
     if (heap.length < this.limit) {
       heap.push(item)
-      this.#rise(heap.length - 1)
+      this.#siftUp(heap.length - 1)
     } else if (heap[0] !== undefined && this.#compare(item, heap[0]) < 0) {
       heap[0] = item
-      this.#sink(0)
+      this.#siftDown(0)
     }
   }
 
   /** Empties the heap. @returns the items, best first, without the first `skip` */
   take(skip: number): Item[] {
-    const taken: Item[] = []
-    while (this.#heap.length > skip) taken.push(this.#worst())
+    const items: Item[] = []
+    while (this.#heap.length > skip) items.push(this.#popWorst())
     this.#heap.length = 0
-    return taken.reverse()
+    return items.reverse()
   }
 
-  #worst(): Item {
+  #popWorst(): Item {
     const heap = this.#heap
     const [worst, last] = [heap[0], heap.pop()]
     if (worst === undefined || last === undefined) throw new Error('There is nothing to take.')
     if (heap.length > 0) {
       heap[0] = last
-      this.#sink(0)
+      this.#siftDown(0)
     }
     return worst
   }
 
-  #rise(from: number): void {
-    let at = from
-    while (at > 0) {
-      const parent = (at - 1) >> 1
-      if (!this.#isWorseAt(at, parent)) return
-      this.#swap(at, parent)
-      at = parent
+  #siftUp(from: number): void {
+    let index = from
+    while (index > 0) {
+      const parent = (index - 1) >> 1
+      if (!this.#isWorseAt(index, parent)) return
+      this.#swap(index, parent)
+      index = parent
     }
   }
 
-  #sink(from: number): void {
-    let at = from
+  #siftDown(from: number): void {
+    let index = from
     while (true) {
-      const left = 2 * at + 1
-      let worst = at
+      const left = 2 * index + 1
+      let worst = index
       if (this.#isWorseAt(left, worst)) worst = left
       if (this.#isWorseAt(left + 1, worst)) worst = left + 1
-      if (worst === at) return
-      this.#swap(at, worst)
-      at = worst
+      if (worst === index) return
+      this.#swap(index, worst)
+      index = worst
     }
   }
 
-  #isWorseAt(at: number, than: number): boolean {
-    const [one, other] = [this.#heap[at], this.#heap[than]]
-    return one !== undefined && other !== undefined && this.#compare(other, one) < 0
+  #isWorseAt(index: number, otherIndex: number): boolean {
+    const [left, right] = [this.#heap[index], this.#heap[otherIndex]]
+    return left !== undefined && right !== undefined && this.#compare(right, left) < 0
   }
 
-  #swap(one: number, other: number): void {
-    const [first, second] = [this.#heap[one], this.#heap[other]]
+  #swap(left: number, right: number): void {
+    const [first, second] = [this.#heap[left], this.#heap[right]]
     if (first === undefined || second === undefined) return
-    this.#heap[one] = second
-    this.#heap[other] = first
+    this.#heap[left] = second
+    this.#heap[right] = first
   }
 }

@@ -10,8 +10,8 @@ const cache = new WeakMap<App, CacheEntry>()
 /** Call `awaitRead` first. */
 export function regionTotals({ app }: Call): RegionTotals {
   const appliedIndex = app.store.appliedIndex()
-  const known = cache.get(app)
-  if (known?.appliedIndex === appliedIndex) return known.totals
+  const cached = cache.get(app)
+  if (cached?.appliedIndex === appliedIndex) return cached.totals
   const totals = app.store.reads.regions.regionTotals()
   cache.set(app, { appliedIndex, totals })
   return totals

@@ -39,13 +39,13 @@ export function periodOf({ start_date: start, end_date: end }: TrendsAsked, toda
 }
 
 /** Returns JSON. Call `awaitRead` first. @throws ApiError 404 */
-export async function trendsText(call: Call, asked: TrendsAsked, period: Period): Promise<string> {
-  const series = seriesOf(period, asked.group_by ?? 'day')
-  const counted = countedBy(asked.resource_type)
-  for (const range of rangesOf(call, asked)) {
+export async function trendsText(call: Call, params: TrendsAsked, period: Period): Promise<string> {
+  const series = seriesOf(period, params.group_by ?? 'day')
+  const countsOf = counterFor(params.resource_type)
+  for (const range of rangesOf(call, params)) {
     const query = { regionId: null, ...range, fromDay: period.from, toDay: period.to }
     const days = await withSignal(call, signal => call.app.store.finder.regionDays(query, signal))
-    for (const day of days) series.add(day.day, counted(day))
+    for (const day of days) series.add(day.day, countsOf(day))
   }
   const buckets = series.buckets()
   const allocations = sum(buckets.map(bucket => bucket.allocations))
@@ -72,7 +72,7 @@ function withNetGrowth({ allocations, releases }: Counts) {
   return { allocations, releases, net_growth: allocations - releases }
 }
 
-function countedBy(type: TrendsAsked['resource_type']): (day: RegionDay) => Counts {
+function counterFor(type: TrendsAsked['resource_type']): (day: RegionDay) => Counts {
   const [regions, hosts] = [type === 'host' ? 0 : 1, type === 'region' ? 0 : 1]
   return day => ({
     allocations: regions * day.regionsCreated + hosts * day.hostsAllocated,
@@ -84,12 +84,12 @@ function rangesOf(call: Call, { country_code: code, resource_type: type }: Trend
   if (code !== undefined)
     return [findCountry(call, code)].map(({ xFirst, xLast }) => ({ xFirst, xLast }))
   return type === 'country'
-    ? joined(call.app.store.reads.regions.countries())
+    ? mergedRanges(call.app.store.reads.regions.countries())
     : [{ xFirst: 0, xLast: X_MAX }]
 }
 
 /** Merges adjacent ranges. */
-function joined(countries: readonly Country[]): XRange[] {
+function mergedRanges(countries: readonly Country[]): XRange[] {
   const ranges: XRange[] = []
   for (const { xFirst, xLast } of [...countries].sort((a, b) => a.xFirst - b.xFirst)) {
     const last = ranges.at(-1)

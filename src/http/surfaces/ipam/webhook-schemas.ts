@@ -30,10 +30,10 @@ const url = Type.String({
   description: 'http or https, without a user name.',
   examples: ['https://your-app.com/webhooks/ipam'],
 })
-const about = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
+const webhookDescription = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
 
 export const NewWebhook = Type.Object(
-  { webhook_url: url, events, description: Type.Optional(about) },
+  { webhook_url: url, events, description: Type.Optional(webhookDescription) },
   { title: 'NewWebhook', ...strict },
 )
 
@@ -41,7 +41,7 @@ export const WebhookChange = Type.Object(
   {
     webhook_url: Type.Optional(url),
     events: Type.Optional(events),
-    description: Type.Optional(about),
+    description: Type.Optional(webhookDescription),
     is_active: Type.Optional(Type.Boolean()),
   },
   { title: 'WebhookChange', minProperties: 1, ...strict },
@@ -106,12 +106,12 @@ export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
   error_message: [errorMessage, attempt => attempt.error],
 })
 
-type Tried = Awaited<ReturnType<TrialsView['webhook']>>
+type TestResult = Awaited<ReturnType<TrialsView['webhook']>>
 
-export const TriedWebhook = view<Tried>('TriedWebhook', {
-  status_code: [statusCode, tried => tried.statusCode],
-  response_time_ms: [responseMs, tried => tried.responseMs],
-  error_message: [errorMessage, tried => tried.error],
+export const TriedWebhook = view<TestResult>('TriedWebhook', {
+  status_code: [statusCode, result => result.statusCode],
+  response_time_ms: [responseMs, result => result.responseMs],
+  error_message: [errorMessage, result => result.error],
 })
 
 export const Deliveries = Type.Object(

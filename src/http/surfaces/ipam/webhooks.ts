@@ -16,7 +16,7 @@ import * as schemas from './webhook-schemas.js'
 
 const tag = 'Webhooks'
 const paths = at('/webhooks')
-const one = at('/webhooks/:id')
+const itemPaths = at('/webhooks/:id')
 const SECRET_PREFIX = 'whsec_'
 const SECRET_BYTES = 32
 
@@ -67,8 +67,8 @@ const listWebhooks = defineRoute({
   answers: { 200: { description: 'Without their secrets.', schema: schemas.Webhooks } },
   handle: async (call, { query }) => {
     const { webhooks } = call.app.store.reads
-    const { things, page } = await listOwnOrAll(call, query, id => webhooks.webhooksOf(id))
-    const shown = { webhooks: things.map(webhook => schemas.Webhook.show(webhook, call)), ...page }
+    const { items, page } = await listOwnOrAll(call, query, id => webhooks.webhooksOf(id))
+    const shown = { webhooks: items.map(webhook => schemas.Webhook.show(webhook, call)), ...page }
     const body = JSON.stringify(shown)
     return { status: 200, body }
   },
@@ -76,7 +76,7 @@ const listWebhooks = defineRoute({
 
 const updateWebhook = defineRoute({
   method: 'PATCH',
-  paths: one,
+  paths: itemPaths,
   id: 'updateWebhook',
   tag,
   summary: 'Change or re-enable a webhook',
@@ -144,14 +144,14 @@ const testWebhook = defineRoute({
     const id = requireOwnId(call, 'Webhook')
     await call.awaitNewest()
     const webhook = requireOwn(call, 'Webhook', call.app.store.reads.webhooks.webhook(id))
-    const tried = await withSignal(call, signal => call.app.trials.webhook(webhook, signal))
-    return { status: 200, body: schemas.TriedWebhook.text(tried) }
+    const result = await withSignal(call, signal => call.app.trials.webhook(webhook, signal))
+    return { status: 200, body: schemas.TriedWebhook.text(result) }
   },
 })
 
 const deleteWebhook = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteWebhook',
   tag,
   summary: 'Delete a webhook',

@@ -11,16 +11,16 @@ import type { ListQuery } from './query.js'
 import { vrfsAsked } from './vrf-links.js'
 
 /** Rows read at once. */
-const ROWS = 200
+const PAGE_ROWS = 200
 
 export async function candidates(
   context: Context,
   filters: ListQuery['filters'],
 ): Promise<Iterable<Allocation | null>> {
   const vrfIds = vrfsAsked(context, filters)
-  const places = requestedCidrs(filters)
-  const found = places === null ? await searchAddresses(context, filters, vrfIds) : null
-  return found ?? claimsIn(context, vrfIds, places)
+  const cidrs = requestedCidrs(filters)
+  const found = cidrs === null ? await searchAddresses(context, filters, vrfIds) : null
+  return found ?? claimsIn(context, vrfIds, cidrs)
 }
 
 /** The CIDRs that the filters restrict the list to, or null if there are none. @throws WrongValue */
@@ -32,7 +32,10 @@ function requestedCidrs(filters: ListQuery['filters']): readonly Cidr[] | null {
 /** From that id on. */
 export function* inIdOrder(from: number, { reads }: Context): Generator<Allocation> {
   for (let afterId = from - 1; ; ) {
-    const rows = reads.allocationPage({ networkId: null, ended: false }, { afterId, limit: ROWS })
+    const rows = reads.allocationPage(
+      { networkId: null, ended: false },
+      { afterId, limit: PAGE_ROWS },
+    )
     for (const row of rows) if (row.kind === 'address') yield row
     const last = rows.at(-1)
     if (last === undefined) return
@@ -51,20 +54,20 @@ export async function pageOfAll(
   if (!isPlain || parents.length > 1) return null
   const { call, reads } = context
   const vrfIds = vrfsAsked(context, filters)
-  const [place = null] = parents
+  const [cidr = null] = parents
   let [total, hasPartialNetwork] = [0, false]
-  await visitInSlices(call, networksIn(context, vrfIds, place), network => {
+  await visitInSlices(call, networksIn(context, vrfIds, cidr), network => {
     if (network === null) return
     const count = reads.claimCount(network.id, 'address')
     total += count
     // The network is larger than the requested CIDR, so its count may be too high.
-    if (count > 0 && place !== null && !isWithin(network, place)) hasPartialNetwork = true
+    if (count > 0 && cidr !== null && !isWithin(network, cidr)) hasPartialNetwork = true
   })
   if (hasPartialNetwork) return null
   const items: Allocation[] = []
   if (window.skip >= total) return { items, total }
   const after = window.after === null ? null : parseCidrSortKey(String(window.after[0]))
-  const rows = addressesFrom(reads, vrfIds, { after, skip: window.skip, place })
+  const rows = addressesFrom(reads, vrfIds, { after, skip: window.skip, cidr })
   await visitInSlices(call, upToLimit(rows, items, window.count), item => {
     if (item !== null) items.push(item)
   })
@@ -75,10 +78,10 @@ export async function pageOfAll(
 function* networksIn(
   { reads }: Context,
   vrfIds: readonly number[],
-  place: Cidr | null,
+  cidr: Cidr | null,
 ): Generator<Network | null> {
   for (const vrfId of vrfIds) {
     yield null
-    yield* networksOf(reads, vrfId, place)
+    yield* networksOf(reads, vrfId, cidr)
   }
 }

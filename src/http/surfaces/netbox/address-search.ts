@@ -16,11 +16,11 @@ const PAGE = 1000
 /** Shorter words are in no index outside the default VRF. */
 const WORD_CHARACTERS_MIN = 3
 
-const endings = ['', '__ie', '__ic', '__isw', '__iew']
+const suffixes = ['', '__ie', '__ic', '__isw', '__iew']
 /** Maps query parameters to the indexed field they search. */
 const textParameters: readonly (readonly [parameter: string, field: SearchField])[] = [
-  ...endings.map(ending => [`dns_name${ending}`, 'hostname'] as const),
-  ...endings.map(ending => [`description${ending}`, 'description'] as const),
+  ...suffixes.map(suffix => [`dns_name${suffix}`, 'hostname'] as const),
+  ...suffixes.map(suffix => [`description${suffix}`, 'description'] as const),
 ]
 
 /** A placeholder tag that matches nothing. */
@@ -42,21 +42,23 @@ export async function searchAddresses(
   filters: Filters,
   vrfIds: readonly number[],
 ): Promise<readonly Allocation[] | null> {
-  const wanted = await indexQueryOf(filters, context)
-  if (wanted === null) return null
+  const indexQuery = await indexQueryOf(filters, context)
+  if (indexQuery === null) return null
   const found: Occupant[] = []
   if (vrfIds.includes(DEFAULT_VRF_ID)) {
-    const defaultVrfHits = await inDefaultVrf(context, wanted)
+    const defaultVrfHits = await inDefaultVrf(context, indexQuery)
     if (defaultVrfHits === null) return null
     found.push(...defaultVrfHits)
   }
   if (vrfIds.some(id => id !== DEFAULT_VRF_ID && context.reads.networkPage(id, FIRST_ROW)[0])) {
-    const otherVrfHits = await inOtherVrfs(context, wanted)
+    const otherVrfHits = await inOtherVrfs(context, indexQuery)
     if (otherVrfHits === null) return null
     found.push(...otherVrfHits)
   }
-  return found.flatMap(one =>
-    one.kind === 'allocation' && one.allocation.kind === 'address' ? [one.allocation] : [],
+  return found.flatMap(occupant =>
+    occupant.kind === 'allocation' && occupant.allocation.kind === 'address'
+      ? [occupant.allocation]
+      : [],
   )
 }
 
@@ -64,12 +66,12 @@ const FIRST_ROW = { afterId: 0, limit: 1 }
 
 async function inDefaultVrf(
   { call }: Context,
-  wanted: IndexQuery,
+  indexQuery: IndexQuery,
 ): Promise<readonly Occupant[] | null> {
   const { finder } = call.app.store
   const found: Occupant[] = []
   const query = {
-    ...wanted,
+    ...indexQuery,
     ...({ networkId: null, isClaimed: true, status: 'allocated', order: 'ip_address' } as const),
     descending: false,
   }

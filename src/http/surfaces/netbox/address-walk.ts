@@ -21,54 +21,58 @@ export type Place = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
 /**
  * Yields allocations by VRF, then address. A null lets the caller pause for other work.
- * @param places CIDRs to search, or null for all
+ * @param cidrs CIDRs to search, or null for all
  */
 export function* claimsIn(
   { reads }: Context,
   vrfIds: readonly number[],
-  places: readonly Cidr[] | null,
+  cidrs: readonly Cidr[] | null,
   kind: Kind = 'address',
 ): Generator<Allocation | null> {
-  const disjoint = outermost(places ?? [])
+  const disjoint = outermost(cidrs ?? [])
   for (const vrfId of vrfIds) {
-    if (places === null) yield* walkNetworks(reads, reads.networksInTreeOrder(vrfId), { kind })
+    if (cidrs === null) yield* walkNetworks(reads, reads.networksInTreeOrder(vrfId), { kind })
     else
-      for (const place of disjoint)
-        yield* walkNetworks(reads, networksAround(reads, vrfId, place), { kind, place })
+      for (const cidr of disjoint)
+        yield* walkNetworks(reads, networksAround(reads, vrfId, cidr), { kind, cidr })
   }
 }
 
 /** Sorts the CIDRs and drops those nested in another. */
-function outermost(places: readonly Cidr[]): readonly Cidr[] {
-  const kept: Cidr[] = []
-  for (const place of inTreeOrder(places)) {
-    const last = kept.at(-1)
-    if (last === undefined || !isWithin(place, last)) kept.push(place)
+function outermost(cidrs: readonly Cidr[]): readonly Cidr[] {
+  const disjoint: Cidr[] = []
+  for (const cidr of inTreeOrder(cidrs)) {
+    const last = disjoint.at(-1)
+    if (last === undefined || !isWithin(cidr, last)) disjoint.push(cidr)
   }
-  return kept
+  return disjoint
 }
 
 type WalkStart = {
   readonly after: Place | null
   readonly skip: number
   /** Only networks that overlap this CIDR; null for all. */
-  readonly place: Cidr | null
+  readonly cidr: Cidr | null
 }
 
 /** Yields the addresses after the cursor. The first `skip` are dropped; nulls let the caller pause meanwhile. */
 export function* addressesFrom(
   reads: Reads,
   vrfIds: readonly number[],
-  { after, skip, place }: WalkStart,
+  { after, skip, cidr }: WalkStart,
 ): Generator<Allocation | null> {
-  const left = { skip }
+  const remaining = { skip }
   for (const vrfId of vrfIds) {
     if (after !== null && vrfId < after.vrfId) continue
-    const behind = vrfId === after?.vrfId ? after : undefined
-    const networks = networksOf(reads, vrfId, place)
-    for (const allocation of walkNetworks(reads, networks, { kind: 'address', left, behind })) {
-      yield left.skip === 0 ? allocation : null
-      if (allocation !== null) left.skip = Math.max(0, left.skip - 1)
+    const afterInVrf = vrfId === after?.vrfId ? after : undefined
+    const networks = networksOf(reads, vrfId, cidr)
+    for (const allocation of walkNetworks(reads, networks, {
+      kind: 'address',
+      remaining,
+      after: afterInVrf,
+    })) {
+      yield remaining.skip === 0 ? allocation : null
+      if (allocation !== null) remaining.skip = Math.max(0, remaining.skip - 1)
     }
   }
 }
@@ -76,11 +80,11 @@ export function* addressesFrom(
 type WalkOptions = {
   readonly kind: Kind
   /** Only addresses in it. */
-  readonly place?: Cidr
+  readonly cidr?: Cidr
   /** Only addresses after this cursor. */
-  readonly behind?: Place | undefined
+  readonly after?: Place | undefined
   /** The remaining offset, shared with the caller so that whole networks can be skipped unread. */
-  readonly left?: { skip: number }
+  readonly remaining?: { skip: number }
 }
 
 /** A partly read network and its next allocation. */
@@ -94,55 +98,55 @@ type NetworkCursor = {
 function* walkNetworks(
   reads: Reads,
   networks: Iterable<Network>,
-  { kind, place, behind, left }: WalkOptions,
+  { kind, cidr, after, remaining }: WalkOptions,
 ): Generator<Allocation | null> {
-  let open: NetworkCursor[] = []
+  let cursors: NetworkCursor[] = []
   // Let the caller pause even if the VRF or network is empty.
   yield null
   for (const network of networks) {
     yield null
-    open = yield* upTo(open, network)
+    cursors = yield* drainUpTo(cursors, network)
     const count = reads.claimCount(network.id, kind)
-    if (count === 0 || isBefore(network, behind)) continue
-    const canSkipAll = left !== undefined && count <= left.skip && behind === undefined
-    if (canSkipAll && open.length === 0 && reads.nesting(network.id)?.below === 0) {
-      left.skip -= count
+    if (count === 0 || isBefore(network, after)) continue
+    const canSkipAll = remaining !== undefined && count <= remaining.skip && after === undefined
+    if (canSkipAll && cursors.length === 0 && reads.nesting(network.id)?.below === 0) {
+      remaining.skip -= count
       continue
     }
-    const rows = rowsOf(reads, { network, kind }, rangeIn(network, place, behind))
+    const rows = rowsOf(reads, { network, kind }, rangeIn(network, cidr, after))
     const first = rows.next()
-    if (!first.done) open.push({ network, rows, next: first.value })
+    if (!first.done) cursors.push({ network, rows, next: first.value })
   }
-  yield* upTo(open, null)
+  yield* drainUpTo(cursors, null)
 }
 
-function isBefore(network: Network, behind: Place | undefined): boolean {
-  if (behind === undefined) return false
-  if (network.family !== behind.family) return network.family < behind.family
-  return lastAddress(network) <= behind.first
+function isBefore(network: Network, after: Place | undefined): boolean {
+  if (after === undefined) return false
+  if (network.family !== after.family) return network.family < after.family
+  return lastAddress(network) <= after.first
 }
 
-function rangeIn(
-  network: Network,
-  place: Cidr | undefined,
-  behind: Place | undefined,
-): AddressRange {
-  const range = networkRange(place === undefined ? network : smaller(network, place))
-  const isCut = behind?.family === network.family && behind.first >= range.first
-  return isCut ? { ...range, first: behind.first + 1n } : range
+function rangeIn(network: Network, cidr: Cidr | undefined, after: Place | undefined): AddressRange {
+  const range = networkRange(cidr === undefined ? network : smaller(network, cidr))
+  const startsAtCursor = after?.family === network.family && after.first >= range.first
+  return startsAtCursor ? { ...range, first: after.first + 1n } : range
 }
 
 /** Yields the pending addresses before `end`, or all if it is null. @returns the unfinished cursors */
-function* upTo(open: NetworkCursor[], end: Network | null): Generator<Allocation, NetworkCursor[]> {
+function* drainUpTo(
+  cursors: NetworkCursor[],
+  end: Network | null,
+): Generator<Allocation, NetworkCursor[]> {
   for (;;) {
     let lowest: NetworkCursor | null = null
-    for (const one of open) if (lowest === null || one.next.first < lowest.next.first) lowest = one
+    for (const cursor of cursors)
+      if (lowest === null || cursor.next.first < lowest.next.first) lowest = cursor
     if (lowest === null) return []
     const reachedEnd = end?.family === lowest.network.family && lowest.next.first >= end.first
-    if (reachedEnd) return open
+    if (reachedEnd) return cursors
     yield lowest.next
     const following = lowest.rows.next()
-    if (following.done) open.splice(open.indexOf(lowest), 1)
+    if (following.done) cursors.splice(cursors.indexOf(lowest), 1)
     else lowest.next = following.value
   }
 }
@@ -163,20 +167,20 @@ function* rowsOf(
   }
 }
 
-/** In tree order. @param place null: anywhere */
-export function networksOf(reads: Reads, vrfId: number, place: Cidr | null): Iterable<Network> {
-  return place === null ? reads.networksInTreeOrder(vrfId) : networksAround(reads, vrfId, place)
+/** In tree order. @param cidr null: anywhere */
+export function networksOf(reads: Reads, vrfId: number, cidr: Cidr | null): Iterable<Network> {
+  return cidr === null ? reads.networksInTreeOrder(vrfId) : networksAround(reads, vrfId, cidr)
 }
 
 /** The networks that can hold addresses in the CIDR, in tree order. */
-function* networksAround(reads: Reads, vrfId: number, place: Cidr): Generator<Network> {
-  const { exact, containing, inside } = reads.surroundings(vrfId, place, Number.POSITIVE_INFINITY)
-  const around = exact ?? containing.at(-1)
-  if (around !== undefined) yield around
+function* networksAround(reads: Reads, vrfId: number, cidr: Cidr): Generator<Network> {
+  const { exact, containing, inside } = reads.surroundings(vrfId, cidr, Number.POSITIVE_INFINITY)
+  const enclosing = exact ?? containing.at(-1)
+  if (enclosing !== undefined) yield enclosing
   for (const network of inside) yield* networksAround(reads, vrfId, network)
 }
 
 /** One of the two must contain the other. */
-function smaller(network: Cidr, place: Cidr): Cidr {
-  return network.prefixLength > place.prefixLength ? network : place
+function smaller(network: Cidr, cidr: Cidr): Cidr {
+  return network.prefixLength > cidr.prefixLength ? network : cidr
 }

@@ -45,7 +45,7 @@ export const aggregateKind = defineKind({
     family: byNumber(({ family }: Network) => family),
     ...linkFilters<Network>(['rir', 'tenant']),
   },
-  find: withId,
+  find: findAggregate,
   sortedBy: network => cidrSortKey(network.vrfId, network),
   all: function* ({ reads }) {
     for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
@@ -72,20 +72,20 @@ export const aggregateKind = defineKind({
     const { exact } = context.reads.surroundings(DEFAULT_VRF_ID, prefix, 0)
     if (exact !== null && isAggregate(exact))
       throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })
-    if (exact !== null) return changes(exact, input)
+    if (exact !== null) return updateCommand(exact, input)
     const customFields = { ...newCustomFields(customFieldsIn(input)), ...aggregateMarker }
-    const what = { vrf: 'default', cidr, description: input.description || null }
+    const fields = { vrf: 'default', cidr, description: input.description || null }
     const subnet = { gateway: null, vlanId: null, location: null, customFields }
-    return { type: 'subnet.create', ...what, tags: tagsIn(input) ?? [], subnet }
+    return { type: 'subnet.create', ...fields, tags: tagsIn(input) ?? [], subnet }
   },
   update: (network, input) => {
     const { prefix } = input
     if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
       throw new WrongFields({ prefix: ['It stays; delete this aggregate and create another.'] })
-    return [changes(network, input)]
+    return [updateCommand(network, input)]
   },
   remove: (id, ifRevision, context) => {
-    const network = withId(id, context)
+    const network = findAggregate(id, context)
     if (network === null) throw notFound(NOUN)
     const wasCreatedAsAggregate = network.subnet?.customFields.made_as === aggregateMarker.made_as
     if (wasCreatedAsAggregate && context.reads.figures(id)?.allocated === 0n)
@@ -93,10 +93,10 @@ export const aggregateKind = defineKind({
     const tags = tagsAfter(network.tags, {}, { rir: null }) ?? []
     return { type: 'network.update', id, ifRevision, set: { tags } }
   },
-  made: expectNetwork,
+  fromResult: expectNetwork,
 })
 
-function withId(id: number, { reads }: Context): Network | null {
+function findAggregate(id: number, { reads }: Context): Network | null {
   const network = reads.network(id)
   return network !== null && isAggregate(network) ? network : null
 }
@@ -105,7 +105,7 @@ function isAggregate({ vrfId, tags }: Network): boolean {
   return vrfId === DEFAULT_VRF_ID && tagValue(tags, 'rir') !== null
 }
 
-function changes({ id, revision: ifRevision, tags: old }: Network, input: Input): Command {
+function updateCommand({ id, revision: ifRevision, tags: old }: Network, input: Input): Command {
   const { description } = input
   const [tags, customFields] = [tagsIn(input, old), customFieldsIn(input)]
   const set = {

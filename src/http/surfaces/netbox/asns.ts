@@ -21,7 +21,7 @@ import {
 import { objectRoutes } from './object-routes.js'
 
 const ASN_MAX = 4_294_967_295
-const SHORT_MAX = 65_535
+const TWO_OCTET_MAX = 65_535
 const TARGETS = 'ipam/route-targets'
 const TARGET_CHARACTERS_MAX = 21
 
@@ -53,16 +53,16 @@ export const asnKind = numberObjects({
   }),
   placeOf: ({ asn: number }, context) => {
     const range = { rangeStart: 1, rangeEnd: ASN_MAX }
-    const unseen = {
+    const hiddenPool = {
       name: 'asns',
       kind: 'asn',
       format: null,
       administrator: null,
       ...range,
     } as const
-    return { choice: poolWith(unseen, Number(number), context), value: String(number) }
+    return { choice: poolWith(hiddenPool, Number(number), context), value: String(number) }
   },
-  moved: ({ claim }, { asn: number }) =>
+  immutableErrors: ({ claim }, { asn: number }) =>
     number === undefined || number === claim.value
       ? {}
       : { asn: ['It stays what it is; delete this one and create another.'] },
@@ -80,7 +80,7 @@ export const asnRangeKind = poolObjects({
     tenant: link('tenant'),
     asn_count: derived(Type.Integer()),
   },
-  usualRange: null,
+  defaultRange: null,
   rangeIn: ({ start, end }) => [start, end] as (number | undefined)[],
   show: ({ id, rangeStart, rangeEnd, details }, context) => ({
     rir: shownLink('rir', details?.tags ?? [], context),
@@ -108,20 +108,20 @@ export const routeTargetKind = numberObjects({
   placeOf: ({ name = '' }, context) => {
     const [, administrator = '', number = ''] = /^([\d.]+):(\d{1,10})$/.exec(name) ?? []
     const isAddress = parseAddress(administrator)?.family === 4
-    const isShort = !isAddress && Number(administrator) <= SHORT_MAX
+    const isTwoOctetAsn = !isAddress && Number(administrator) <= TWO_OCTET_MAX
     if (administrator === '' || (!isAddress && !/^\d+$/.test(administrator)))
       throw new WrongFields({ name: ['It must be like 65000:100 or 192.0.2.1:100.'] })
-    const unseen = {
+    const hiddenPool = {
       name: `route-targets-${administrator}`,
       kind: 'rt',
-      format: isAddress ? 1 : isShort ? 0 : 2,
+      format: isAddress ? 1 : isTwoOctetAsn ? 0 : 2,
       administrator,
       rangeStart: 0,
-      rangeEnd: isShort ? ASN_MAX : SHORT_MAX,
+      rangeEnd: isTwoOctetAsn ? ASN_MAX : TWO_OCTET_MAX,
     } as const
-    return { choice: poolWith(unseen, Number(number), context), value: name }
+    return { choice: poolWith(hiddenPool, Number(number), context), value: name }
   },
-  moved: (item, { name }) =>
+  immutableErrors: (item, { name }) =>
     name === undefined || name === targetText(item)
       ? {}
       : { name: ['It stays what it is; delete this one and create another.'] },
@@ -129,17 +129,19 @@ export const routeTargetKind = numberObjects({
 
 /** A VRF's route targets, stored as space-separated names. */
 export const targetList: Field<string | null> = {
-  shown: Type.Array(Type.Object({}, { additionalProperties: true })),
-  taken: Type.Array(Type.Unsafe<object>({ description: 'An id, or an object with a name.' })),
+  responseSchema: Type.Array(Type.Object({}, { additionalProperties: true })),
+  requestSchema: Type.Array(
+    Type.Unsafe<object>({ description: 'An id, or an object with a name.' }),
+  ),
   isRequired: false,
   read: (value, context) => {
     if (!Array.isArray(value)) throw new WrongValue('Expected a list of items.')
-    const names = value.map(one => {
-      const { wanted, asked } = parseReference(one, ['id', 'name'])
-      const { id, name } = wanted
+    const names = value.map(item => {
+      const { reference, givenFields } = parseReference(item, ['id', 'name'])
+      const { id, name } = reference
       const found =
         id == null ? targetNamed(name, context) : numberWithId(Number(id), 'rt', context)
-      if (found === null) throw notFoundBy(wanted, asked)
+      if (found === null) throw notFoundBy(reference, givenFields)
       return targetText(found)
     })
     return names.join(' ') || null
@@ -172,21 +174,21 @@ function targetText({ pool, claim }: Numbered): string {
 
 /** Picks a user-created pool that covers the number, or else the hidden fallback pool. */
 function poolWith(
-  unseen: Extract<PoolChoice, { readonly unseen: unknown }>['unseen'],
+  hiddenPool: Extract<PoolChoice, { readonly hiddenPool: unknown }>['hiddenPool'],
   number: number,
   context: Context,
 ): PoolChoice {
-  const isAlike = (pool: NumberPool) =>
-    pool.format === unseen.format && pool.administrator === unseen.administrator
-  for (const pool of poolsOf(unseen.kind, context))
+  const hasSameFormat = (pool: NumberPool) =>
+    pool.format === hiddenPool.format && pool.administrator === hiddenPool.administrator
+  for (const pool of poolsOf(hiddenPool.kind, context))
     if (
       !isHiddenPool(pool) &&
-      isAlike(pool) &&
+      hasSameFormat(pool) &&
       number >= pool.rangeStart &&
       number <= pool.rangeEnd
     )
       return { pool }
-  return { unseen }
+  return { hiddenPool }
 }
 
 export const asnRoutes: readonly Route[] = [

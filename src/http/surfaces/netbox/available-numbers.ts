@@ -19,7 +19,7 @@ type Available = {
   readonly numbers: AnyKind
   /** The field that holds the allocated number, which the client cannot set. */
   readonly field: string
-  readonly shown: (number: number, pool: NumberPool, context: Context) => object
+  readonly present: (number: number, pool: NumberPool, context: Context) => object
   readonly schema: TSchema
   readonly example: object
 }
@@ -54,7 +54,7 @@ function routesOf(available: Available): readonly Route[] {
         const context = contextOf(call)
         const pool = requireObject(pools, pathId(pools, call), context) as unknown as NumberPool
         const free = context.reads.freeNumbers(pool.id, limit)
-        const list = free.map(number => available.shown(number, pool, context))
+        const list = free.map(number => available.present(number, pool, context))
         return { status: 200, body: JSON.stringify(list) }
       },
     },
@@ -77,8 +77,8 @@ function routesOf(available: Available): readonly Route[] {
       },
       handle: (call, { query, body: sent }) => {
         const poolId = pathId(pools, call)
-        const writing = { kind: numbers, call, query, body: sent, id: null }
-        return createAs(writing, fields, (input, context) => {
+        const request = { kind: numbers, call, query, body: sent, id: null }
+        return createAs(request, fields, (input, context) => {
           const pool = requireObject(pools, poolId, context) as unknown as NumberPool
           return newNumber(input as NumberBody, pool.name, null)
         })
@@ -93,7 +93,7 @@ export const availableNumberRoutes: readonly Route[] = [
     pools: vlanGroupKind,
     numbers: vlanKind,
     field: 'vid',
-    shown: (vid, pool, context) => ({ vid, group: shownGroup(pool, context) }),
+    present: (vid, pool, context) => ({ vid, group: shownGroup(pool, context) }),
     schema: Type.Object({
       vid: Type.Integer(),
       group: Type.Object({}, { additionalProperties: true }),
@@ -105,7 +105,7 @@ export const availableNumberRoutes: readonly Route[] = [
     pools: asnRangeKind,
     numbers: asnKind,
     field: 'asn',
-    shown: asn => ({ asn }),
+    present: asn => ({ asn }),
     schema: Type.Object({ asn: Type.Integer() }),
     example: { description: 'Hamburg' },
   }),

@@ -42,26 +42,28 @@ const blockFields = {
 }
 
 /** Fields that must be checked against the latest state. Requests without them skip that read. */
-const ipLookUps = ['tenant', 'tags', 'nat_inside', 'prefix_length']
+const ipFieldsNeedingRead = ['tenant', 'tags', 'nat_inside', 'prefix_length']
 
 const createAddresses: Handle = (call, { query, body }) => {
   const networkId = pathId(prefixKind, call)
-  const writing = { kind: addressKind, call, query, body: body ?? {}, id: null }
+  const request = { kind: addressKind, call, query, body: body ?? {}, id: null }
   const commandOf = (input: Body, context: Context) => {
     const { prefix_length: length = null } = input as { readonly prefix_length?: number | null }
-    const own = context.reads.network(networkId)?.prefixLength ?? 0
-    if (length !== null && length < own)
-      throw new WrongFields({ prefix_length: [`The prefix has /${own}; it cannot be shorter.`] })
-    const mask = length === own ? null : length
+    const networkLength = context.reads.network(networkId)?.prefixLength ?? 0
+    if (length !== null && length < networkLength)
+      throw new WrongFields({
+        prefix_length: [`The prefix has /${networkLength}; it cannot be shorter.`],
+      })
+    const mask = length === networkLength ? null : length
     return newAddress(input, { networkId, place: { count: 1 }, mask }, context)
   }
-  return createAs(writing, ipFields, commandOf, ipLookUps)
+  return createAs(request, ipFields, commandOf, ipFieldsNeedingRead)
 }
 
 const createPrefixes: Handle = (call, { query, body }) => {
   const parentId = pathId(prefixKind, call)
-  const writing = { kind: prefixKind, call, query, body, id: null }
-  return createAs(writing, blockFields, (input, context) => {
+  const request = { kind: prefixKind, call, query, body, id: null }
+  return createAs(request, blockFields, (input, context) => {
     const { prefix_length: prefixLength } = input as { readonly prefix_length: number }
     return newNetwork(input, { parentId, prefixLength }, context)
   })
@@ -70,9 +72,9 @@ const createPrefixes: Handle = (call, { query, body }) => {
 function listAddresses(reads: Reads, network: Network, limit: number) {
   const { id, family, prefixLength } = network
   return reads.freeAddresses(id, 0n, limit).flatMap(({ first, last }) =>
-    Array.from({ length: Number(last - first) + 1 }, (_, n) => ({
+    Array.from({ length: Number(last - first) + 1 }, (_, offset) => ({
       family,
-      address: `${formatAddress(family, first + BigInt(n))}/${prefixLength}`,
+      address: `${formatAddress(family, first + BigInt(offset))}/${prefixLength}`,
     })),
   )
 }
@@ -119,7 +121,7 @@ function blocksOf(family: Cidr['family'], { first, last }: AddressRange): Cidr[]
 }
 
 /** A plain list; not in pages. */
-function listing(
+function listHandler(
   list: (reads: Reads, network: Network, limit: number) => readonly object[],
 ): Handle {
   return async (call: Call, { query }): Promise<Answer> => {
@@ -132,7 +134,7 @@ function listing(
       context,
     ) as unknown as Network
     const vrf = shownVrf(network.vrfId, context)
-    const free = list(context.reads, network, limit).map(one => ({ ...one, vrf }))
+    const free = list(context.reads, network, limit).map(item => ({ ...item, vrf }))
     return { status: 200, body: JSON.stringify(free) }
   }
 }
@@ -146,18 +148,18 @@ const shownFree = (name: string) =>
     }),
   )
 
-function routesOf(what: 'ips' | 'prefixes', list: Handle, create: Handle): readonly Route[] {
-  const isIps = what === 'ips'
+function routesOf(resource: 'ips' | 'prefixes', list: Handle, create: Handle): readonly Route[] {
+  const isIps = resource === 'ips'
   const { shown } = schemasOf(isIps ? addressKind : prefixKind)
   const base = {
-    paths: [`/api/ipam/prefixes/:id/available-${what}/`],
+    paths: [`/api/ipam/prefixes/:id/available-${resource}/`],
     tag: prefixKind.nouns,
     reader,
     bodyOptional: isIps,
   } as const
-  const id = `ipam_prefixes_available_${what}`
+  const id = `ipam_prefixes_available_${resource}`
   const limit = Type.Optional(Type.Integer({ minimum: 0 }))
-  const taken = Type.Object(isIps ? {} : { prefix_length: Type.Integer() })
+  const requestSchema = Type.Object(isIps ? {} : { prefix_length: Type.Integer() })
   return [
     {
       ...base,
@@ -184,7 +186,7 @@ function routesOf(what: 'ips' | 'prefixes', list: Handle, create: Handle): reado
         'Send an object for one, or a list for several (all or nothing). 409: no space left.',
       permission: isIps ? 'allocate' : 'update',
       query: null,
-      body: Type.Union([taken, Type.Array(taken)]),
+      body: Type.Union([requestSchema, Type.Array(requestSchema)]),
       example: isIps ? { dns_name: 'web-1.example.com' } : { prefix_length: 28 },
       answers: {
         201: {
@@ -198,6 +200,6 @@ function routesOf(what: 'ips' | 'prefixes', list: Handle, create: Handle): reado
 }
 
 export const availableRoutes: readonly Route[] = [
-  ...routesOf('ips', listing(listAddresses), createAddresses),
-  ...routesOf('prefixes', listing(listPrefixes), createPrefixes),
+  ...routesOf('ips', listHandler(listAddresses), createAddresses),
+  ...routesOf('prefixes', listHandler(listPrefixes), createPrefixes),
 ]

@@ -16,8 +16,8 @@ export function readSent(sent: unknown): Sent {
   const bodies: readonly unknown[] = isList ? sent : [sent]
   if (!bodies.every(isObject)) throw new ApiError(400, 'invalid', 'Expected an object.')
   if (bodies.length <= BULK_STEPS_MAX) return { bodies, isList }
-  const most = `There may be at most ${BULK_STEPS_MAX} in one request, so that all are made or none`
-  throw new ApiError(400, 'invalid', `${most}; these are ${bodies.length}.`)
+  const limitText = `There may be at most ${BULK_STEPS_MAX} in one request, so that all are made or none`
+  throw new ApiError(400, 'invalid', `${limitText}; these are ${bodies.length}.`)
 }
 
 function isObject(value: unknown): value is Body {
@@ -41,7 +41,7 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
     const value = body[name]
     if (value === undefined || (value === null && !takesNull(field))) {
       if (isNew && field.isRequired) errors[name] = ['This field is required.']
-    } else if (field.taken !== null) {
+    } else if (field.requestSchema !== null) {
       try {
         input[name] = field.read(value, context)
       } catch (error) {
@@ -55,28 +55,28 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
 }
 
 /** Null clears a string, number or link. It is ignored for booleans, lists and `custom_fields`. */
-function takesNull({ taken }: Field): boolean {
-  return !['boolean', 'array', 'object'].includes(taken?.type)
+function takesNull({ requestSchema }: Field): boolean {
+  return !['boolean', 'array', 'object'].includes(requestSchema?.type)
 }
 
 /** Maps every body before throwing, so the client gets all errors at once. @throws ApiError 400 */
-export function forEachBody<Made>(
+export function forEachBody<Output>(
   { bodies, isList }: Sent,
-  make: (body: Body) => Made,
-): readonly Made[] {
+  convert: (body: Body) => Output,
+): readonly Output[] {
   const errors: FieldErrors[] = []
-  const made = bodies.flatMap((body, n) => {
-    errors[n] = {}
+  const outputs = bodies.flatMap((body, index) => {
+    errors[index] = {}
     try {
-      return [make(body)]
+      return [convert(body)]
     } catch (error) {
       if (!(error instanceof WrongFields)) throw error
-      errors[n] = error.errors
+      errors[index] = error.errors
       return []
     }
   })
-  if (made.length < bodies.length) throw invalidBody(isList ? errors : (errors[0] ?? {}))
-  return made
+  if (outputs.length < bodies.length) throw invalidBody(isList ? errors : (errors[0] ?? {}))
+  return outputs
 }
 
 /**

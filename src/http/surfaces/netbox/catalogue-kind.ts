@@ -26,7 +26,7 @@ export type CatalogueKind = {
   readonly nouns: string
   /** In addition to name and slug. */
   readonly fields: FieldTable
-  readonly kept: StoredFieldDefaults
+  readonly storedFields: StoredFieldDefaults
   readonly filters?: FilterTable<Entry>
   readonly show?: (entry: Entry, context: Context) => { readonly [field: string]: unknown }
 }
@@ -53,14 +53,14 @@ const slug: Field<string> = {
 }
 
 export function catalogueKind(kind: CatalogueKind): AnyKind {
-  const { key, path, noun, nouns, kept } = kind
+  const { key, path, noun, nouns, storedFields } = kind
   const prefix = key === null ? '' : `${key}=`
   const tagOf = ({ name = '', slug: input = '' }: Input) => `${prefix}${input || slugOf(name)}`
   const detailsOf = (entry: Entry | null, input: Input): DetailChanges => ({
     ...(input.name === undefined ? {} : { title: input.name }),
-    ...changedDetails(entry?.details ?? null, input, kept),
+    ...changedDetails(entry?.details ?? null, input, storedFields),
   })
-  const made = ({ name, description = '', color = null, ...input }: Input): Command => ({
+  const createCommand = ({ name, description = '', color = null, ...input }: Input): Command => ({
     type: 'tag.create',
     name: tagOf({ name: name ?? '', ...input }),
     color,
@@ -85,21 +85,21 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     common: ({ name, description, details, createdMs, updatedMs }) => ({
       display: name,
       description,
-      ...ownDetails(details, kept),
+      ...ownDetails(details, storedFields),
       createdMs,
       updatedMs: () => updatedMs,
     }),
     show: (entry, context) => {
       const { name, slug, details } = entry
-      return { name, slug, ...keptValues(details, kept), ...kind.show?.(entry, context) }
+      return { name, slug, ...keptValues(details, storedFields), ...kind.show?.(entry, context) }
     },
-    create: input => made(input as Input),
+    create: input => createCommand(input as Input),
     update: (entry, input) => {
       const { name = entry.name, slug = entry.slug, description, color } = input as Input
       // The tag is in use but not in the catalogue yet, so create its entry under the same name.
       if (entry.revision === 0) {
         if (slug !== entry.slug) throw new WrongFields({ slug: ['It is in use, so it stays.'] })
-        return [{ ...made({ ...(input as Input), name }), name: entry.tag } as Command]
+        return [{ ...createCommand({ ...(input as Input), name }), name: entry.tag } as Command]
       }
       const set = {
         ...(slug === entry.slug || slug === '' ? {} : { name: `${prefix}${slug}` }),
@@ -111,8 +111,8 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       return [{ type: 'tag.update', id: entry.id, ifRevision: entry.revision, set }]
     },
     remove: (id, ifRevision) => ({ type: 'tag.delete', id, ifRevision }),
-    made: (result: Result) => entryOf(resultOf(result, 'tag').tag),
-    refused: (refusal, { call }) => {
+    fromResult: (result: Result) => entryOf(resultOf(result, 'tag').tag),
+    refusalErrors: (refusal, { call }) => {
       if (refusal.code === 'tag-exists') return { slug: [`${noun} with this slug already exists.`] }
       if (refusal.code !== 'tag-in-use' || call.request.method === 'DELETE') return null
       return { slug: [`It stays while things have it; there are ${refusal.uses}.`] }
@@ -124,7 +124,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
 export function usesOf(
   { tag }: Entry,
   { reads }: Context,
-  bearer?: Parameters<TagUsesView['count']>[1],
+  objectType?: Parameters<TagUsesView['count']>[1],
 ): number {
-  return reads.tagUses().count(tag, bearer)
+  return reads.tagUses().count(tag, objectType)
 }

@@ -21,8 +21,8 @@ import { objectRoutes } from './object-routes.js'
 const LINE_CHARACTERS_MAX = 200
 const DEFAULT_WEIGHT = 1000
 
-const counted = derived(Type.Integer())
-const nothing = derived(Type.Null())
+const countField = derived(Type.Integer())
+const nullField = derived(Type.Null())
 
 /** Six hexadecimal digits, as NetBox writes them; `#` in front does no harm. */
 const color: Field<string | null> = {
@@ -36,15 +36,15 @@ const color: Field<string | null> = {
 }
 
 /** A latitude or longitude. */
-function degrees(most: number): Field<number | null> {
+function degrees(degreesMax: number): Field<number | null> {
   const read = (value: unknown) => {
     if (value === null || value === '') return null
     const number = Number(value)
-    if (Math.abs(number) <= most) return number
-    throw new WrongValue(`Enter a number from -${most} to ${most}.`)
+    if (Math.abs(number) <= degreesMax) return number
+    throw new WrongValue(`Enter a number from -${degreesMax} to ${degreesMax}.`)
   }
   const shown = Type.Number({ nullable: true })
-  return { shown, taken: shown, isRequired: false, read }
+  return { responseSchema: shown, requestSchema: shown, isRequired: false, read }
 }
 
 export const tagKind = catalogueKind({
@@ -56,9 +56,9 @@ export const tagKind = catalogueKind({
     color,
     weight: wholeNumber({}),
     object_types: derived(Type.Array(Type.String())),
-    tagged_items: counted,
+    tagged_items: countField,
   },
-  kept: { weight: DEFAULT_WEIGHT },
+  storedFields: { weight: DEFAULT_WEIGHT },
   filters: { color: byText(entry => (entry.color ?? DEFAULT_TAG_COLOR).slice(1)) },
   show: (entry, context) => ({
     color: (entry.color ?? DEFAULT_TAG_COLOR).slice(1),
@@ -72,8 +72,13 @@ export const tenantKind = catalogueKind({
   path: 'tenancy/tenants',
   noun: 'Tenant',
   nouns: 'Tenants',
-  fields: { group: nothing, ipaddress_count: counted, prefix_count: counted, vlan_count: counted },
-  kept: {},
+  fields: {
+    group: nullField,
+    ipaddress_count: countField,
+    prefix_count: countField,
+    vlan_count: countField,
+  },
+  storedFields: {},
   show: (entry, context) => ({
     group: null,
     ipaddress_count: usesOf(entry, context, 'allocation'),
@@ -89,8 +94,8 @@ export const siteKind = catalogueKind({
   nouns: 'Sites',
   fields: {
     status: choice(['planned', 'staging', 'active', 'decommissioning', 'retired']),
-    region: nothing,
-    group: nothing,
+    region: nullField,
+    group: nullField,
     tenant: link('tenant'),
     facility: text(LINE_CHARACTERS_MAX),
     time_zone: textOrNull(LINE_CHARACTERS_MAX),
@@ -99,10 +104,10 @@ export const siteKind = catalogueKind({
     latitude: degrees(90),
     longitude: degrees(180),
     asns: derived(Type.Array(Type.Null())),
-    prefix_count: counted,
-    vlan_count: counted,
+    prefix_count: countField,
+    vlan_count: countField,
   },
-  kept: {
+  storedFields: {
     ...{ facility: '', time_zone: null, physical_address: '', shipping_address: '' },
     ...{ latitude: null, longitude: null },
   },
@@ -128,8 +133,8 @@ export const roleKind = catalogueKind({
   path: 'ipam/roles',
   noun: 'Role',
   nouns: 'Roles',
-  fields: { weight: wholeNumber({}), prefix_count: counted, vlan_count: counted },
-  kept: { weight: DEFAULT_WEIGHT },
+  fields: { weight: wholeNumber({}), prefix_count: countField, vlan_count: countField },
+  storedFields: { weight: DEFAULT_WEIGHT },
   show: (entry, context) => ({
     prefix_count: usesOf(entry, context, 'network'),
     vlan_count: usesOf(entry, context, 'number'),
@@ -141,8 +146,8 @@ export const rirKind = catalogueKind({
   path: 'ipam/rirs',
   noun: 'RIR',
   nouns: 'RIRs',
-  fields: { is_private: flag(), aggregate_count: counted },
-  kept: { is_private: false },
+  fields: { is_private: flag(), aggregate_count: countField },
+  storedFields: { is_private: false },
   filters: {
     is_private: byFlag(({ details }) => details?.customFields.is_private === true),
   },

@@ -21,8 +21,8 @@ export type Interface = Address & { readonly prefixLength: number }
 
 /** Host bits are cleared. */
 export const cidrField: Field<Cidr> = {
-  shown: Type.String(),
-  taken: Type.String({ examples: ['10.20.0.0/24'] }),
+  responseSchema: Type.String(),
+  requestSchema: Type.String({ examples: ['10.20.0.0/24'] }),
   isRequired: true,
   read: value => {
     if (typeof value !== 'string') throw new WrongValue('Not a valid string.')
@@ -32,8 +32,8 @@ export const cidrField: Field<Cidr> = {
 
 /** The mask defaults to /32 or /128. */
 export const interfaceField: Field<Interface> = {
-  shown: Type.String(),
-  taken: Type.String({ examples: ['10.20.0.7/24'] }),
+  responseSchema: Type.String(),
+  requestSchema: Type.String({ examples: ['10.20.0.7/24'] }),
   isRequired: true,
   read: value => {
     if (typeof value !== 'string') throw new WrongValue('Not a valid string.')
@@ -98,8 +98,8 @@ export function parseCidrSortKey(text: string): Pick<Network, 'vrfId' | 'family'
 
 /** Removes duplicates and sorts by address, larger networks first. */
 export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
-  const byPlace = new Map(cidrs.map(cidr => [cidrSortKey(0, cidr), cidr]))
-  return [...byPlace.keys()].sort().map(place => byPlace.get(place) as Cidr)
+  const bySortKey = new Map(cidrs.map(cidr => [cidrSortKey(0, cidr), cidr]))
+  return [...bySortKey.keys()].sort().map(key => bySortKey.get(key) as Cidr)
 }
 
 /** Compares parsed CIDRs, so notation does not matter. As in NetBox, invalid input or set host bits match nothing. */

@@ -39,17 +39,17 @@ type Input = {
   readonly dns_name?: string | undefined
 }
 /** NetBox fields stored as custom fields; undefined if the request omits one. */
-type Kept = { readonly [name: string]: CustomFields[string] | null | undefined }
+type StoredFields = { readonly [name: string]: CustomFields[string] | null | undefined }
 
 export function newClaim(
   given: Input,
   { mask, ...place }: Place,
   tags: readonly string[] | undefined,
-  kept: Kept,
+  storedFields: StoredFields,
   context: Context,
 ): Command {
-  const { said: input, ttlMs = null } = leaseIn(given, context)
-  const { customFields, ...textFields } = factsOf(input, { ...kept, mask_length: mask })
+  const { input, ttlMs = null } = leaseIn(given, context)
+  const { customFields, ...textFields } = factsOf(input, { ...storedFields, mask_length: mask })
   const facts = { ...textFields, customFields: newCustomFields(customFields) }
   const hasInput =
     Object.keys(facts.customFields).length > 0 || Object.values(textFields).some(Boolean)
@@ -68,13 +68,13 @@ export function changedClaim(
   { id, revision: ifRevision }: Allocation,
   given: Input,
   tags: readonly string[] | undefined,
-  kept: Kept,
+  storedFields: StoredFields,
   context: Context,
 ): readonly Command[] {
-  const { said: input, ttlMs } = leaseIn(given, context)
+  const { input, ttlMs } = leaseIn(given, context)
   const { dns_name: name, description } = input
   const set: UpdateAllocationCommand['set'] = {
-    ...factsOf(input, kept),
+    ...factsOf(input, storedFields),
     ...(name === undefined ? {} : { hostname: name || null }),
     ...(description === undefined ? {} : { description: description || null }),
     ...(tags === undefined ? {} : { tags }),
@@ -86,16 +86,16 @@ export function changedClaim(
 }
 
 /** Turns the `expires` custom field into a TTL; null means no expiry. @throws WrongFields */
-function leaseIn(given: Input, context: Context): { said: Input; ttlMs?: number | null } {
+function leaseIn(given: Input, context: Context): { input: Input; ttlMs?: number | null } {
   const expires = given.custom_fields?.expires
-  if (expires === undefined || isExpiresDefined(context)) return { said: given }
+  if (expires === undefined || isExpiresDefined(context)) return { input: given }
   const input = { ...given, custom_fields: { ...given.custom_fields, expires: null } }
   try {
     const endMs = expiryField.read(expires, context)
-    if (endMs === null) return { said: input, ttlMs: null }
+    if (endMs === null) return { input, ttlMs: null }
     // The TTL starts at the leader's time, not ours. Aiming for mid-second tolerates a small difference either way.
     const middleMs = endMs - (endMs % SECOND_MS) + SECOND_MS / 2
-    return { said: input, ttlMs: Math.max(1, Math.round(middleMs - context.call.app.nowMs())) }
+    return { input, ttlMs: Math.max(1, Math.round(middleMs - context.call.app.nowMs())) }
   } catch (error) {
     if (!(error instanceof WrongValue)) throw error
     throw new WrongFields({ custom_fields: [`expires: ${error.message}`] })
@@ -111,13 +111,16 @@ function isExpiresDefined({ reads }: Context): boolean {
 }
 
 /** MAC address, owner, device type and location are custom fields to these clients. */
-function factsOf({ custom_fields: given = {} }: Input, kept: Kept): AllocationFacts {
+function factsOf(
+  { custom_fields: given = {} }: Input,
+  storedFields: StoredFields,
+): AllocationFacts {
   const { mac, owner, device_type: deviceType, location, ...others } = given
   const textFields = Object.entries({ mac, owner, deviceType, location }).flatMap(
     ([name, value]) =>
       value === undefined ? [] : [[name, value === null || value === '' ? null : String(value)]],
   )
-  const customFields = keptFields(Object.keys(others).length > 0 ? others : undefined, kept)
+  const customFields = keptFields(Object.keys(others).length > 0 ? others : undefined, storedFields)
   return {
     ...Object.fromEntries(textFields),
     ...(customFields === undefined ? {} : { customFields }),
@@ -161,9 +164,9 @@ export function networkOf(
   const network = reads.networkAt(vrfId, address)
   if (network !== null) return network
   const ip = formatAddress(address.family, address.value)
-  const around = formatCidr(cidrOf(`${ip}/${SUGGESTED_LENGTH[address.family]}`))
+  const suggested = formatCidr(cidrOf(`${ip}/${SUGGESTED_LENGTH[address.family]}`))
   throw new WrongFields({
-    [field]: [`No prefix contains ${ip}. Create one first, such as ${around}.`],
+    [field]: [`No prefix contains ${ip}. Create one first, such as ${suggested}.`],
   })
 }
 

@@ -23,7 +23,7 @@ const DESCRIPTION_CHARACTERS_MAX = 4096
 const COMMENTS_CHARACTERS_MAX = 1000
 
 /** Custom fields that are shown as fields of NetBox's own. */
-const hidden: ReadonlySet<string> = new Set([
+const builtInFields: ReadonlySet<string> = new Set([
   ...[
     'comments',
     'made_as',
@@ -38,14 +38,14 @@ const hidden: ReadonlySet<string> = new Set([
 ])
 
 const customFields: Field<CustomFieldChanges> = {
-  shown: Type.Object({}, { additionalProperties: true }),
-  taken: Type.Object({}, { additionalProperties: true }),
+  responseSchema: Type.Object({}, { additionalProperties: true }),
+  requestSchema: Type.Object({}, { additionalProperties: true }),
   isRequired: false,
   read: value => {
     if (typeof value !== 'object' || value === null || Array.isArray(value))
       throw new WrongValue('It must be an object: values by name.')
-    for (const [name, one] of Object.entries(value))
-      if (one !== null && !['string', 'number', 'boolean'].includes(typeof one))
+    for (const [name, fieldValue] of Object.entries(value))
+      if (fieldValue !== null && !['string', 'number', 'boolean'].includes(typeof fieldValue))
         throw new WrongValue(`${name} must be a text, a number, true or false.`)
     return value as CustomFieldChanges
   },
@@ -103,7 +103,7 @@ function shownCustomFields(
     ...Object.fromEntries(defined.map(({ fieldName }) => [fieldName, null])),
     ...values,
   }
-  return Object.fromEntries(Object.entries(all).filter(([name]) => !hidden.has(name)))
+  return Object.fromEntries(Object.entries(all).filter(([name]) => !builtInFields.has(name)))
 }
 
 /** The common filters plus the kind's own. `filterNamed` handles `cf_NAME`. */
@@ -118,7 +118,7 @@ export function filtersOf(kind: AnyKind): FilterTable<Stored> {
     description: byText((item, context) => common(item, context).description),
     tag: {
       ...byText((item, context) => slugsOf(common(item, context).tags, context)),
-      isEvery: true,
+      requiresAll: true,
     },
     created: byTime((item, context) => common(item, context).createdMs),
     last_updated: byTime((item, context) => common(item, context).updatedMs()),

@@ -47,7 +47,7 @@ const objectTypes = listOfTexts(given => {
   throw new WrongValue(`Only these have fields with a type: ${Object.keys(entities).join(', ')}.`)
 })
 
-const kept = {
+const storedFields = {
   ...{ group_name: '', weight: DEFAULT_WEIGHT, default: null },
 }
 
@@ -81,7 +81,7 @@ export const customFieldKind = defineKind({
   },
   find: (id, context) => {
     const newest = context.reads.catalogue().customField(id)
-    return newest === null || namesakes(newest, context).at(-1)?.id !== id
+    return newest === null || definitionsWithSameName(newest, context).at(-1)?.id !== id
       ? null
       : mergedField(newest)
   },
@@ -90,11 +90,11 @@ export const customFieldKind = defineKind({
     const newest = context.reads
       .catalogue()
       .customFields()
-      .filter(field => namesakes(field, context).at(-1)?.id === field.id)
+      .filter(field => definitionsWithSameName(field, context).at(-1)?.id === field.id)
     return newest.map(mergedField)
   },
   common: ({ newest }) => {
-    const { description, ...customFields } = ownDetails(newest.details, kept).customFields
+    const { description, ...customFields } = ownDetails(newest.details, storedFields).customFields
     return {
       display: newest.details?.title ?? newest.fieldName,
       description: description === undefined ? null : String(description),
@@ -107,9 +107,15 @@ export const customFieldKind = defineKind({
   show: ({ newest }, context) => {
     const { fieldName, fieldType, fieldOptions, isRequired, details } = newest
     const type = nameOfType(fieldType)
-    const objects = namesakes(newest, context).map(({ entityType }) => typeOf[entityType])
+    const objects = definitionsWithSameName(newest, context).map(
+      ({ entityType }) => typeOf[entityType],
+    )
     return {
-      ...(keptValues(details, kept) as { group_name: string; weight: number; default: null }),
+      ...(keptValues(details, storedFields) as {
+        group_name: string
+        weight: number
+        default: null
+      }),
       object_types: objects,
       content_types: objects,
       type: shownChoice(type),
@@ -122,15 +128,18 @@ export const customFieldKind = defineKind({
     }
   },
   create: input => newField(input, entitiesIn(input)[0] ?? 'ip'),
-  createRest: ({ newest }, input) =>
+  afterCreate: ({ newest }, input) =>
     entitiesIn(input)
       .filter(entity => entity !== newest.entityType)
       .map(entity => newField(input, entity)),
   update: ({ newest }, input, context) => {
-    const own = namesakes(newest, context)
+    const definitions = definitionsWithSameName(newest, context)
     const wanted = input.object_types ?? input.content_types
-    const countDiffers = wanted !== undefined && wanted.length !== own.length
-    if (countDiffers || wanted?.some(type => !own.some(one => typeOf[one.entityType] === type)))
+    const countDiffers = wanted !== undefined && wanted.length !== definitions.length
+    if (
+      countDiffers ||
+      wanted?.some(type => !definitions.some(definition => typeOf[definition.entityType] === type))
+    )
       throw new WrongFields({ object_types: ['They stay; delete this field and create another.'] })
     const { name, type, required, choices } = input
     const fieldType = type == null ? newest.fieldType : types[type][0]
@@ -140,7 +149,7 @@ export const customFieldKind = defineKind({
       ...(required === undefined ? {} : { isRequired: required }),
       ...(choices === undefined || fieldType !== 'select' ? {} : { fieldOptions: choices }),
     }
-    return own.map(({ id, revision, details }) => ({
+    return definitions.map(({ id, revision, details }) => ({
       type: 'custom-field.update',
       id,
       ifRevision: revision,
@@ -151,7 +160,7 @@ export const customFieldKind = defineKind({
     const newest = context.reads.catalogue().customField(id)
     if (newest === null) throw notFound(NOUN)
     // The newest first: its revision is the one that clients know.
-    return namesakes(newest, context)
+    return definitionsWithSameName(newest, context)
       .toReversed()
       .map(field => {
         return {
@@ -161,8 +170,8 @@ export const customFieldKind = defineKind({
         }
       })
   },
-  made: (result: Result) => mergedField(resultOf(result, 'custom-field').field),
-  refused: ({ code }) =>
+  fromResult: (result: Result) => mergedField(resultOf(result, 'custom-field').field),
+  refusalErrors: ({ code }) =>
     code === 'custom-field-exists' ? { name: [`${NOUN} with this name already exists.`] } : null,
 })
 
@@ -171,7 +180,10 @@ function mergedField(newest: CustomField): MergedField {
 }
 
 /** All definitions with this name, in id order. */
-function namesakes({ fieldName }: CustomField, { reads }: Context): readonly CustomField[] {
+function definitionsWithSameName(
+  { fieldName }: CustomField,
+  { reads }: Context,
+): readonly CustomField[] {
   return reads
     .catalogue()
     .customFields()
@@ -200,9 +212,9 @@ function newField(input: Input, entityType: FieldEntity): Command {
 
 function detailsIn(input: Input, old: CustomField['details']) {
   const { label, description } = input
-  const changes = changedDetails(old, input, kept)
-  const about = description === undefined ? {} : { description: description || null }
-  const customFields = { ...changes.customFields, ...about }
+  const changes = changedDetails(old, input, storedFields)
+  const descriptionField = description === undefined ? {} : { description: description || null }
+  const customFields = { ...changes.customFields, ...descriptionField }
   return { ...changes, customFields, ...(label === undefined ? {} : { title: label || null }) }
 }
 

@@ -22,13 +22,13 @@ type Input = {
 export function changedDetails(
   old: Details | null,
   input: Input,
-  kept: StoredFieldDefaults = {},
+  storedFields: StoredFieldDefaults = {},
 ): DetailChanges {
   const { custom_fields: others, comments, role, rir } = input
   const given = new Map<string, unknown>(Object.entries(input))
-  const values = Object.entries(kept).flatMap(([field, usual]) => {
+  const values = Object.entries(storedFields).flatMap(([field, defaultValue]) => {
     const value = given.get(field)
-    return value === undefined ? [] : [[field, value === usual ? null : value]]
+    return value === undefined ? [] : [[field, value === defaultValue ? null : value]]
   })
   const customFields = keptFields(others, { comments, ...Object.fromEntries(values) })
   const tags = tagsAfter(old?.tags ?? [], input, { role, rir })
@@ -40,18 +40,21 @@ export function changedDetails(
 
 export function keptValues(
   details: Details | null,
-  kept: StoredFieldDefaults,
+  storedFields: StoredFieldDefaults,
 ): StoredFieldDefaults {
   const stored = details?.customFields ?? {}
   return Object.fromEntries(
-    Object.entries(kept).map(([field, usual]) => [field, stored[field] ?? usual]),
+    Object.entries(storedFields).map(([field, defaultValue]) => [
+      field,
+      stored[field] ?? defaultValue,
+    ]),
   )
 }
 
 /** The tags and custom fields, without the custom fields that back NetBox's built-in ones. */
-export function ownDetails(details: Details | null, kept: StoredFieldDefaults = {}) {
+export function ownDetails(details: Details | null, storedFields: StoredFieldDefaults = {}) {
   const others = Object.entries(details?.customFields ?? {}).filter(
-    ([field]) => !Object.hasOwn(kept, field),
+    ([field]) => !Object.hasOwn(storedFields, field),
   )
   return { tags: details?.tags ?? [], customFields: Object.fromEntries(others) as CustomFields }
 }

@@ -43,9 +43,9 @@ const IMPLICIT_ENTRIES_MAX = TAGS_MAX
 
 /** @returns null for a plain tag, or undefined for one that backs a field such as `status` */
 export function entryKeyOf(tag: string): EntryKey | undefined {
-  const at = tag.indexOf('=')
-  if (at < 0) return null
-  const key = tag.slice(0, at)
+  const separator = tag.indexOf('=')
+  if (separator < 0) return null
+  const key = tag.slice(0, separator)
   if (fieldKeys.has(key)) return undefined
   return Object.hasOwn(linkPaths, key) ? (key as LinkKey) : null
 }
@@ -59,8 +59,8 @@ export function entryOf(tag: Tag): Entry {
 
 /** The tag's catalogue entry, or else an implicit one. */
 export function entryNamed(tag: string, { reads }: Context): Entry {
-  const entered = reads.catalogue().tagNamed(tag)
-  return entered === null ? implicitEntry(tag) : entryOf(entered)
+  const catalogued = reads.catalogue().tagNamed(tag)
+  return catalogued === null ? implicitEntry(tag) : entryOf(catalogued)
 }
 
 export function entryWithId(id: number, key: EntryKey, context: Context): Entry | null {
@@ -82,10 +82,10 @@ export function* entriesOf(
   names: readonly string[] = [],
 ): Generator<Entry> {
   const missing = new Set(names.map(name => (key === null ? name : `${key}=${name}`)))
-  let left = IMPLICIT_ENTRIES_MAX
+  let remaining = IMPLICIT_ENTRIES_MAX
   for (const entry of allEntriesOf(key, context)) {
-    if (entry.revision === 0) left -= 1
-    if (left < 0) break
+    if (entry.revision === 0) remaining -= 1
+    if (remaining < 0) break
     missing.delete(entry.tag)
     yield entry
   }
@@ -107,8 +107,8 @@ function* implicitEntries(key: EntryKey, { reads }: Context): Generator<Entry> {
 }
 
 function implicitEntry(tag: string): Entry {
-  const nothing = { revision: 0, description: null, color: null, details: null }
-  return { ...namesOf(tag, null), id: idFrom(tag), ...nothing, createdMs: 0, updatedMs: 0 }
+  const defaults = { revision: 0, description: null, color: null, details: null }
+  return { ...namesOf(tag, null), id: idFrom(tag), ...defaults, createdMs: 0, updatedMs: 0 }
 }
 
 function namesOf(tag: string, title: string | null): Pick<Entry, 'tag' | 'name' | 'slug'> {

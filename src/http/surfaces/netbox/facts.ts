@@ -23,11 +23,16 @@ export function statusOf(tags: readonly string[]): string {
 export function tagsAfter(
   old: readonly string[],
   { tags, status, tenant, site }: TagInput,
-  more: TagChanges = {},
+  extraTags: TagChanges = {},
 ): readonly string[] | undefined {
-  const marks = { status: status === DEFAULT_STATUS ? null : status, tenant, site, ...more }
-  const hasInput = tags !== undefined || Object.values(marks).some(value => value !== undefined)
-  return hasInput ? changedTags(old, tags, marks) : undefined
+  const keyedTags = {
+    status: status === DEFAULT_STATUS ? null : status,
+    tenant,
+    site,
+    ...extraTags,
+  }
+  const hasInput = tags !== undefined || Object.values(keyedTags).some(value => value !== undefined)
+  return hasInput ? changedTags(old, tags, keyedTags) : undefined
 }
 
 /**

@@ -5,9 +5,9 @@ import { WrongValue } from './errors.js'
 
 export type Field<Value = unknown> = {
   /** The response schema. */
-  readonly shown: TSchema
+  readonly responseSchema: TSchema
   /** The request schema; null for a read-only field, which is ignored in requests. */
-  readonly taken: TSchema | null
+  readonly requestSchema: TSchema | null
   /** Applies only when creating an object. */
   readonly isRequired: boolean
   /** @throws WrongValue */
@@ -24,11 +24,11 @@ const TEXT = /^(?:[^\p{Cc}\p{Cs}]|[\t\n\r])*$/u
 const INT_MAX = 2_147_483_647
 
 /** A read-only field. */
-export function derived(shown: TSchema): Field<never> {
+export function derived(responseSchema: TSchema): Field<never> {
   const read = () => {
     throw new Error('A field that nobody may write was read from a body.')
   }
-  return { shown, taken: null, isRequired: false, read }
+  return { responseSchema, requestSchema: null, isRequired: false, read }
 }
 
 /** A trimmed string; null is read as ''. */
@@ -42,15 +42,15 @@ export function text(charactersMax: number, isRequired = false): Field<string> {
     if (isRequired && input === '') throw new WrongValue('This field may not be blank.')
     return input
   }
-  const taken = Type.String({ maxLength: charactersMax, nullable: !isRequired })
-  return { shown: Type.String(), taken, isRequired, read }
+  const requestSchema = Type.String({ maxLength: charactersMax, nullable: !isRequired })
+  return { responseSchema: Type.String(), requestSchema, isRequired, read }
 }
 
 /** Like `text`, but an empty value is null. */
 export function textOrNull(charactersMax: number): Field<string | null> {
   const field = text(charactersMax)
   const read = (value: unknown, context: Context) => field.read(value, context) || null
-  return { ...field, shown: Type.String({ nullable: true }), read }
+  return { ...field, responseSchema: Type.String({ nullable: true }), read }
 }
 
 export function flag(): Field<boolean> {
@@ -58,7 +58,7 @@ export function flag(): Field<boolean> {
     if (typeof value === 'boolean') return value
     throw new WrongValue('Must be a valid boolean.')
   }
-  return { shown: Type.Boolean(), taken: Type.Boolean(), isRequired: false, read }
+  return { responseSchema: Type.Boolean(), requestSchema: Type.Boolean(), isRequired: false, read }
 }
 
 export function wholeNumber(
@@ -73,8 +73,13 @@ export function wholeNumber(
     if (number >= minimum && number <= maximum) return number
     throw new WrongValue(`Ensure this value is from ${minimum} to ${maximum}.`)
   }
-  const taken = Type.Integer({ minimum, maximum, nullable: !isRequired })
-  return { shown: Type.Integer({ nullable: !isRequired }), taken, isRequired, read }
+  const requestSchema = Type.Integer({ minimum, maximum, nullable: !isRequired })
+  return {
+    responseSchema: Type.Integer({ nullable: !isRequired }),
+    requestSchema,
+    isRequired,
+    read,
+  }
 }
 
 export function listOfTexts(
@@ -82,11 +87,11 @@ export function listOfTexts(
 ): Field<readonly string[]> {
   const list = Type.Array(Type.String())
   return {
-    shown: list,
-    taken: list,
+    responseSchema: list,
+    requestSchema: list,
     isRequired: false,
     read: value => {
-      if (Array.isArray(value) && value.every(one => typeof one === 'string')) return read(value)
+      if (Array.isArray(value) && value.every(item => typeof item === 'string')) return read(value)
       throw new WrongValue('Expected a list of texts.')
     },
   }
@@ -94,20 +99,20 @@ export function listOfTexts(
 
 /** An enum, shown as `{value, label}`. It has no id, or pynetbox would treat it as a related object. */
 export function choice<Word extends string>(words: readonly Word[]): Field<Word | null> {
-  const shown = Type.Object(
+  const responseSchema = Type.Object(
     { value: Type.String({ enum: [...words] }), label: Type.String() },
     { nullable: true, additionalProperties: false },
   )
   const read = (value: unknown) => {
     if (value === null || value === '') return null
     const input = typeof value === 'object' && 'value' in value ? value.value : value
-    const word = words.find(one => one === input)
+    const word = words.find(candidate => candidate === input)
     if (word !== undefined) return word
     const given = typeof input === 'string' ? input.slice(0, 100) : 'This'
     throw new WrongValue(`${given} is not a valid choice; there are ${words.join(', ')}.`)
   }
-  const taken = Type.String({ enum: [...words, ''], nullable: true })
-  return { shown, taken, isRequired: false, read }
+  const requestSchema = Type.String({ enum: [...words, ''], nullable: true })
+  return { responseSchema, requestSchema, isRequired: false, read }
 }
 
 export function shownChoice(word: string | null): { value: string; label: string } | null {

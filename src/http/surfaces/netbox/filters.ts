@@ -15,7 +15,7 @@ export type Filter<Item> = {
   /** The value to filter and sort by. If it is a list, any element may match. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
   /** Combines repeated parameters with AND instead of OR. */
-  readonly isEvery?: true
+  readonly requiresAll?: true
   /** A custom test for filters that are not plain comparisons, such as `contains=10.0.0.1`. @throws WrongValue */
   readonly matches?: (wanted: string, context: Context) => (item: Item) => boolean
 }
@@ -51,7 +51,7 @@ export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
   return { kind: 'search', read }
 }
 
-const textTests: { readonly [ending: string]: (wanted: string) => Test } = {
+const textTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   '': wanted => value => String(value ?? '').normalize('NFC') === wanted.normalize('NFC'),
   ie: wanted => folded(value => value === fold(wanted)),
   ic: wanted => folded(value => value.includes(fold(wanted))),
@@ -59,7 +59,7 @@ const textTests: { readonly [ending: string]: (wanted: string) => Test } = {
   iew: wanted => folded(value => value.endsWith(fold(wanted))),
 }
 
-const numberTests: { readonly [ending: string]: (wanted: string) => Test } = {
+const numberTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   '': wanted => value => value !== null && String(value) === wanted,
   gt: wanted => compared(wanted, (value, limit) => value > limit),
   gte: wanted => compared(wanted, (value, limit) => value >= limit),
@@ -69,11 +69,11 @@ const numberTests: { readonly [ending: string]: (wanted: string) => Test } = {
 
 /** A time without a fraction is compared with what is shown: whole seconds. */
 const timeTests = Object.fromEntries(
-  Object.entries(numberTests).map(([ending, make]) => [
-    ending,
+  Object.entries(numberTests).map(([suffix, makeTest]) => [
+    suffix,
     (wanted: string): Test => {
       const timeMs = parseTime(wanted)
-      const test = make(String(timeMs))
+      const test = makeTest(String(timeMs))
       if (timeMs % SECOND_MS !== 0) return test
       return value => test(Number(value) - (Number(value) % SECOND_MS))
     },
@@ -92,7 +92,7 @@ const testsOf = {
 }
 
 /** Maps each negated suffix to its positive form. */
-const negated: { readonly [ending: string]: string } = {
+const negated: { readonly [suffix: string]: string } = {
   n: '',
   nie: 'ie',
   nic: 'ic',
@@ -102,15 +102,15 @@ const negated: { readonly [ending: string]: string } = {
 
 /** All filters of a query together. @throws ApiError 400 about one that is not known */
 export function matcher<Item>(
-  named: (name: string) => Filter<Item> | undefined,
-  asked: ReadonlyMap<string, readonly string[]>,
+  filterNamed: (name: string) => Filter<Item> | undefined,
+  parameters: ReadonlyMap<string, readonly string[]>,
   context: Context,
 ): (item: Item) => boolean {
-  const tests = [...asked].map(([parameter, wanted]) => {
-    const [name = '', ending = ''] = splitEnding(parameter)
-    const filter = named(name)
+  const tests = [...parameters].map(([parameter, wanted]) => {
+    const [name = '', suffix = ''] = splitSuffix(parameter)
+    const filter = filterNamed(name)
     try {
-      const test = filter === undefined ? null : itemTestOf(filter, { ending, wanted, context })
+      const test = filter === undefined ? null : itemTestOf(filter, { suffix, wanted, context })
       if (test !== null) return test
     } catch (error) {
       if (error instanceof WrongValue) throw invalidBody({ [parameter]: [error.message] })
@@ -121,55 +121,55 @@ export function matcher<Item>(
   return item => tests.every(test => test(item))
 }
 
-type Asked = {
-  readonly ending: string
+type Condition = {
+  readonly suffix: string
   readonly wanted: readonly string[]
   readonly context: Context
 }
 
 function itemTestOf<Item>(
   filter: Filter<Item>,
-  { ending, wanted, context }: Asked,
+  { suffix, wanted, context }: Condition,
 ): ((item: Item) => boolean) | null {
   const { matches, read } = filter
   if (matches !== undefined) {
-    if (ending !== '' && ending !== 'n') return null
+    if (suffix !== '' && suffix !== 'n') return null
     const all = wanted.map(text => matches(text, context))
-    return item => all.some(test => test(item)) === (ending === '')
+    return item => all.some(test => test(item)) === (suffix === '')
   }
-  const test = testOf(filter, ending, wanted)
+  const test = testOf(filter, suffix, wanted)
   return test === null ? null : item => test(read(item, context))
 }
 
-function splitEnding(parameter: string): readonly string[] {
-  const [, name = parameter, ending = ''] = /^(.+?)__([a-z]+)$/.exec(parameter) ?? []
-  return [name, ending]
+function splitSuffix(parameter: string): readonly string[] {
+  const [, name = parameter, suffix = ''] = /^(.+?)__([a-z]+)$/.exec(parameter) ?? []
+  return [name, suffix]
 }
 
 type ListTest = (value: Value | readonly Value[]) => boolean
 
 /** @returns null when there is no such ending */
 function testOf(
-  { kind, isEvery }: Pick<Filter<never>, 'kind' | 'isEvery'>,
-  ending: string,
+  { kind, requiresAll }: Pick<Filter<never>, 'kind' | 'requiresAll'>,
+  suffix: string,
   wanted: readonly string[],
 ): ListTest | null {
-  if (ending === 'empty') {
+  if (suffix === 'empty') {
     const isWanted = wanted.at(-1)?.toLowerCase() !== 'false'
-    return value => listOf(value).every(one => one === null || one === '') === isWanted
+    return value => listOf(value).every(item => item === null || item === '') === isWanted
   }
-  const negative = Object.hasOwn(negated, ending) ? negated[ending] : undefined
-  const tests: { readonly [ending: string]: (wanted: string) => Test } = testsOf[kind]
-  const plain = negative ?? ending
-  const make = Object.hasOwn(tests, plain) ? tests[plain] : undefined
-  if (make === undefined) return null
-  const all = wanted.map(text => (text === 'null' ? isNothing : make(text)))
+  const negative = Object.hasOwn(negated, suffix) ? negated[suffix] : undefined
+  const tests: { readonly [suffix: string]: (wanted: string) => Test } = testsOf[kind]
+  const plain = negative ?? suffix
+  const makeTest = Object.hasOwn(tests, plain) ? tests[plain] : undefined
+  if (makeTest === undefined) return null
+  const all = wanted.map(text => (text === 'null' ? isNull : makeTest(text)))
   const isWanted = negative === undefined
-  if (isEvery && isWanted) return value => all.every(test => listOf(value).some(test))
+  if (requiresAll && isWanted) return value => all.every(test => listOf(value).some(test))
   return value => all.some(test => listOf(value).some(test)) === isWanted
 }
 
-const isNothing: Test = value => value === null
+const isNull: Test = value => value === null
 
 function listOf(value: Value | readonly Value[]): readonly Value[] {
   if (!Array.isArray(value)) return [value as Value]

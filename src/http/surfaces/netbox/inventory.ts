@@ -8,7 +8,7 @@ import { reader } from './query.js'
 const DEVICES = 'Devices are not kept here; give the address their name as dns_name.'
 const GROUPS = 'Groups are not kept here; tags do the same.'
 
-const absent: { readonly [app: string]: { readonly [reason: string]: readonly string[] } } = {
+const unsupported: { readonly [app: string]: { readonly [reason: string]: readonly string[] } } = {
   dcim: {
     [DEVICES]: [
       ...['devices', 'interfaces', 'device-roles', 'device-types', 'manufacturers', 'platforms'],
@@ -21,7 +21,7 @@ const absent: { readonly [app: string]: { readonly [reason: string]: readonly st
   tenancy: { [GROUPS]: ['tenant-groups'] },
 }
 
-const nothing = { count: 0, next: null, previous: null, results: [] }
+const emptyPage = { count: 0, next: null, previous: null, results: [] }
 const page = Type.Object({
   count: Type.Integer(),
   next: Type.Null(),
@@ -48,7 +48,7 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
       query: Type.Object({ name: Type.Optional(Type.String()) }),
       body: null,
       answers: { 200: { description: 'Always empty.', schema: page } },
-      handle: () => ({ status: 200, body: JSON.stringify(nothing) }),
+      handle: () => ({ status: 200, body: JSON.stringify(emptyPage) }),
     },
     {
       ...base,
@@ -66,7 +66,7 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
   ]
 }
 
-export const absentRoutes: readonly Route[] = Object.entries(absent).flatMap(([app, lists]) =>
+export const absentRoutes: readonly Route[] = Object.entries(unsupported).flatMap(([app, lists]) =>
   Object.entries(lists).flatMap(([reason, names]) =>
     names.flatMap(name => routesOf(app, name, reason)),
   ),

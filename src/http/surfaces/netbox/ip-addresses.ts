@@ -59,8 +59,8 @@ const dnsName: Field<string> = {
 
 /** Another address, by its id. */
 const natInside: Field<number | null> = {
-  shown: Type.Object({}, { additionalProperties: true, nullable: true }),
-  taken: Type.Integer({ nullable: true }),
+  responseSchema: Type.Object({}, { additionalProperties: true, nullable: true }),
+  requestSchema: Type.Integer({ nullable: true }),
   isRequired: false,
   read: (value, context) => {
     if (value === null) return null
@@ -77,7 +77,10 @@ export const addressFields = {
   tenant: link('tenant'),
   status: choice(['active', 'reserved', 'deprecated', 'dhcp', 'slaac']),
   role: choice(['loopback', 'secondary', 'anycast', 'vip', 'vrrp', 'hsrp', 'glbp', 'carp']),
-  assigned_object_type: { ...text(TYPE_CHARACTERS_MAX), shown: Type.String({ nullable: true }) },
+  assigned_object_type: {
+    ...text(TYPE_CHARACTERS_MAX),
+    responseSchema: Type.String({ nullable: true }),
+  },
   assigned_object_id: wholeNumber({ minimum: 1 }),
   assigned_object: derived(Type.Null()),
   nat_inside: natInside,
@@ -159,10 +162,10 @@ export const addressKind = defineKind({
     }
   },
   create: (input, context) => newAddress(input, placeOfNew(input, context), context),
-  update: changes,
+  update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
-  made: expectAllocation,
-  refused: refusedAddress,
+  fromResult: expectAllocation,
+  refusalErrors: refusedAddress,
 })
 
 function macSpellings(mac: string | null): readonly string[] {
@@ -191,7 +194,7 @@ export function newAddress(input: Input, place: Place, context: Context): Comman
     input,
     place,
     tagsAfter([], input, { [ROLE_KEY]: input.role }),
-    keptOf(input),
+    storedFieldsOf(input),
     context,
   )
 }
@@ -206,13 +209,23 @@ function placeOfNew({ address, vrf }: Input, context: Context): Place {
 }
 
 /** @throws WrongFields */
-function changes(allocation: Allocation, input: Input, context: Context): readonly Command[] {
+function updateCommands(
+  allocation: Allocation,
+  input: Input,
+  context: Context,
+): readonly Command[] {
   const { tags, vrfId } = allocation
   const mask = changedMask(allocation, input, context)
   if (input.vrf !== undefined && input.vrf.id !== vrfId)
     throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(vrfId, context)}.`] })
   const newTags = tagsAfter(tags, input, { [ROLE_KEY]: input.role })
-  return changedClaim(allocation, input, newTags, { ...keptOf(input), mask_length: mask }, context)
+  return changedClaim(
+    allocation,
+    input,
+    newTags,
+    { ...storedFieldsOf(input), mask_length: mask },
+    context,
+  )
 }
 
 /** @returns the mask to store, or undefined to leave it unchanged @throws WrongFields */
@@ -229,7 +242,7 @@ function changedMask(
   })
 }
 
-function keptOf({ comments, assigned_object_type, assigned_object_id, nat_inside }: Input) {
+function storedFieldsOf({ comments, assigned_object_type, assigned_object_id, nat_inside }: Input) {
   return { comments, assigned_object_type, assigned_object_id, nat_inside }
 }
 

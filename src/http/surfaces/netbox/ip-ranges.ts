@@ -100,8 +100,8 @@ export const rangeKind = defineKind({
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
   sortedBy: claimSortKey,
-  all: (context, asked) =>
-    claimsIn(context, vrfsAsked(context, asked), requestedCidrs(asked), 'run'),
+  all: (context, listFilters) =>
+    claimsIn(context, vrfsAsked(context, listFilters), requestedCidrs(listFilters), 'run'),
   common: (range, context) => commonOf(range, nameOf(range, context), context),
   show: (range, context) => {
     const { family, first, last, vrfId, tags, details } = range
@@ -128,18 +128,30 @@ export const rangeKind = defineKind({
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
     const tags = tagsAfter([], input, { role: input.role })
-    return newClaim(input, { networkId: network.id, place, mask }, tags, keptOf(input), context)
+    return newClaim(
+      input,
+      { networkId: network.id, place, mask },
+      tags,
+      storedFieldsOf(input),
+      context,
+    )
   },
   update: (range, input, context) => {
     const mask = changedMask(range, input, context)
     if (input.vrf !== undefined && input.vrf.id !== range.vrfId)
       throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(range.vrfId, context)}.`] })
     const tags = tagsAfter(range.tags, input, { role: input.role })
-    return changedClaim(range, input, tags, { ...keptOf(input), mask_length: mask }, context)
+    return changedClaim(
+      range,
+      input,
+      tags,
+      { ...storedFieldsOf(input), mask_length: mask },
+      context,
+    )
   },
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
-  made: expectAllocation,
-  refused,
+  fromResult: expectAllocation,
+  refusalErrors: rangeRefusalErrors,
 })
 
 /**
@@ -147,14 +159,15 @@ export const rangeKind = defineKind({
  * prefix in the global table goes to the only VRF that has one for it.
  */
 function vrfOfNew({ vrf }: Input, start: Interface, { reads }: Context): number {
-  const asked = vrf?.id ?? DEFAULT_VRF_ID
-  if (asked !== DEFAULT_VRF_ID || reads.networkAt(asked, start) !== null) return asked
+  const requestedId = vrf?.id ?? DEFAULT_VRF_ID
+  if (requestedId !== DEFAULT_VRF_ID || reads.networkAt(requestedId, start) !== null)
+    return requestedId
   const [only, other] = reads.vrfs().filter(({ id }) => reads.networkAt(id, start) !== null)
-  if (other === undefined) return only?.id ?? asked
+  if (other === undefined) return only?.id ?? requestedId
   throw new WrongFields({ vrf: ['Several VRFs have a prefix for this range: name one.'] })
 }
 
-function keptOf({ comments, mark_populated, mark_utilized }: Input) {
+function storedFieldsOf({ comments, mark_populated, mark_utilized }: Input) {
   return { comments, mark_populated, mark_utilized }
 }
 
@@ -184,12 +197,12 @@ function nameOf(range: Allocation, context: Context): string {
   const { family, first, last } = range
   const separator = family === 4 ? '.' : ':'
   const [start, end] = [first, last].map(value => formatAddress(family, value).split(separator))
-  const differs = (start ?? []).findIndex((part, n) => part !== end?.[n])
-  const rest = end?.slice(differs).join(separator)
+  const firstDifference = (start ?? []).findIndex((part, index) => part !== end?.[index])
+  const rest = end?.slice(firstDifference).join(separator)
   return `${start?.join(separator)}-${rest}/${maskOf(range, context)}`
 }
 
-function refused(refusal: Refusal, context: Context): FieldErrors | null {
+function rangeRefusalErrors(refusal: Refusal, context: Context): FieldErrors | null {
   if (refusal.code !== 'address-taken') return null
   const { ip, holder } = refusal
   const claim = holder.kind === 'allocation' ? context.reads.allocation(holder.id) : null

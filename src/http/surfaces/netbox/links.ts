@@ -27,7 +27,12 @@ export function link(key: LinkKey): Field<string | null> {
     if (value === null || value === '') return null
     return resolveEntry(value, key, context).tag.slice(key.length + 1)
   }
-  return { shown: shownLinkSchema, taken: linkRequestSchema, isRequired: false, read }
+  return {
+    responseSchema: shownLinkSchema,
+    requestSchema: linkRequestSchema,
+    isRequired: false,
+    read,
+  }
 }
 
 export const linkRequestSchema = Type.Unsafe<object>({
@@ -39,12 +44,12 @@ export const shownLinkSchema = Type.Unsafe<object>(
 
 /** Names of the tags. A list in a body replaces those that are there. */
 export const tagList: Field<readonly string[]> = {
-  shown: Type.Array(Type.Object({}, { additionalProperties: true })),
-  taken: Type.Array(Type.Unsafe<object>({ description: 'An id, or an object.' })),
+  responseSchema: Type.Array(Type.Object({}, { additionalProperties: true })),
+  requestSchema: Type.Array(Type.Unsafe<object>({ description: 'An id, or an object.' })),
   isRequired: false,
   read: (value, context) => {
     if (!Array.isArray(value)) throw new WrongValue('Expected a list of items.')
-    return value.map(one => resolveEntry(one, null, context).tag)
+    return value.map(reference => resolveEntry(reference, null, context).tag)
   },
 }
 
@@ -78,8 +83,8 @@ const SITE = 'dcim.site'
 
 /** The scope of a prefix or VLAN group. Only sites are supported. */
 export const scopeFields = {
-  scope_type: { ...choice([SITE]), shown: Type.String({ nullable: true }) },
-  scope_id: { ...link('site'), shown: Type.Integer({ nullable: true }) },
+  scope_type: { ...choice([SITE]), responseSchema: Type.String({ nullable: true }) },
+  scope_id: { ...link('site'), responseSchema: Type.Integer({ nullable: true }) },
   scope: derived(Type.Object({}, { additionalProperties: true, nullable: true })),
 }
 
@@ -124,18 +129,18 @@ export function changedTags(
   values: { readonly [key: string]: string | null | undefined },
 ): readonly string[] {
   const input = Object.entries(values).filter(([, value]) => value !== undefined)
-  const left = old.filter(
+  const remaining = old.filter(
     tag =>
       !(list !== undefined && isPlain(tag)) && !input.some(([key]) => tag.startsWith(`${key}=`)),
   )
   const added = input.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
-  const wanted = new Set([...left, ...(list ?? []), ...added])
+  const wanted = new Set([...remaining, ...(list ?? []), ...added])
   // Those that stay keep their order: to the ledger another order is a change.
   return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
 }
 
 function linkedBy(tags: readonly string[], key: LinkKey, context: Context): Entry | null {
-  const tag = tags.find(one => one.startsWith(`${key}=`))
+  const tag = tags.find(candidate => candidate.startsWith(`${key}=`))
   return tag === undefined ? null : entryNamed(tag, context)
 }
 
@@ -145,32 +150,33 @@ function isPlain(tag: string): boolean {
 
 /** @throws WrongValue */
 function resolveEntry(value: unknown, key: EntryKey, context: Context): Entry {
-  const { wanted, asked } = parseReference(value, ['id', 'slug', 'name'])
-  const { id } = wanted
-  const names = [wanted.name, wanted.slug].filter(name => typeof name === 'string')
+  const { reference, givenFields } = parseReference(value, ['id', 'slug', 'name'])
+  const { id } = reference
+  const names = [reference.name, reference.slug].filter(name => typeof name === 'string')
   const entries =
     typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context, names)
   for (const entry of entries)
-    if (entry !== null && asked.every(field => entry[field] === wanted[field])) return entry
-  throw notFoundBy(wanted, asked)
+    if (entry !== null && givenFields.every(field => entry[field] === reference[field]))
+      return entry
+  throw notFoundBy(reference, givenFields)
 }
 
-type Wanted = { readonly [field: string]: unknown }
+type Reference = { readonly [field: string]: unknown }
 
 /** Parses a reference to another object. @param fields the fields that can identify it @throws WrongValue */
 export function parseReference<Name extends string>(
   value: unknown,
   fields: readonly Name[],
-): { readonly wanted: Wanted; readonly asked: readonly Name[] } {
-  const wanted = typeof value === 'number' ? { id: value } : value
-  if (typeof wanted !== 'object' || wanted === null)
+): { readonly reference: Reference; readonly givenFields: readonly Name[] } {
+  const reference = typeof value === 'number' ? { id: value } : value
+  if (typeof reference !== 'object' || reference === null)
     throw new WrongValue('It must be an id, or an object such as {"slug": "…"}.')
-  const asked = fields.filter(field => (wanted as Wanted)[field] != null)
-  if (asked.length === 0) throw notFoundBy({}, [])
-  return { wanted: wanted as Wanted, asked }
+  const givenFields = fields.filter(field => (reference as Reference)[field] != null)
+  if (givenFields.length === 0) throw notFoundBy({}, [])
+  return { reference: reference as Reference, givenFields }
 }
 
-export function notFoundBy(wanted: Wanted, asked: readonly string[]): WrongValue {
-  const input = asked.map(field => `${field} ${wanted[field]}`).join(' and ')
+export function notFoundBy(reference: Reference, givenFields: readonly string[]): WrongValue {
+  const input = givenFields.map(field => `${field} ${reference[field]}`).join(' and ')
   return new WrongValue(`Related object not found using ${input || `no id, slug or name`}.`)
 }

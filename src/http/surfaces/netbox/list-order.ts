@@ -11,27 +11,27 @@ export type ListOrder = {
   readonly positionOf: (item: Stored) => Position
   readonly compare: (left: Position, right: Position) => number
   /** Whether this is the kind's default order. */
-  readonly isUsual: boolean
+  readonly isDefault: boolean
 }
 
 /** @throws ApiError 400 */
 export function listOrder(kind: AnyKind, ordering: readonly string[], context: Context): ListOrder {
   const table = filtersOf(kind)
-  const asked = ordering.map(text => {
+  const requested = ordering.map(text => {
     const name = text.replace(/^-/, '')
     const filter = Object.hasOwn(table, name) ? table[name] : undefined
     if (filter === undefined) throw invalidBody({ ordering: [`There is no order by ${name}.`] })
     return filter.read
   })
   const signs = ordering.map(text => (text.startsWith('-') ? -1 : 1))
-  const readers = asked.length === 0 ? [kind.sortedBy] : asked
+  const readers = requested.length === 0 ? [kind.sortedBy] : requested
   return {
-    isUsual: readers.length === 1 && readers[0] === kind.sortedBy && signs[0] !== -1,
+    isDefault: readers.length === 1 && readers[0] === kind.sortedBy && signs[0] !== -1,
     positionOf: item => [...readers.map(read => sortable(read(item, context))), item.id],
     compare: (left, right) => {
-      const at = left.findIndex((value, n) => value !== right[n])
-      if (at < 0) return 0
-      return (signs[at] ?? 1) * (isLess(left[at], right[at]) ? -1 : 1)
+      const difference = left.findIndex((value, index) => value !== right[index])
+      if (difference < 0) return 0
+      return (signs[difference] ?? 1) * (isLess(left[difference], right[difference]) ? -1 : 1)
     },
   }
 }

@@ -23,7 +23,7 @@ export type Window = {
 type List = {
   readonly kind: AnyKind
   readonly query: ListQuery
-  readonly fits: (item: Stored) => boolean
+  readonly matches: (item: Stored) => boolean
   readonly context: Context
 }
 type Row = { readonly item: Stored; readonly position: Position }
@@ -34,12 +34,12 @@ export async function answerList(
   query: ListQuery,
   context: Context,
 ): Promise<Answer> {
-  const list = { kind, query, fits: matcherOf(kind, query, context), context }
-  const { items, ...around } = await (query.start === null
+  const list = { kind, query, matches: matcherOf(kind, query, context), context }
+  const { items, ...pagination } = await (query.start === null
     ? pageByOffset(list)
     : pageById(list, query.start))
   const results = items.map(item => shownPart(kind, item, query.part, context))
-  return { status: 200, body: JSON.stringify({ ...around, results }) }
+  return { status: 200, body: JSON.stringify({ ...pagination, results }) }
 }
 
 export function shownPart(
@@ -48,15 +48,15 @@ export function shownPart(
   part: FieldSelection,
   context: Context,
 ): Shown {
-  const whole = showWhole(kind, item, context)
+  const full = showWhole(kind, item, context)
   const { isBrief, only, without } = part
-  if (!isBrief && only === null && without.length === 0) return whole
+  if (!isBrief && only === null && without.length === 0) return full
   const brief = ['id', 'url', 'display', 'description', ...kind.brief]
-  const isAsked = (name: string) =>
+  const isSelected = (name: string) =>
     (!isBrief || brief.includes(name)) &&
     (only === null || only.includes(name)) &&
     !without.includes(name)
-  return Object.fromEntries(Object.entries(whole).filter(([name]) => isAsked(name)))
+  return Object.fromEntries(Object.entries(full).filter(([name]) => isSelected(name)))
 }
 
 async function pageByOffset(list: List) {
@@ -66,13 +66,13 @@ async function pageByOffset(list: List) {
   const after = previousEnd(kind.path, query, context)
   // Fetch one extra row to see whether another page follows.
   const window = { after, skip: after === null ? offset : 0, count: limit + 1 }
-  const counted = order.isUsual ? await kind.page?.(filters, window, context) : null
-  const { items, total } = counted ?? (await pageOf(list, order, window))
+  const fastPage = order.isDefault ? await kind.page?.(filters, window, context) : null
+  const { items, total } = fastPage ?? (await pageOf(list, order, window))
   const last = items.length > limit ? order.positionOf(items[limit - 1] as Stored) : null
-  const mark = noteEnd(kind.path, query, last, context)
+  const cursor = noteEnd(kind.path, query, last, context)
   return {
     count: total,
-    next: last === null ? null : linkTo(list, { offset: offset + limit, after: mark }),
+    next: last === null ? null : linkTo(list, { offset: offset + limit, after: cursor }),
     previous:
       offset === 0 ? null : linkTo(list, { offset: Math.max(0, offset - limit), after: null }),
     items: items.slice(0, limit),
@@ -80,25 +80,25 @@ async function pageByOffset(list: List) {
 }
 
 async function pageById(list: List, start: number) {
-  const { kind, query, fits, context } = list
+  const { kind, query, matches, context } = list
   // Fetch one extra row to find where the next page starts.
   const count = query.limit + 1
-  const kept: Stored[] = []
+  const collected: Stored[] = []
   if (kind.inIdOrder === undefined) {
     const window = { after: [start - 1, start - 1], skip: 0, count }
-    kept.push(...(await pageOf(list, listOrder(kind, ['id'], context), window)).items)
+    collected.push(...(await pageOf(list, listOrder(kind, ['id'], context), window)).items)
   } else {
     await visitInSlices(
       context.call,
-      upToLimit(kind.inIdOrder(start, context), kept, count),
+      upToLimit(kind.inIdOrder(start, context), collected, count),
       item => {
-        if (fits(item)) kept.push(item)
+        if (matches(item)) collected.push(item)
       },
     )
   }
-  const following = kept[query.limit]
+  const following = collected[query.limit]
   const next = following === undefined ? null : linkTo(list, { start: following.id })
-  return { count: null, next, previous: null, items: kept.slice(0, query.limit) }
+  return { count: null, next, previous: null, items: collected.slice(0, query.limit) }
 }
 
 /** Scans all candidates for the total, but keeps only the rows up to the end of the page. */
@@ -106,18 +106,18 @@ async function pageOf(list: List, order: ListOrder, { after, skip, count }: Wind
   const { call } = list.context
   const candidates = await candidatesOf(list)
   // If the candidates are already sorted, skipped rows need not be kept either.
-  const dropped = order.isUsual && !Array.isArray(candidates) ? skip : 0
+  const dropped = order.isDefault && !Array.isArray(candidates) ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   const lowest = new Lowest(skip - dropped + count, compare)
   let total = 0
   await visitInSlices(call, candidates, item => {
-    if (item === null || !list.fits(item)) return
+    if (item === null || !list.matches(item)) return
     total += 1
     if (total <= dropped) return
     const position = order.positionOf(item)
     if (after === null || order.compare(position, after) > 0) lowest.add({ item, position })
   })
-  const rows = await sortInSlices(call, lowest.kept, compare)
+  const rows = await sortInSlices(call, lowest.heap, compare)
   return { items: rows.slice(skip - dropped).map(({ item }) => item), total }
 }
 
@@ -127,26 +127,26 @@ function candidatesOf({ kind, query: { filters }, context }: List) {
   return ids.flatMap(id => kind.find(Number(id), context) ?? [])
 }
 
-/** Yields items until the caller has put `limit` of them in `kept`. */
+/** Yields items until the caller has put `limit` of them in `collected`. */
 export function* upToLimit<Item>(
   items: Iterable<Item>,
-  kept: readonly unknown[],
+  collected: readonly unknown[],
   limit: number,
 ): Generator<Item> {
   for (const item of items) {
-    if (kept.length >= limit) return
+    if (collected.length >= limit) return
     yield item
   }
 }
 
-/** A page URL, absolute because clients follow it unchanged. @param place parameters to set; null removes one */
+/** A page URL, absolute because clients follow it unchanged. @param changes parameters to set; null removes one */
 function linkTo(
   { query: { limit }, context: { call, api } }: List,
-  place: { readonly [name: string]: number | string | null },
+  changes: { readonly [name: string]: number | string | null },
 ): string {
   const [path = '', search = ''] = (call.request.url ?? '').split('?')
   const parameters = new URLSearchParams(search)
-  for (const [name, value] of Object.entries({ limit, ...place })) {
+  for (const [name, value] of Object.entries({ limit, ...changes })) {
     if (value === null) parameters.delete(name)
     else parameters.set(name, String(value))
   }

@@ -2,7 +2,7 @@
 
 export class Lowest<T> {
   /** A heap with the highest on top. */
-  readonly kept: T[] = []
+  readonly heap: T[] = []
 
   constructor(
     readonly countMax: number,
@@ -10,31 +10,31 @@ export class Lowest<T> {
   ) {}
 
   add(item: T): void {
-    if (this.kept.length < this.countMax) this.#append(item)
-    else if (this.compare(item, this.kept[0] as T) < 0) this.#replaceTop(item)
+    if (this.heap.length < this.countMax) this.#append(item)
+    else if (this.compare(item, this.heap[0] as T) < 0) this.#replaceTop(item)
   }
 
   #append(item: T): void {
-    const { kept, compare } = this
-    let at = kept.length
-    while (at > 0) {
-      const parent = (at - 1) >> 1
-      if (compare(kept[parent] as T, item) >= 0) break
-      kept[at] = kept[parent] as T
-      at = parent
+    const { heap, compare } = this
+    let index = heap.length
+    while (index > 0) {
+      const parent = (index - 1) >> 1
+      if (compare(heap[parent] as T, item) >= 0) break
+      heap[index] = heap[parent] as T
+      index = parent
     }
-    kept[at] = item
+    heap[index] = item
   }
 
   #replaceTop(item: T): void {
-    const { kept, compare } = this
-    let at = 0
-    for (let child = 1; child < kept.length; child = 2 * at + 1) {
-      if (child + 1 < kept.length && compare(kept[child + 1] as T, kept[child] as T) > 0) child += 1
-      if (compare(kept[child] as T, item) <= 0) break
-      kept[at] = kept[child] as T
-      at = child
+    const { heap, compare } = this
+    let index = 0
+    for (let child = 1; child < heap.length; child = 2 * index + 1) {
+      if (child + 1 < heap.length && compare(heap[child + 1] as T, heap[child] as T) > 0) child += 1
+      if (compare(heap[child] as T, item) <= 0) break
+      heap[index] = heap[child] as T
+      index = child
     }
-    kept[at] = item
+    heap[index] = item
   }
 }

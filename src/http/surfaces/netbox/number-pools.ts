@@ -21,23 +21,23 @@ export type PoolObjects = {
   /** In addition to name and slug. */
   readonly fields: FieldTable
   readonly filters?: FilterTable<NumberPool>
-  readonly kept?: StoredFieldDefaults
+  readonly storedFields?: StoredFieldDefaults
   /** The first and last number in the request; undefined where omitted. */
   readonly rangeIn: (input: NumberBody) => readonly (number | undefined)[]
   /** The default range; null if the request must give one. */
-  readonly usualRange: readonly [number, number] | null
+  readonly defaultRange: readonly [number, number] | null
   readonly show: (pool: NumberPool, context: Context) => { readonly [field: string]: unknown }
 }
 
 type Input = NumberBody & { readonly slug?: string }
 
 export function poolObjects(objects: PoolObjects): AnyKind {
-  const { kind, path, noun, nouns, kept = {}, rangeIn, usualRange } = objects
+  const { kind, path, noun, nouns, storedFields = {}, rangeIn, defaultRange } = objects
   /** NetBox sends the site as `scope_id`. */
   const detailsAfter = (pool: NumberPool | null, input: Input) => {
     const { scope_id: site } = input as { readonly scope_id?: string | null }
-    const placed = site === undefined ? input : { ...input, site }
-    return changedDetails(pool?.details ?? null, placed, kept)
+    const withSite = site === undefined ? input : { ...input, site }
+    return changedDetails(pool?.details ?? null, withSite, storedFields)
   }
   return defineKind<NumberPool, FieldTable>({
     ...{ path, noun, nouns },
@@ -60,20 +60,20 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     common: pool => ({
       display: nameOf(pool),
       description: pool.description,
-      ...ownDetails(pool.details, kept),
+      ...ownDetails(pool.details, storedFields),
       createdMs: pool.createdMs,
       updatedMs: () => pool.updatedMs,
     }),
     show: (pool, context) => ({
       name: nameOf(pool),
       slug: slugOfPool(pool),
-      ...keptValues(pool.details, kept),
+      ...keptValues(pool.details, storedFields),
       ...objects.show(pool, context),
     }),
     create: given => {
       const { name: title = '', slug = '', ...input } = given as Input
       const name = slug || slugOf(title)
-      const [rangeStart = usualRange?.[0], rangeEnd = usualRange?.[1]] = rangeIn(input)
+      const [rangeStart = defaultRange?.[0], rangeEnd = defaultRange?.[1]] = rangeIn(input)
       if (rangeStart === undefined || rangeEnd === undefined)
         throw new WrongFields({ start: ['This field is required.'] })
       return {
@@ -109,8 +109,8 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       if (pool === null) throw notFound(noun)
       return { type: 'number-pool.delete', name: pool.name, ifRevision }
     },
-    made: (result: Result) => resultOf(result, 'number-pool').pool,
-    refused: refusal => {
+    fromResult: (result: Result) => resultOf(result, 'number-pool').pool,
+    refusalErrors: refusal => {
       if (refusal.code !== 'pool-exists') return null
       return { slug: [`${noun} with this slug already exists.`] }
     },

@@ -28,7 +28,7 @@ export type Numbered = {
 }
 
 /** An existing pool, or a hidden one that is created on demand. */
-export type PoolChoice = { readonly pool: NumberPool } | { readonly unseen: HiddenPool }
+export type PoolChoice = { readonly pool: NumberPool } | { readonly hiddenPool: HiddenPool }
 export type HiddenPool = Pick<
   Command<'number-pool.create'>,
   'name' | 'kind' | 'format' | 'administrator' | 'rangeStart' | 'rangeEnd'
@@ -42,7 +42,7 @@ export type NumberObjects = {
   readonly fields: FieldTable
   readonly brief: readonly string[]
   readonly filters: FilterTable<Numbered>
-  readonly kept?: StoredFieldDefaults
+  readonly storedFields?: StoredFieldDefaults
   readonly display: (item: Numbered) => string
   readonly show: (item: Numbered, context: Context) => { readonly [field: string]: unknown }
   /** Picks the pool for a new number, and gives `value` in that pool's notation. @throws WrongFields */
@@ -51,7 +51,7 @@ export type NumberObjects = {
     context: Context,
   ) => { readonly choice: PoolChoice; readonly value: string }
   /** Returns an error for each immutable field that the update would change. */
-  readonly moved: (item: Numbered, input: NumberBody) => FieldErrors
+  readonly immutableErrors: (item: Numbered, input: NumberBody) => FieldErrors
   /** The field that has the number. */
   readonly field: string
 }
@@ -63,7 +63,7 @@ export type NumberBody = Parameters<typeof changedDetails>[1] & {
 }
 
 export function numberObjects(objects: NumberObjects): AnyKind {
-  const { kind, path, noun, nouns, fields, brief, kept = {}, display, field } = objects
+  const { kind, path, noun, nouns, fields, brief, storedFields = {}, display, field } = objects
   /** Drops `name` if it is the number itself, as for route targets. */
   const withoutNumberName = ({ name, ...input }: NumberBody): NumberBody =>
     name === undefined || field === 'name' ? input : { ...input, name }
@@ -82,35 +82,40 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       return {
         display: display(item),
         description,
-        ...ownDetails(details, kept),
+        ...ownDetails(details, storedFields),
         createdMs: allocatedMs,
         updatedMs: () => reads.revisionTimeMs(revision) ?? allocatedMs,
       }
     },
     show: (item, context) => ({
-      ...keptValues(item.claim.details, kept),
+      ...keptValues(item.claim.details, storedFields),
       ...objects.show(item, context),
     }),
     create: (given, context) => {
       const { choice, value } = objects.placeOf(given as NumberBody, context)
       const input = withoutNumberName(given as NumberBody)
-      if ('pool' in choice) return newNumber(input, choice.pool.name, value, kept)
-      const { unseen } = choice
-      const step = newNumber(input, unseen.name, value, kept)
-      if (isMade(unseen.name, context)) return step
+      if ('pool' in choice) return newNumber(input, choice.pool.name, value, storedFields)
+      const { hiddenPool } = choice
+      const step = newNumber(input, hiddenPool.name, value, storedFields)
+      if (existsOrIsPlanned(hiddenPool.name, context)) return step
       const details = { customFields: { [HIDDEN_MARKER]: true } }
-      const pool = { type: 'number-pool.create', description: null, ...unseen, details } as const
+      const pool = {
+        type: 'number-pool.create',
+        description: null,
+        ...hiddenPool,
+        details,
+      } as const
       return { type: 'transaction', steps: [pool, step] }
     },
     update: (item, given) => {
       const input = given as NumberBody
-      const errors = objects.moved(item, input)
+      const errors = objects.immutableErrors(item, input)
       if (Object.keys(errors).length > 0) throw new WrongFields(errors)
       const { name, description } = withoutNumberName(input)
       const set = {
         ...(name === undefined ? {} : { name }),
         ...(description === undefined ? {} : { description: description || null }),
-        ...changedDetails(item.claim.details, input, kept),
+        ...changedDetails(item.claim.details, input, storedFields),
       }
       return [{ type: 'number.update', ...placeOf(item), ifRevision: item.revision, set }]
     },
@@ -119,8 +124,8 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       if (item === null) throw notFound(noun)
       return { type: 'number.release', ...placeOf(item), ifRevision }
     },
-    made: numberedIn,
-    refused: refusal => {
+    fromResult: numberedIn,
+    refusalErrors: refusal => {
       if (refusal.code !== 'number-taken') return null
       return { [field]: [`${refusal.value} is taken: ${refusal.holder}.`] }
     },
@@ -132,12 +137,12 @@ export function newNumber(
   input: NumberBody,
   pool: string,
   value: string | null,
-  kept: StoredFieldDefaults = {},
+  storedFields: StoredFieldDefaults = {},
 ): Command<'number.allocate'> {
   const { name, description } = input
-  const details = changedDetails(null, input, kept)
-  const what = { pool, value, description: description || null, owner: null, details }
-  return { type: 'number.allocate', ...what, ...(name === undefined ? {} : { name }) }
+  const details = changedDetails(null, input, storedFields)
+  const fields = { pool, value, description: description || null, owner: null, details }
+  return { type: 'number.allocate', ...fields, ...(name === undefined ? {} : { name }) }
 }
 
 function placeOf({ claim, pool }: Numbered) {
@@ -196,7 +201,7 @@ export function isHiddenPool({ details }: NumberPool): boolean {
 const plannedPools = new WeakMap<Context, Set<string>>()
 
 /** Whether the pool exists or is planned. If not, marks it as planned, and the caller must create it. */
-function isMade(name: string, context: Context): boolean {
+function existsOrIsPlanned(name: string, context: Context): boolean {
   const names = plannedPools.get(context) ?? new Set()
   if (context.reads.numberPool(name) !== null || names.has(name)) return true
   plannedPools.set(context, names.add(name))

@@ -78,7 +78,11 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   /** @throws WrongFields */
   readonly create: (input: InputOf<Fields>, context: Context) => Command
   /** Follow-up commands to run once the object exists. */
-  readonly createRest?: (item: Item, input: InputOf<Fields>, context: Context) => readonly Command[]
+  readonly afterCreate?: (
+    item: Item,
+    input: InputOf<Fields>,
+    context: Context,
+  ) => readonly Command[]
   /**
    * The commands for an update; empty if nothing changes. The first must check the item's revision, and the last must
    * return the object.
@@ -92,9 +96,9 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
     context: Context,
   ) => Command | readonly Command[]
   /** The object in the ledger's answer. */
-  readonly made: (result: Result) => Item
+  readonly fromResult: (result: Result) => Item
   /** Which field a refusal is about; null: none. */
-  readonly refused?: (refusal: Refusal, context: Context) => FieldErrors | null
+  readonly refusalErrors?: (refusal: Refusal, context: Context) => FieldErrors | null
 }
 
 /** A kind without its type parameters, as routes use it. */

@@ -24,16 +24,17 @@ type Schemas = {
   readonly shown: TSchema
   readonly list: TSchema
   /** The request bodies for create and update. */
-  readonly taken: TSchema
-  readonly changed: TSchema
+  readonly createBody: TSchema
+  readonly updateBody: TSchema
   readonly filters: TProperties
 }
 
 export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   const { path, noun, nouns } = kind
   const schemas = schemasOf(kind)
-  const { create: mayCreate = 'update', remove: mayRemove = 'update' } = kind.permissions ?? {}
-  const [all, one] = [`/api/${path}/`, `/api/${path}/:id/`]
+  const { create: createPermission = 'update', remove: removePermission = 'update' } =
+    kind.permissions ?? {}
+  const [listPath, itemPath] = [`/api/${path}/`, `/api/${path}/:id/`]
   const base = {
     tag: nouns,
     reader,
@@ -43,37 +44,37 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     permission: 'update' as const,
   }
   /** NetBox's own names of operations: `ipam_vrfs_list`. */
-  const named = (what: string) => `${path.replaceAll(/\W/g, '_')}_${what}`
+  const operationId = (action: string) => `${path.replaceAll(/\W/g, '_')}_${action}`
   const oneOrList = (schema: TSchema) => Type.Union([schema, Type.Array(schema)])
   const operation = (method: Method, id: string, summary: string) => ({
-    ...{ ...base, method, id: named(id), summary },
+    ...{ ...base, method, id: operationId(id), summary },
   })
   const answers = {
     one: { 200: { description: `The ${noun}.`, schema: schemas.shown } },
     many: { 200: { description: `The ${nouns}.`, schema: Type.Array(schemas.shown) } },
-    gone: { 204: { description: 'Deleted.' } },
+    deleted: { 204: { description: 'Deleted.' } },
   }
-  const change = { body: schemas.changed, answers: answers.one, conditional: true }
-  const changes = { body: Type.Array(schemas.changed), answers: answers.many }
+  const singleUpdate = { body: schemas.updateBody, answers: answers.one, conditional: true }
+  const bulkUpdate = { body: Type.Array(schemas.updateBody), answers: answers.many }
   return [
     {
       ...operation('GET', 'list', `List ${nouns}`),
       description:
         'Filters can be repeated. Text filters take `__ic`, `__isw`, `__iew`, `__ie`, `__empty` and the negations `__n`, `__nic` …; numbers and times take `__gt`, `__gte`, `__lt`, `__lte`.',
-      paths: [all],
+      paths: [listPath],
       permission: 'read',
       reads: true,
       query: describedQuery(schemas.filters),
       answers: { 200: { description: 'A page.', schema: schemas.list } },
       handle: async (call, { query }) => {
-        const asked = readList(searchOf(query))
+        const listQuery = readList(searchOf(query))
         await call.awaitRead()
-        return answerList(kind, asked, contextOf(call))
+        return answerList(kind, listQuery, contextOf(call))
       },
     },
     {
       ...operation('GET', 'retrieve', `Read a ${noun}`),
-      paths: [one],
+      paths: [itemPath],
       permission: 'read',
       reads: true,
       tagged: true,
@@ -82,9 +83,9 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     },
     {
       ...operation('POST', 'create', `Create a ${noun}, or a list of them`),
-      paths: [all],
-      permission: mayCreate,
-      body: oneOrList(schemas.taken),
+      paths: [listPath],
+      permission: createPermission,
+      body: oneOrList(schemas.createBody),
       example,
       answers: {
         201: {
@@ -92,36 +93,36 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
           schema: oneOrList(schemas.shown),
         },
       },
-      handle: writing(kind, create, false),
+      handle: writeHandler(kind, create, false),
     },
     ...(['PATCH', 'PUT'] as const).flatMap((method): Route[] => {
       const partial = method === 'PATCH' ? 'partial_' : ''
       const single = operation(method, `${partial}update`, `Change a ${noun}`)
       const bulk = operation(method, `bulk_${partial}update`, `Change several ${nouns}`)
       return [
-        { ...single, paths: [one], ...change, handle: writing(kind, update, true) },
-        { ...bulk, paths: [all], ...changes, handle: writing(kind, update, false) },
+        { ...single, paths: [itemPath], ...singleUpdate, handle: writeHandler(kind, update, true) },
+        { ...bulk, paths: [listPath], ...bulkUpdate, handle: writeHandler(kind, update, false) },
       ]
     }),
     {
       ...operation('DELETE', 'destroy', `Delete a ${noun}`),
-      paths: [one],
-      permission: mayRemove,
+      paths: [itemPath],
+      permission: removePermission,
       conditional: true,
-      answers: answers.gone,
-      handle: writing(kind, remove, true),
+      answers: answers.deleted,
+      handle: writeHandler(kind, remove, true),
     },
     {
       ...operation('DELETE', 'bulk_destroy', `Delete several ${nouns}`),
-      paths: [all],
-      permission: mayRemove,
+      paths: [listPath],
+      permission: removePermission,
       body: Type.Array(Type.Object({ id: Type.Integer() })),
-      answers: answers.gone,
-      handle: writing(kind, remove, false),
+      answers: answers.deleted,
+      handle: writeHandler(kind, remove, false),
     },
     {
       ...operation('OPTIONS', 'options', `List field choices for ${nouns}`),
-      paths: [all],
+      paths: [listPath],
       permission: 'read',
       answers: {
         200: {
@@ -145,13 +146,13 @@ async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answ
   return { status: 200, body, headers }
 }
 
-function writing(
+function writeHandler(
   kind: AnyKind,
-  write: (writing: WriteRequest) => Promise<Answer>,
-  isOne: boolean,
+  write: (request: WriteRequest) => Promise<Answer>,
+  hasPathId: boolean,
 ): Handle {
   return async (call, { query, body }) =>
-    write({ kind, call, query, body, id: isOne ? pathId(kind, call) : null })
+    write({ kind, call, query, body, id: hasPathId ? pathId(kind, call) : null })
 }
 
 /** @throws ApiError 404 */
@@ -166,14 +167,19 @@ export function schemasOf(kind: AnyKind): Schemas {
   const table: FieldTable = { ...identifyingFields, ...fields, ...commonFields }
   const entries = Object.entries(table)
   const shown = Type.Object(
-    Object.fromEntries(entries.map(([name, field]) => [name, Type.Optional(field.shown)])),
+    Object.fromEntries(entries.map(([name, field]) => [name, Type.Optional(field.responseSchema)])),
     { title: noun, additionalProperties: false },
   )
-  const taken = (isNew: boolean) =>
+  const requestFields = (isNew: boolean) =>
     Object.fromEntries(
       entries.flatMap(([name, field]) => {
-        if (field.taken === null) return []
-        return [[name, isNew && field.isRequired ? field.taken : Type.Optional(field.taken)]]
+        if (field.requestSchema === null) return []
+        return [
+          [
+            name,
+            isNew && field.isRequired ? field.requestSchema : Type.Optional(field.requestSchema),
+          ],
+        ]
       }),
     )
   const filters = Object.keys(filtersOf(kind)).map(name => [name, Type.Optional(Type.String())])
@@ -188,9 +194,9 @@ export function schemasOf(kind: AnyKind): Schemas {
       },
       { additionalProperties: false },
     ),
-    taken: Type.Object(taken(true), { title: `New ${noun}` }),
-    changed: Type.Object(
-      { ...taken(false), id: Type.Optional(Type.Integer()) },
+    createBody: Type.Object(requestFields(true), { title: `New ${noun}` }),
+    updateBody: Type.Object(
+      { ...requestFields(false), id: Type.Optional(Type.Integer()) },
       { title: `Change of a ${noun}` },
     ),
     filters: Object.fromEntries(filters),
@@ -198,8 +204,8 @@ export function schemasOf(kind: AnyKind): Schemas {
 }
 
 function choicesOf(kind: AnyKind) {
-  const fields = Object.entries(kind.fields).flatMap(([name, { shown }]) => {
-    const words: readonly string[] | undefined = shown.properties?.value?.enum
+  const fields = Object.entries(kind.fields).flatMap(([name, { responseSchema }]) => {
+    const words: readonly string[] | undefined = responseSchema.properties?.value?.enum
     if (words === undefined) return []
     const choices = words.map(value => ({ value, display_name: labelOf(value) }))
     return [[name, { type: 'field', choices }]]

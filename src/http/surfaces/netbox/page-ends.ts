@@ -10,22 +10,22 @@ import type { ListQuery } from './query.js'
 
 /** One cursor is cached per client and list; the oldest are evicted. */
 const ENDS_MAX = 10_000
-const KEPT_MS = 15 * 60_000
+const CACHE_TTL_MS = 15 * 60_000
 /** A longer cursor would not fit in a URL, so paging falls back to the offset. */
-const MARK_CHARACTERS_MAX = 1000
+const CURSOR_CHARACTERS_MAX = 1000
 
-type End = { readonly mark: string; readonly untilMs: number }
-const endsIn = new WeakMap<App, Map<string, End>>()
+type End = { readonly cursor: string; readonly untilMs: number }
+const endsByApp = new WeakMap<App, Map<string, End>>()
 
 /** @returns the previous page's last position, or null to page by offset @throws ApiError 400 */
 export function previousEnd(path: string, query: ListQuery, context: Context): Position | null {
   if (query.offset === 0) return null
   const { app } = context.call
-  const end = endsIn.get(app)?.get(keyOf(path, query, context))
-  const mark =
-    query.after ?? (end !== undefined && end.untilMs > app.clock.monotonicMs() ? end.mark : null)
-  if (mark === null) return null
-  const [offset, ...position] = parseMark(mark)
+  const end = endsByApp.get(app)?.get(keyOf(path, query, context))
+  const cursor =
+    query.after ?? (end !== undefined && end.untilMs > app.clock.monotonicMs() ? end.cursor : null)
+  if (cursor === null) return null
+  const [offset, ...position] = parseCursor(cursor)
   return offset === query.offset ? position : null
 }
 
@@ -37,24 +37,24 @@ export function noteEnd(
   context: Context,
 ): string | null {
   const { app } = context.call
-  const ends = endsIn.get(app) ?? new Map<string, End>()
-  endsIn.set(app, ends)
+  const ends = endsByApp.get(app) ?? new Map<string, End>()
+  endsByApp.set(app, ends)
   const key = keyOf(path, query, context)
   ends.delete(key)
   if (last === null) return null
-  const mark = Buffer.from(JSON.stringify([query.offset + query.limit, ...last])).toString(
+  const cursor = Buffer.from(JSON.stringify([query.offset + query.limit, ...last])).toString(
     'base64url',
   )
-  if (mark.length > MARK_CHARACTERS_MAX) return null
-  ends.set(key, { mark, untilMs: app.clock.monotonicMs() + KEPT_MS })
+  if (cursor.length > CURSOR_CHARACTERS_MAX) return null
+  ends.set(key, { cursor, untilMs: app.clock.monotonicMs() + CACHE_TTL_MS })
   const [oldest] = ends.keys()
   if (ends.size > ENDS_MAX && oldest !== undefined) ends.delete(oldest)
-  return mark
+  return cursor
 }
 
-function parseMark(mark: string): Position {
+function parseCursor(cursor: string): Position {
   try {
-    const values: unknown = JSON.parse(Buffer.from(mark, 'base64url').toString())
+    const values: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString())
     const isValue = (value: unknown) => typeof value === 'string' || typeof value === 'number'
     if (Array.isArray(values) && values.every(isValue)) return values
   } catch {
@@ -65,9 +65,9 @@ function parseMark(mark: string): Position {
 
 /** Cursors are per client, because each may have seen a different version of the list. */
 function keyOf(path: string, { filters, ordering, part }: ListQuery, { call }: Context): string {
-  const who = [call.caller?.user.id, clientAddressOf(call), call.header('user-agent')]
+  const client = [call.caller?.user.id, clientAddressOf(call), call.header('user-agent')]
   const list = [path, [...filters], ordering, part]
   return createHash('sha256')
-    .update(JSON.stringify([who, list]))
+    .update(JSON.stringify([client, list]))
     .digest('base64url')
 }

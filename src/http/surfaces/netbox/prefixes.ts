@@ -123,13 +123,13 @@ export const prefixKind = defineKind({
   },
   create: (input, context) =>
     newNetwork(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
-  update: changes,
+  update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
-  made: result => {
+  fromResult: result => {
     const last = result.type === 'transaction' ? result.results.at(-1) : result
     return expectNetwork(last as Result)
   },
-  refused: refusal => {
+  refusalErrors: refusal => {
     if (refusal.code === 'network-exists' || refusal.code === 'subnet-exists')
       return { prefix: [`Duplicate prefix found: ${refusal.cidr}`] }
     return null
@@ -142,7 +142,7 @@ export function newNetwork(
   place: Extract<Command, { type: 'network.create' }>['place'],
   context: Context,
 ): Command {
-  const made = {
+  const create = {
     type: 'network.create',
     vrf: (input.vrf ?? context.reads.vrf(DEFAULT_VRF_ID))?.name ?? '',
     place,
@@ -154,12 +154,12 @@ export function newNetwork(
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
   const hasInput =
     Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
-  if (!hasInput) return made
-  const facts = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
-  return { type: 'transaction', steps: [made, facts] }
+  if (!hasInput) return create
+  const update = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
+  return { type: 'transaction', steps: [create, update] }
 }
 
-function changes(network: Network, input: Input): readonly Command[] {
+function updateCommands(network: Network, input: Input): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
   const { prefix, vrf, description } = input
   const commands: Command[] = []
@@ -224,11 +224,14 @@ function shownFields({ family, subnet }: Network) {
 }
 
 /** Yields networks by VRF and address. A `prefix` filter uses direct lookups instead of a scan. */
-function* candidates(context: Context, asked: ListQuery['filters']): Generator<Network | null> {
+function* candidates(
+  context: Context,
+  listFilters: ListQuery['filters'],
+): Generator<Network | null> {
   const { reads } = context
-  const parsed = asked.get('prefix')?.map(text => parseCidr(text))
+  const parsed = listFilters.get('prefix')?.map(text => parseCidr(text))
   const exact = parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
-  for (const vrfId of vrfsAsked(context, asked)) {
+  for (const vrfId of vrfsAsked(context, listFilters)) {
     if (exact === undefined) yield* reads.networksInTreeOrder(vrfId)
     else for (const cidr of exact) yield reads.surroundings(vrfId, cidr, 0).exact
   }

@@ -38,14 +38,14 @@ export const prometheusRoutes: readonly Route[] = [
     bodyOptional: false,
     answers: { 200: { description: 'All targets.', schema: Type.Array(target) } },
     handle: async (call, { query }) => {
-      const asked = readList(searchOf(query))
+      const listQuery = readList(searchOf(query))
       await call.awaitRead()
       const context = contextOf(call)
-      const fits = matcherOf(addressKind, asked, context)
+      const matches = matcherOf(addressKind, listQuery, context)
       const targets: string[] = []
-      await visitInSlices(call, await addressKind.all(context, asked.filters), item => {
+      await visitInSlices(call, await addressKind.all(context, listQuery.filters), item => {
         const allocation = item as unknown as Allocation
-        if (item === null || allocation.hostname === null || !fits(item)) return
+        if (item === null || allocation.hostname === null || !matches(item)) return
         if (targets.length === TARGETS_MAX)
           throw new ApiError(400, 'invalid', `These are more than ${TARGETS_MAX}: add a filter.`)
         targets.push(JSON.stringify(targetOf(allocation, context)))

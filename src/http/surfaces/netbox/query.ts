@@ -61,7 +61,10 @@ export const listParameters = {
 
 /** Known to NetBox, and without effect on what we answer. */
 const ignored: ReadonlySet<string> = new Set(['format', 'exclude', 'include'])
-const own: ReadonlySet<string> = new Set([...Object.keys(listParameters), ...ignored])
+const nonFilterParameters: ReadonlySet<string> = new Set([
+  ...Object.keys(listParameters),
+  ...ignored,
+])
 
 const readConsistency = compileQuery(Type.Object(readParameters, { additionalProperties: false }))
 
@@ -112,7 +115,7 @@ function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'em
   const emptyFilters: string[] = []
   const filters = new Map<string, string[]>()
   for (const [name, value] of parameters) {
-    if (own.has(name) || Object.hasOwn(readParameters, name)) continue
+    if (nonFilterParameters.has(name) || Object.hasOwn(readParameters, name)) continue
     const values = filters.get(name)
     if (value === '') emptyFilters.push(name)
     else if (values === undefined) filters.set(name, [value])

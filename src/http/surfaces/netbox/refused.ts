@@ -6,10 +6,10 @@ import { messageOf, statusOf } from '../../refusals/refusals.js'
 import { plainIds } from '../../request/ids.js'
 import { type FieldErrors, invalidBody } from './errors.js'
 
-const noRoom: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
+const noSpaceCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   ...(['no-space', 'larger-than-network', 'pool-exhausted'] as const),
 ])
-const inUse: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
+const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   ...(['vrf-in-use', 'network-in-use', 'pool-in-use', 'block-in-use', 'tag-in-use'] as const),
 ])
 
@@ -18,28 +18,30 @@ type RequestShape = {
   readonly count: number
   readonly isList: boolean
   /** Maps a transaction step to the index of its object in the request. */
-  readonly placeOf: (step: number) => number
+  readonly itemIndexOf: (step: number) => number
   /** Which field it is about; null: none. */
   readonly fieldsOf: (refusal: Refusal) => FieldErrors | null
 }
 
 /** pynetbox treats any 409 on a POST as "no space left", so most other conflicts are 400. */
-export function refusalError({ refusal: whole, headers }: Refused, asked: RequestShape): Error {
-  const [refusal, place] =
-    whole.code === 'step-refused'
-      ? [whole.refusal, asked.placeOf(whole.step)]
-      : [whole, asked.placeOf(0)]
+export function refusalError({ refusal: outer, headers }: Refused, request: RequestShape): Error {
+  const [refusal, itemIndex] =
+    outer.code === 'step-refused'
+      ? [outer.refusal, request.itemIndexOf(outer.step)]
+      : [outer, request.itemIndexOf(0)]
   const message = messageOf(refusal, plainIds)
   const apiError = (status: number, text: string) =>
     new ApiError(status, refusal.code, text, {}, headers)
-  if (noRoom.has(refusal.code))
+  if (noSpaceCodes.has(refusal.code))
     return apiError(409, `Insufficient resources are available to satisfy the request. ${message}`)
-  const errors = asked.fieldsOf(refusal) ?? invalidField(refusal)
+  const errors = request.fieldsOf(refusal) ?? invalidField(refusal)
   if (errors !== null) {
-    const ofEach = Array.from({ length: asked.count }, (_, n) => (n === place ? errors : {}))
-    return invalidBody(asked.isList ? ofEach : errors)
+    const errorsByItem = Array.from({ length: request.count }, (_, index) =>
+      index === itemIndex ? errors : {},
+    )
+    return invalidBody(request.isList ? errorsByItem : errors)
   }
-  if (inUse.has(refusal.code)) return apiError(409, `Unable to delete object. ${message}`)
+  if (inUseCodes.has(refusal.code)) return apiError(409, `Unable to delete object. ${message}`)
   const status = statusOf(refusal, {})
   return apiError(status === 409 ? 400 : status, message)
 }

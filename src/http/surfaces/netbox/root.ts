@@ -27,7 +27,7 @@ const parts = [
   'virtualization',
 ]
 
-const anything = Type.Object({}, { additionalProperties: true })
+const anyObject = Type.Object({}, { additionalProperties: true })
 const base = {
   method: 'GET',
   tag: 'Start',
@@ -43,7 +43,7 @@ const root: Route = {
   id: 'api_root',
   summary: 'List the parts of this API',
   permission: 'open',
-  answers: { 200: { description: 'Their URLs.', schema: anything } },
+  answers: { 200: { description: 'Their URLs.', schema: anyObject } },
   handle: call => {
     const { api } = contextOf(call)
     const links = Object.fromEntries(parts.map(part => [part, `${api}/${part}/`]))
@@ -57,7 +57,7 @@ const status: Route = {
   id: 'status_retrieve',
   summary: "Read the NetBox API version and this server's version",
   permission: 'open',
-  answers: { 200: { description: 'Versions.', schema: anything } },
+  answers: { 200: { description: 'Versions.', schema: anyObject } },
   handle: ({ app }) => {
     const version = `${NETBOX_VERSION}-ipam-${app.version}`
     const body = {

@@ -53,8 +53,8 @@ const provision: Route = {
   body: Type.Object({
     username: Type.String(),
     password: Type.String({ format: 'password' }),
-    expires: Type.Optional(limitFields.expires.shown),
-    allowed_ips: Type.Optional(limitFields.allowed_ips.shown),
+    expires: Type.Optional(limitFields.expires.responseSchema),
+    allowed_ips: Type.Optional(limitFields.allowed_ips.responseSchema),
   }),
   example: { username: 'anna', password: 'correct horse battery staple' },
   answers: { 201: { description: 'The token.', schema: shown } },
@@ -64,13 +64,13 @@ const provision: Route = {
     if (typeof username !== 'string' || typeof password !== 'string')
       throw new ApiError(400, 'invalid', 'A username and a password are required.')
     const { user } = await signIn(call, { username, password })
-    const [limits] = forEachBody(sent, one => limitsOf(one, contextOf(call)))
+    const [limits] = forEachBody(sent, item => limitsOf(item, contextOf(call)))
     const { text, hash, hint } = makeApiToken(call.app.identity.random)
-    const about = typeof description === 'string' && description !== '' ? description : null
-    const what = { userId: user.id, description: about, hash, hint, addresses: [], ttlMs: null }
+    const note = typeof description === 'string' && description !== '' ? description : null
+    const fields = { userId: user.id, description: note, hash, hint, addresses: [], ttlMs: null }
     const decided = await submitInternal(
       call,
-      { type: 'api-token.create', ...what, ...limits },
+      { type: 'api-token.create', ...fields, ...limits },
       user.username,
     )
     const { token } = resultOf(decided.result, 'api-token')

@@ -41,8 +41,8 @@ const VLANS = 'ipam/vlans'
 
 /** `[[1, 4094]]`: one range. */
 const ranges: Field<readonly [number, number]> = {
-  shown: Type.Array(Type.Array(Type.Integer())),
-  taken: Type.Array(Type.Array(Type.Integer())),
+  responseSchema: Type.Array(Type.Array(Type.Integer())),
+  requestSchema: Type.Array(Type.Array(Type.Integer())),
   isRequired: false,
   read: value => {
     const [range, ...others] = Array.isArray(value) ? value : []
@@ -75,7 +75,7 @@ export const vlanGroupKind = poolObjects({
     ),
     scope_id: byNumber(({ details }, context) => shownScope(details?.tags ?? [], context).scope_id),
   },
-  usualRange: [1, VID_MAX],
+  defaultRange: [1, VID_MAX],
   rangeIn: input => {
     const { vid_ranges: range, min_vid: first, max_vid: last } = input
     if (range !== undefined) return range as [number, number]
@@ -97,17 +97,18 @@ export const vlanGroupKind = poolObjects({
 })
 
 const group: Field<NumberPool | null> = {
-  shown: shownLinkSchema,
-  taken: linkRequestSchema,
+  responseSchema: shownLinkSchema,
+  requestSchema: linkRequestSchema,
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
-    const { wanted, asked } = parseReference(value, ['id', 'slug', 'name'])
+    const { reference, givenFields } = parseReference(value, ['id', 'slug', 'name'])
     for (const pool of poolsOf('vlan', context)) {
-      const own = { id: pool.id, slug: slugOfPool(pool), name: nameOf(pool) }
-      if (!isHiddenPool(pool) && asked.every(field => own[field] === wanted[field])) return pool
+      const candidate = { id: pool.id, slug: slugOfPool(pool), name: nameOf(pool) }
+      if (!isHiddenPool(pool) && givenFields.every(field => candidate[field] === reference[field]))
+        return pool
     }
-    throw notFoundBy(wanted, asked)
+    throw notFoundBy(reference, givenFields)
   },
 }
 
@@ -162,10 +163,10 @@ export const vlanKind = numberObjects({
     if (pool) return { choice: { pool: pool as NumberPool }, value }
     const name = site ? `vlans-${site}` : 'vlans'
     const range = { rangeStart: 1, rangeEnd: VID_MAX }
-    const unseen = { name, kind: 'vlan', format: null, administrator: name, ...range } as const
-    return { choice: { unseen }, value }
+    const hiddenPool = { name, kind: 'vlan', format: null, administrator: name, ...range } as const
+    return { choice: { hiddenPool }, value }
   },
-  moved: ({ claim, pool }, { vid, group: other }: NumberBody) => ({
+  immutableErrors: ({ claim, pool }, { vid, group: other }: NumberBody) => ({
     ...(vid === undefined || vid === claim.value
       ? {}
       : { vid: ['A VLAN keeps its number; delete this one and create another.'] }),
@@ -184,20 +185,21 @@ export function shownGroup(pool: NumberPool, context: Context) {
 
 /** A prefix's VLAN. The ledger's own field holds only the VID, so the object id goes in a custom field. */
 export const vlanField: Field<Numbered | null> = {
-  shown: shownLinkSchema,
-  taken: linkRequestSchema,
+  responseSchema: shownLinkSchema,
+  requestSchema: linkRequestSchema,
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
-    const { wanted, asked } = parseReference(value, ['id', 'vid', 'name'])
-    const { id } = wanted
+    const { reference, givenFields } = parseReference(value, ['id', 'vid', 'name'])
+    const { id } = reference
     const vlans =
       id == null ? numbersOf('vlan', context) : [numberWithId(Number(id), 'vlan', context)]
     for (const vlan of vlans) {
-      const own = { id: vlan?.id, vid: vlan?.claim.value, name: vlan?.claim.name }
-      if (vlan !== null && asked.every(field => own[field] === wanted[field])) return vlan
+      const candidate = { id: vlan?.id, vid: vlan?.claim.value, name: vlan?.claim.name }
+      if (vlan !== null && givenFields.every(field => candidate[field] === reference[field]))
+        return vlan
     }
-    throw notFoundBy(wanted, asked)
+    throw notFoundBy(reference, givenFields)
   },
 }
 
@@ -205,8 +207,8 @@ export const vlanField: Field<Numbered | null> = {
 export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const { vlanId = null, customFields = {} } = subnet ?? {}
   if (vlanId === null) return null
-  const named = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
-  if (named?.claim.value === vlanId) return shortVlan(named, context)
+  const linked = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
+  if (linked?.claim.value === vlanId) return shortVlan(linked, context)
   const { reads } = context
   const all = [...poolsOf('vlan', context)].flatMap(pool => {
     const claim = reads.numberAt(pool.id, vlanId)

@@ -14,8 +14,8 @@ const PATH = 'ipam/vrfs'
  * means the default VRF.
  */
 export const vrfField: Field<Vrf> = {
-  shown: Type.Object({}, { additionalProperties: true, nullable: true }),
-  taken: Type.Unsafe<object>({ description: 'An id, an object with a name, or null.' }),
+  responseSchema: Type.Object({}, { additionalProperties: true, nullable: true }),
+  requestSchema: Type.Unsafe<object>({ description: 'An id, an object with a name, or null.' }),
   isRequired: false,
   read: (value, { reads }) => {
     const {
@@ -78,9 +78,9 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
 
 /** The ids of the VRFs to search, ascending. */
 export function vrfsAsked({ reads }: Context, filters: ListQuery['filters']): readonly number[] {
-  const asked = filters.get('vrf_id')
+  const requested = filters.get('vrf_id')
   const ids =
-    asked?.map(id => (id === 'null' ? DEFAULT_VRF_ID : Number(id))).filter(Number.isInteger) ??
+    requested?.map(id => (id === 'null' ? DEFAULT_VRF_ID : Number(id))).filter(Number.isInteger) ??
     reads.vrfs().map(({ id }) => id)
   return [...new Set(ids)].sort((left, right) => left - right)
 }

@@ -15,7 +15,7 @@ import { displayOf, rdOf } from './vrf-links.js'
 const NAME_CHARACTERS_MAX = 100
 const RD_CHARACTERS_MAX = 21
 
-const kept = { rd: null, import_targets: null, export_targets: null }
+const storedFields = { rd: null, import_targets: null, export_targets: null }
 
 const fields = {
   name: text(NAME_CHARACTERS_MAX, true),
@@ -48,7 +48,7 @@ export const vrfKind = defineKind({
   common: (vrf, { reads }) => ({
     display: displayOf(vrf),
     description: vrf.description,
-    ...ownDetails(vrf.details, kept),
+    ...ownDetails(vrf.details, storedFields),
     createdMs: vrf.createdMs,
     updatedMs: () => reads.revisionTimeMs(vrf.revision) ?? vrf.createdMs,
   }),
@@ -64,27 +64,27 @@ export const vrfKind = defineKind({
     }
   },
   create: (input, context) => {
-    const { name = '', description } = checked(input, null, context)
-    const details = changedDetails(null, input, kept)
+    const { name = '', description } = validated(input, null, context)
+    const details = changedDetails(null, input, storedFields)
     return { type: 'vrf.create', name, description: description || null, details }
   },
   update: ({ id, revision: ifRevision, details }, input, context) => {
-    const { name, description } = checked(input, id, context)
+    const { name, description } = validated(input, id, context)
     const set = {
       ...(name === undefined ? {} : { name }),
       ...(description === undefined ? {} : { description: description || null }),
-      ...changedDetails(details, input, kept),
+      ...changedDetails(details, input, storedFields),
     }
     return [{ type: 'vrf.update', id, ifRevision, set }]
   },
   remove: (id, ifRevision) => ({ type: 'vrf.delete', id, ifRevision }),
-  made: expectVrf,
-  refused: ({ code }) =>
+  fromResult: expectVrf,
+  refusalErrors: ({ code }) =>
     code === 'vrf-exists' ? { name: ['VRF with this name already exists.'] } : null,
 })
 
 /** @param id null: a new one @throws WrongFields */
-function checked(input: Input, id: number | null, { reads }: Context): Input {
+function validated(input: Input, id: number | null, { reads }: Context): Input {
   if (input.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
   const { rd = null } = input

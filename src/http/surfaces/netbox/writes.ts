@@ -33,7 +33,7 @@ import { isRevisionMismatch, refusalError } from './refused.js'
 /** How often an update is retried after a concurrent write. */
 const ATTEMPTS_MAX = 10
 
-const joinable: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
+const transactionStepTypes: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
   ...(['network.create', 'network.update', 'subnet.update'] as const),
   ...([
     'allocation.create',
@@ -53,63 +53,66 @@ export type WriteRequest = {
   readonly id: number | null
 }
 
-export function create(writing: WriteRequest): Promise<Answer> {
-  const { kind } = writing
+export function create(request: WriteRequest): Promise<Answer> {
+  const { kind } = request
   const fields = { ...kind.fields, ...commonFields }
-  return createAs(writing, fields, (input, context) => kind.create(input as never, context))
+  return createAs(request, fields, (input, context) => kind.create(input as never, context))
 }
 
 /**
  * @param fields the fields that a body may have
  * @param commandOf builds the command that creates one object
- * @param lookUps wait for the latest state only if one of these fields is set; by default, always wait
+ * @param fieldsNeedingRead wait for the latest state only if one of these fields is set; by default, always wait
  */
 export async function createAs(
-  writing: WriteRequest,
+  request: WriteRequest,
   fields: FieldTable,
   commandOf: (input: Body, context: Context) => Command,
-  lookUps?: readonly string[],
+  fieldsNeedingRead?: readonly string[],
 ): Promise<Answer> {
-  const { call, body } = writing
+  const { call, body } = request
   const sent = readSent(body)
   const hasInput = (value: unknown) =>
     value != null && !(Array.isArray(value) && value.length === 0)
-  const looksUp = (one: Body) => lookUps?.some(field => hasInput(one[field])) ?? true
-  if (sent.bodies.some(looksUp)) await call.awaitNewest()
+  const needsRead = (itemBody: Body) =>
+    fieldsNeedingRead?.some(field => hasInput(itemBody[field])) ?? true
+  if (sent.bodies.some(needsRead)) await call.awaitNewest()
   const context = contextOf(call)
-  const checkRepeat = repeatCheck(writing.kind.unique)
-  const planned = forEachBody(sent, one => {
-    const input = readBody(one, fields, context, true)
+  const checkRepeat = repeatCheck(request.kind.unique)
+  const planned = forEachBody(sent, itemBody => {
+    const input = readBody(itemBody, fields, context, true)
     checkRepeat(input)
-    return { said: input, command: commandOf(input, context) }
+    return { input, command: commandOf(input, context) }
   })
   const commands = planned.map(({ command }) => command)
-  const { results, headers } = await submitCommands(writing, commands, sent.isList)
-  const made = await finishCreating(writing, results, planned)
-  return writtenAnswer(writing, made, { status: 201, headers, isList: sent.isList })
+  const { results, headers } = await submitCommands(request, commands, sent.isList)
+  const created = await finishCreating(request, results, planned)
+  return writtenAnswer(request, created, { status: 201, headers, isList: sent.isList })
 }
 
-/** Runs each new object's `createRest` commands and returns the final objects. */
+/** Runs each new object's `afterCreate` commands and returns the final objects. */
 async function finishCreating(
-  writing: Pick<WriteRequest, 'kind' | 'call' | 'body'>,
+  request: Pick<WriteRequest, 'kind' | 'call' | 'body'>,
   results: readonly Result[],
-  planned: readonly { readonly said: Body }[],
+  planned: readonly { readonly input: Body }[],
 ): Promise<readonly Stored[]> {
-  const { kind, call } = writing
+  const { kind, call } = request
   const context = contextOf(call)
   const items: Stored[] = []
-  for (const [n, result] of results.entries()) {
-    const made = kind.made(result)
-    const input = planned[n]?.said as never
-    const rest = kind.createRest?.(made, input, context) ?? []
-    const { results: last } = await submitCommands(writing, rest, false, { attempt: n + 1 })
-    items.push(last.length === 0 ? made : kind.made(last.at(-1) as Result))
+  for (const [index, result] of results.entries()) {
+    const created = kind.fromResult(result)
+    const input = planned[index]?.input as never
+    const followUps = kind.afterCreate?.(created, input, context) ?? []
+    const { results: last } = await submitCommands(request, followUps, false, {
+      attempt: index + 1,
+    })
+    items.push(last.length === 0 ? created : kind.fromResult(last.at(-1) as Result))
   }
   return items
 }
 
-export async function update(writing: WriteRequest): Promise<Answer> {
-  const { kind, call, body, id } = writing
+export async function update(request: WriteRequest): Promise<Answer> {
+  const { kind, call, body, id } = request
   const sent = readSent(body)
   if (sent.isList !== (id === null))
     throw invalidBody({ __all__: [`Expected ${id === null ? 'a list' : 'one object'}.`] })
@@ -117,28 +120,28 @@ export async function update(writing: WriteRequest): Promise<Answer> {
     await call.awaitNewest()
     const context = contextOf(call)
     const checkRepeat = repeatCheck(kind.unique)
-    const planned = forEachBody(sent, one => {
-      const item = requireObject(kind, id ?? idOf(one), context)
+    const planned = forEachBody(sent, entry => {
+      const item = requireObject(kind, id ?? idOf(entry), context)
       if (id !== null) checkIfMatch(call, item)
-      const input = changesIn(one, kind, item, context)
+      const input = changesIn(entry, kind, item, context)
       checkRepeat(input)
       const hasInput = Object.keys(input).length > 0
       return { item, commands: hasInput ? kind.update(item, input as never, context) : [] }
     })
-    const commands = planned.flatMap(one => one.commands)
-    const places = planned.flatMap((one, n) => one.commands.map(() => n))
+    const commands = planned.flatMap(entry => entry.commands)
+    const itemIndexes = planned.flatMap((entry, index) => entry.commands.map(() => index))
     try {
-      const decided = await submitCommands(writing, commands, sent.isList, { attempt, places })
+      const decided = await submitCommands(request, commands, sent.isList, { attempt, itemIndexes })
       // Match results by id where possible, since a replayed outcome may have more steps than this attempt.
-      const changed = new Map(decided.ofSteps.map(kind.made).map(item => [item.id, item]))
-      let done = 0
+      const changed = new Map(decided.stepResults.map(kind.fromResult).map(item => [item.id, item]))
+      let commandCount = 0
       const items = planned.map(({ item, commands }) => {
-        done += commands.length
+        commandCount += commands.length
         if (commands.length === 0) return item
-        return changed.get(item.id) ?? kind.made(decided.results[done - 1] as Result)
+        return changed.get(item.id) ?? kind.fromResult(decided.results[commandCount - 1] as Result)
       })
       const { headers } = decided
-      return writtenAnswer(writing, items, { status: 200, headers, isList: sent.isList })
+      return writtenAnswer(request, items, { status: 200, headers, isList: sent.isList })
     } catch (error) {
       if (!isRevisionMismatch(error) || attempt === ATTEMPTS_MAX) throw error
     }
@@ -159,18 +162,18 @@ function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): B
   return hasKey ? { description: shown.description, ...input } : input
 }
 
-export async function remove(writing: WriteRequest): Promise<Answer> {
-  const { kind, call, body, id } = writing
+export async function remove(request: WriteRequest): Promise<Answer> {
+  const { kind, call, body, id } = request
   const sent = id === null ? readSent(body) : { bodies: [{ id }], isList: false }
   const ids = forEachBody(sent, idOf)
   // With an idempotency key, skip the existence check: the first attempt may have deleted the object.
   await call.awaitNewest()
   const context = contextOf(call)
   if (call.header('idempotency-key') === undefined)
-    for (const one of ids) requireObject(kind, one, context)
+    for (const itemId of ids) requireObject(kind, itemId, context)
   const ifRevision = id === null ? null : ifMatchRevision(call)
-  const commands = ids.flatMap(one => kind.remove(one, ifRevision, context))
-  const { headers } = await submitCommands(writing, commands, sent.isList)
+  const commands = ids.flatMap(itemId => kind.remove(itemId, ifRevision, context))
+  const { headers } = await submitCommands(request, commands, sent.isList)
   return { status: 204, body: null, headers }
 }
 
@@ -191,14 +194,14 @@ function checkIfMatch(call: Call, { revision: actual }: Stored): void {
 type Decided = {
   readonly results: readonly Result[]
   /** Like `results`, but with transactions flattened into their steps. */
-  readonly ofSteps: readonly Result[]
+  readonly stepResults: readonly Result[]
   readonly headers: readonly string[]
 }
 
 /**
  * Submits the commands, in one transaction if possible, and returns a result for each.
  * @param attempt the number of earlier submissions for this request
- * @param places each command's item index in the request; by default, one command per item
+ * @param itemIndexes each command's item index in the request; by default, one command per item
  * @throws ApiError, or Refused on a revision mismatch
  */
 async function submitCommands(
@@ -207,8 +210,8 @@ async function submitCommands(
   isList: boolean,
   {
     attempt = 0,
-    places = [],
-  }: { readonly attempt?: number; readonly places?: readonly number[] } = {},
+    itemIndexes = [],
+  }: { readonly attempt?: number; readonly itemIndexes?: readonly number[] } = {},
 ): Promise<Decided> {
   const count = commands.length
   const first = attempt * BULK_STEPS_MAX
@@ -218,27 +221,27 @@ async function submitCommands(
     if (joined !== null) {
       const { steps, ends } = joined
       const decided = await submit(call, { type: 'transaction', steps }, body ?? null, first)
-      const ofSteps = resultsIn(decided.result)
-      return { ...decided, ofSteps, results: ends.map(end => ofSteps[end - 1] as Result) }
+      const stepResults = resultsIn(decided.result)
+      return { ...decided, stepResults, results: ends.map(end => stepResults[end - 1] as Result) }
     }
     let headers: readonly string[] = []
-    for (const [n, command] of commands.entries()) {
-      const decided = await submit(call, command, body ?? null, first + n)
+    for (const [index, command] of commands.entries()) {
+      const decided = await submit(call, command, body ?? null, first + index)
       results.push(decided.result)
       headers = decided.headers
     }
-    return { results, ofSteps: results.flatMap(resultsIn), headers }
+    return { results, stepResults: results.flatMap(resultsIn), headers }
   } catch (error) {
     if (!(error instanceof Refused) || isRevisionMismatch(error)) throw error
     const fieldsOf = (refusal: Refused['refusal']) =>
-      kind.refused?.(refusal, contextOf(call)) ?? null
+      kind.refusalErrors?.(refusal, contextOf(call)) ?? null
     const commandAt = (step: number) => joined?.ends.findIndex(end => step < end) ?? results.length
-    const placeOf = (step: number) => places[commandAt(step)] ?? commandAt(step)
+    const itemIndexOf = (step: number) => itemIndexes[commandAt(step)] ?? commandAt(step)
     throw refusalError(error, {
       count: Array.isArray(body) ? body.length : 1,
       isList,
       fieldsOf,
-      placeOf,
+      itemIndexOf,
     })
   }
 }
@@ -255,7 +258,7 @@ function joinedSteps(commands: readonly Command[]) {
     const before = steps.length
     if (command.type === 'transaction')
       steps.push(...command.steps.map(step => shifted(step, before)))
-    else if (joinable.has(command.type)) steps.push(command as TransactionStep)
+    else if (transactionStepTypes.has(command.type)) steps.push(command as TransactionStep)
     else return null
     ends.push(steps.length)
   }
@@ -263,12 +266,12 @@ function joinedSteps(commands: readonly Command[]) {
 }
 
 /** Offsets a reference to an earlier step. On this surface, only `subnet.update` has one. */
-function shifted(step: TransactionStep, by: number): TransactionStep {
+function shifted(step: TransactionStep, offset: number): TransactionStep {
   const isReference = step.type === 'subnet.update' && typeof step.id === 'object'
-  return isReference ? { ...step, id: { step: step.id.step + by } } : step
+  return isReference ? { ...step, id: { step: step.id.step + offset } } : step
 }
 
-type Form = {
+type AnswerOptions = {
   readonly status: number
   readonly isList: boolean
   readonly headers: readonly string[]
@@ -278,7 +281,7 @@ type Form = {
 function writtenAnswer(
   { kind, call, query }: Pick<WriteRequest, 'kind' | 'call' | 'query'>,
   items: readonly Stored[],
-  { status, isList, headers }: Form,
+  { status, isList, headers }: AnswerOptions,
 ): Answer {
   const [context, part] = [contextOf(call), readPart(searchOf(query))]
   const shown = items.map(item => shownPart(kind, item, part, context))

@@ -32,14 +32,14 @@ const defaults = {
 }
 
 export function presentFree(network: Network, address: bigint) {
-  const madeAt = timestamp(network.createdMs)
+  const createdAt = timestamp(network.createdMs)
   return {
     ...defaults,
     ip_address: formatAddress(network.family, address),
     subnet_id: network.id,
     status: 'available' as Status,
-    created_at: madeAt,
-    updated_at: madeAt,
+    created_at: createdAt,
+    updated_at: createdAt,
   }
 }
 
@@ -184,7 +184,7 @@ export function presentUnreserved({ family, first, networkId, createdMs, endedMs
 function presentFreed(
   ip: string,
   subnetId: number | null,
-  beganMs: number,
+  createdMs: number,
   endedMs: number | null,
 ) {
   return {
@@ -192,8 +192,8 @@ function presentFreed(
     ip_address: ip,
     subnet_id: subnetId,
     status: 'available' as Status,
-    created_at: timestamp(beganMs),
-    updated_at: timestamp(endedMs ?? beganMs),
+    created_at: timestamp(createdMs),
+    updated_at: timestamp(endedMs ?? createdMs),
   }
 }
 

@@ -89,14 +89,18 @@ const listAlerts = defineRoute({
 async function pageOf(call: Call, query: Filters) {
   const { reads } = call.app.store
   const { skip, limit } = windowOf(query)
-  const known = query.severity === undefined ? countOf(reads, query) : null
+  const knownTotal = query.severity === undefined ? countOf(reads, query) : null
   const alerts: Alert[] = []
   let seen = 0
-  await visitInSlices(call, matching(reads, query, known === null ? null : skip + limit), alert => {
-    seen += 1
-    if (seen > skip && alerts.length < limit) alerts.push(alert)
-  })
-  return { alerts, total: known ?? seen }
+  await visitInSlices(
+    call,
+    matching(reads, query, knownTotal === null ? null : skip + limit),
+    alert => {
+      seen += 1
+      if (seen > skip && alerts.length < limit) alerts.push(alert)
+    },
+  )
+  return { alerts, total: knownTotal ?? seen }
 }
 
 function countOf(reads: Reads, { status = 'open' }: Filters): number {
@@ -108,12 +112,12 @@ function countOf(reads: Reads, { status = 'open' }: Filters): number {
 
 /** @param max maximum number of alerts to yield; null for no limit */
 function* matching(reads: Reads, query: Filters, max: number | null): Generator<Alert, void, void> {
-  let given = 0
+  let yielded = 0
   for (const alert of newestFirst(reads, (query.status ?? 'open') === 'open')) {
     if (!matches(alert, query)) continue
-    if (max !== null && given === max) return
+    if (max !== null && yielded === max) return
     yield alert
-    given += 1
+    yielded += 1
   }
 }
 

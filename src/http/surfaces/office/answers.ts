@@ -16,10 +16,10 @@ export function messageAnswer(call: Call, wording: Wording, headers: readonly st
   return { status: 200, body: JSON.stringify({ message: wording[call.language] }), headers }
 }
 
-type Revised = { readonly revision: number }
+type WithRevision = { readonly revision: number }
 
 /** An entity with its ETag, or 304 when the client has it. */
-export function readAnswer(call: Call, { revision }: Revised, shown: object): Answer {
+export function readAnswer(call: Call, { revision }: WithRevision, shown: object): Answer {
   const headers = ['ETag', `"${revision}"`]
   if (isNotModified(call, revision)) return { status: 304, body: null, headers }
   return { status: 200, body: JSON.stringify(shown), headers }
@@ -34,7 +34,7 @@ export function changedUserAnswer(decided: Decided, view: View<User>, status = 2
 /** The response to a write, with the entity's new ETag. */
 export function changedAnswer(
   { headers }: Decided,
-  { revision }: Revised,
+  { revision }: WithRevision,
   shown: object,
   status = 200,
 ): Answer {

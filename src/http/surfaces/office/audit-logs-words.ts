@@ -9,9 +9,9 @@ export const entityWords: readonly string[] = [...new Set(Object.values(officeEn
 
 /** @returns all actions with this name (case-insensitive); empty if it is unknown */
 export function actionsCalled(word: string): ChangeAction[] {
-  const asked = word.toUpperCase()
-  return [asked, ...(alsoMatches[asked] ?? [])].flatMap(each =>
-    (Object.keys(actions) as ChangeAction[]).filter(name => actions[name].office === each),
+  const normalized = word.toUpperCase()
+  return [normalized, ...(alsoMatches[normalized] ?? [])].flatMap(officeName =>
+    (Object.keys(actions) as ChangeAction[]).filter(name => actions[name].office === officeName),
   )
 }
 
@@ -22,8 +22,8 @@ const alsoMatches: { readonly [word: string]: readonly string[] } = {
 }
 
 export function entitiesCalled(word: string): EntityKind[] {
-  const asked = word.toLowerCase()
+  const normalized = word.toLowerCase()
   return (Object.keys(officeEntities) as EntityKind[]).filter(
-    kind => officeEntities[kind] === asked,
+    kind => officeEntities[kind] === normalized,
   )
 }

@@ -65,11 +65,11 @@ const listAuditLogs = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    const asked = changeQueryOf(query)
+    const changeQuery = changeQueryOf(query)
     await call.awaitRead()
-    const place = inVrf(call, query.vrf)
+    const vrfFilter = inVrf(call, query.vrf)
     const found = await withSignal(call, signal =>
-      call.app.store.finder.changes({ ...asked, ...place }, signal),
+      call.app.store.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
     )
     const body = {
       data: found.rows.map(AuditEntry.show),
@@ -84,11 +84,12 @@ function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
   const { user_id = null, action, entity_type, network, start_date, end_date } = query
   return {
     userId: user_id,
-    actions: action === undefined ? null : known('action', action, actionsCalled, actionWords),
+    actions:
+      action === undefined ? null : resolveNames('action', action, actionsCalled, actionWords),
     entities:
       entity_type === undefined
         ? null
-        : known('entity_type', entity_type, entitiesCalled, entityWords),
+        : resolveNames('entity_type', entity_type, entitiesCalled, entityWords),
     address: null,
     ...(network === undefined ? {} : { within: requireCidr(network) }),
     fromMs: start_date === undefined ? null : beginOf('start_date', start_date),
@@ -104,13 +105,13 @@ function requireCidr(text: string): Cidr {
   return cidr
 }
 
-function known<Name>(
+function resolveNames<Name>(
   field: string,
   word: string,
-  called: (word: string) => readonly Name[],
+  lookUp: (word: string) => readonly Name[],
   words: readonly string[],
 ): readonly Name[] {
-  const found = called(word)
+  const found = lookUp(word)
   if (found.length === 0) throw invalid(field, word, `it must be one of ${words.join(', ')}`)
   return found
 }

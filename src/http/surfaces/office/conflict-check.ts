@@ -12,7 +12,7 @@ import { IPS_PATH, IPS_TAG } from './ips.js'
 
 const ADDRESSES_MAX = 1000
 
-const Checked = Type.Object(
+const CheckedIp = Type.Object(
   {
     ip_address: Type.String(),
     status: Type.String({
@@ -58,7 +58,7 @@ const checkConflicts = defineRoute({
     200: {
       description: 'All results in request order, plus a list of the conflicts.',
       schema: Type.Object(
-        { data: Type.Array(Checked), conflicts: Type.Array(Checked) },
+        { data: Type.Array(CheckedIp), conflicts: Type.Array(CheckedIp) },
         { title: 'CheckedIps', ...strict },
       ),
     },
@@ -75,7 +75,7 @@ const checkConflicts = defineRoute({
   },
 })
 
-const nobody = {
+const unoccupied = {
   conflict: false,
   allocation_id: null,
   hostname: null,
@@ -91,8 +91,8 @@ function check({ app }: Call, address: Address) {
   const ip_address = canonicalAddress(address)
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
   if (subnet === null)
-    return { ip_address, status: 'outside', subnet_id: null, network: null, ...nobody }
-  const found = { ip_address, subnet_id: subnet.id, network: formatCidr(subnet), ...nobody }
+    return { ip_address, status: 'outside', subnet_id: null, network: null, ...unoccupied }
+  const found = { ip_address, subnet_id: subnet.id, network: formatCidr(subnet), ...unoccupied }
   const [occupant] = reads.occupants(subnet.id, value, value, 1)
   if (occupant !== undefined) return { ...found, status: statusOf(occupant), ...holderOf(occupant) }
   const { first, last } = usableRange(subnet)
@@ -112,10 +112,10 @@ function holderOf(occupant: Occupant): object {
     case 'allocation': {
       const { id, hostname, details } = occupant.allocation
       const [mac, former] = [details?.mac ?? null, details?.formerMacs ?? []]
-      const held = { allocation_id: id, hostname, mac_address: mac }
-      if (former.length === 0) return held
+      const fields = { allocation_id: id, hostname, mac_address: mac }
+      if (former.length === 0) return fields
       const mac_addresses = mac === null ? former : [mac, ...former]
-      return { ...held, conflict: true, mac_addresses }
+      return { ...fields, conflict: true, mac_addresses }
     }
   }
 }

@@ -13,7 +13,7 @@ import { Message } from './schemas.js'
 
 const tag = 'Custom fields'
 const PATH = '/api/custom-fields'
-const one: readonly [string] = [`${PATH}/:id`]
+const itemPaths: readonly [string] = [`${PATH}/:id`]
 
 const listCustomFields = defineRoute({
   method: 'GET',
@@ -73,7 +73,7 @@ const createCustomField = defineRoute({
 
 const readCustomField = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'readCustomField',
   tag,
   summary: 'Read the definition of a custom field',
@@ -92,7 +92,7 @@ const readCustomField = defineRoute({
 
 const updateCustomField = defineRoute({
   method: 'PUT',
-  paths: one,
+  paths: itemPaths,
   id: 'updateCustomField',
   tag,
   summary: 'Change the definition of a custom field',
@@ -105,7 +105,7 @@ const updateCustomField = defineRoute({
   answers: { 200: { description: 'The updated field.', schema: schemas.CustomField.schema } },
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
-    const command = { type: 'custom-field.update', id, ifRevision, set: setOf(body) } as const
+    const command = { type: 'custom-field.update', id, ifRevision, set: changesOf(body) } as const
     const decided = await submit(call, command, body)
     const { field } = resultOf(decided.result, 'custom-field')
     return changedAnswer(decided, field, schemas.CustomField.show(field))
@@ -114,7 +114,7 @@ const updateCustomField = defineRoute({
 
 const deleteCustomField = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteCustomField',
   tag,
   summary: 'Delete the definition of a custom field',
@@ -130,7 +130,7 @@ const deleteCustomField = defineRoute({
   },
 })
 
-function setOf(
+function changesOf(
   body: Static<typeof schemas.CustomFieldChange>,
 ): Command<'custom-field.update'>['set'] {
   const { field_name, field_type, is_required, field_options } = body

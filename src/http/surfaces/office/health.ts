@@ -6,19 +6,19 @@ import { defineRoute, type Route } from '../../route.js'
 import { MachineLoad } from './machine-load.js'
 
 const DATABASE_CHECK = 'database'
-const condition = Type.String({ enum: ['healthy', 'unhealthy'] })
+const healthStatus = Type.String({ enum: ['healthy', 'unhealthy'] })
 const percent = Type.Number({ minimum: 0, maximum: 100 })
 
 const OfficeHealth = Type.Object(
   {
-    status: condition,
+    status: healthStatus,
     timestamp: Type.String(timestampText),
     version: Type.String(),
     reason: Type.Optional(Type.String({ description: 'Why it is unhealthy.' })),
     components: Type.Object(
       {
         database: Type.Object(
-          { status: condition, response_time: Type.Number({ description: 'Milliseconds.' }) },
+          { status: healthStatus, response_time: Type.Number({ description: 'Milliseconds.' }) },
           strict,
         ),
         redis: Type.Object(
@@ -70,9 +70,9 @@ const health = defineRoute({
     const checks = app.readiness()
     const failed = checks.find(({ why }) => why !== null)
     const database = checks.find(({ name }) => name === DATABASE_CHECK)?.why ?? null
-    const askedMs = clock.monotonicMs()
+    const probeStartMs = clock.monotonicMs()
     if (database === null) app.store.reads.changesBefore(null, 1)
-    const response_time = Math.round((clock.monotonicMs() - askedMs) * 1000) / 1000
+    const response_time = Math.round((clock.monotonicMs() - probeStartMs) * 1000) / 1000
     const body = {
       status: failed === undefined ? 'healthy' : 'unhealthy',
       timestamp: timestamp(clock.wallMs()),
@@ -82,7 +82,7 @@ const health = defineRoute({
         status: database === null ? 'healthy' : 'unhealthy',
         response_time,
       }),
-      metrics: metricsOf(askedMs - app.startedMs),
+      metrics: metricsOf(probeStartMs - app.startedMs),
     }
     return {
       status: failed === undefined ? 200 : 503,

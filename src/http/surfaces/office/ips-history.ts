@@ -42,7 +42,7 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   id: [Type.Integer(), changeId],
   action: [
     Type.String({ examples: ['allocate'] }),
-    ({ action }) => actions[action].ofAddress ?? action,
+    ({ action }) => actions[action].addressHistory ?? action,
   ],
   old_values: [
     values,
@@ -60,10 +60,10 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
 /** The fields of a before/after image that this surface exposes. */
 export function valuesOf({ entity }: Pick<Change, 'entity'>, image: Image | null): Values {
   if (image === null) return {}
-  const ends = entity === 'reservation' ? 'reserved_until' : 'expires_at'
+  const expiryField = entity === 'reservation' ? 'reserved_until' : 'expires_at'
   const values: { [field: string]: Image[string] } = {}
   for (const [field, value] of Object.entries(image)) {
-    const name = field === 'expires_at' ? ends : names[field]
+    const name = field === 'expires_at' ? expiryField : names[field]
     if (name === undefined || isEmpty(value)) continue
     if (field === 'status') values[name] = statusOf(image)
     else values[name] = times.has(field) ? wholeSeconds(String(value)) : value
@@ -89,10 +89,10 @@ function isEmpty(value: Image[string] | undefined): boolean {
   return typeof value === 'object' && Object.keys(value).length === 0
 }
 
-/** Fields of `one` that differ in `other`. */
-function differing(one: Values, other: Values): Values {
+/** Fields of `values` that differ in `other`. */
+function differing(values: Values, other: Values): Values {
   return Object.fromEntries(
-    Object.entries(one).filter(
+    Object.entries(values).filter(
       ([name, value]) => JSON.stringify(other[name]) !== JSON.stringify(value),
     ),
   )

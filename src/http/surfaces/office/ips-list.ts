@@ -52,28 +52,34 @@ const CONFLICTS_MAX = 10_000
 const CONFLICTS_PAGE = 500
 
 /** Call `awaitRead` first. @throws ApiError 422 */
-export async function findAddresses(call: Call, asked: AskedAddresses): Promise<FoundAddresses> {
-  const { subnet, status, order } = asked
-  const searches = asked.text !== null || asked.tags.length > 0
-  if (searches && (status === 'available' || status === 'conflict')) {
-    const name = asked.text === null ? 'tags' : asked.textName
-    throw invalid(name, asked.text ?? asked.tags.join(), `it does not go with the status ${status}`)
+export async function findAddresses(call: Call, request: AskedAddresses): Promise<FoundAddresses> {
+  const { subnet, status, order } = request
+  const isSearch = request.text !== null || request.tags.length > 0
+  if (isSearch && (status === 'available' || status === 'conflict')) {
+    const name = request.text === null ? 'tags' : request.textName
+    throw invalid(
+      name,
+      request.text ?? request.tags.join(),
+      `it does not go with the status ${status}`,
+    )
   }
   if (status === 'available') {
-    return subnet === null ? freeEverywhere(call, asked) : freeOf(call, subnet, asked)
+    return subnet === null ? freeEverywhere(call, request) : freeOf(call, subnet, request)
   }
-  if (status === 'conflict') return conflicts(call, asked)
-  if (subnet === null || status !== null || searches) return taken(call, asked, status)
-  return order === 'ip_address' ? all(call, subnet, asked) : takenThenFree(call, subnet, asked)
+  if (status === 'conflict') return conflicts(call, request)
+  if (subnet === null || status !== null || isSearch) return takenAddresses(call, request, status)
+  return order === 'ip_address'
+    ? allAddresses(call, subnet, request)
+    : takenThenFree(call, subnet, request)
 }
 
 /** One entry for each allocation, reservation or hold. */
-async function taken(
+async function takenAddresses(
   call: Call,
-  asked: AskedAddresses,
+  request: AskedAddresses,
   status: 'allocated' | 'reserved' | null,
 ): Promise<FoundAddresses & { readonly total: number }> {
-  const { subnet, text, fields, tags, order, descending, skip, limit } = asked
+  const { subnet, text, fields, tags, order, descending, skip, limit } = request
   const networkId = subnet?.id ?? null
   const query = { networkId, status, text, fields, tags, order, descending, skip, limit }
   const { store } = call.app
@@ -87,14 +93,14 @@ async function taken(
 async function takenThenFree(
   call: Call,
   subnet: Network,
-  asked: AskedAddresses,
+  request: AskedAddresses,
 ): Promise<FoundAddresses> {
-  const found = await taken(call, asked, null)
+  const found = await takenAddresses(call, request, null)
   const { reads } = call.app.store
   const total = BigInt(found.total) + (reads.figures(subnet.id)?.available ?? 0n)
-  const missing = asked.limit - found.shown.length
+  const missing = request.limit - found.shown.length
   if (missing === 0 || !found.totalIsExact) return { ...found, total }
-  const skip = BigInt(Math.max(asked.skip - found.total, 0))
+  const skip = BigInt(Math.max(request.skip - found.total, 0))
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, missing))
   return {
     ...found,
@@ -104,14 +110,14 @@ async function takenThenFree(
 }
 
 /** All addresses of a subnet, free or taken. */
-function all({ app }: Call, subnet: Network, asked: AskedAddresses): FoundAddresses {
+function allAddresses({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.total ?? 0n
-  const { skip, limit } = ascendingWindow(asked, total)
+  const { skip, limit } = ascendingWindow(request, total)
   const shown = reads
     .ownAddresses(subnet.id, skip, limit)
     .flatMap(range => presentRange(reads, subnet, range))
-  return { shown: asked.descending ? shown.reverse() : shown, total, totalIsExact: true }
+  return { shown: request.descending ? shown.reverse() : shown, total, totalIsExact: true }
 }
 
 function presentRange(reads: Reads, subnet: Network, range: AddressRange): ShownAddress[] {
@@ -127,17 +133,17 @@ function presentRange(reads: Reads, subnet: Network, range: AddressRange): Shown
   })
 }
 
-function freeOf({ app }: Call, subnet: Network, asked: AskedAddresses): FoundAddresses {
+function freeOf({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.available ?? 0n
-  const { skip, limit } = ascendingWindow(asked, total)
+  const { skip, limit } = ascendingWindow(request, total)
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, limit))
   const shown = free.map(address => presentFree(subnet, address))
-  return { shown: asked.descending ? shown.reverse() : shown, total, totalIsExact: true }
+  return { shown: request.descending ? shown.reverse() : shown, total, totalIsExact: true }
 }
 
 /** Free addresses of all subnets, in order. */
-async function freeEverywhere(call: Call, asked: AskedAddresses): Promise<FoundAddresses> {
+async function freeEverywhere(call: Call, request: AskedAddresses): Promise<FoundAddresses> {
   const { reads } = call.app.store
   const subnets: { readonly subnet: Network; readonly available: bigint }[] = []
   let total = 0n
@@ -148,11 +154,11 @@ async function freeEverywhere(call: Call, asked: AskedAddresses): Promise<FoundA
     total += available
   })
   const shown: ShownAddress[] = []
-  let skip = BigInt(asked.skip)
-  for (const { subnet, available } of asked.descending ? subnets.reverse() : subnets) {
-    if (shown.length === asked.limit) break
+  let skip = BigInt(request.skip)
+  for (const { subnet, available } of request.descending ? subnets.reverse() : subnets) {
+    if (shown.length === request.limit) break
     if (skip < available) {
-      const window = { ...asked, skip: Number(skip), limit: asked.limit - shown.length }
+      const window = { ...request, skip: Number(skip), limit: request.limit - shown.length }
       shown.push(...freeOf(call, subnet, window).shown)
     }
     skip = skip < available ? 0n : skip - available
@@ -160,19 +166,19 @@ async function freeEverywhere(call: Call, asked: AskedAddresses): Promise<FoundA
   return { shown, total, totalIsExact: true }
 }
 
-function conflicts({ app }: Call, asked: AskedAddresses): FoundAddresses {
+function conflicts({ app }: Call, request: AskedAddresses): FoundAddresses {
   const { reads } = app.store
-  const everywhere = conflictsOf(reads)
-  const found = everywhere.filter(
+  const allConflicts = conflictsOf(reads)
+  const found = allConflicts.filter(
     ({ networkId, vrfId }) =>
-      vrfId === DEFAULT_VRF_ID && (asked.subnet === null || asked.subnet.id === networkId),
+      vrfId === DEFAULT_VRF_ID && (request.subnet === null || request.subnet.id === networkId),
   )
   found.sort(inAddressOrder)
-  if (asked.descending) found.reverse()
+  if (request.descending) found.reverse()
   const shown = found
-    .slice(asked.skip, asked.skip + asked.limit)
+    .slice(request.skip, request.skip + request.limit)
     .map(allocation => presentOccupant(reads, { kind: 'allocation', allocation }))
-  return { shown, total: found.length, totalIsExact: everywhere.length < CONFLICTS_MAX }
+  return { shown, total: found.length, totalIsExact: allConflicts.length < CONFLICTS_MAX }
 }
 
 function conflictsOf(reads: Reads): Allocation[] {

@@ -84,7 +84,7 @@ export const IpChanged = Type.Object(
 )
 
 const status = Type.Unsafe<Status>(Type.String({ enum: [...statuses] }))
-const text = (says: string) => Type.String({ maxLength: TEXT_CHARS_MAX, description: says })
+const text = (description: string) => Type.String({ maxLength: TEXT_CHARS_MAX, description })
 
 const sort = Type.Unsafe<AddressOrder>(
   Type.String({ enum: [...addressOrders], description: 'Default: ip_address.' }),

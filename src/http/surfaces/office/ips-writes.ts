@@ -33,7 +33,7 @@ import { changedAnswer } from './answers.js'
 import { IPS_PATH, oneIp, IPS_TAG as tag } from './ips.js'
 import * as schemas from './ips-schemas.js'
 
-const changed = { schema: schemas.IpChanged }
+const changedSchema = { schema: schemas.IpChanged }
 
 const allocateIp = defineRoute({
   method: 'POST',
@@ -45,7 +45,7 @@ const allocateIp = defineRoute({
   permission: 'allocate',
   body: schemas.NewIp,
   example: { subnet_id: 5, hostname: 'server01', mac_address: '00:11:22:33:44:55' },
-  answers: { 200: { description: 'What was allocated.', ...changed } },
+  answers: { 200: { description: 'What was allocated.', ...changedSchema } },
   handle: async (call, { body }) => {
     const ip = canonicalOrNull('ip_address', body.ip_address)
     await subnetToChange(call, body.subnet_id)
@@ -81,7 +81,7 @@ const reserveIp = defineRoute({
   body: schemas.IpReservation,
   bodyOptional: true,
   example: { reason: 'Printer' },
-  answers: { 200: { description: 'The updated address.', ...changed } },
+  answers: { 200: { description: 'The updated address.', ...changedSchema } },
   handle: async (call, { body }) => {
     const ip = canonicalAddress(addressOf(call))
     const { reserved_until: until } = body
@@ -120,7 +120,7 @@ const releaseIp = defineRoute({
   body: schemas.IpRelease,
   bodyOptional: true,
   example: { reason: 'The printer is gone' },
-  answers: { 200: { description: 'The updated address.', ...changed } },
+  answers: { 200: { description: 'The updated address.', ...changedSchema } },
   handle: async (call, { body }) => {
     const [address, ifRevision] = [addressOf(call), ifMatchRevision(call)]
     const { result, headers } = await release(call, address, ifRevision, body)
@@ -144,17 +144,17 @@ async function release(
   ifRevision: number | null,
   body: ReleaseBody,
 ): Promise<Decided> {
-  const retried = call.header('idempotency-key') !== undefined
+  const mayBeRetry = call.header('idempotency-key') !== undefined
   await call.awaitNewest()
-  const found = releaseOf(call, address, ifRevision, body.reason || null)
-  if (found instanceof ApiError && !retried) throw found
+  const commandOrError = releaseOf(call, address, ifRevision, body.reason || null)
+  if (commandOrError instanceof ApiError && !mayBeRetry) throw commandOrError
   // Submit a dummy release anyway: the ledger may have a stored result for this Idempotency-Key.
-  const command = found instanceof ApiError ? dummyRelease : found
+  const command = commandOrError instanceof ApiError ? dummyRelease : commandOrError
   try {
     return await submit(call, command, body)
   } catch (error) {
     if (!(error instanceof Refused && isDummyRefusal(error))) throw error
-    throw found instanceof ApiError ? found : notAllocated(address)
+    throw commandOrError instanceof ApiError ? commandOrError : notAllocated(address)
   }
 }
 
@@ -177,17 +177,21 @@ function releaseOf(
     case undefined:
       return notAllocated(address)
     case 'gateway':
-      return refused(address, 'ip-is-gateway', `it is the gateway of subnet ${occupant.network.id}`)
+      return releaseError(
+        address,
+        'ip-is-gateway',
+        `it is the gateway of subnet ${occupant.network.id}`,
+      )
     case 'hold':
-      return refused(address, 'ip-held', 'it was released, and is kept back for a while')
+      return releaseError(address, 'ip-held', 'it was released, and is kept back for a while')
     case 'reservation': {
       const { reservation } = occupant
-      if (!isSingleAddress(reservation)) return inReservedRange(address, reservation)
+      if (!isSingleAddress(reservation)) return inReservedRangeError(address, reservation)
       return { type: 'reservation.cancel', id: reservation.id, ifRevision, reason }
     }
     case 'allocation': {
       const { id, kind, first, last } = occupant.allocation
-      if (kind === 'block' || first !== last) return inRange(address, occupant.allocation)
+      if (kind === 'block' || first !== last) return inRangeError(address, occupant.allocation)
       const why = reason === null ? {} : { reason }
       return { type: 'allocation.release', id, ifRevision, ...why }
     }
@@ -202,23 +206,23 @@ function occupantAt(call: Call, address: Address): Occupant | ApiError | undefin
   return reads.occupants(subnet.id, address.value, address.value, 1)[0]
 }
 
-function inRange(address: Address, { id, family, first, last }: Allocation): ApiError {
+function inRangeError(address: Address, { id, family, first, last }: Allocation): ApiError {
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
   const why = `it is one of ${from} to ${to}, which allocation ${id} has together`
   const fields = { allocation_id: id, ip_address: from, end_ip_address: to }
-  return refused(address, 'ip-in-range', why, fields)
+  return releaseError(address, 'ip-in-range', why, fields)
 }
 
-function inReservedRange(address: Address, reservation: Reservation): ApiError {
+function inReservedRangeError(address: Address, reservation: Reservation): ApiError {
   const why = `it is one of ${reservationText(reservation)}, which a reservation keeps together`
-  return refused(address, 'ip-in-range', why, { reservation_id: reservation.id })
+  return releaseError(address, 'ip-in-range', why, { reservation_id: reservation.id })
 }
 
 function notAllocated(address: Address): ApiError {
-  return refused(address, 'ip-not-allocated', 'it is neither allocated nor reserved')
+  return releaseError(address, 'ip-not-allocated', 'it is neither allocated nor reserved')
 }
 
-function refused(address: Address, reason: string, why: string, fields = {}): ApiError {
+function releaseError(address: Address, reason: string, why: string, fields = {}): ApiError {
   return new ApiError(
     422,
     reason,

@@ -66,8 +66,8 @@ export function listAnswer(
   })
 }
 
-async function answerPage(call: Call, page: PageAsked, asked: AskedAddresses): Promise<Answer> {
-  const { shown, total, totalIsExact } = await findAddresses(call, asked)
+async function answerPage(call: Call, page: PageAsked, request: AskedAddresses): Promise<Answer> {
+  const { shown, total, totalIsExact } = await findAddresses(call, request)
   const body = writePage({ data: shown, ...paginationOf(page, total, totalIsExact) })
   return { status: 200, body }
 }
@@ -176,9 +176,9 @@ const readIpHistory = defineRoute({
     await call.awaitRead()
     subnetAt(call, address)
     const { finder } = call.app.store
-    const asked = { ...changesOfAddress, address, ...windowOf(query) }
+    const changeQuery = { ...changesOfAddress, address, ...windowOf(query) }
     const { rows, total, totalIsExact } = await withSignal(call, signal =>
-      finder.changes(asked, signal),
+      finder.changes(changeQuery, signal),
     )
     const data = rows.map(HistoryEntry.show)
     return {

@@ -4,14 +4,14 @@ import { cpus, freemem, totalmem } from 'node:os'
 type Ticks = { readonly busy: number; readonly all: number }
 
 export class MachineLoad {
-  #before = ticks()
+  #previous = ticks()
 
   /** Rounded to one decimal. `cpu_usage` covers the time since the previous call. */
   percents(): { readonly memory_usage: number; readonly cpu_usage: number } {
     const now = ticks()
-    const all = now.all - this.#before.all
-    const busy = now.busy - this.#before.busy
-    if (all > 0) this.#before = now
+    const all = now.all - this.#previous.all
+    const busy = now.busy - this.#previous.busy
+    if (all > 0) this.#previous = now
     return {
       memory_usage: oneDecimal(1 - freemem() / totalmem()),
       cpu_usage: oneDecimal(all > 0 ? busy / all : 0),

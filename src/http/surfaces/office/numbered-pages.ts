@@ -44,8 +44,8 @@ export const pageFields = {
 }
 
 /** @param total bigint where there may be more than 2^53 rows */
-export function paginationOf(asked: PageAsked, total: number | bigint, totalIsExact = true) {
-  const { page = 1, size = SIZE_DEFAULT } = asked
+export function paginationOf(query: PageAsked, total: number | bigint, totalIsExact = true) {
+  const { page = 1, size = SIZE_DEFAULT } = query
   const pages = (BigInt(total) + BigInt(size) - 1n) / BigInt(size)
   return {
     pagination: { page, size, total, pages },

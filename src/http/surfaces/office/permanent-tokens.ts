@@ -52,7 +52,7 @@ const createToken = defineRoute({
         hash,
         hint,
         addresses: (body.ip_restrictions ?? []).map(requireCidr),
-        ...endOf(call, body),
+        ...expiryOf(call, body),
       },
       body,
     )
@@ -83,9 +83,9 @@ const listTokens = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    const own = callerOf(call).user.id
-    const { user_id: id = own } = query
-    if (id !== own) await demand(call, 'admin')
+    const ownId = callerOf(call).user.id
+    const { user_id: id = ownId } = query
+    if (id !== ownId) await demand(call, 'admin')
     await call.awaitRead()
     const tokens = call.app.store.reads.identities().apiTokensOf(findUser(call, id).id)
     return { status: 200, body: JSON.stringify({ data: tokens.map(PermanentToken.show) }) }
@@ -124,14 +124,14 @@ async function findToken(call: Call, text: string): Promise<number> {
 /** Also accepts a single address, as a /32 or /128. @throws ApiError 422 */
 function requireCidr(text: string): string {
   const address = parseAddress(text)
-  const spelled = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
-  const cidr = parseCidr(spelled)
-  if (!('reason' in cidr)) return spelled
+  const withLength = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
+  const cidr = parseCidr(withLength)
+  if (!('reason' in cidr)) return withLength
   throw invalid('ip_restrictions', text, 'it must be an address or a CIDR')
 }
 
 /** @throws ApiError 422 */
-function endOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
+function expiryOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
   if (text === undefined || text === null) return { ttlMs: null }
   return tokenExpiry(app, parseFutureTime('expires_at', text, app.nowMs()))
 }

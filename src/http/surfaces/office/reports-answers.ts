@@ -40,32 +40,31 @@ const types: { readonly [F in Format]: string } = {
   pdf: 'application/pdf',
 }
 
-/** If `saved` is true, the report is sent as an attachment. */
-export type ReportOutput = { readonly format: Format; readonly saved: boolean }
-type Pieces = AsyncIterable<string | Uint8Array>
+export type ReportOutput = { readonly format: Format; readonly isAttachment: boolean }
+type Chunks = AsyncIterable<string | Uint8Array>
 
 export function sendUtilization(
   call: Call,
-  asked: UtilizationAsked,
-  sending: ReportOutput,
+  params: UtilizationAsked,
+  output: ReportOutput,
 ): Promise<null> {
-  return sendReport(call, 'utilization', sending, async function* (signal) {
-    const turns = new TimeSlicer(call.app.clock, signal)
-    const report = await new Utilization(call, asked, turns).begin()
-    yield* utilizationPieces(call, report, sending.format)
+  return sendReport(call, 'utilization', output, async function* (signal) {
+    const slicer = new TimeSlicer(call.app.clock, signal)
+    const report = await new Utilization(call, params, slicer).begin()
+    yield* utilizationChunks(call, report, output.format)
   })
 }
 
-function utilizationPieces(call: Call, report: Utilization, format: Format): Pieces {
+function utilizationChunks(call: Call, report: Utilization, format: Format): Chunks {
   switch (format) {
     case 'json':
       return utilizationJson(report)
     case 'csv': {
-      const form = { cells: detailCells, language: call.language, onlyAscii: true } as const
-      return csvOf(() => report.rows(), utilizationColumns, form)
+      const options = { cells: detailCells, language: call.language, onlyAscii: true } as const
+      return csvOf(() => report.rows(), utilizationColumns, options)
     }
     case 'pdf':
-      return pdfOf(call, () => utilizationPages(call, report), report.turns.signal)
+      return pdfOf(call, () => utilizationPages(call, report), report.slicer.signal)
   }
 }
 
@@ -73,34 +72,37 @@ function utilizationPieces(call: Call, report: Utilization, format: Format): Pie
 async function utilizationPages(call: Call, report: Utilization) {
   const slices = report.rows()
   const { rows, cutAt } = await gather(call, slices, { cells: utilizationCells })
-  return { document: utilizationDocument(report, pagesOf(call, report.asked, cutAt)), rows }
+  return {
+    document: utilizationDocument(report, documentContextOf(call, report.params, cutAt)),
+    rows,
+  }
 }
 
 /** @throws ApiError 404 */
 export function sendInventory(
   call: Call,
-  asked: InventoryAsked,
-  sending: ReportOutput,
+  params: InventoryAsked,
+  output: ReportOutput,
 ): Promise<null> {
   // Throw for an unknown subnet before the response starts.
-  subnetsOf(call, asked.subnetId)
-  return sendReport(call, 'inventory', sending, signal => {
-    const turns = new TimeSlicer(call.app.clock, signal)
-    const rows = () => inventoryRows(call, asked, turns)
-    switch (sending.format) {
+  subnetsOf(call, params.subnetId)
+  return sendReport(call, 'inventory', output, signal => {
+    const slicer = new TimeSlicer(call.app.clock, signal)
+    const rows = () => inventoryRows(call, params, slicer)
+    switch (output.format) {
       case 'json':
         return inventoryJson(rows())
       case 'csv':
         return csvOf(rows, inventoryColumns, { cells: inventoryCells, language: call.language })
       case 'pdf':
-        return pdfOf(call, () => inventoryPages(call, asked, rows()), signal)
+        return pdfOf(call, () => inventoryPages(call, params, rows()), signal)
     }
   })
 }
 
 async function inventoryPages(
   call: Call,
-  asked: InventoryAsked,
+  params: InventoryAsked,
   slices: AsyncIterable<readonly InventoryRow[]>,
 ) {
   const words = wordsIn(call.language)
@@ -110,19 +112,23 @@ async function inventoryPages(
   let networkId = 0
   const { rows, cutAt } = await gather(call, slices, {
     cells: row => inventoryPageCells(row, words),
-    read: ({ entry, network }) => {
+    onItem: ({ entry, network }) => {
       counts[entry.status] += 1
       const figures = network.id === networkId ? null : reads.figures(network.id)
       if (figures !== null) fullest.add(network, figures)
       networkId = network.id
     },
   })
-  const status = asked.status === null ? null : words.statuses[asked.status]
-  const pages = { ...pagesOf(call, asked, cutAt), status }
-  return { document: inventoryDocument(counts, fullest, pages), rows }
+  const status = params.status === null ? null : words.statuses[params.status]
+  const context = { ...documentContextOf(call, params, cutAt), status }
+  return { document: inventoryDocument(counts, fullest, context), rows }
 }
 
-function pagesOf(call: Call, { subnetId }: { subnetId: number | null }, cutAt: number | null) {
+function documentContextOf(
+  call: Call,
+  { subnetId }: { subnetId: number | null },
+  cutAt: number | null,
+) {
   const network = subnetId === null ? null : call.app.store.reads.network(subnetId)
   return {
     words: wordsIn(call.language),
@@ -135,13 +141,16 @@ function pagesOf(call: Call, { subnetId }: { subnetId: number | null }, cutAt: n
 async function sendReport(
   call: Call,
   name: string,
-  { format, saved }: ReportOutput,
-  pieces: (signal: AbortSignal) => Pieces,
+  { format, isAttachment }: ReportOutput,
+  chunks: (signal: AbortSignal) => Chunks,
 ): Promise<null> {
   const day = timestamp(call.app.nowMs()).slice(0, 'YYYY-MM-DD'.length)
-  const way = saved ? 'attachment' : 'inline'
+  const disposition = isAttachment ? 'attachment' : 'inline'
   // The file name has only token characters, so it needs no encoding (RFC 6266, 4.3).
-  const named = ['Content-Disposition', `${way}; filename="ipam-${name}-${day}.${format}"`]
-  await stream(call, pieces, saved || format !== 'json' ? named : [], types[format])
+  const headers = [
+    'Content-Disposition',
+    `${disposition}; filename="ipam-${name}-${day}.${format}"`,
+  ]
+  await stream(call, chunks, isAttachment || format !== 'json' ? headers : [], types[format])
   return null
 }

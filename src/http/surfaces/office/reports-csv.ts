@@ -3,7 +3,7 @@ import { BYTE_ORDER_MARK, type CsvCell, csvText } from '../../../reports/index.j
 import type { Language } from '../../request/language.js'
 
 type Slices<Row> = () => AsyncIterable<readonly Row[]>
-type CsvForm<Row> = {
+type CsvOptions<Row> = {
   /** A row's cells, in column order. */
   readonly cells: (row: Row) => readonly CsvCell[]
   readonly language: Language
@@ -15,7 +15,7 @@ type CsvForm<Row> = {
 export async function* csvOf<Row>(
   slices: Slices<Row>,
   columns: readonly string[],
-  { cells, language, onlyAscii = false }: CsvForm<Row>,
+  { cells, language, onlyAscii = false }: CsvOptions<Row>,
 ): AsyncGenerator<string, void, void> {
   const needsBom = language === 'zh' || (!onlyAscii && (await hasNonAscii(slices, cells)))
   yield (needsBom ? BYTE_ORDER_MARK : '') + csvText([columns])
@@ -28,7 +28,7 @@ const ASCII = /^[\x00-\x7f]*$/
 /** The byte order mark has to be written first, so the rows are scanned in advance. */
 async function hasNonAscii<Row>(
   slices: Slices<Row>,
-  cells: CsvForm<Row>['cells'],
+  cells: CsvOptions<Row>['cells'],
 ): Promise<boolean> {
   for await (const rows of slices())
     for (const row of rows)

@@ -23,22 +23,22 @@ const cache = new WeakMap<App, CacheEntry>()
 /** Returns JSON. Requests at the same applied index share one result. */
 export function dashboardText(app: App): Promise<string> {
   const revision = app.store.appliedIndex()
-  const known = cache.get(app)
-  if (known !== undefined && known.revision === revision) return known.text
+  const cached = cache.get(app)
+  if (cached !== undefined && cached.revision === revision) return cached.text
   const text = dashboardOf(app)
-  const made = { revision, text }
-  cache.set(app, made)
+  const entry = { revision, text }
+  cache.set(app, entry)
   // Do not cache failures.
   text.catch(() => {
-    if (cache.get(app) === made) cache.delete(app)
+    if (cache.get(app) === entry) cache.delete(app)
   })
   return text
 }
 
 async function dashboardOf(app: App): Promise<string> {
   const { reads } = app.store
-  const turns = new TimeSlicer(app.clock, new AbortController().signal)
-  const { sums, fullest } = await subnetsIn(reads, turns)
+  const slicer = new TimeSlicer(app.clock, new AbortController().signal)
+  const { sums, fullest } = await subnetsIn(reads, slicer)
   return writeDashboard({
     summary: Summary.show(sums),
     subnet_utilization: fullest.subnets.map(SubnetUtilization.show),
@@ -46,7 +46,7 @@ async function dashboardOf(app: App): Promise<string> {
   })
 }
 
-async function subnetsIn(reads: Reads, turns: TimeSlicer) {
+async function subnetsIn(reads: Reads, slicer: TimeSlicer) {
   const [sums, fullest] = [new Sums(), new Fullest(FULLEST_SHOWN)]
   let visited = 0
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID)) {
@@ -56,8 +56,8 @@ async function subnetsIn(reads: Reads, turns: TimeSlicer) {
       fullest.add(network, figures)
     }
     visited += 1
-    const over = visited % SUBNETS_PER_CHECK === 0 ? turns.over() : null
-    if (over !== null) await over
+    const pause = visited % SUBNETS_PER_CHECK === 0 ? slicer.pauseIfDue() : null
+    if (pause !== null) await pause
   }
   return { sums, fullest }
 }

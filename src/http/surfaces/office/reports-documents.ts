@@ -29,25 +29,25 @@ type Frame = Pick<ReportDocument, 'lines' | 'emptyText' | 'notes' | 'lostText' |
 
 function frameOf(
   { words, madeMs, subnet, cutAt }: DocumentContext,
-  more: readonly string[],
+  extraLines: readonly string[],
 ): Frame {
-  const about = subnet === null ? words.allSubnets : words.subnet(subnet)
+  const scopeLine = subnet === null ? words.allSubnets : words.subnet(subnet)
   return {
-    lines: [words.madeAt(timestamp(madeMs)), about, ...more],
+    lines: [words.generatedAt(timestamp(madeMs)), scopeLine, ...extraLines],
     emptyText: words.empty,
-    notes: cutAt === null ? [] : [words.cut(grouped(cutAt))],
-    lostText: words.lost(FONT_PACKAGES),
+    notes: cutAt === null ? [] : [words.truncated(grouped(cutAt))],
+    lostText: words.missingGlyphs(FONT_PACKAGES),
     madeMs,
   }
 }
 
-export function utilizationDocument(report: Utilization, pages: DocumentContext): ReportDocument {
-  const { words } = pages
-  const { fromDay, toDay } = report.asked.period
+export function utilizationDocument(report: Utilization, context: DocumentContext): ReportDocument {
+  const { words } = context
+  const { fromDay, toDay } = report.params.period
   const { sums } = report
   const rate = percentHundredths(sums.allocated, sums.total)
   return {
-    ...frameOf(pages, [words.period(dayName(fromDay), dayName(toDay))]),
+    ...frameOf(context, [words.period(dayName(fromDay), dayName(toDay))]),
     title: words.utilizationTitle,
     summary: [
       { label: words.subnets, value: grouped(sums.subnets) },
@@ -68,7 +68,7 @@ function fullestChart(fullest: Fullest, words: Words): Chart[] {
   const bars: Bar[] = fullest.subnets.map(({ network, figures, percent }) => ({
     label: formatCidr(network),
     percent,
-    figures: words.of(percent.toFixed(2), grouped(figures.total)),
+    figures: words.percentOf(percent.toFixed(2), grouped(figures.total)),
   }))
   return bars.length === 0 ? [] : [{ kind: 'bars', title: words.fullest, bars }]
 }
@@ -78,7 +78,12 @@ function trendsChart({ movements }: Utilization, words: Words): Chart {
     label: date.slice('YYYY-'.length),
     counts: [allocated, released] as const,
   }))
-  return { kind: 'days', title: words.trends, legend: [words.began, words.ended], days }
+  return {
+    kind: 'days',
+    title: words.trends,
+    legend: [words.allocatedInPeriod, words.releasedInPeriod],
+    days,
+  }
 }
 
 function utilizationColumns({ columns }: Words): Column[] {
@@ -90,12 +95,12 @@ function utilizationColumns({ columns }: Words): Column[] {
     right(columns.reserved, 12),
     right(columns.available, 15),
     right(columns.utilization, 13),
-    right(columns.began, 13),
-    right(columns.ended, 13),
+    right(columns.allocatedInPeriod, 13),
+    right(columns.releasedInPeriod, 13),
   ]
 }
 
-export function utilizationCells({ network, figures, moved }: DetailRow): Row {
+export function utilizationCells({ network, figures, periodCounts }: DetailRow): Row {
   return [
     formatCidr(network),
     grouped(figures.total),
@@ -103,8 +108,8 @@ export function utilizationCells({ network, figures, moved }: DetailRow): Row {
     grouped(figures.reserved),
     grouped(figures.available),
     `${rateOf(figures).toFixed(2)} %`,
-    grouped(moved.allocated),
-    grouped(moved.released),
+    grouped(periodCounts.allocated),
+    grouped(periodCounts.released),
   ]
 }
 
@@ -114,12 +119,12 @@ export type InventoryCounts = { allocated: number; reserved: number; conflict: n
 export function inventoryDocument(
   counts: InventoryCounts,
   fullest: Fullest,
-  pages: DocumentContext & { readonly status: string | null },
+  context: DocumentContext & { readonly status: string | null },
 ): ReportDocument {
-  const { words, status } = pages
+  const { words, status } = context
   const { allocated, reserved, conflict } = counts
   return {
-    ...frameOf(pages, status === null ? [] : [words.status(status)]),
+    ...frameOf(context, status === null ? [] : [words.status(status)]),
     title: words.inventoryTitle,
     summary: [
       { label: words.entries, value: grouped(allocated + reserved + conflict) },

@@ -31,33 +31,33 @@ export type FullSubnet = {
 
 /** The fullest subnets. Point-to-point links come last, as they are meant to be full. */
 export class Fullest {
-  readonly #kept: FullSubnet[] = []
+  readonly #subnets: FullSubnet[] = []
 
-  constructor(readonly most: number) {}
+  constructor(readonly limit: number) {}
 
   add(network: Network, figures: Figures): void {
-    const kept = this.#kept
-    const isFull = kept.length === this.most
+    const subnets = this.#subnets
+    const isFull = subnets.length === this.limit
     if (isFull && figures.allocated === 0n) return
     const subnet = {
       network,
       figures,
       percent: percentHundredths(figures.allocated, figures.total),
     }
-    const at = kept.findIndex(other => isFuller(subnet, other))
-    if (isFull && at < 0) return
-    kept.splice(at < 0 ? kept.length : at, 0, subnet)
-    if (kept.length > this.most) kept.pop()
+    const index = subnets.findIndex(other => isFuller(subnet, other))
+    if (isFull && index < 0) return
+    subnets.splice(index < 0 ? subnets.length : index, 0, subnet)
+    if (subnets.length > this.limit) subnets.pop()
   }
 
   get subnets(): readonly FullSubnet[] {
-    return this.#kept
+    return this.#subnets
   }
 }
 
-function isFuller(one: FullSubnet, other: FullSubnet): boolean {
+function isFuller(candidate: FullSubnet, other: FullSubnet): boolean {
   const isOtherLink = isLink(other.network)
-  return isLink(one.network) === isOtherLink ? one.percent > other.percent : isOtherLink
+  return isLink(candidate.network) === isOtherLink ? candidate.percent > other.percent : isOtherLink
 }
 
 /** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */

@@ -35,25 +35,25 @@ export type InventoryRow = {
 /** Yields rows in batches. @throws ApiError 404 */
 export async function* inventoryRows(
   call: Call,
-  asked: InventoryAsked,
-  turns: TimeSlicer,
+  params: InventoryAsked,
+  slicer: TimeSlicer,
 ): AsyncGenerator<readonly InventoryRow[], void, void> {
   let rows: InventoryRow[] = []
   let visited = 0
-  for (const network of subnetsOf(call, asked.subnetId)) {
+  for (const network of subnetsOf(call, params.subnetId)) {
     for (const occupants of occupantsOf(call, network)) {
       for (const occupant of occupants)
-        if (asked.status === null || statusOf(occupant) === asked.status)
+        if (params.status === null || statusOf(occupant) === params.status)
           rows.push(rowOf(network, occupant))
-      const over = turns.over()
-      if (over === null && rows.length < ROWS_AT_ONCE) continue
+      const pause = slicer.pauseIfDue()
+      if (pause === null && rows.length < ROWS_AT_ONCE) continue
       yield rows
       rows = []
-      if (over !== null) await over
+      if (pause !== null) await pause
     }
     visited += 1
-    const over = visited % SUBNETS_PER_CHECK === 0 ? turns.over() : null
-    if (over !== null) await over
+    const pause = visited % SUBNETS_PER_CHECK === 0 ? slicer.pauseIfDue() : null
+    if (pause !== null) await pause
   }
   yield rows
 }

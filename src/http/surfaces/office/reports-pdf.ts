@@ -6,7 +6,7 @@ import type { Call } from '../../call.js'
 
 const ROWS_AT_ONCE = 200
 /** Number of PDFs being generated on each server. */
-const underWay = new WeakMap<App, number>()
+const pdfsInProgress = new WeakMap<App, number>()
 
 export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
 
@@ -14,7 +14,7 @@ export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number |
 export async function gather<Item>(
   call: Call,
   slices: AsyncIterable<readonly Item[]>,
-  { cells, read }: { cells: (item: Item) => Row; read?: (item: Item) => void },
+  { cells, onItem }: { cells: (item: Item) => Row; onItem?: (item: Item) => void },
 ): Promise<Gathered> {
   const { pdfRowsMax } = call.app.options.reports
   const rows: Row[] = []
@@ -22,7 +22,7 @@ export async function gather<Item>(
   for await (const items of slices) {
     for (const item of items) {
       if (++count <= pdfRowsMax) rows.push(cells(item))
-      read?.(item)
+      onItem?.(item)
     }
   }
   return { rows, cutAt: count > pdfRowsMax ? pdfRowsMax : null }
@@ -35,16 +35,16 @@ export async function* pdfOf(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, void> {
   const { app } = call
-  const begun = underWay.get(app) ?? 0
-  if (begun >= app.options.reports.pdfsMax)
+  const inProgress = pdfsInProgress.get(app) ?? 0
+  if (inProgress >= app.options.reports.pdfsMax)
     throw new ApiError(
       503,
       'overloaded',
-      `${begun} PDFs are being made already; try again, or ask for CSV.`,
+      `${inProgress} PDFs are being made already; try again, or ask for CSV.`,
       { outcome: 'known' },
       ['Retry-After', '2'],
     )
-  underWay.set(app, begun + 1)
+  pdfsInProgress.set(app, inProgress + 1)
   try {
     const { document, rows } = await make()
     yield* makePdf({
@@ -55,12 +55,13 @@ export async function* pdfOf(
       onDone: outcome => logFontProblems(call, outcome),
     })
   } finally {
-    underWay.set(app, (underWay.get(app) ?? 1) - 1)
+    pdfsInProgress.set(app, (pdfsInProgress.get(app) ?? 1) - 1)
   }
 }
 
 async function* inSlices(rows: readonly Row[]): AsyncGenerator<readonly Row[], void, void> {
-  for (let at = 0; at < rows.length; at += ROWS_AT_ONCE) yield rows.slice(at, at + ROWS_AT_ONCE)
+  for (let offset = 0; offset < rows.length; offset += ROWS_AT_ONCE)
+    yield rows.slice(offset, offset + ROWS_AT_ONCE)
 }
 
 type FontOutcome = { readonly lost: number; readonly fontFailure: string | null }

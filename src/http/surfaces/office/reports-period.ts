@@ -15,10 +15,10 @@ const ROWS_PER_CHECK = 256
 
 /** An inclusive range of days since 1970-01-01. */
 export type Period = { readonly fromDay: number; readonly toDay: number }
-type Asked = { readonly start_date?: string; readonly end_date?: string }
+type PeriodQuery = { readonly start_date?: string; readonly end_date?: string }
 
 /** @throws ApiError 400 when it begins after its end, or is too long */
-export function periodOf(call: Call, { start_date, end_date }: Asked): Period {
+export function periodOf(call: Call, { start_date, end_date }: PeriodQuery): Period {
   const today = Math.floor(call.app.nowMs() / DAY_MS)
   const toDay = end_date === undefined ? today : dayOf('end_date', end_date)
   const fromDay =
@@ -61,7 +61,7 @@ export class Movements {
 /** @param networkId null for all networks in the default VRF, plus deleted ones */
 export async function movementsOf(
   call: Call,
-  { networkId, period, turns }: { networkId: number | null; period: Period; turns: TimeSlicer },
+  { networkId, period, slicer }: { networkId: number | null; period: Period; slicer: TimeSlicer },
 ): Promise<Movements> {
   const { finder, reads } = call.app.store
   const movements = new Movements(period)
@@ -69,7 +69,7 @@ export async function movementsOf(
   for (const [index, row] of rows.entries()) {
     const vrfId = reads.network(row.networkId)?.vrfId ?? DEFAULT_VRF_ID
     if (vrfId === DEFAULT_VRF_ID) movements.add(row.networkId, row.day, row)
-    if (index % ROWS_PER_CHECK === 0) await turns.over()
+    if (index % ROWS_PER_CHECK === 0) await slicer.pauseIfDue()
   }
   return movements
 }

@@ -76,8 +76,8 @@ export const SubnetDetail = view<DetailRow>('SubnetDetail', {
   reserved_ips: [count, ({ figures }) => figures.reserved],
   available_ips: [count, ({ figures }) => figures.available],
   utilization_rate: [percent, ({ figures }) => percentHundredths(figures.allocated, figures.total)],
-  allocated_in_period: [count, ({ moved }) => moved.allocated],
-  released_in_period: [count, ({ moved }) => moved.released],
+  allocated_in_period: [count, ({ periodCounts }) => periodCounts.allocated],
+  released_in_period: [count, ({ periodCounts }) => periodCounts.released],
 })
 
 export const UtilizationSummary = Type.Object(

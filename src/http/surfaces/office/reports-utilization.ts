@@ -21,7 +21,7 @@ export type UtilizationAsked = { readonly subnetId: number | null; readonly peri
 export type DetailRow = {
   readonly network: Network
   readonly figures: Figures
-  readonly moved: Counts
+  readonly periodCounts: Counts
 }
 
 /** `sums` is complete only after all rows have been read. */
@@ -32,16 +32,16 @@ export class Utilization {
 
   constructor(
     readonly call: Call,
-    readonly asked: UtilizationAsked,
-    readonly turns: TimeSlicer,
+    readonly params: UtilizationAsked,
+    readonly slicer: TimeSlicer,
   ) {}
 
   /** @throws what the finder throws; ApiError 404 */
   async begin(): Promise<this> {
-    const { call, asked, turns } = this
-    const { subnetId: networkId, period } = asked
+    const { call, params, slicer } = this
+    const { subnetId: networkId, period } = params
     subnetsOf(call, networkId)
-    this.#movements = await movementsOf(call, { networkId, period, turns })
+    this.#movements = await movementsOf(call, { networkId, period, slicer })
     return this
   }
 
@@ -54,22 +54,22 @@ export class Utilization {
   async *rows(): AsyncGenerator<readonly DetailRow[], void, void> {
     const { reads } = this.call.app.store
     let rows: DetailRow[] = []
-    for (const network of subnetsOf(this.call, this.asked.subnetId)) {
+    for (const network of subnetsOf(this.call, this.params.subnetId)) {
       const figures = reads.figures(network.id)
-      if (figures !== null) rows.push(this.#counted(network, figures))
-      const over = this.turns.over()
-      if (over === null && rows.length < ROWS_MAX) continue
+      if (figures !== null) rows.push(this.#addToTotals(network, figures))
+      const pause = this.slicer.pauseIfDue()
+      if (pause === null && rows.length < ROWS_MAX) continue
       yield rows
       rows = []
-      if (over !== null) await over
+      if (pause !== null) await pause
     }
     yield rows
   }
 
-  #counted(network: Network, figures: Figures): DetailRow {
+  #addToTotals(network: Network, figures: Figures): DetailRow {
     this.sums.add(network, figures)
     this.fullest.add(network, figures)
-    return { network, figures, moved: this.movements.of(network.id) }
+    return { network, figures, periodCounts: this.movements.of(network.id) }
   }
 }
 
@@ -79,16 +79,16 @@ export function rateOf({ allocated, total }: Figures): number {
 
 /** Writes the details before the summary, as the totals accumulate along the way. */
 export async function* utilizationJson(report: Utilization): AsyncGenerator<string, void, void> {
-  let before = '{"subnet_details":['
+  let separator = '{"subnet_details":['
   for await (const rows of report.rows()) {
     if (rows.length === 0) continue
-    yield before + rows.map(row => SubnetDetail.text(row)).join(',')
-    before = ','
+    yield separator + rows.map(row => SubnetDetail.text(row)).join(',')
+    separator = ','
   }
-  const begun = before === ',' ? '' : before
+  const opening = separator === ',' ? '' : separator
   const trends = trendsOf(report.movements).map(trend => writeTrend(trend))
   const summary = writeSummary(summaryOf(report))
-  yield `${begun}],"summary":${summary},"allocation_trends":[${trends.join(',')}]}`
+  yield `${opening}],"summary":${summary},"allocation_trends":[${trends.join(',')}]}`
 }
 
 export const utilizationColumns = Object.keys(SubnetDetail.schema.properties)
@@ -98,11 +98,11 @@ export function detailCells(row: DetailRow): (string | number | bigint)[] {
   return Object.values(SubnetDetail.show(row)) as (string | number | bigint)[]
 }
 
-function summaryOf({ sums, movements, asked }: Utilization) {
+function summaryOf({ sums, movements, params }: Utilization) {
   return {
     ...Summary.show(sums),
-    start_date: dayName(asked.period.fromDay),
-    end_date: dayName(asked.period.toDay),
+    start_date: dayName(params.period.fromDay),
+    end_date: dayName(params.period.toDay),
     allocated_in_period: movements.all.allocated,
     released_in_period: movements.all.released,
   }

@@ -4,7 +4,7 @@ import type { Language } from '../../request/language.js'
 const english = {
   utilizationTitle: 'IP address utilization report',
   inventoryTitle: 'IP address inventory',
-  madeAt: (time: string) => `Made at ${time}`,
+  generatedAt: (time: string) => `Made at ${time}`,
   period: (from: string, to: string) => `Period: ${from} to ${to} (UTC)`,
   subnet: (network: string) => `Subnet: ${network}`,
   allSubnets: 'All subnets',
@@ -20,8 +20,8 @@ const english = {
   conflicts: 'Conflicts',
   fullest: 'Fullest subnets',
   trends: 'Allocations by day',
-  began: 'allocated',
-  ended: 'released',
+  allocatedInPeriod: 'allocated',
+  releasedInPeriod: 'released',
   subnetTable: 'Subnets',
   addressTable: 'Addresses',
   columns: {
@@ -31,8 +31,8 @@ const english = {
     reserved: 'Reserved',
     available: 'Available',
     utilization: 'Utilization',
-    began: 'Allocated in period',
-    ended: 'Released in period',
+    allocatedInPeriod: 'Allocated in period',
+    releasedInPeriod: 'Released in period',
     address: 'Address',
     status: 'Status',
     mac: 'MAC address',
@@ -43,10 +43,11 @@ const english = {
     description: 'Description',
     allocatedAt: 'Allocated at',
   },
-  of: (percent: string, total: string) => `${percent} % of ${total}`,
+  percentOf: (percent: string, total: string) => `${percent} % of ${total}`,
   empty: 'There is nothing to show.',
-  cut: (rows: string) => `Only the first ${rows} rows are shown here; the CSV format has all.`,
-  lost: (packages: string) =>
+  truncated: (rows: string) =>
+    `Only the first ${rows} rows are shown here; the CSV format has all.`,
+  missingGlyphs: (packages: string) =>
     `Some characters are shown as question marks, since this server has no font for them (packages ${packages}, or the option reports.font).`,
 }
 
@@ -55,7 +56,7 @@ export type Words = typeof english
 const chinese: Words = {
   utilizationTitle: 'IP地址使用率报告',
   inventoryTitle: 'IP地址清单',
-  madeAt: time => `生成时间：${time}`,
+  generatedAt: time => `生成时间：${time}`,
   period: (from, to) => `统计周期：${from} 至 ${to}（UTC）`,
   subnet: network => `网段：${network}`,
   allSubnets: '全部网段',
@@ -71,8 +72,8 @@ const chinese: Words = {
   conflicts: '冲突',
   fullest: '使用率最高的网段',
   trends: '每日分配趋势',
-  began: '分配',
-  ended: '释放',
+  allocatedInPeriod: '分配',
+  releasedInPeriod: '释放',
   subnetTable: '网段明细',
   addressTable: '地址明细',
   columns: {
@@ -82,8 +83,8 @@ const chinese: Words = {
     reserved: '已保留',
     available: '可用',
     utilization: '使用率',
-    began: '期间分配',
-    ended: '期间释放',
+    allocatedInPeriod: '期间分配',
+    releasedInPeriod: '期间释放',
     address: 'IP地址',
     status: '状态',
     mac: 'MAC地址',
@@ -94,10 +95,10 @@ const chinese: Words = {
     description: '描述',
     allocatedAt: '分配时间',
   },
-  of: (percent, total) => `${percent}%，共${total}`,
+  percentOf: (percent, total) => `${percent}%，共${total}`,
   empty: '没有可显示的数据。',
-  cut: rows => `此处仅显示前${rows}行；CSV格式包含全部数据。`,
-  lost: packages =>
+  truncated: rows => `此处仅显示前${rows}行；CSV格式包含全部数据。`,
+  missingGlyphs: packages =>
     `部分字符因服务器缺少字体而显示为问号（请安装软件包 ${packages}，或设置选项 reports.font）。`,
 }
 

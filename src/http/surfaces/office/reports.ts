@@ -42,9 +42,9 @@ const utilization = defineRoute({
     200: { description: 'The report, streamed.', schema: schemas.UtilizationReport, files },
   },
   handle: async (call, { query }) => {
-    const asked = utilizationAsked(call, query)
+    const params = utilizationParams(call, query)
     await call.awaitRead()
-    return sendUtilization(call, asked, { format: query.format ?? 'json', saved: false })
+    return sendUtilization(call, params, { format: query.format ?? 'json', isAttachment: false })
   },
 })
 
@@ -65,7 +65,7 @@ const inventory = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { format = 'json' } = query
-    return sendInventory(call, inventoryAsked(query), { format, saved: false })
+    return sendInventory(call, inventoryParams(query), { format, isAttachment: false })
   },
 })
 
@@ -88,33 +88,33 @@ const exportReport = defineRoute({
   },
   handle: async (call, { body }) => {
     const { report_type, format, filters = {} } = body
-    const sending = { format, saved: true }
+    const output = { format, isAttachment: true }
     if (report_type === 'inventory') {
-      refuseOthers(filters, schemas.inventoryFilters)
+      refuseUnsupported(filters, schemas.inventoryFilters)
       await call.awaitNewest()
-      return sendInventory(call, inventoryAsked(filters), sending)
+      return sendInventory(call, inventoryParams(filters), output)
     }
-    refuseOthers(filters, schemas.utilizationFilters)
-    const asked = utilizationAsked(call, filters)
+    refuseUnsupported(filters, schemas.utilizationFilters)
+    const params = utilizationParams(call, filters)
     await call.awaitNewest()
-    return sendUtilization(call, asked, sending)
+    return sendUtilization(call, params, output)
   },
 })
 
 type Filters = NonNullable<Static<typeof schemas.ReportExportRequest>['filters']>
 
 /** Rejects filters that this report does not support, rather than silently ignoring them. @throws ApiError 400 */
-function refuseOthers(filters: Filters, known: { readonly [name: string]: unknown }): void {
+function refuseUnsupported(filters: Filters, known: { readonly [name: string]: unknown }): void {
   for (const [name, value] of Object.entries(filters))
     if (!Object.hasOwn(known, name)) throw invalid(`filters.${name}`, value, 'it is not known here')
 }
 
 /** @throws ApiError 400 */
-function utilizationAsked(call: Call, filters: Filters) {
+function utilizationParams(call: Call, filters: Filters) {
   return { subnetId: filters.subnet_id ?? null, period: periodOf(call, filters) }
 }
 
-function inventoryAsked({ subnet_id, status }: Filters) {
+function inventoryParams({ subnet_id, status }: Filters) {
   return { subnetId: subnet_id ?? null, status: status ?? null }
 }
 

@@ -46,36 +46,36 @@ export const Credentials = Type.Object(
   { title: 'Credentials', ...strict },
 )
 
-const issued: ViewFields<IssuedToken, unknown> = {
+const accessTokenFields: ViewFields<IssuedToken, unknown> = {
   access_token: [Type.String(), token => token.text],
   token_type: [Type.String({ enum: ['bearer'] }), () => 'bearer'],
   expires_in: [Type.Integer({ description: 'Seconds.' }), token => token.ttlSeconds],
 }
-export const AccessToken = view<IssuedToken>('AccessToken', issued)
+export const AccessToken = view<IssuedToken>('AccessToken', accessTokenFields)
 
-const who: ViewFields<UserRow> = {
+const userFields: ViewFields<UserRow> = {
   id: [Type.Integer(), user => user.id],
   username: [Type.String(), user => user.username],
   email: [email, user => user.email],
   role: [role, user => user.role],
   theme: [theme, user => user.theme],
 }
-const profile: ViewFields<UserRow> = {
-  ...who,
+const profileFields: ViewFields<UserRow> = {
+  ...userFields,
   created_at: time(user => user.createdMs),
   updated_at: time(user => user.updatedMs),
 }
-const SignedInUser = view<UserRow>('SignedInUser', who)
+const SignedInUser = view<UserRow>('SignedInUser', userFields)
 
 export const SignedIn = view<IssuedToken, UserRow>('SignedIn', {
-  ...issued,
+  ...accessTokenFields,
   user: [SignedInUser.schema, (_, user) => SignedInUser.show(user)],
 })
 
-export const Profile = view<UserRow>('Profile', profile)
+export const Profile = view<UserRow>('Profile', profileFields)
 
 export const User = view<UserRow>('User', {
-  ...profile,
+  ...profileFields,
   is_active: [Type.Boolean(), user => user.isActive],
   last_login: timeOrNull(user => user.lastLoginMs),
 })

@@ -16,7 +16,7 @@ export async function findSubnets(call: Call, query: ListedQuery): Promise<Found
   await visitInSlices(call, call.app.store.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
     if (matches(network)) found.push(network)
   })
-  if (query.sort === 'id') found.sort((one, other) => one.id - other.id)
+  if (query.sort === 'id') found.sort((left, right) => left.id - right.id)
   if (query.order === 'desc') found.reverse()
   const { skip, limit } = windowOf(query)
   return { page: found.slice(skip, skip + limit), total: found.length }

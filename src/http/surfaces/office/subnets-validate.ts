@@ -23,25 +23,30 @@ export const validateSubnet = defineRoute({
   handle: async (call, { body }) => {
     await call.awaitRead()
     const cidr = parseCidr(body.network.trim())
-    if ('reason' in cidr) return verdict(call, false, malformed, [])
-    const around = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, INSIDE_MAX)
-    const { exact } = around
-    if (exact === null) return verdict(call, true, fine, overlapping(around))
+    if ('reason' in cidr) return verdict(call, false, malformedMessage, [])
+    const surroundings = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, INSIDE_MAX)
+    const { exact } = surroundings
+    if (exact === null) return verdict(call, true, validMessage, overlapping(surroundings))
     const exists = exact.subnet !== null
-    return verdict(call, !exists, exists ? taken : known, overlapping(around))
+    return verdict(
+      call,
+      !exists,
+      exists ? subnetExistsMessage : networkExistsMessage,
+      overlapping(surroundings),
+    )
   },
 })
 
-const malformed: Wording = {
+const malformedMessage: Wording = {
   en: 'This is no network; write it as a CIDR, like 192.168.1.0/24.',
   zh: '无效的网段格式，请使用CIDR格式如192.168.1.0/24',
 }
-const taken: Wording = { en: 'This subnet exists already.', zh: '网段已存在' }
-const known: Wording = {
+const subnetExistsMessage: Wording = { en: 'This subnet exists already.', zh: '网段已存在' }
+const networkExistsMessage: Wording = {
   en: 'A network is there already, and can be made a subnet.',
   zh: '该网络已存在，可以创建为网段',
 }
-const fine: Wording = { en: 'A subnet can be made of this network.', zh: '网段验证通过' }
+const validMessage: Wording = { en: 'A subnet can be made of this network.', zh: '网段验证通过' }
 
 function verdict(call: Call, is_valid: boolean, wording: Wording, overlapping_subnets: object[]) {
   const body = { is_valid, message: wording[call.language], overlapping_subnets }

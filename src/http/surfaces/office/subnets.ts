@@ -29,7 +29,7 @@ import { validateSubnet } from './subnets-validate.js'
 
 const tag = 'Subnets'
 const PATH = '/api/subnets'
-const one: readonly [string] = [`${PATH}/:id`]
+const itemPaths: readonly [string] = [`${PATH}/:id`]
 
 const writePage = jsonWriter(schemas.SubnetPage)
 
@@ -93,7 +93,7 @@ const createSubnet = defineRoute({
 
 const readSubnet = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'readSubnet',
   tag,
   summary: 'Read a subnet',
@@ -111,7 +111,7 @@ const readSubnet = defineRoute({
 
 const updateSubnet = defineRoute({
   method: 'PUT',
-  paths: one,
+  paths: itemPaths,
   id: 'updateSubnet',
   tag,
   summary: 'Change a subnet',
@@ -123,7 +123,7 @@ const updateSubnet = defineRoute({
   answers: { 200: { description: 'The updated subnet.', schema: schemas.Subnet.schema } },
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, noSuchSubnet), ifMatchRevision(call)]
-    const set = setOf(body)
+    const set = changesOf(body)
     const network = await subnetToChange(call, id)
     if (body.network !== undefined && network !== null) requireSameCidr(network, body.network)
     const decided = await submit(call, { type: 'subnet.update', id, ifRevision, set }, body)
@@ -139,7 +139,7 @@ function requireSameCidr(network: Network, text: string): void {
     throw invalid('network', text, "a subnet's range is fixed: delete it and make another one")
 }
 
-function setOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {
+function changesOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {
   const { gateway, description, vlan_id, location, tags, custom_fields } = body
   return {
     ...(gateway === undefined ? {} : { gateway: canonicalOrNull('gateway', gateway) }),
@@ -152,7 +152,7 @@ function setOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {
 
 const deleteSubnet = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteSubnet',
   tag,
   summary: 'Delete a subnet that has neither allocations nor reservations',

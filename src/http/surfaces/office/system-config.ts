@@ -44,7 +44,7 @@ const updateConfig = defineRoute({
   answers: { 200: { description: 'All settings, after the change.', schema: SystemConfig.schema } },
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
-    const set = sealed(setOf(body), call)
+    const set = sealed(changesOf(body), call)
     const decided = await submit(call, { type: 'settings.update', ifRevision, set }, body)
     const { settings } = resultOf(decided.result, 'settings')
     return changedAnswer(decided, settings, SystemConfig.show(settings))
@@ -80,7 +80,7 @@ const settingNames: { readonly [Field in keyof Change]-?: SettingName } = {
   backup_retention_days: 'backupRetentionDays',
 }
 
-function setOf(body: Change): Settings {
+function changesOf(body: Change): Settings {
   const given = Object.entries(body).filter(
     ([field, value]) => field !== 'smtp_password' || value !== PASSWORD_MASK,
   )

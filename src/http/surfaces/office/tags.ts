@@ -13,7 +13,7 @@ import { Message } from './schemas.js'
 
 const tag = 'Tags'
 const PATH = '/api/tags'
-const one: readonly [string] = [`${PATH}/:id`]
+const itemPaths: readonly [string] = [`${PATH}/:id`]
 
 const listTags = defineRoute({
   method: 'GET',
@@ -54,15 +54,15 @@ const createTag = defineRoute({
   handle: async (call, { body }) => {
     const { name, color = null, description = null } = body
     const decided = await submit(call, { type: 'tag.create', name, color, description }, body)
-    const made = resultOf(decided.result, 'tag').tag
-    decided.headers.push('Location', `${PATH}/${made.id}`)
-    return changedAnswer(decided, made, present(made), 201)
+    const created = resultOf(decided.result, 'tag').tag
+    decided.headers.push('Location', `${PATH}/${created.id}`)
+    return changedAnswer(decided, created, present(created), 201)
   },
 })
 
 const readTag = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'readTag',
   tag,
   summary: 'Read a tag of the catalogue',
@@ -81,7 +81,7 @@ const readTag = defineRoute({
 
 const updateTag = defineRoute({
   method: 'PUT',
-  paths: one,
+  paths: itemPaths,
   id: 'updateTag',
   tag,
   summary: 'Change a tag of the catalogue',
@@ -102,7 +102,7 @@ const updateTag = defineRoute({
 
 const deleteTag = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteTag',
   tag,
   summary: 'Delete a tag from the catalogue',

@@ -20,7 +20,7 @@ import { requireValidPassword } from './profile.js'
 import * as schemas from './schemas.js'
 
 const tag = 'Users'
-const one: readonly [string] = ['/api/users/:id']
+const itemPaths: readonly [string] = ['/api/users/:id']
 
 const listUsers = defineRoute({
   method: 'GET',
@@ -64,8 +64,8 @@ const createUser = defineRoute({
     const { username, email, password, role = 'user', theme = 'light' } = body
     requireValidPassword('password', password, username)
     const passwordHash = await call.app.identity.hasher.hash(password)
-    const who = { username, email, passwordHash }
-    const decided = await submit(call, { type: 'user.create', ...who, role, theme }, body)
+    const identity = { username, email, passwordHash }
+    const decided = await submit(call, { type: 'user.create', ...identity, role, theme }, body)
     decided.headers.push('Location', `/api/users/${resultOf(decided.result, 'user').user.id}`)
     return changedUserAnswer(decided, schemas.User, 201)
   },
@@ -73,7 +73,7 @@ const createUser = defineRoute({
 
 const readUser = defineRoute({
   method: 'GET',
-  paths: one,
+  paths: itemPaths,
   id: 'readUser',
   tag,
   summary: 'Read a user',
@@ -89,7 +89,7 @@ const readUser = defineRoute({
 
 const updateUser = defineRoute({
   method: 'PUT',
-  paths: one,
+  paths: itemPaths,
   id: 'updateUser',
   tag,
   summary: 'Change a user',
@@ -109,7 +109,7 @@ const updateUser = defineRoute({
       ...(isActive === undefined ? {} : { isActive }),
       ...(password === undefined ? {} : { passwordHash: await hashFor(call, id, password) }),
     }
-    return change(call, { id, set }, body)
+    return submitUpdate(call, { id, set }, body)
   },
 })
 
@@ -125,13 +125,13 @@ const updateRole = defineRoute({
   example: { role: 'manager' },
   answers: { 200: { description: 'The updated user.', schema: schemas.User.schema } },
   handle: (call, { body }) => {
-    return change(call, { id: userIdOf(call), set: body }, body)
+    return submitUpdate(call, { id: userIdOf(call), set: body }, body)
   },
 })
 
 const deleteUser = defineRoute({
   method: 'DELETE',
-  paths: one,
+  paths: itemPaths,
   id: 'deleteUser',
   tag,
   summary: 'Delete a user and their tokens',
@@ -189,7 +189,7 @@ async function readAsAdminOrSelf(call: Call): Promise<User> {
 
 type UserChange = { readonly id: number; readonly set: Command<'user.update'>['set'] }
 
-async function change(call: Call, { id, set }: UserChange, body: unknown) {
+async function submitUpdate(call: Call, { id, set }: UserChange, body: unknown) {
   const ifRevision = ifMatchRevision(call)
   const command = { type: 'user.update', id, ifRevision, set } as const
   return changedUserAnswer(await submit(call, command, body), schemas.User)

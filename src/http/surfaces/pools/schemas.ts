@@ -34,5 +34,5 @@ export function allocationsHead(poolName: string, total: number): string {
   return `{"pool_name":${JSON.stringify(poolName)},"total_allocations":${total},"allocations":[`
 }
 
-export const presentReleased = (what: 'Block' | 'Value', text: string): string =>
-  JSON.stringify({ message: `${what} '${text}' released successfully` })
+export const presentReleased = (noun: 'Block' | 'Value', text: string): string =>
+  JSON.stringify({ message: `${noun} '${text}' released successfully` })

@@ -12,14 +12,14 @@ const links: readonly (readonly [path: string, text: string])[] = [
   ['/readyz', 'whether this node is ready, check by check'],
 ]
 
-type Facts = {
+type ServiceInfo = {
   readonly service: string
   readonly version: string
   readonly status: string
   readonly reason?: string
 }
 
-export function servicePage({ service, version, status, reason }: Facts): string {
+export function servicePage({ service, version, status, reason }: ServiceInfo): string {
   const why = reason === undefined ? '' : ` (${escaped(reason)})`
   const items = links.map(([path, text]) => `<li><a href="${path}">${path}</a>: ${text}</li>`)
   return `<!doctype html>

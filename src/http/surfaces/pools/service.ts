@@ -66,8 +66,8 @@ const root = defineRoute({
 })
 
 function serviceFacts(why: string | null, version: string) {
-  const { status, ...more } = healthOf(why)
-  return { service: SERVICE, status, version, ...more }
+  const { status, ...rest } = healthOf(why)
+  return { service: SERVICE, status, version, ...rest }
 }
 
 const health = defineRoute({
@@ -82,17 +82,17 @@ const health = defineRoute({
     503: { description: 'Not ready; see /readyz.', schema: DatabaseHealth },
   },
   whileStarting: ({ why }) => {
-    const { status, ...more } = healthOf(`node: ${why}`)
-    return { status: 503, body: JSON.stringify({ status, database: 'disconnected', ...more }) }
+    const { status, ...rest } = healthOf(`node: ${why}`)
+    return { status: 503, body: JSON.stringify({ status, database: 'disconnected', ...rest }) }
   },
   handle: ({ app }) => {
     const checks = app.readiness()
     const failed = checks.find(check => check.why !== null)
     const why = failed === undefined ? null : `${failed.name}: ${failed.why}`
     const isReadable = checks.every(check => check.name !== DATABASE_CHECK || check.why === null)
-    const { status, ...more } = healthOf(why)
+    const { status, ...rest } = healthOf(why)
     const database = isReadable ? 'connected' : 'disconnected'
-    const body = JSON.stringify({ status, database, ...more })
+    const body = JSON.stringify({ status, database, ...rest })
     return { status: why === null ? 200 : 503, body, headers: retryAfter(why) }
   },
 })
