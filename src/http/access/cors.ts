@@ -7,13 +7,32 @@ const PREFLIGHT_SECONDS = '3600'
 
 /** Request headers that we read, and those that browser libraries add. */
 const ALLOWED_HEADERS = [
-  ...['Authorization', 'Content-Type', 'Idempotency-Key', 'If-Match', 'If-None-Match'],
-  ...['Last-Event-ID', 'Request-Timeout', 'X-Request-Id', 'Cache-Control', 'X-Requested-With'],
+  'Authorization',
+  'Content-Type',
+  'Idempotency-Key',
+  'If-Match',
+  'If-None-Match',
+  'Last-Event-ID',
+  'Request-Timeout',
+  'X-Request-Id',
+  'Cache-Control',
+  'X-Requested-With',
 ].join(', ')
 const EXPOSED_HEADERS = [
-  ...['Allow', 'Content-Disposition', 'ETag', 'IPAM-Leader', 'IPAM-Node', 'IPAM-Revision', 'Link'],
-  ...['Location', 'Retry-After', 'WWW-Authenticate', 'X-RateLimit-Limit', 'X-RateLimit-Remaining'],
-  ...['X-RateLimit-Reset', 'X-Request-Id'],
+  'Allow',
+  'Content-Disposition',
+  'ETag',
+  'IPAM-Leader',
+  'IPAM-Node',
+  'IPAM-Revision',
+  'Link',
+  'Location',
+  'Retry-After',
+  'WWW-Authenticate',
+  'X-RateLimit-Limit',
+  'X-RateLimit-Remaining',
+  'X-RateLimit-Reset',
+  'X-Request-Id',
 ].join(', ')
 
 /** @returns null if no cross-origin requests are allowed */

@@ -103,7 +103,11 @@ export function reservationEntry(reads: Reads, vrf: string, reservation: Reserva
 export function poolEntry(pool: NumberPool): Entry {
   const { name, kind, administrator, format, rangeStart, rangeEnd, description, details } = pool
   return {
-    ...{ entry: 'pool', pool: name, kind, number: rangeStart, last_number: rangeEnd },
+    entry: 'pool',
+    pool: name,
+    kind,
+    number: rangeStart,
+    last_number: rangeEnd,
     administrator: nonEmpty(administrator),
     format: nonEmpty(format),
     description: nonEmpty(description),

@@ -72,9 +72,12 @@ async function inDefaultVrf(
   const found: Occupant[] = []
   const query = {
     ...indexQuery,
-    ...({ networkId: null, isClaimed: true, status: 'allocated', order: 'ip_address' } as const),
+    networkId: null,
+    isClaimed: true,
+    status: 'allocated',
+    order: 'ip_address',
     descending: false,
-  }
+  } as const
   for (;;) {
     const page = { ...query, skip: found.length, limit: PAGE }
     const { rows, total } = await withSignal(call, signal => finder.addresses(page, signal))

@@ -108,8 +108,12 @@ export const siteKind = catalogueKind({
     vlan_count: countField,
   },
   storedFields: {
-    ...{ facility: '', time_zone: null, physical_address: '', shipping_address: '' },
-    ...{ latitude: null, longitude: null },
+    facility: '',
+    time_zone: null,
+    physical_address: '',
+    shipping_address: '',
+    latitude: null,
+    longitude: null,
   },
   filters: {
     status: byText(({ details }) => statusOf(details?.tags ?? [])),

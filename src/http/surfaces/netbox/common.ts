@@ -24,17 +24,17 @@ const COMMENTS_CHARACTERS_MAX = 1000
 
 /** Custom fields that are shown as fields of NetBox's own. */
 const builtInFields: ReadonlySet<string> = new Set([
-  ...[
-    'comments',
-    'made_as',
-    'is_pool',
-    'mark_populated',
-    'mark_utilized',
-    'nat_inside',
-    'date_added',
-    'mask_length',
-  ],
-  ...['assigned_object_type', 'assigned_object_id', 'vlan'],
+  'comments',
+  'made_as',
+  'is_pool',
+  'mark_populated',
+  'mark_utilized',
+  'nat_inside',
+  'date_added',
+  'mask_length',
+  'assigned_object_type',
+  'assigned_object_id',
+  'vlan',
 ])
 
 const customFields: Field<CustomFieldChanges> = {

@@ -48,7 +48,9 @@ const objectTypes = listOfTexts(given => {
 })
 
 const storedFields = {
-  ...{ group_name: '', weight: DEFAULT_WEIGHT, default: null },
+  group_name: '',
+  weight: DEFAULT_WEIGHT,
+  default: null,
 }
 
 const fields = {
@@ -223,6 +225,7 @@ function nameOfType(fieldType: FieldType): TypeName {
 }
 
 export const customFieldRoutes = objectRoutes(customFieldKind, {
-  ...{ name: 'rack', type: 'text' },
+  name: 'rack',
+  type: 'text',
   object_types: ['ipam.ipaddress', 'ipam.prefix'],
 })

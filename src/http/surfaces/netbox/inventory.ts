@@ -11,8 +11,14 @@ const GROUPS = 'Groups are not kept here; tags do the same.'
 const unsupported: { readonly [app: string]: { readonly [reason: string]: readonly string[] } } = {
   dcim: {
     [DEVICES]: [
-      ...['devices', 'interfaces', 'device-roles', 'device-types', 'manufacturers', 'platforms'],
-      ...['racks', 'rack-groups'],
+      'devices',
+      'interfaces',
+      'device-roles',
+      'device-types',
+      'manufacturers',
+      'platforms',
+      'racks',
+      'rack-groups',
     ],
     [GROUPS]: ['regions', 'site-groups', 'locations'],
   },

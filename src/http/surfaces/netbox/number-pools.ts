@@ -40,7 +40,9 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     return changedDetails(pool?.details ?? null, withSite, storedFields)
   }
   return defineKind<NumberPool, FieldTable>({
-    ...{ path, noun, nouns },
+    path,
+    noun,
+    nouns,
     fields: {
       name: text(NAME_CHARACTERS_MAX, true),
       slug: text(NAME_CHARACTERS_MAX),

@@ -68,7 +68,11 @@ export function numberObjects(objects: NumberObjects): AnyKind {
   const withoutNumberName = ({ name, ...input }: NumberBody): NumberBody =>
     name === undefined || field === 'name' ? input : { ...input, name }
   return defineKind<Numbered, FieldTable>({
-    ...{ path, noun, nouns, fields, brief },
+    path,
+    noun,
+    nouns,
+    fields,
+    brief,
     permissions: { create: 'allocate', remove: 'release' },
     filters: {
       ...linkFilters<Numbered>(['tenant', 'site', 'role', 'rir'], tagsOf),

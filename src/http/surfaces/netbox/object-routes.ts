@@ -47,7 +47,10 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   const operationId = (action: string) => `${path.replaceAll(/\W/g, '_')}_${action}`
   const oneOrList = (schema: TSchema) => Type.Union([schema, Type.Array(schema)])
   const operation = (method: Method, id: string, summary: string) => ({
-    ...{ ...base, method, id: operationId(id), summary },
+    ...base,
+    method,
+    id: operationId(id),
+    summary,
   })
   const answers = {
     one: { 200: { description: `The ${noun}.`, schema: schemas.shown } },

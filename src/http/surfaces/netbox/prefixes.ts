@@ -198,7 +198,9 @@ function factsOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }:
   const { gateway, location, ...others } = custom_fields
   const hasInput = Object.keys(others).length > 0
   const customFields = keptFields(hasInput ? others : undefined, {
-    ...{ comments, is_pool, mark_utilized },
+    comments,
+    is_pool,
+    mark_utilized,
     vlan: vlan === undefined ? undefined : (vlan?.id ?? null),
   })
   return {

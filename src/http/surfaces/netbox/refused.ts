@@ -7,10 +7,16 @@ import { plainIds } from '../../request/ids.js'
 import { type FieldErrors, invalidBody } from './errors.js'
 
 const noSpaceCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
-  ...(['no-space', 'larger-than-network', 'pool-exhausted'] as const),
+  'no-space',
+  'larger-than-network',
+  'pool-exhausted',
 ])
 const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
-  ...(['vrf-in-use', 'network-in-use', 'pool-in-use', 'block-in-use', 'tag-in-use'] as const),
+  'vrf-in-use',
+  'network-in-use',
+  'pool-in-use',
+  'block-in-use',
+  'tag-in-use',
 ])
 
 type RequestShape = {

@@ -23,8 +23,16 @@ export const netboxSurface: Surface = {
   name: 'netbox',
   // The rest of /api is the office surface's.
   prefixes: [
-    ...['/api/', '/api/status', '/api/schema', '/api/ipam', '/api/tenancy', '/api/dcim'],
-    ...['/api/extras', '/api/virtualization', '/api/plugins', '/api/users/tokens'],
+    '/api/',
+    '/api/status',
+    '/api/schema',
+    '/api/ipam',
+    '/api/tenancy',
+    '/api/dcim',
+    '/api/extras',
+    '/api/virtualization',
+    '/api/plugins',
+    '/api/users/tokens',
   ],
   tags: [],
   routes: [

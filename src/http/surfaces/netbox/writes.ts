@@ -34,14 +34,17 @@ import { isRevisionMismatch, refusalError } from './refused.js'
 const ATTEMPTS_MAX = 10
 
 const transactionStepTypes: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
-  ...(['network.create', 'network.update', 'subnet.update'] as const),
-  ...([
-    'allocation.create',
-    'allocation.update',
-    'allocation.renew',
-    'allocation.release',
-  ] as const),
-  ...(['number-pool.create', 'number.allocate', 'number.release'] as const),
+  'network.create',
+  'network.update',
+  'subnet.update',
+
+  'allocation.create',
+  'allocation.update',
+  'allocation.renew',
+  'allocation.release',
+  'number-pool.create',
+  'number.allocate',
+  'number.release',
 ])
 
 /** A write request. `id` comes from the path, and is null for creates and bulk requests. */
