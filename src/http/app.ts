@@ -63,7 +63,7 @@ export class App {
   readonly pageWalks = new PageWalks()
   /** Number of import files currently being read. */
   importsRead = 0
-  /** Lists being streamed. */
+  /** Number of lists being streamed. */
   lists = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
@@ -113,7 +113,7 @@ export class App {
     this.leaderText = String(this.raft.status().leaderId)
   }
 
-  /** Closing: no new connections. */
+  /** True during shutdown. */
   get draining(): boolean {
     return this.#connections.draining
   }

@@ -82,8 +82,8 @@ export class Call {
   }
 
   /**
-   * At level none, users are checked against this node's state, so that it answers without a majority too. A node
-   * that has just started may have missed a deactivation: it waits a little for the leader first.
+   * At read level `none`, users are checked against local state, so that reads work without a quorum. A node that has
+   * just started may have missed a deactivation, so it first waits briefly for the leader.
    */
   async #awaitLeaderAfterStartup(): Promise<void> {
     const { clock, options, raft, startedMs } = this.app

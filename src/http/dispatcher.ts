@@ -59,7 +59,7 @@ async function failAfterRateLimit(gate: Gate, call: Call, failure: unknown): Pro
   fail(call, failure)
 }
 
-/** The request target as a path; an absolute URL (as proxies may send) is cut to it. */
+/** The request's path and query. An absolute URL, as proxies may send, is rewritten to that form. */
 export function originForm(request: RoutedRequest): string {
   const url = request.url ?? '/'
   if (url.startsWith('/') || url === '*') return url

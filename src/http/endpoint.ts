@@ -1,4 +1,4 @@
-// A route ready to run: its checks compiled, its counters bound.
+// Runs one route: authentication, rate limits, validation, then its handler.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { authorize } from './access/authorize.js'
 import { ApiError } from './answer/api-error.js'
@@ -54,7 +54,7 @@ export class Endpoint {
       .map(([name]) => name)
   }
 
-  /** Answers the call, whatever happens. */
+  /** Never rejects: errors are sent as responses. */
   async run(call: Call): Promise<void> {
     call.endpoint = this
     try {

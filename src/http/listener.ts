@@ -84,7 +84,7 @@ export class Listener {
     for (const args of held) handler(...args)
   }
 
-  /** After `stopAccepting`: resolves when all requests are answered, or cut after `closeTimeoutMs`. */
+  /** After `stopAccepting`: resolves when all requests are answered, or dropped after `closeTimeoutMs`. */
   async finish(): Promise<void> {
     const { clock, log } = this.dependencies
     const { closeTimeoutMs } = this.options

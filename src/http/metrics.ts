@@ -93,7 +93,7 @@ export class HttpMetrics {
     tally.observe(elapsedMs / 1000)
   }
 
-  /** No route matched. */
+  /** Records a request that matched no route. */
   unrouted(method: string, status: number, elapsedMs: number): void {
     const key = `${method} ${status}`
     let tally = this.#unrouted.get(key)

@@ -72,9 +72,9 @@ export type HttpOptions = {
   readonly listen: readonly ListenAddress[]
   /** null: plain HTTP. */
   readonly tls: HttpTls | null
-  /** `required`: all but health and documentation needs a token. */
+  /** `required`: every route except health and documentation needs a token. */
   readonly auth: 'open' | 'required'
-  /** Language of `/api` when the client asks for none that we have. */
+  /** Language of `/api` if the client requests no supported language. */
   readonly locale: 'en' | 'zh'
   readonly login: LoginLimits
   readonly limits: LimitOptions

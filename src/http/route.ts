@@ -30,7 +30,7 @@ export type AnswerNote = {
 }
 
 export type Starting = {
-  /** Why it is not serving, as a clause. */
+  /** Why the node is not serving yet, as a clause. */
   readonly why: string
   readonly mode: 'cluster' | 'standalone'
   readonly version: string
@@ -82,9 +82,9 @@ type RouteMetadata = {
   readonly limit?: string
   /** The updated resource's representation, if no GET route has the same path. */
   readonly shown?: Shown
-  /** Its answer while the node starts; other routes wait. */
+  /** Responds while the node is starting. Routes without it wait. */
   readonly whileStarting?: (starting: Starting) => EarlyAnswer
-  /** Its body is a file, which the handler reads by itself. */
+  /** The body is a file, which the handler reads itself. */
   readonly file?: true
   /** Replaces schema validation of the query and body. */
   readonly reader?: Reader

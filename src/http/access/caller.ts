@@ -29,7 +29,7 @@ export function originOf(call: Call, actor = call.caller?.user.username ?? ANONY
   }
 }
 
-/** Sent with a command: the user, and the highest permission that was needed. */
+/** Sent with a command, so that the ledger can check the user and the highest permission needed. */
 export function principalOf({ caller, permission }: Call): Principal | null {
   return caller === null ? null : { ...caller.principal, permission }
 }

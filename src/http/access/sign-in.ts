@@ -140,7 +140,7 @@ async function awaitBootstrap(call: Call): Promise<void> {
   }
 }
 
-/** null while nobody can sign in. */
+/** The current signing key; null until the cluster has both a user and a key. */
 function usableKey(app: App): SigningKey | null {
   if (app.store.reads.identities().userCount === 0) return null
   return newestKey(app.authContext.state.signingKeys(), app.nowMs())

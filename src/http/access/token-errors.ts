@@ -44,7 +44,7 @@ export function unauthorized(permission: Permission): ApiError {
 }
 
 const REALM = 'Bearer realm="ipam"'
-/** Failures in which no token was sent, so the challenge has no error code. */
+/** The challenge for these has no error code, as no token was sent. */
 const reasonsWithoutToken: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])
 
 /** The WWW-Authenticate header for a 401 (RFC 9110, 15.5.2); for a 403, it names the required permission. */

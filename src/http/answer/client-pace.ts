@@ -1,4 +1,4 @@
-// Writes a long answer at the client's pace. Only a client that reads nothing at all is disconnected.
+// Writes a long response with backpressure. Only a client that reads nothing at all is disconnected.
 import type { Call } from '../call.js'
 
 /** With larger chunks, a slow client would appear stalled. */

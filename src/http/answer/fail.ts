@@ -124,7 +124,7 @@ function gatewayMessage(error: GatewayError): string {
     : `${sentence} Whether the change was made is unknown; try again with the same Idempotency-Key.`
 }
 
-/** Refusals worth a retry. */
+/** These refusals are temporary and get a Retry-After header. */
 const retryableCodes: ReadonlySet<Refusal['code']> = new Set([
   'stale-request',
   'too-many-revocations',

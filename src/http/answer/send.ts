@@ -1,4 +1,4 @@
-// Writes an answer in one piece: the fixed headers, then ours, then the body.
+// Writes a complete response: the common headers, then the route's own, then the body.
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
 import { linkedHeaders } from './public-path.js'

@@ -1,4 +1,4 @@
-// Times on the wire: YYYY-MM-DDTHH:MM:SSZ, no fractions.
+// Timestamps in responses: YYYY-MM-DDTHH:MM:SSZ, no fractions.
 
 let lastSecond = Number.NaN
 let lastText = ''
@@ -17,7 +17,7 @@ export function timestampOrNull(timeMs: number | null): string | null {
   return timeMs === null ? null : timestamp(timeMs)
 }
 
-/** History keeps milliseconds; the wire does not: 2024-01-15T10:30:00.250Z becomes 2024-01-15T10:30:00Z. */
+/** Drops the milliseconds that history stores: 2024-01-15T10:30:00.250Z becomes 2024-01-15T10:30:00Z. */
 export function wholeSeconds(isoTime: string): string {
   return isoTime.replace(/\.\d+Z$/, 'Z')
 }
@@ -34,7 +34,7 @@ export function goDuration(elapsedMs: number): string {
 
 const HOUR_MS = 3_600_000
 
-/** A time to live: whole milliseconds, at least one; null = for ever. */
+/** Converts a TTL in hours to whole milliseconds, at least one; null = never expires. */
 export function ttlMs(hours: number | null): number | null {
   return hours === null ? null : Math.max(1, Math.round(hours * HOUR_MS))
 }

@@ -12,7 +12,7 @@ const DAYS_MAX = 36_525
 /** Floating-point tolerance, so that 2.0000000000000004 a day counts as 2. */
 const EPSILON = 1e-9
 
-/** What happened on one day. */
+/** One day's allocations and releases. */
 export type Day = {
   /** Days since 1970-01-01. */
   readonly day: number

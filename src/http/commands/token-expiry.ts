@@ -1,4 +1,4 @@
-// When a new API token expires, in the form that the cluster understands.
+// Builds the expiry fields of a new API token for the cluster's command version.
 import type { App } from '../app.js'
 
 /** Before this command version there is only a TTL, counted from the log entry's time. */

@@ -16,7 +16,7 @@ export type LimitInForce = {
 export class Gate {
   constructor(
     readonly limits: readonly LimitInForce[],
-    /** The longest that a request waits for its turn. */
+    /** Maximum time a request may be queued. */
     readonly waitMs: number,
   ) {}
 

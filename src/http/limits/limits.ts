@@ -1,4 +1,4 @@
-// The limits of every route, from the rules of all surfaces.
+// Builds each route's rate limits from its surface's rules.
 import type { Counter } from 'prom-client'
 import type { LimitOptions } from '../options.js'
 import type { HttpClock } from '../ports.js'

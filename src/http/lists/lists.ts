@@ -1,4 +1,4 @@
-// Lists: a bare array, complete and streamed, or with `limit` one page and a link to the next.
+// List responses are plain JSON arrays: the whole list, streamed, or with `limit` one page and a link to the next.
 import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../store/index.js'
 import { ApiError, invalid } from '../answer/api-error.js'

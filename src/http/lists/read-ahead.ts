@@ -44,7 +44,7 @@ class ReadAhead {
   #bytesWritten = 0
   #bytesRead = 0
   #usesFile = false
-  /** The reader has stopped. */
+  /** The consumer has stopped reading. */
   #isClosed = false
   #fillState: 'under way' | 'done' | { readonly error: unknown } = 'under way'
   #changed: Deferred<void> = deferred<void>()

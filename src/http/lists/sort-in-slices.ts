@@ -4,7 +4,6 @@ import { visitInSlices } from './slices.js'
 
 /** Items sorted without yielding. */
 const RUN_LENGTH = 64
-/** Steps of merging between two yields. */
 const MERGE_STEPS_PER_YIELD = 32
 
 /** A stable merge sort that yields to the event loop. @throws ClientGone */

@@ -1,4 +1,4 @@
-// Long work on the main thread, a few milliseconds at a time.
+// Splits long work on the main thread into time slices, so that other requests are served in between.
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { HttpClock } from '../ports.js'
 

@@ -23,7 +23,7 @@ const contentTypes: { readonly [extension: string]: string } = {
   '.png': 'image/png',
   '.woff2': 'font/woff2',
 }
-/** Already compressed. */
+/** These formats are already compressed, so Brotli gains nothing. */
 const compressedExtensions: ReadonlySet<string> = new Set(['.png', '.woff2'])
 
 type File = { readonly type: string; readonly plain: Buffer; readonly brotli: Buffer | null }

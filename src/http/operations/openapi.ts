@@ -106,7 +106,7 @@ function depthOf({ paths: [path] }: Route): number {
 }
 
 class Examples {
-  /** Path up to the parameter → its example. */
+  /** Example ids, keyed by the path up to and including the parameter. */
   readonly #ids = new Map<string, Example<string>>()
 
   constructor(

@@ -79,7 +79,7 @@ export const allocationRefusals = {
   },
 } satisfies Refusals
 
-/** A network refused because of its gateway has no id yet. */
+/** The id is 0 if the refusal is about the gateway of a network that is still being created. */
 function networkText({ networkId }: { readonly networkId: number }, spell: IdSpelling): string {
   return networkId === 0 ? 'the new network' : `network ${spell.network(networkId)}`
 }

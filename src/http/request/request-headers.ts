@@ -16,7 +16,7 @@ const requestPrefix = createHash('sha256')
   .digest('hex')
   .slice(0, 8)
 
-/** The client's X-Request-Id when it is fit to be echoed and logged, else a new one. */
+/** The client's X-Request-Id if it is safe to echo and log; otherwise a new one. */
 export function requestIdOf(header: string | string[] | undefined): string {
   if (typeof header === 'string' && REQUEST_ID.test(header)) return header
   return `${requestPrefix}-${(++requestCount).toString(36)}`
@@ -116,7 +116,7 @@ export function ifMatchTags(call: Call): readonly string[] | null {
   return text.match(/(?:W\/)?"[^"]*"/g) ?? []
 }
 
-/** Strong comparison (RFC 9110, 13.1.1): a weak tag matches nothing, nor does one that we never gave. */
+/** Strong comparison (RFC 9110, 13.1.1): a weak tag matches nothing, nor does one in a foreign format. */
 export function revisionsOf(tags: readonly string[]): number[] {
   return tags.flatMap(tag => OWN_TAG.exec(tag)?.[1] ?? []).map(Number)
 }

@@ -1,8 +1,8 @@
-// The newest Changes, read and rendered once for all watchers; older ones come from the store, a page at a time.
+// Caches the newest changes, rendered once for all watchers. Older ones are read from the store, a page at a time.
 import type { ChangePosition, ChangeRow, StoreView } from '../../store/index.js'
 import { isAfter, WHOLE_REVISION } from './position.js'
 
-/** Rows kept for watchers that keep up. */
+/** Cache size. Watchers that are further behind read from the store. */
 const TAIL_ROWS_MAX = 4096
 const PAGE_ROWS = 256
 
@@ -22,7 +22,7 @@ export type FeedPage = {
 }
 
 export class ChangeFeed {
-  /** Every Change after `#tailStart`, without gaps. Empty while nobody watches. */
+  /** Every change after `#tailStart`, without gaps. Empty while nobody watches. */
   #tail: TailRow[] = []
   #tailStart: ChangePosition = { revision: 0, n: 0 }
   #pulling = false

@@ -4,7 +4,7 @@ import type { ChangePosition } from '../../store/index.js'
 import { ApiError, invalid } from '../answer/api-error.js'
 import type { App } from '../app.js'
 
-/** `n` that stands for all Changes of a revision. */
+/** The value of `n` for the position after the last change of a revision. */
 export const WHOLE_REVISION = Number.MAX_SAFE_INTEGER
 
 export type WatchStart = {
@@ -42,7 +42,7 @@ function positionOf(app: App, { from, after }: WatchStart): ChangePosition {
   return { revision: app.store.appliedIndex(), n: WHOLE_REVISION }
 }
 
-/** @throws ApiError 410 when Changes after the position have been pruned */
+/** @throws ApiError 410 if changes after the position have been pruned */
 export function requireKept(app: App, position: ChangePosition): void {
   const oldest = app.store.reads.oldestRevision()
   const firstWanted = position.n === WHOLE_REVISION ? position.revision + 1 : position.revision

@@ -1,13 +1,13 @@
-// One client's watch: moves events from the feed to its connection, no faster than the client takes them.
+// One client's watch: moves events from the feed to its connection, with backpressure.
 import type { ChangePosition } from '../../store/index.js'
 import type { App } from '../app.js'
 import type { ChangeFeed, WatchEvent } from './change-feed.js'
 
-/** The connection as a watcher sees it. */
+/** A watcher's connection: server-sent events or WebSocket. */
 export type WatchSink = {
-  /** @returns false when the client is behind; wait for `onDrain` then */
+  /** @returns false if the send buffer is full; then wait for `onDrain` */
   write(events: readonly WatchEvent[], onDrain: () => void): boolean
-  /** Not called while the client is behind. */
+  /** Not called while the send buffer is full. */
   heartbeat(position: ChangePosition): void
   /** Sends the reason if the client still reads, then closes. */
   end(reason: WatchEnd): void
@@ -25,7 +25,7 @@ export type WatchEnd =
 
 export class Watcher {
   #position: ChangePosition
-  /** Waiting for the client to take what was written. */
+  /** Waiting for the send buffer to drain. */
   #blocked = false
   #ended = false
   #cancelTimer: () => void = () => undefined

@@ -1,4 +1,4 @@
-// A watch over WebSocket: the same JSON as the event stream, one message per Change. Client messages are ignored.
+// A watch over WebSocket: the same JSON as the event stream, one message per change. Client messages are ignored.
 import { type WebSocket, WebSocketServer } from 'ws'
 import { countAnswer } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
@@ -6,7 +6,7 @@ import type { HttpClock } from '../ports.js'
 import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
 import type { WatchSink } from './watcher.js'
 
-/** A client with more than this unread is behind. */
+/** Sending pauses while more than this is buffered. */
 const UNREAD_BYTES_MAX = 256 * 1024
 /** Close codes: RFC 6455, 7.4.1; 4000–4999 are ours. */
 const GOING_AWAY = 1001
@@ -43,7 +43,7 @@ export function acceptWebSocket(
   const [webSocket] = opened
   countAnswer(call, webSocket === undefined ? 400 : 101)
   webSocket?.on('close', onClose)
-  // 'close' follows.
+  // An unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
   webSocket?.on('error', () => undefined)
 }
 

@@ -17,7 +17,7 @@ import { notFound, requireId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { presentTaken, TakenAddress } from './taken-address.js'
 
-/** Enough for a /20. */
+/** The size of an IPv4 /20. */
 const COUNT_MAX = 4096
 const PAGE_ADDRESSES = 256n
 const PAGED_ADDRESSES_MAX = 65_536n

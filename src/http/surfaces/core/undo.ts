@@ -74,7 +74,7 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const isFresh = isOwn && nowMs - (first?.timeMs ?? 0) < FRESH_MS
   const context = { userId, nowMs, isFresh }
   const steps = netChangesOf(changes).flatMap(change => {
-    // A reservation is dropped by its address, where a newer one may stand by now.
+    // The undo step cancels by address, so it could hit a newer reservation of the same address.
     if (isReservedAgain(call, change)) throw changedError(change.revision)
     const planned = undoStepsOf(change, context)
     if (typeof planned !== 'string') return planned

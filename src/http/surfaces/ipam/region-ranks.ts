@@ -12,7 +12,7 @@ import {
   valueIn,
 } from './search-order.js'
 
-/** Rank of each value among the distinct ones. */
+/** `ranks[i]` is the rank of value i; `count` is the number of distinct values. */
 type Ranking = { readonly ranks: readonly number[]; readonly count: number }
 
 /** @throws ClientGone */

@@ -122,7 +122,7 @@ async function hostsOf(search: Search, window: Window): Promise<Found<Allocation
   return withSignal(call, signal => call.app.store.finder.hosts(finderQuery, signal))
 }
 
-/** The CIDR and the range do not overlap. */
+/** True if `cidr` and `ip_range` were both given and do not overlap. */
 function isEmpty({ range }: SearchQuery): boolean {
   return range !== null && range.first > range.last
 }

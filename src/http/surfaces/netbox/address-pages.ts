@@ -10,7 +10,6 @@ import { type Page, upToLimit, type Window } from './lists.js'
 import type { ListQuery } from './query.js'
 import { vrfsAsked } from './vrf-links.js'
 
-/** Rows read at once. */
 const PAGE_ROWS = 200
 
 export async function candidates(
@@ -29,7 +28,7 @@ function requestedCidrs(filters: ListQuery['filters']): readonly Cidr[] | null {
   return addresses ?? filters.get('parent')?.map(cidrOf) ?? null
 }
 
-/** From that id on. */
+/** Yields addresses in id order, starting at id `from`. */
 export function* inIdOrder(from: number, { reads }: Context): Generator<Allocation> {
   for (let afterId = from - 1; ; ) {
     const rows = reads.allocationPage(

@@ -13,7 +13,7 @@ type Filters = ListQuery['filters']
 /** With more matches than this, the caller falls back to a scan. */
 const FOUND_MAX = 20_000
 const PAGE = 1000
-/** Shorter words are in no index outside the default VRF. */
+/** Outside the default VRF, the index cannot find shorter words. */
 const WORD_CHARACTERS_MIN = 3
 
 const suffixes = ['', '__ie', '__ic', '__isw', '__iew']

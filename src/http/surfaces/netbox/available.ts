@@ -26,7 +26,7 @@ import { shownVrf } from './vrf-links.js'
 import { createAs, requireObject } from './writes.js'
 
 const PREFIX_LENGTH_MAX = 128
-/** Free ranges read at once; the rest is for the next request. */
+/** At most this many free ranges are considered per request. */
 const RANGES_MAX = 1000
 
 const lengthField = { minimum: 0, maximum: PREFIX_LENGTH_MAX }
@@ -120,7 +120,7 @@ function blocksOf(family: Cidr['family'], { first, last }: AddressRange): Cidr[]
   return blocks
 }
 
-/** A plain list; not in pages. */
+/** Responds with a plain array, without pagination. */
 function listHandler(
   list: (reads: Reads, network: Network, limit: number) => readonly object[],
 ): Handle {

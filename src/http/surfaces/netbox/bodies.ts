@@ -7,7 +7,7 @@ import { type FieldErrors, invalidBody, WrongFields, WrongValue } from './errors
 import type { Field, FieldTable } from './fields.js'
 
 export type Body = { readonly [field: string]: unknown }
-/** One object or a list: the answer has the same form. */
+/** A request body: one object or a list. The response has the same form. */
 export type Sent = { readonly bodies: readonly Body[]; readonly isList: boolean }
 
 /** @throws ApiError 400 */
@@ -31,8 +31,8 @@ export function idOf({ id }: Body): number {
 }
 
 /**
- * Fields that are read-only or not known are ignored: clients send back what they were shown.
- * @param isNew required fields must be there @throws WrongFields
+ * Ignores read-only and unknown fields, because clients send back whole objects as they received them.
+ * @param isNew whether to enforce required fields @throws WrongFields
  */
 export function readBody(body: Body, table: FieldTable, context: Context, isNew: boolean): Body {
   const input: { [field: string]: unknown } = {}

@@ -1,4 +1,4 @@
-// Objects that are entries of the catalogue: tenants, sites, roles, RIRs and tags differ in their fields only.
+// Code shared by tenants, sites, roles, RIRs and tags, which are all entries of the tag catalogue.
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'

@@ -24,7 +24,7 @@ const DEFAULT_WEIGHT = 1000
 const countField = derived(Type.Integer())
 const nullField = derived(Type.Null())
 
-/** Six hexadecimal digits, as NetBox writes them; `#` in front does no harm. */
+/** Six hexadecimal digits, as in NetBox. A leading `#` is accepted. */
 const color: Field<string | null> = {
   ...text(7),
   read: (value, context) => {

@@ -1,4 +1,4 @@
-// Networks and addresses with their mask, as fields and as filters.
+// Fields and filters for CIDRs and for addresses with a mask.
 
 import { Type } from '@sinclair/typebox'
 import {
@@ -16,7 +16,7 @@ import { WrongValue } from './errors.js'
 import { derived, type Field } from './fields.js'
 import { byPredicate, type Filter } from './filters.js'
 
-/** An address with the mask that it was given. */
+/** An address with a prefix length, such as 10.20.0.7/24. */
 export type Interface = Address & { readonly prefixLength: number }
 
 /** Host bits are cleared. */
@@ -83,7 +83,7 @@ export function isWithin(inner: Cidr, outer: Cidr): boolean {
   )
 }
 
-/** Sorts as text: by VRF, family, address, the larger network first. */
+/** A string that sorts by VRF, family and address, with larger networks first. */
 export function cidrSortKey(vrfId: number, { family, first, prefixLength }: Cidr): string {
   const address = first.toString(16).padStart(32, '0')
   return `${String(vrfId).padStart(9, '0')} ${family} ${address} ${String(prefixLength).padStart(3, '0')}`

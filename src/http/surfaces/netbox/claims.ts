@@ -110,7 +110,7 @@ function isExpiresDefined({ reads }: Context): boolean {
     .some(({ entityType, fieldName }) => entityType === 'ip' && fieldName === 'expires')
 }
 
-/** MAC address, owner, device type and location are custom fields to these clients. */
+/** NetBox clients send MAC address, owner, device type and location as custom fields. */
 function factsOf(
   { custom_fields: given = {} }: Input,
   storedFields: StoredFields,
@@ -143,7 +143,6 @@ export function commonOf(allocation: Allocation, display: string, context: Conte
   }
 }
 
-/** What lists are sorted by. */
 export function claimSortKey({ vrfId, family, first }: Allocation): string {
   return cidrSortKey(vrfId, { family, first, prefixLength: 0 })
 }

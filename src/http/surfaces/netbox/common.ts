@@ -22,7 +22,7 @@ import type { ListQuery } from './query.js'
 const DESCRIPTION_CHARACTERS_MAX = 4096
 const COMMENTS_CHARACTERS_MAX = 1000
 
-/** Custom fields that are shown as fields of NetBox's own. */
+/** Custom fields that store NetBox's built-in fields or our own markers; left out of `custom_fields`. */
 const builtInFields: ReadonlySet<string> = new Set([
   'comments',
   'made_as',

@@ -161,7 +161,7 @@ export const customFieldKind = defineKind({
   remove: (id, ifRevision, context) => {
     const newest = context.reads.catalogue().customField(id)
     if (newest === null) throw notFound(NOUN)
-    // The newest first: its revision is the one that clients know.
+    // Delete the newest first, because If-Match refers to its revision.
     return definitionsWithSameName(newest, context)
       .toReversed()
       .map(field => {

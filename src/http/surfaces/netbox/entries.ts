@@ -38,7 +38,7 @@ export type Entry = {
 
 /** Implicit ids start here, far above any catalogue id. */
 const IMPLICIT_ID_BASE = 2 ** 30
-/** As many as the catalogue may have. */
+/** The same limit as for the catalogue. */
 const IMPLICIT_ENTRIES_MAX = TAGS_MAX
 
 /** @returns null for a plain tag, or undefined for one that backs a field such as `status` */
@@ -131,7 +131,7 @@ export function slugOf(text: string): string {
   return slug === '' ? '-' : slug
 }
 
-/** FNV-1a, of which 30 bits are kept: the same on every node and for ever. */
+/** A 30-bit FNV-1a hash, so that the id is stable across nodes and restarts. */
 function idFrom(tag: string): number {
   let hash = 0x811c9dc5
   for (const byte of Buffer.from(tag)) hash = Math.imul(hash ^ byte, 0x01000193) >>> 0

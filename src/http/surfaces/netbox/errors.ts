@@ -1,8 +1,8 @@
-// Errors as NetBox's clients read them: by field, or one sentence as `detail`; for a list one entry for each of its items.
+// NetBox's error format: messages by field, or a single `detail`. Bulk requests get one entry per item.
 import { Type } from '@sinclair/typebox'
 import { ApiError } from '../../answer/api-error.js'
 
-/** Field → sentences. */
+/** Error messages by field name. */
 export type FieldErrors = { readonly [field: string]: readonly string[] }
 
 /** An invalid value in a body or query. The code that catches it adds the field name. */

@@ -2,7 +2,7 @@
 import type { CustomFieldChanges, CustomFields } from '../../../ledger/index.js'
 import { changedTags, tagValue } from './links.js'
 
-/** Tags by key; null takes one away, undefined leaves it. */
+/** Tag values by key; null removes the tag, undefined leaves it unchanged. */
 type TagChanges = { readonly [key: string]: string | null | undefined }
 
 type TagInput = {

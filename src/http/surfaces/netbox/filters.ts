@@ -10,7 +10,7 @@ type Value = string | number | null
 type Test = (value: Value) => boolean
 
 export type Filter<Item> = {
-  /** Numbers and times also have an order. */
+  /** Determines the allowed suffixes; only numbers and times have `__gt`, `__lt` and the like. */
   readonly kind: 'text' | 'number' | 'time' | 'flag' | 'search'
   /** The value to filter and sort by. If it is a list, any element may match. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
@@ -67,7 +67,7 @@ const numberTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   lte: wanted => compared(wanted, (value, limit) => value <= limit),
 }
 
-/** A time without a fraction is compared with what is shown: whole seconds. */
+/** A time without a fraction is compared in whole seconds, the precision of responses. */
 const timeTests = Object.fromEntries(
   Object.entries(numberTests).map(([suffix, makeTest]) => [
     suffix,
@@ -80,7 +80,7 @@ const timeTests = Object.fromEntries(
   ]),
 )
 
-/** Python writes `True`. */
+/** Case-insensitive, because Python clients send `True`. */
 const flagTests = { '': (wanted: string) => textTests.ie?.(wanted) as Test }
 const searchTests = { '': (wanted: string) => textTests.ic?.(wanted) as Test }
 const testsOf = {
@@ -100,7 +100,7 @@ const negated: { readonly [suffix: string]: string } = {
   niew: 'iew',
 }
 
-/** All filters of a query together. @throws ApiError 400 about one that is not known */
+/** Combines all filters of a query with AND. @throws ApiError 400 for an unknown filter */
 export function matcher<Item>(
   filterNamed: (name: string) => Filter<Item> | undefined,
   parameters: ReadonlyMap<string, readonly string[]>,
@@ -148,7 +148,7 @@ function splitSuffix(parameter: string): readonly string[] {
 
 type ListTest = (value: Value | readonly Value[]) => boolean
 
-/** @returns null when there is no such ending */
+/** @returns null if the suffix is not supported */
 function testOf(
   { kind, requiresAll }: Pick<Filter<never>, 'kind' | 'requiresAll'>,
   suffix: string,

@@ -57,7 +57,7 @@ const fields = {
 }
 type Input = Partial<InputOf<typeof fields>>
 
-/** With the mask or without. */
+/** The filter value may include a mask, which is ignored. */
 const byAddress = (addressOf: (range: Allocation) => bigint): Filter<Allocation> =>
   byPredicate(
     wanted => {
@@ -155,8 +155,8 @@ export const rangeKind = defineKind({
 })
 
 /**
- * Terraform names the VRF only in a second request, and a range cannot move. So one that has no
- * prefix in the global table goes to the only VRF that has one for it.
+ * Terraform sets the VRF only in a second request, but a range cannot be moved. So if no prefix in the default VRF
+ * contains the range, use the only VRF that has such a prefix.
  */
 function vrfOfNew({ vrf }: Input, start: Interface, { reads }: Context): number {
   const requestedId = vrf?.id ?? DEFAULT_VRF_ID

@@ -42,7 +42,7 @@ export const shownLinkSchema = Type.Unsafe<object>(
   Type.Object({}, { nullable: true, additionalProperties: true }),
 )
 
-/** Names of the tags. A list in a body replaces those that are there. */
+/** Parses to tag names. A list in a request replaces the existing plain tags. */
 export const tagList: Field<readonly string[]> = {
   responseSchema: Type.Array(Type.Object({}, { additionalProperties: true })),
   requestSchema: Type.Array(Type.Unsafe<object>({ description: 'An id, or an object.' })),
@@ -93,7 +93,7 @@ export function shownScope(tags: readonly string[], context: Context) {
   return { scope_type: site === null ? null : SITE, scope_id: site?.id ?? null, scope: site }
 }
 
-/** `tenant` by its slug, `tenant_id` by its id. */
+/** Two filters per key: for example, `tenant` matches the slug and `tenant_id` the id. */
 export function linkFilters<Item = Tagged>(
   keys: readonly LinkKey[],
   tagsOf: (item: Item) => readonly string[] = item => (item as Tagged).tags,
@@ -135,7 +135,7 @@ export function changedTags(
   )
   const added = input.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
   const wanted = new Set([...remaining, ...(list ?? []), ...added])
-  // Those that stay keep their order: to the ledger another order is a change.
+  // Keep the order of existing tags, because the ledger treats reordering as a change.
   return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
 }
 

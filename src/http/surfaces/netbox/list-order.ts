@@ -4,7 +4,7 @@ import type { Context } from './context.js'
 import { invalidBody } from './errors.js'
 import type { AnyKind, Stored } from './object-kind.js'
 
-/** The values that a row is sorted by, and last its id. */
+/** A row's sort values, followed by its id. */
 export type Position = readonly (string | number)[]
 
 export type ListOrder = {

@@ -1,7 +1,7 @@
 // Keeps only the smallest `countMax` items of a stream.
 
 export class Lowest<T> {
-  /** A heap with the highest on top. */
+  /** A max-heap. */
   readonly heap: T[] = []
 
   constructor(

@@ -52,7 +52,7 @@ export type NumberObjects = {
   ) => { readonly choice: PoolChoice; readonly value: string }
   /** Returns an error for each immutable field that the update would change. */
   readonly immutableErrors: (item: Numbered, input: NumberBody) => FieldErrors
-  /** The field that has the number. */
+  /** Name of the field that holds the number. */
   readonly field: string
 }
 

@@ -19,7 +19,7 @@ export type Stored = { readonly id: number; readonly revision: number }
 
 /** What every object shows. */
 export type Common = {
-  /** What people call it; never empty. */
+  /** Display name; never empty. */
   readonly display: string
   readonly description: string | null
   readonly tags: readonly string[]
@@ -95,9 +95,9 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
     ifRevision: number | null,
     context: Context,
   ) => Command | readonly Command[]
-  /** The object in the ledger's answer. */
+  /** Extracts the object from a command's result. */
   readonly fromResult: (result: Result) => Item
-  /** Which field a refusal is about; null: none. */
+  /** Translates a ledger refusal to field errors; null if it concerns no particular field. */
   readonly refusalErrors?: (refusal: Refusal, context: Context) => FieldErrors | null
 }
 

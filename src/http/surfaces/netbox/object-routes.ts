@@ -1,4 +1,4 @@
-// The endpoints of one kind of object: its list, and each by its id.
+// Builds the list and detail endpoints of a NetBox object type.
 
 import { type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
@@ -43,7 +43,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     bodyOptional: false,
     permission: 'update' as const,
   }
-  /** NetBox's own names of operations: `ipam_vrfs_list`. */
+  /** Follows NetBox's naming, such as `ipam_vrfs_list`. */
   const operationId = (action: string) => `${path.replaceAll(/\W/g, '_')}_${action}`
   const oneOrList = (schema: TSchema) => Type.Union([schema, Type.Array(schema)])
   const operation = (method: Method, id: string, summary: string) => ({

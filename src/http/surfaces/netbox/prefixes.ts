@@ -136,7 +136,7 @@ export const prefixKind = defineKind({
   },
 })
 
-/** @param place where it is to be @throws WrongFields */
+/** @param place a CIDR, or a parent and prefix length @throws WrongFields */
 export function newNetwork(
   input: Input,
   place: Extract<Command, { type: 'network.create' }>['place'],
@@ -193,7 +193,7 @@ function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
   return { tags, status, tenant, site: scope ?? (site === undefined ? scope : site) }
 }
 
-/** Gateway and location are custom fields to these clients. */
+/** NetBox clients send gateway and location as custom fields. */
 function factsOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
   const { gateway, location, ...others } = custom_fields
   const hasInput = Object.keys(others).length > 0

@@ -1,11 +1,11 @@
-// Query strings of lists: what page, in what order, with which fields, and the filters. Parameters may be repeated.
+// Parses list query strings: paging, ordering, field selection and filters. Parameters may be repeated.
 import { type TProperties, Type } from '@sinclair/typebox'
 import { ApiError } from '../../answer/api-error.js'
 import { compileQuery, type Query, readParameters } from '../../request/query.js'
 import type { Reader } from '../../route.js'
 import { invalidBody } from './errors.js'
 
-/** Objects in a page, unless the client says more. */
+/** Default page size. */
 const PAGE_LIMIT = 50
 export const PAGE_LIMIT_MAX = 1000
 
@@ -13,11 +13,11 @@ export type ListQuery = {
   /** 1 to PAGE_LIMIT_MAX. */
   readonly limit: number
   readonly offset: number
-  /** Where the page before ended, from its `next` link. */
+  /** The cursor from the previous page's `next` link. */
   readonly after: string | null
-  /** From this id on, in order of ids; null: by offset. */
+  /** Page in id order, starting at this id; null to page by offset. */
   readonly start: number | null
-  /** Fields, with `-` in front for the other direction. */
+  /** Sort fields; a leading `-` means descending. */
   readonly ordering: readonly string[]
   /** Which fields the answer has. */
   readonly part: FieldSelection
@@ -59,7 +59,7 @@ export const listParameters = {
   ...partParameters,
 }
 
-/** Known to NetBox, and without effect on what we answer. */
+/** NetBox parameters that are accepted but have no effect here. */
 const ignored: ReadonlySet<string> = new Set(['format', 'exclude', 'include'])
 const nonFilterParameters: ReadonlySet<string> = new Set([
   ...Object.keys(listParameters),

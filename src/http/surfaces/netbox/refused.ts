@@ -1,4 +1,4 @@
-// What the ledger refuses, in NetBox's words and with its statuses.
+// Translates ledger refusals to NetBox's error messages and statuses.
 import type { Refusal } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
@@ -25,7 +25,7 @@ type RequestShape = {
   readonly isList: boolean
   /** Maps a transaction step to the index of its object in the request. */
   readonly itemIndexOf: (step: number) => number
-  /** Which field it is about; null: none. */
+  /** Translates a refusal to field errors; null if it concerns no particular field. */
   readonly fieldsOf: (refusal: Refusal) => FieldErrors | null
 }
 
@@ -58,7 +58,7 @@ function invalidField(refusal: Refusal): FieldErrors | null {
   return { [field]: [`${value === '' ? '' : `${value}: `}${reason}.`] }
 }
 
-/** Somebody else has changed it since it was read. */
+/** Whether the write failed because the object changed after it was read. */
 export function isRevisionMismatch(error: unknown): boolean {
   if (!(error instanceof Refused)) return false
   const { refusal } = error

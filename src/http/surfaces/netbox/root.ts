@@ -12,7 +12,7 @@ const about =
 
 /** The version of NetBox whose API this follows; programs compare it. */
 const NETBOX_VERSION = '4.6.5'
-/** Its first two parts, as the header API-Version says. */
+/** Major and minor version, for the API-Version header. */
 export const API_VERSION = '4.6'
 
 const parts = [

@@ -2,7 +2,7 @@
 import { WrongValue } from './errors.js'
 import { type Field, textOrNull } from './fields.js'
 
-/** A plus that was not encoded comes out of a query as a blank. */
+/** The zone may start with a space, as an unencoded `+` in a query string is decoded as one. */
 const TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?)(Z|[+ -]\d\d:?\d\d)?)?$/
 const timeText = textOrNull(40)
 

@@ -1,4 +1,4 @@
-// /api/users/tokens/: a permanent token for a name and a password, as pynetbox' `create_token` asks for one.
+// /api/users/tokens/: exchanges a user name and password for a permanent token, for pynetbox's `create_token`.
 
 import { Type } from '@sinclair/typebox'
 import { makeApiToken } from '../../../auth/index.js'

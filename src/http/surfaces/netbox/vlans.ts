@@ -1,5 +1,5 @@
-// /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids, and what they handed out. VLANs without a group belong to a pool
-// of their site that clients do not see.
+// /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids and their allocations. VLANs without a group go into
+// a hidden pool, one per site.
 
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
@@ -39,7 +39,7 @@ const NAME_CHARACTERS_MAX = 64
 const GROUPS = 'ipam/vlan-groups'
 const VLANS = 'ipam/vlans'
 
-/** `[[1, 4094]]`: one range. */
+/** A list of ranges, such as `[[1, 4094]]`. Only one range is supported. */
 const ranges: Field<readonly [number, number]> = {
   responseSchema: Type.Array(Type.Array(Type.Integer())),
   requestSchema: Type.Array(Type.Array(Type.Integer())),

@@ -37,7 +37,6 @@ const transactionStepTypes: ReadonlySet<Command['type']> = new Set<TransactionSt
   'network.create',
   'network.update',
   'subnet.update',
-
   'allocation.create',
   'allocation.update',
   'allocation.renew',
@@ -280,7 +279,7 @@ type AnswerOptions = {
   readonly headers: readonly string[]
 }
 
-/** In the form of the body: one object, or a list. */
+/** Responds with one object or a list, matching the request body. */
 function writtenAnswer(
   { kind, call, query }: Pick<WriteRequest, 'kind' | 'call' | 'query'>,
   items: readonly Stored[],

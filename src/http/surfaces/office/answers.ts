@@ -42,7 +42,7 @@ export function changedAnswer(
   return { status, body: JSON.stringify(shown), headers }
 }
 
-/** Only on routes that need a sign-in. */
+/** Only for authenticated routes, which always have a caller. */
 export function callerOf({ caller }: Call): Caller {
   if (caller === null) throw new Error('An answer to nobody was asked for on a route with a token.')
   return caller

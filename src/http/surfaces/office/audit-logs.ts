@@ -1,4 +1,4 @@
-// GET /api/audit-logs: all of history, for managers and admins.
+// GET /api/audit-logs: the full change history, for managers and admins.
 import { type Static, Type } from '@sinclair/typebox'
 import { type Cidr, parseCidr } from '../../../ledger/index.js'
 import type { ChangeQuery } from '../../../store/index.js'

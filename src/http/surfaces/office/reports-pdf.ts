@@ -10,7 +10,7 @@ const pdfsInProgress = new WeakMap<App, number>()
 
 export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
 
-/** Goes over all items, so that the summary counts those too that are not printed. @param read called for each */
+/** Reads all items, so that the summary also counts rows that are not printed. @param onItem called for every item */
 export async function gather<Item>(
   call: Call,
   slices: AsyncIterable<readonly Item[]>,
