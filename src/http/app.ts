@@ -41,7 +41,7 @@ export class App {
   readonly clock: HttpClock
   readonly identity: IdentityTools
   /** For `authenticate`. */
-  readonly identityKnown: { readonly state: IdentityView; readonly verified: VerifiedTokens }
+  readonly authContext: { readonly state: IdentityView; readonly verified: VerifiedTokens }
   readonly version: string
   readonly metrics: HttpMetrics
   readonly registry: HttpSurroundings['registry']
@@ -63,7 +63,7 @@ export class App {
   readonly pageWalks = new PageWalks()
   /** Number of import files currently being read. */
   importsRead = 0
-  /** Lists being streamed. */
+  /** Number of lists being streamed. */
   lists = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
@@ -89,7 +89,7 @@ export class App {
     this.clock = surroundings.clock
     this.identity = dependencies.identity
     const { verified, keys } = dependencies.identity
-    this.identityKnown = { state: identityView(this.store, keys), verified }
+    this.authContext = { state: identityView(this.store, keys), verified }
     this.version = surroundings.version
     this.registry = surroundings.registry
     this.metrics = metrics
@@ -113,7 +113,7 @@ export class App {
     this.leaderText = String(this.raft.status().leaderId)
   }
 
-  /** Closing: no new connections. */
+  /** True during shutdown. */
   get draining(): boolean {
     return this.#connections.draining
   }

@@ -30,7 +30,7 @@ export type AnswerNote = {
 }
 
 export type Starting = {
-  /** Why it is not serving, as a clause. */
+  /** Why the node is not serving yet, as a clause. */
   readonly why: string
   readonly mode: 'cluster' | 'standalone'
   readonly version: string
@@ -59,7 +59,7 @@ export type Reader = {
   readonly body: (sent: unknown) => unknown
 }
 
-type Described = {
+type RouteMetadata = {
   readonly method: Method
   /** The canonical path first, then its aliases; `:name` is a parameter. */
   readonly paths: readonly [string, ...string[]]
@@ -82,9 +82,9 @@ type Described = {
   readonly limit?: string
   /** The updated resource's representation, if no GET route has the same path. */
   readonly shown?: Shown
-  /** Its answer while the node starts; other routes wait. */
+  /** Responds while the node is starting. Routes without it wait. */
   readonly whileStarting?: (starting: Starting) => EarlyAnswer
-  /** Its body is a file, which the handler reads by itself. */
+  /** The body is a file, which the handler reads itself. */
   readonly file?: true
   /** Replaces schema validation of the query and body. */
   readonly reader?: Reader
@@ -97,7 +97,7 @@ type Described = {
   readonly answers: { readonly [status: number]: AnswerNote }
 }
 
-export type RouteSpec<Query extends TProperties, Body extends TSchema> = Described & {
+export type RouteSpec<Query extends TProperties, Body extends TSchema> = RouteMetadata & {
   readonly query?: TObject<Query>
   readonly body?: Body
   /** A request without a body is fine; the handler gets an empty object. */
@@ -111,7 +111,7 @@ export type RouteSpec<Query extends TProperties, Body extends TSchema> = Describ
 }
 
 /** A RouteSpec without its type parameters. */
-export type Route = Described & {
+export type Route = RouteMetadata & {
   readonly query: TObject | null
   readonly body: TSchema | null
   readonly bodyOptional: boolean

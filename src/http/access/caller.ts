@@ -29,7 +29,7 @@ export function originOf(call: Call, actor = call.caller?.user.username ?? ANONY
   }
 }
 
-/** Sent with a command: the user, and the highest permission that was needed. */
+/** Sent with a command, so that the ledger can check the user and the highest permission needed. */
 export function principalOf({ caller, permission }: Call): Principal | null {
   return caller === null ? null : { ...caller.principal, permission }
 }
@@ -60,11 +60,11 @@ function refusalOf(call: Call): Refusal | null {
 }
 
 /** Of two permissions, the one that includes the other. */
-export function stronger(one: Permission, other: Permission): Permission {
-  return holders(other) < holders(one) ? other : one
+export function stronger(left: Permission, right: Permission): Permission {
+  return roleCountWith(right) < roleCountWith(left) ? right : left
 }
 
-function holders(permission: Permission): number {
+function roleCountWith(permission: Permission): number {
   return Object.values(rolePermissions).filter(permissions => permissions.has(permission)).length
 }
 

@@ -1,4 +1,4 @@
-// Writes an answer in one piece: the fixed headers, then ours, then the body.
+// Writes a complete response: the common headers, then the route's own, then the body.
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
 import { linkedHeaders } from './public-path.js'
@@ -50,7 +50,7 @@ export function headOf(
   if (call.surface.speaksLanguages)
     head.push('Content-Language', call.language, 'Vary', 'Accept-Language')
   if (call.surface.headers !== undefined) head.push(...call.surface.headers)
-  if (call.moreHeaders !== null) head.push(...call.moreHeaders)
+  if (call.extraHeaders !== null) head.push(...call.extraHeaders)
   if (app.draining) head.push('Connection', 'close')
   return head
 }

@@ -2,13 +2,44 @@
 import type { Surface, TagNote } from '../surface.js'
 
 export const groups: readonly string[] = [
-  ...['Networks', 'Allocations', 'VRFs', 'Transactions', 'Imports', 'Exports', 'Watch'],
-  ...['IP pools', 'Number pools', 'RT/RD pools'],
-  ...['Subnets', 'IP addresses', 'Tags', 'Custom fields', 'Reports', 'Audit log'],
-  ...['Countries', 'Regions', 'Hosts', 'Reservations', 'Search', 'Statistics', 'Bulk operations'],
-  ...['Shares', 'Preferences', 'Notification rules', 'Notifications', 'Webhooks', 'Quotas'],
-  ...['System configuration', 'System', 'Cluster', 'Users', 'Permanent tokens', 'Sign-in'],
-  ...['Operations', 'Service', 'Health'],
+  'Networks',
+  'Allocations',
+  'VRFs',
+  'Transactions',
+  'Imports',
+  'Exports',
+  'Watch',
+  'IP pools',
+  'Number pools',
+  'RT/RD pools',
+  'Subnets',
+  'IP addresses',
+  'Tags',
+  'Custom fields',
+  'Reports',
+  'Audit log',
+  'Countries',
+  'Regions',
+  'Hosts',
+  'Reservations',
+  'Search',
+  'Statistics',
+  'Bulk operations',
+  'Shares',
+  'Preferences',
+  'Notification rules',
+  'Notifications',
+  'Webhooks',
+  'Quotas',
+  'System configuration',
+  'System',
+  'Cluster',
+  'Users',
+  'Permanent tokens',
+  'Sign-in',
+  'Operations',
+  'Service',
+  'Health',
 ]
 
 export const about = `Hands out IP addresses and prefixes, replicated by Raft.
@@ -36,7 +67,7 @@ export function groupNotes(surfaces: readonly Surface[], order: readonly string[
   return [...new Set([...order, ...tags])].map(name => {
     const [surface] = SURFACE.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
     const text = notes.find(note => note.name === name)?.description
-    const place = surface === undefined ? [] : [`\`${surface}\``]
-    return { name, description: [...place, ...(text === undefined ? [] : [text])].join('. ') }
+    const basePath = surface === undefined ? [] : [`\`${surface}\``]
+    return { name, description: [...basePath, ...(text === undefined ? [] : [text])].join('. ') }
   })
 }

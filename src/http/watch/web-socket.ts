@@ -1,4 +1,4 @@
-// A watch over WebSocket: the same JSON as the event stream, one message per Change. Client messages are ignored.
+// A watch over WebSocket: the same JSON as the event stream, one message per change. Client messages are ignored.
 import { type WebSocket, WebSocketServer } from 'ws'
 import { countAnswer } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
@@ -6,7 +6,7 @@ import type { HttpClock } from '../ports.js'
 import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
 import type { WatchSink } from './watcher.js'
 
-/** A client with more than this unread is behind. */
+/** Sending pauses while more than this is buffered. */
 const UNREAD_BYTES_MAX = 256 * 1024
 /** Close codes: RFC 6455, 7.4.1; 4000–4999 are ours. */
 const GOING_AWAY = 1001
@@ -34,7 +34,7 @@ export function acceptWebSocket(
   begin: (open: () => WatchSink | null) => () => void,
 ): void {
   const opened: WebSocket[] = []
-  const gone = begin(() => {
+  const onClose = begin(() => {
     call.response.detachSocket(call.request.socket)
     handshakes.handleUpgrade(call.request, socket, head, webSocket => opened.push(webSocket))
     const [webSocket] = opened
@@ -42,8 +42,8 @@ export function acceptWebSocket(
   })
   const [webSocket] = opened
   countAnswer(call, webSocket === undefined ? 400 : 101)
-  webSocket?.on('close', gone)
-  // 'close' follows.
+  webSocket?.on('close', onClose)
+  // An unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
   webSocket?.on('error', () => undefined)
 }
 
@@ -54,25 +54,25 @@ const closeCodes = {
 } as const
 
 function openSink(socket: WebSocket, clock: HttpClock): WatchSink {
-  let heard = true
+  let gotPong = true
   socket.on('pong', () => {
-    heard = true
+    gotPong = true
   })
   return {
-    write: (events, taken) => {
+    write: (events, onDrain) => {
       for (const { json } of events.slice(0, -1)) socket.send(json)
       const last = events.at(-1)?.json ?? ''
-      let behind = false
+      let isBackedUp = false
       socket.send(last, () => {
-        if (behind) taken()
+        if (isBackedUp) onDrain()
       })
-      behind = socket.bufferedAmount > UNREAD_BYTES_MAX
-      return !behind
+      isBackedUp = socket.bufferedAmount > UNREAD_BYTES_MAX
+      return !isBackedUp
     },
     heartbeat: () => {
       // Two heartbeats without a pong: the client is gone.
-      if (!heard) socket.terminate()
-      heard = false
+      if (!gotPong) socket.terminate()
+      gotPong = false
       socket.ping()
     },
     end: ({ code, message }) => {

@@ -1,4 +1,4 @@
-// Networks and addresses with their mask, as fields and as filters.
+// Fields and filters for CIDRs and for addresses with a mask.
 
 import { Type } from '@sinclair/typebox'
 import {
@@ -16,13 +16,13 @@ import { WrongValue } from './errors.js'
 import { derived, type Field } from './fields.js'
 import { byPredicate, type Filter } from './filters.js'
 
-/** An address with the mask that it was given. */
+/** An address with a prefix length, such as 10.20.0.7/24. */
 export type Interface = Address & { readonly prefixLength: number }
 
 /** Host bits are cleared. */
 export const cidrField: Field<Cidr> = {
-  shown: Type.String(),
-  taken: Type.String({ examples: ['10.20.0.0/24'] }),
+  responseSchema: Type.String(),
+  requestSchema: Type.String({ examples: ['10.20.0.0/24'] }),
   isRequired: true,
   read: value => {
     if (typeof value !== 'string') throw new WrongValue('Not a valid string.')
@@ -32,8 +32,8 @@ export const cidrField: Field<Cidr> = {
 
 /** The mask defaults to /32 or /128. */
 export const interfaceField: Field<Interface> = {
-  shown: Type.String(),
-  taken: Type.String({ examples: ['10.20.0.7/24'] }),
+  responseSchema: Type.String(),
+  requestSchema: Type.String({ examples: ['10.20.0.7/24'] }),
   isRequired: true,
   read: value => {
     if (typeof value !== 'string') throw new WrongValue('Not a valid string.')
@@ -83,7 +83,7 @@ export function isWithin(inner: Cidr, outer: Cidr): boolean {
   )
 }
 
-/** Sorts as text: by VRF, family, address, the larger network first. */
+/** A string that sorts by VRF, family and address, with larger networks first. */
 export function cidrSortKey(vrfId: number, { family, first, prefixLength }: Cidr): string {
   const address = first.toString(16).padStart(32, '0')
   return `${String(vrfId).padStart(9, '0')} ${family} ${address} ${String(prefixLength).padStart(3, '0')}`
@@ -98,8 +98,8 @@ export function parseCidrSortKey(text: string): Pick<Network, 'vrfId' | 'family'
 
 /** Removes duplicates and sorts by address, larger networks first. */
 export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
-  const byPlace = new Map(cidrs.map(cidr => [cidrSortKey(0, cidr), cidr]))
-  return [...byPlace.keys()].sort().map(place => byPlace.get(place) as Cidr)
+  const bySortKey = new Map(cidrs.map(cidr => [cidrSortKey(0, cidr), cidr]))
+  return [...bySortKey.keys()].sort().map(key => bySortKey.get(key) as Cidr)
 }
 
 /** Compares parsed CIDRs, so notation does not matter. As in NetBox, invalid input or set host bits match nothing. */

@@ -2,7 +2,7 @@
 import type { CustomFieldChanges, CustomFields } from '../../../ledger/index.js'
 import { changedTags, tagValue } from './links.js'
 
-/** Tags by key; null takes one away, undefined leaves it. */
+/** Tag values by key; null removes the tag, undefined leaves it unchanged. */
 type TagChanges = { readonly [key: string]: string | null | undefined }
 
 type TagInput = {
@@ -23,11 +23,16 @@ export function statusOf(tags: readonly string[]): string {
 export function tagsAfter(
   old: readonly string[],
   { tags, status, tenant, site }: TagInput,
-  more: TagChanges = {},
+  extraTags: TagChanges = {},
 ): readonly string[] | undefined {
-  const marks = { status: status === DEFAULT_STATUS ? null : status, tenant, site, ...more }
-  const hasInput = tags !== undefined || Object.values(marks).some(value => value !== undefined)
-  return hasInput ? changedTags(old, tags, marks) : undefined
+  const keyedTags = {
+    status: status === DEFAULT_STATUS ? null : status,
+    tenant,
+    site,
+    ...extraTags,
+  }
+  const hasInput = tags !== undefined || Object.values(keyedTags).some(value => value !== undefined)
+  return hasInput ? changedTags(old, tags, keyedTags) : undefined
 }
 
 /**

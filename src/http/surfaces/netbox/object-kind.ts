@@ -19,7 +19,7 @@ export type Stored = { readonly id: number; readonly revision: number }
 
 /** What every object shows. */
 export type Common = {
-  /** What people call it; never empty. */
+  /** Display name; never empty. */
   readonly display: string
   readonly description: string | null
   readonly tags: readonly string[]
@@ -78,7 +78,11 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   /** @throws WrongFields */
   readonly create: (input: InputOf<Fields>, context: Context) => Command
   /** Follow-up commands to run once the object exists. */
-  readonly createRest?: (item: Item, input: InputOf<Fields>, context: Context) => readonly Command[]
+  readonly afterCreate?: (
+    item: Item,
+    input: InputOf<Fields>,
+    context: Context,
+  ) => readonly Command[]
   /**
    * The commands for an update; empty if nothing changes. The first must check the item's revision, and the last must
    * return the object.
@@ -91,10 +95,10 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
     ifRevision: number | null,
     context: Context,
   ) => Command | readonly Command[]
-  /** The object in the ledger's answer. */
-  readonly made: (result: Result) => Item
-  /** Which field a refusal is about; null: none. */
-  readonly refused?: (refusal: Refusal, context: Context) => FieldErrors | null
+  /** Extracts the object from a command's result. */
+  readonly fromResult: (result: Result) => Item
+  /** Translates a ledger refusal to field errors; null if it concerns no particular field. */
+  readonly refusalErrors?: (refusal: Refusal, context: Context) => FieldErrors | null
 }
 
 /** A kind without its type parameters, as routes use it. */

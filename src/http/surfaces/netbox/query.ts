@@ -1,11 +1,11 @@
-// Query strings of lists: what page, in what order, with which fields, and the filters. Parameters may be repeated.
+// Parses list query strings: paging, ordering, field selection and filters. Parameters may be repeated.
 import { type TProperties, Type } from '@sinclair/typebox'
 import { ApiError } from '../../answer/api-error.js'
 import { compileQuery, type Query, readParameters } from '../../request/query.js'
 import type { Reader } from '../../route.js'
 import { invalidBody } from './errors.js'
 
-/** Objects in a page, unless the client says more. */
+/** Default page size. */
 const PAGE_LIMIT = 50
 export const PAGE_LIMIT_MAX = 1000
 
@@ -13,11 +13,11 @@ export type ListQuery = {
   /** 1 to PAGE_LIMIT_MAX. */
   readonly limit: number
   readonly offset: number
-  /** Where the page before ended, from its `next` link. */
+  /** The cursor from the previous page's `next` link. */
   readonly after: string | null
-  /** From this id on, in order of ids; null: by offset. */
+  /** Page in id order, starting at this id; null to page by offset. */
   readonly start: number | null
-  /** Fields, with `-` in front for the other direction. */
+  /** Sort fields; a leading `-` means descending. */
   readonly ordering: readonly string[]
   /** Which fields the answer has. */
   readonly part: FieldSelection
@@ -59,9 +59,12 @@ export const listParameters = {
   ...partParameters,
 }
 
-/** Known to NetBox, and without effect on what we answer. */
+/** NetBox parameters that are accepted but have no effect here. */
 const ignored: ReadonlySet<string> = new Set(['format', 'exclude', 'include'])
-const own: ReadonlySet<string> = new Set([...Object.keys(listParameters), ...ignored])
+const nonFilterParameters: ReadonlySet<string> = new Set([
+  ...Object.keys(listParameters),
+  ...ignored,
+])
 
 const readConsistency = compileQuery(Type.Object(readParameters, { additionalProperties: false }))
 
@@ -112,7 +115,7 @@ function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'em
   const emptyFilters: string[] = []
   const filters = new Map<string, string[]>()
   for (const [name, value] of parameters) {
-    if (own.has(name) || Object.hasOwn(readParameters, name)) continue
+    if (nonFilterParameters.has(name) || Object.hasOwn(readParameters, name)) continue
     const values = filters.get(name)
     if (value === '') emptyFilters.push(name)
     else if (values === undefined) filters.set(name, [value])
