@@ -121,7 +121,8 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
   for (const spec of optionTable as readonly OptionSpec[]) {
     const flag = (sources.flags as Record<string, unknown>)[spec.key]
     const variable = sources.environment[environmentName(spec.key)]
-    if (flag !== undefined) values[spec.key] = parseOption(spec, flag, `--${spec.key.replaceAll('_', '-')}`)
+    if (flag !== undefined)
+      values[spec.key] = parseOption(spec, flag, `--${spec.key.replaceAll('_', '-')}`)
     else if (variable !== undefined)
       values[spec.key] = parseOption(spec, variable, environmentName(spec.key))
     else if (fromFile[spec.key] !== undefined) {

@@ -51,7 +51,9 @@ export class Workbook {
       return await new Promise<Uint8Array>((resolve, reject) => {
         worker.once('message', resolve)
         worker.once('error', reject)
-        worker.once('exit', () => reject(new Error('The thread that makes the file ended early.')))
+        worker.once('exit', () =>
+          reject(signal.reason ?? new Error('The thread that makes the file ended early.')),
+        )
       })
     } finally {
       signal.removeEventListener('abort', stop)

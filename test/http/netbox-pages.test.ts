@@ -147,3 +147,16 @@ t.test('an offset gives the same rows in any order as the whole list has there',
   }
   t.equal((await netbox.ask('GET', `${IPS}?offset=1&after=x`)).status, 400)
 })
+
+t.test('a question mark in a value does not cut the link to the next page', async t => {
+  const netbox = await startNetBox(t)
+  await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
+  const bodies = [1, 2, 3, 4].map(n => ({
+    address: `10.0.0.${n}/24`,
+    description: 'whose?',
+    status: n === 2 ? 'reserved' : 'active',
+  }))
+  await netbox.create(IPS, bodies)
+  const pages = await walk(netbox, 'description=whose?&status=active&limit=1')
+  t.same(pages.flatMap(addressesOf), ['10.0.0.1/24', '10.0.0.3/24', '10.0.0.4/24'])
+})

@@ -96,4 +96,18 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     await page.getByText(/It arrived: 200/).waitFor()
     t.match(receiver.received, [{ event: 'test', signatureIsGood: true }])
   })
+
+  await t.test('a list that the node gives in pages is shown whole', async t => {
+    const page = await open(t, 'settings/webhooks')
+    const [hook] = ((await world.get('ipam/webhooks')) as { webhooks: object[] }).webhooks
+    // A user may create only 20 webhooks an hour, so the pages are made here.
+    await page.route('**/ipam/webhooks?all=true*', route => {
+      const number = Number(new URL(route.request().url()).searchParams.get('page'))
+      const webhooks = [{ ...hook, webhook_id: `${number}`, webhook_url: `http://page-${number}/` }]
+      return route.fulfill({ json: { webhooks, pagination: { has_next: number < 3 } } })
+    })
+    await page.reload()
+    await page.getByText('page-3').waitFor()
+    t.equal(await page.getByText(/page-\d/).count(), 3)
+  })
 })

@@ -71,7 +71,7 @@ function rateLimitError(rule: LimitRule, { resetMs }: LimitStatus): ApiError {
 }
 
 function defaultRefusal({ name, points, windowMs }: LimitRule): RefusalWords {
-  const window = windowMs === 1000 ? 'second' : `${windowMs / 1000} seconds`
-  const message = `Too many requests: at most ${points} within a ${window} (limit ${name}). Wait before you try again.`
+  const window = windowMs === 1000 ? 'a second' : `${windowMs / 1000} seconds`
+  const message = `Too many requests: at most ${points} within ${window} (limit ${name}). Wait before you try again.`
   return { message, fields: { limit: name } }
 }

@@ -122,9 +122,14 @@ function readCursor(cursor: string): number {
   return Number(digits)
 }
 
+/** Splits at the first `?` only: the query may contain more. */
+export function pathAndParameters({ request }: Call): [string, URLSearchParams] {
+  const [path = '', ...query] = (request.url ?? '').split('?')
+  return [path, new URLSearchParams(query.join('?'))]
+}
+
 export function nextUrl(call: Call, cursor: string, limit: number): string {
-  const [path = '', search = ''] = (call.request.url ?? '').split('?')
-  const parameters = new URLSearchParams(search)
+  const [path, parameters] = pathAndParameters(call)
   parameters.set('limit', String(limit))
   parameters.set('cursor', cursor)
   return `${path}?${parameters}`

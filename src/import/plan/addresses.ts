@@ -35,30 +35,31 @@ export class Addresses {
   constructor(
     readonly rows: PackedRows,
     readonly prefixes: Prefixes,
-    readonly taking: MergeMode,
+    readonly mergeMode: MergeMode,
   ) {
     this.state = prefixes.state
     this.networks = prefixes.networks
   }
 
   /** Indexes an address early, so that ranges above it in the file exclude it. @returns any new network it needs */
-  foresee(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
-    const { first, home, planned } = this.#place(wanted, vrf, item)
-    if (home !== null) this.#index.add(vrf, first, at)
+  indexEarly(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
+    const { first, network, planned } = this.#place(wanted, vrf, item)
+    if (network !== null) this.#index.add(vrf, first, at)
     return planned
   }
 
   /** @param at the row's index */
   plan(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
-    const { first, home, planned } = this.#place(wanted, vrf, item)
-    if (home === null) return [plannedRow(wanted, leftOut('it lies in no network that is known'))]
-    if (item.type === 'range') return [...planned, ...this.#range(wanted, vrf, item, home)]
-    const unfit = notUsable(first, home.cidr)
-    if (unfit !== null) return [...planned, plannedRow(wanted, refused(unfit))]
+    const { first, network, planned } = this.#place(wanted, vrf, item)
+    if (network === null)
+      return [plannedRow(wanted, leftOut('it lies in no network that is known'))]
+    if (item.type === 'range') return [...planned, ...this.#range(wanted, vrf, item, network)]
+    const unusable = notUsable(first, network.cidr)
+    if (unusable !== null) return [...planned, plannedRow(wanted, refused(unusable))]
     const seenAt = this.#index.add(vrf, first, at)
     const verdict =
       seenAt === at
-        ? this.#address(vrf, item, first, home)
+        ? this.#address(vrf, item, first, network)
         : duplicate(this.rows.at(seenAt) as WantedRow, wanted)
     planned.push(plannedRow(wanted, verdict))
     return planned
@@ -67,13 +68,13 @@ export class Addresses {
   /** Finds the item's network, or plans a new one. */
   #place(wanted: WantedRow, vrf: string, item: Item) {
     const first = addressFrom(item.type === 'range' ? item.first : item.ip)
-    const home = this.networks.at(vrf, first)
+    const network = this.networks.at(vrf, first)
     const planned: PlannedRow[] = []
-    if (home !== null || (item.type === 'address' && item.knownOnly))
-      return { first, home, planned }
+    if (network !== null || (item.type === 'address' && item.knownOnly))
+      return { first, network, planned }
     const last = item.type === 'range' ? addressFrom(item.last).value : first.value
     planned.push(this.#propose(wanted, vrf, first, last, item))
-    return { first, home: this.networks.at(vrf, first), planned }
+    return { first, network: this.networks.at(vrf, first), planned }
   }
 
   /** Plans a new network for the item, widened if necessary to fit a range. */
@@ -103,20 +104,20 @@ export class Addresses {
     vrf: string,
     item: AddressItem | ReservationItem,
     address: Address,
-    home: EnclosingNetwork,
+    network: EnclosingNetwork,
   ): Verdict {
     if (item.type === 'address') {
-      const asGateway = this.#gateway(item, address, home)
+      const asGateway = this.#gateway(item, address, network)
       if (asGateway !== null) return asGateway
     }
     const at = { first: address.value, last: address.value }
-    const block = this.prefixes.blockAt(vrf, home.cidr, at)
+    const block = this.prefixes.blockAt(vrf, network.cidr, at)
     if (block !== null) return refused(`it lies in the block of row ${block}`)
-    const [holder] = 'known' in home ? this.state.holders(home.known, at, 1) : []
+    const [holder] = 'known' in network ? this.state.holders(network.known, at, 1) : []
     if (holder === undefined) {
       return add(
         item.type === 'address'
-          ? claimStep(vrf, withMask(item, home.cidr))
+          ? claimStep(vrf, withMask(item, network.cidr))
           : reserveStep(vrf, item),
       )
     }
@@ -125,14 +126,14 @@ export class Addresses {
     if (item.type === 'reservation')
       return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
     if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
-    return filling(allocation, item, this.taking)
+    return filling(allocation, item, this.mergeMode)
   }
 
   /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
-  #gateway(item: AddressItem, address: Address, home: EnclosingNetwork): Verdict | null {
-    const cidr = () => formatCidr(home.cidr)
-    if ('known' in home) {
-      const { id, subnet } = home.known
+  #gateway(item: AddressItem, address: Address, network: EnclosingNetwork): Verdict | null {
+    const cidr = () => formatCidr(network.cidr)
+    if ('known' in network) {
+      const { id, subnet } = network.known
       if (subnet?.gateway === address.value) return same(`it is the gateway of ${cidr()}`)
       if (!item.isGateway || (subnet?.gateway ?? null) !== null) return null
       const set = { gateway: item.ip }
@@ -141,7 +142,7 @@ export class Addresses {
         { field: `gateway of ${cidr()}`, from: null, to: item.ip },
       ])
     }
-    const { made } = home
+    const { made } = network
     const { subnet, description } = made.command
     if (subnet.gateway !== item.ip && (!item.isGateway || subnet.gateway !== null)) return null
     const named = item.hostname === null ? null : `gateway ${item.hostname}`
@@ -154,12 +155,12 @@ export class Addresses {
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
-  #range(wanted: WantedRow, vrf: string, item: RangeItem, home: EnclosingNetwork): PlannedRow[] {
+  #range(wanted: WantedRow, vrf: string, item: RangeItem, network: EnclosingNetwork): PlannedRow[] {
     const { family, value } = addressFrom(item.first)
     const range = { first: value, last: addressFrom(item.last).value }
-    const fault = this.#faultOf(vrf, range, home)
+    const fault = this.#faultOf(vrf, range, network)
     if (fault !== null) return [plannedRow(wanted, refused(fault))]
-    const pieces = without(range, this.#holes(vrf, range, home))
+    const pieces = without(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
       return [plannedRow(wanted, same('all of its addresses have rows of their own'))]
     const isWhole =
@@ -169,26 +170,27 @@ export class Addresses {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
       const fields = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
-      return plannedRow(fields, this.#piece(wanted.row, vrf, part, piece, home))
+      return plannedRow(fields, this.#piece(wanted.row, vrf, part, piece, network))
     })
   }
 
   /** @returns why the range does not fit in the network, or null if it does */
-  #faultOf(vrf: string, range: AddressRange, home: EnclosingNetwork): string | null {
-    const cidr = formatCidr(home.cidr)
-    if (!rangeContains(networkRange(home.cidr), range))
+  #faultOf(vrf: string, range: AddressRange, network: EnclosingNetwork): string | null {
+    const cidr = formatCidr(network.cidr)
+    if (!rangeContains(networkRange(network.cidr), range))
       return `it leaves ${cidr}, in which it begins`
-    if (!rangeContains(usableRange(home.cidr), range))
+    if (!rangeContains(usableRange(network.cidr), range))
       return `it has the first or last address of ${cidr}, which no host can use`
-    const block = this.prefixes.blockAt(vrf, home.cidr, range)
+    const block = this.prefixes.blockAt(vrf, network.cidr, range)
     if (block !== null) return `some of it is in the block of row ${block}`
-    const inside = this.networks.inside(vrf, home.cidr, range)
+    const inside = this.networks.inside(vrf, network.cidr, range)
     return inside === null ? null : `the network ${formatCidr(inside.cidr)} is in it`
   }
 
-  #holes(vrf: string, range: AddressRange, home: EnclosingNetwork): readonly bigint[] {
-    const sorted = this.#index.within(vrf, home.cidr.family, range)
-    const gateway = 'known' in home ? home.known.subnet?.gateway : home.made.command.subnet.gateway
+  #holes(vrf: string, range: AddressRange, network: EnclosingNetwork): readonly bigint[] {
+    const sorted = this.#index.within(vrf, network.cidr.family, range)
+    const gateway =
+      'known' in network ? network.known.subnet?.gateway : network.made.command.subnet.gateway
     if (gateway === null || gateway === undefined) return sorted
     const value = typeof gateway === 'string' ? addressFrom(gateway).value : gateway
     return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
@@ -199,7 +201,7 @@ export class Addresses {
     vrf: string,
     item: RangeItem,
     range: AddressRange,
-    home: EnclosingNetwork,
+    network: EnclosingNetwork,
   ): Verdict {
     const first = addressFrom(item.first)
     const key = `${vrf} ${first.family}`
@@ -207,7 +209,7 @@ export class Addresses {
     this.#ranges.set(key, ranges)
     const other = ranges.take({ ...range, row })
     if (other !== null) return refused(`some of it is in the range of row ${other}`)
-    const [holder] = 'known' in home ? this.state.holders(home.known, range, 1) : []
+    const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
     return holder === undefined
       ? add(claimStep(vrf, item))
       : overlapVerdict(holder, first.family, range)
@@ -221,8 +223,8 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
 }
 
-function filling(allocation: Allocation, item: AddressItem, taking: MergeMode): Verdict {
-  const { set, changes, kept } = compareAddress(allocation, item, taking)
+function filling(allocation: Allocation, item: AddressItem, mergeMode: MergeMode): Verdict {
+  const { set, changes, kept } = compareAddress(allocation, item, mergeMode)
   if (set !== null) {
     const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const
     return change({ phase: 'address', command }, changes, kept)

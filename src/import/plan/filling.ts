@@ -19,7 +19,7 @@ class Comparison {
   readonly changes: FieldChange[] = []
   readonly kept: string[] = []
 
-  constructor(readonly taking: MergeMode) {}
+  constructor(readonly mergeMode: MergeMode) {}
 
   value(name: string, here: Value, there: Value): void {
     if (there === null || here === there) return
@@ -33,7 +33,7 @@ class Comparison {
 
   tags(here: readonly string[], there: readonly string[]): void {
     const added = there.filter(tag => !here.includes(tag))
-    if (added.length === 0 || this.taking === 'keep') return
+    if (added.length === 0 || this.mergeMode === 'keep') return
     this.set.tags = [...here, ...added]
     this.#change('tags', null, added.join(', '))
   }
@@ -55,7 +55,7 @@ class Comparison {
   }
 
   #takes(isEmpty: boolean): boolean {
-    return this.taking === 'overwrite' || (isEmpty && this.taking === 'fill')
+    return this.mergeMode === 'overwrite' || (isEmpty && this.mergeMode === 'fill')
   }
 
   #change(field: string, from: Value, to: Value): void {
@@ -66,9 +66,9 @@ class Comparison {
 export function compareNetwork(
   here: Network,
   there: NetworkItem,
-  taking: MergeMode,
+  mergeMode: MergeMode,
 ): Difference<Command<'subnet.update'>['set']> {
-  const comparison = new Comparison(taking)
+  const comparison = new Comparison(mergeMode)
   const { subnet } = here
   const value = subnet?.gateway ?? null
   const gateway = value === null ? null : formatAddress(here.family, value)
@@ -81,8 +81,8 @@ export function compareNetwork(
   return comparison.end()
 }
 
-export function compareAddress(here: Allocation, there: AddressItem, taking: MergeMode) {
-  const comparison = new Comparison(taking)
+export function compareAddress(here: Allocation, there: AddressItem, mergeMode: MergeMode) {
+  const comparison = new Comparison(mergeMode)
   const { details } = here
   comparison.value('hostname', here.hostname, there.hostname)
   comparison.value('mac', details?.mac ?? null, there.mac)

@@ -30,8 +30,14 @@ export class NumberPlan {
     this.#pools.add(item.name)
     const { name, description, kind, administrator, first, last } = item
     const command = {
-      ...({ type: 'number-pool.create', name, description, kind, administrator } as const),
-      ...{ format: item.format as RouteFormat | null, rangeStart: first, rangeEnd: last },
+      type: 'number-pool.create' as const,
+      name,
+      description,
+      kind,
+      administrator,
+      format: item.format as RouteFormat | null,
+      rangeStart: first,
+      rangeEnd: last,
       ...detailsOf(item),
     }
     return add({ phase: 'network', command })
@@ -61,7 +67,11 @@ export class NumberPlan {
     const step = {
       phase: 'number',
       command: {
-        ...({ type: 'number.allocate', pool: name, value, description, owner } as const),
+        type: 'number.allocate' as const,
+        pool: name,
+        value,
+        description,
+        owner,
         ...(numberName === null ? {} : { name: numberName }),
         ...detailsOf(item),
       },

@@ -37,7 +37,7 @@ export function* makePlan(
     }
   const [range] = rows.ofType('range')
   for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
-    const needed = planner.foresee(at, row)
+    const needed = planner.indexEarly(at, row)
     if (needed.length > 0) ahead.set(at, needed)
     yield null
   }
@@ -96,11 +96,11 @@ class Planner {
    * Registers a single address early, so that ranges above it in the file exclude it.
    * @returns rows for the VRF and network that must be created for it
    */
-  foresee(at: number, wanted: WantedRow): PlannedRow[] {
+  indexEarly(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
     if (!('ip' in item)) return []
     const vrf = item.vrf ?? this.options.vrf
-    return this.#missingVrf(wanted, vrf).concat(this.#addresses.foresee(at, wanted, vrf, item))
+    return this.#missingVrf(wanted, vrf).concat(this.#addresses.indexEarly(at, wanted, vrf, item))
   }
 
   #missingNetwork({ row, sheet }: WantedRow, vrf: string, cidr: string): PlannedRow[] {
@@ -145,7 +145,12 @@ class Planner {
       const made = {
         cidr,
         command: {
-          ...({ type: 'subnet.create', vrf, cidr: text, description, tags, subnet } as const),
+          type: 'subnet.create' as const,
+          vrf,
+          cidr: text,
+          description,
+          tags,
+          subnet,
           ...(item.holdHours ? { holdHours: item.holdHours } : {}),
         },
       }

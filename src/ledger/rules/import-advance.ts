@@ -7,7 +7,7 @@ import type { ImportExceptions, ImportStep, RowUndoRecord } from '../imports/ste
 import type { Refusal } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
-import { takeStep } from './import-steps.js'
+import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 
 /** A batch stops early after this many changes, since creating a network also moves its contents. */
@@ -26,33 +26,33 @@ export function advanceImport(
   command: Command<'import.advance'>,
 ): Decision {
   const { imports, parts } = context.rows.imports
-  const found = imports.byKey(command.uid)
-  const isUnderWay = found?.state === 'applying' || found?.state === 'undoing'
-  if (found === null || !isUnderWay) return answer({ type: 'slice', rows: 0, more: false })
-  if (found.part !== command.part || found.step !== command.step)
+  const current = imports.byKey(command.uid)
+  const isUnderWay = current?.state === 'applying' || current?.state === 'undoing'
+  if (current === null || !isUnderWay) return answer({ type: 'slice', rows: 0, more: false })
+  if (current.part !== command.part || current.step !== command.step)
     return answer({ type: 'slice', rows: 0, more: true })
-  if (!isStillPermitted(context, found)) {
-    imports.save({ ...found, state: 'stopped', revision: context.revision })
+  if (!isStillPermitted(context, current)) {
+    imports.save({ ...current, state: 'stopped', revision: context.revision })
     return answer({ type: 'slice', rows: 0, more: false })
   }
-  const { actor, actorId, clientAddress, name, uid } = found
+  const { actor, actorId, clientAddress, name, uid } = current
   const file = name === null ? '' : ` of ${name}`
-  const userAgent = `${found.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
+  const userAgent = `${current.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
   const who = actorId === null ? {} : { userId: actorId }
   context.actFor({ actor, clientAddress, userAgent, ...who })
-  const at = found.state === 'applying' ? found.part : found.part - 1
+  const at = current.state === 'applying' ? current.part : current.part - 1
   const part = parts.byKey(partId(uid, at))
   const after =
     part === null
-      ? { ...found, part: found.part + (found.state === 'applying' ? 1 : -1), step: 0 }
-      : found.state === 'applying'
-        ? apply(context, found, part)
-        : undo(context, found, part)
-  const isOver = after.state === 'applying' ? after.part >= after.partCount : after.part <= 0
+      ? { ...current, part: current.part + (current.state === 'applying' ? 1 : -1), step: 0 }
+      : current.state === 'applying'
+        ? apply(context, current, part)
+        : undo(context, current, part)
+  const isFinished = after.state === 'applying' ? after.part >= after.partCount : after.part <= 0
   const ended = { endedMs: context.timeMs, revision: context.revision }
   const state = after.state === 'applying' ? 'applied' : 'undone'
-  imports.save(isOver ? { ...after, state, ...ended } : after)
-  return answer({ type: 'slice', rows: 1, more: !isOver })
+  imports.save(isFinished ? { ...after, state, ...ended } : after)
+  return answer({ type: 'slice', rows: 1, more: !isFinished })
 }
 
 function isStillPermitted({ identities }: CommandContext, { actorId }: Import): boolean {
@@ -61,58 +61,58 @@ function isStillPermitted({ identities }: CommandContext, { actorId }: Import): 
   return user?.isActive === true && rolePermissions[user.role].has('update')
 }
 
-function apply(context: CommandContext, found: Import, part: ImportPart): Import {
+function apply(context: CommandContext, current: Import, part: ImportPart): Import {
   const steps = JSON.parse(part.steps) as readonly ImportStep[]
   const done = JSON.parse(part.done) as RowUndoRecord[]
-  const news = JSON.parse(part.news) as ImportExceptions
-  const [refused, same] = [[...news.refused], [...news.same]]
-  const madeBefore = done.length
-  let next = found.step
+  const exceptions = JSON.parse(part.news) as ImportExceptions
+  const [refused, same] = [[...exceptions.refused], [...exceptions.same]]
+  const doneBefore = done.length
+  let next = current.step
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
   for (; next < last && context.changesMade < BATCH_CHANGES; next++) {
     const { row, command } = steps[next] as ImportStep
-    const { decision, deed } = takeStep(context, command)
-    if (deed !== null) done.push({ row, ...deed })
+    const { decision, undoRecord } = runImportStep(context, command)
+    if (undoRecord !== null) done.push({ row, ...undoRecord })
     const isThere = decision.ok || alreadyExists.has(decision.refusal.code)
-    if (deed === null && isThere) same.push([row, command.type])
+    if (undoRecord === null && isThere) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
   }
-  const isOver = next >= steps.length
+  const isFinished = next >= steps.length
   context.rows.imports.parts.save({
     ...part,
-    steps: isOver ? '[]' : part.steps,
+    steps: isFinished ? '[]' : part.steps,
     done: JSON.stringify(done),
-    news: JSON.stringify({ ...news, refused, same }),
+    news: JSON.stringify({ ...exceptions, refused, same }),
   })
   return {
-    ...found,
-    ...(isOver ? { part: found.part + 1, step: 0 } : { step: next }),
-    taken: found.taken + next - found.step,
-    refused: found.refused + refused.length - news.refused.length,
-    made: found.made + done.length - madeBefore,
+    ...current,
+    ...(isFinished ? { part: current.part + 1, step: 0 } : { step: next }),
+    taken: current.taken + next - current.step,
+    refused: current.refused + refused.length - exceptions.refused.length,
+    made: current.made + done.length - doneBefore,
   }
 }
 
-function undo(context: CommandContext, found: Import, part: ImportPart): Import {
+function undo(context: CommandContext, current: Import, part: ImportPart): Import {
   const done = JSON.parse(part.done) as RowUndoRecord[]
-  const news = JSON.parse(part.news) as ImportExceptions
-  const kept = [...news.kept]
-  const madeBefore = done.length
+  const exceptions = JSON.parse(part.news) as ImportExceptions
+  const kept = [...exceptions.kept]
+  const doneBefore = done.length
   while (done.length > 0 && context.changesMade < BATCH_CHANGES) {
-    const deed = done.pop() as RowUndoRecord
-    const refusal = undoImportStep(context, deed)
-    if (refusal !== null) kept.push([deed.row, refusal])
+    const undoRecord = done.pop() as RowUndoRecord
+    const refusal = undoImportStep(context, undoRecord)
+    if (refusal !== null) kept.push([undoRecord.row, refusal])
   }
   context.rows.imports.parts.save({
     ...part,
     done: JSON.stringify(done),
-    news: JSON.stringify({ ...news, kept }),
+    news: JSON.stringify({ ...exceptions, kept }),
   })
   return {
-    ...found,
+    ...current,
     // Advancing `step` distinguishes the next command from a duplicate of this one.
-    ...(done.length === 0 ? { part: found.part - 1, step: 0 } : { step: found.step + 1 }),
-    made: found.made - (madeBefore - done.length),
-    kept: found.kept + kept.length - news.kept.length,
+    ...(done.length === 0 ? { part: current.part - 1, step: 0 } : { step: current.step + 1 }),
+    made: current.made - (doneBefore - done.length),
+    kept: current.kept + kept.length - exceptions.kept.length,
   }
 }

@@ -18,28 +18,29 @@ import { createVrf } from './vrfs.js'
 
 type UndoCommand = Command<'subnet.update'> | UpdateAllocationCommand
 
-/** `deed` is the undo record, or null if nothing changed. */
-export function takeStep(
+/** `undoRecord` is null if nothing changed. */
+export function runImportStep(
   context: CommandContext,
   command: ImportCommand,
-): { readonly decision: Decision; readonly deed: UndoRecord | null } {
+): { readonly decision: Decision; readonly undoRecord: UndoRecord | null } {
   const { revision } = context
   const back = undoCommandFor(context, command)
   if (back !== null && command.type === 'subnet.create' && command.pool !== undefined) {
     const why = `was created after the preview, and did not get the pool ${command.pool.name}`
-    return { decision: invalid('cidr', command.cidr, why), deed: null }
+    return { decision: invalid('cidr', command.cidr, why), undoRecord: null }
   }
   const decision = decideImported(context, command)
-  if (!decision.ok) return { decision, deed: null }
+  if (!decision.ok) return { decision, undoRecord: null }
   if (back !== null) {
     const isChanged = revisionOf(decision.result) === revision
-    return { decision, deed: isChanged ? { revision, back } : null }
+    return { decision, undoRecord: isChanged ? { revision, back } : null }
   }
-  const deed = undoRecordOfCreate(decision.result, revision)
-  if (command.type !== 'subnet.create' || command.pool === undefined) return { decision, deed }
+  const undoRecord = undoRecordOfCreate(decision.result, revision)
+  if (command.type !== 'subnet.create' || command.pool === undefined)
+    return { decision, undoRecord }
   // If the pool name has been taken since, the network is kept without a pool and the row reports why.
   const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
-  return { decision: createPool(context, pool), deed }
+  return { decision: createPool(context, pool), undoRecord }
 }
 
 function decideImported(context: CommandContext, command: ImportCommand): Decision {
@@ -99,11 +100,11 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
 function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCommand | null {
   if (command.type === 'allocation.update') {
     const before = context.rows.allocation(command.id)
-    return before === null ? null : { ...command, set: allocationAsWas(before, command.set) }
+    return before === null ? null : { ...command, set: previousAllocation(before, command.set) }
   }
   if (command.type === 'subnet.update') {
     const before = context.space.node(command.id)?.network
-    return before === undefined ? null : { ...command, set: networkAsWas(before, command.set) }
+    return before === undefined ? null : { ...command, set: previousNetwork(before, command.set) }
   }
   if (command.type !== 'subnet.create') return null
   // On an existing network, `subnet.create` only sets fields such as the gateway, so its undo is an update.
@@ -116,20 +117,20 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
   const { description, tags } = command
   const set = { description, tags, gateway, vlanId, location, customFields }
   const { id } = exact.network
-  return { type: 'subnet.update', id, ifRevision: null, set: networkAsWas(exact.network, set) }
+  return { type: 'subnet.update', id, ifRevision: null, set: previousNetwork(exact.network, set) }
 }
 
-function allocationAsWas(
+function previousAllocation(
   before: Allocation,
   set: UpdateAllocationCommand['set'],
 ): UpdateAllocationCommand['set'] {
   const { hostname, description, tags, owner, details } = before
   const { mac = null, deviceType = null, location = null, customFields = {} } = details ?? {}
-  const was = { hostname, description, tags, owner, mac, deviceType, location }
-  return { ...only(was, set), ...fieldsAsWas(customFields, set.customFields) }
+  const previous = { hostname, description, tags, owner, mac, deviceType, location }
+  return { ...pick(previous, set), ...previousFields(customFields, set.customFields) }
 }
 
-function networkAsWas(
+function previousNetwork(
   before: Network,
   set: Command<'subnet.update'>['set'],
 ): Command<'subnet.update'>['set'] {
@@ -137,17 +138,17 @@ function networkAsWas(
   const { vlanId = null, location = null, customFields = {} } = subnet ?? {}
   const value = subnet?.gateway ?? null
   const gateway = value === null ? null : formatAddress(family, value)
-  const was = { description, tags, holdHours, gateway, vlanId, location }
-  return { ...only(was, set), ...fieldsAsWas(customFields, set.customFields) }
+  const previous = { description, tags, holdHours, gateway, vlanId, location }
+  return { ...pick(previous, set), ...previousFields(customFields, set.customFields) }
 }
 
 /** Picks the fields that are named in `set`. */
-function only<Facts extends object>(facts: Facts, set: object): Partial<Facts> {
+function pick<Facts extends object>(facts: Facts, set: object): Partial<Facts> {
   const named = Object.entries(facts).filter(([name]) => name in set)
   return Object.fromEntries(named) as Partial<Facts>
 }
 
-function fieldsAsWas(
+function previousFields(
   before: CustomFields,
   set: CustomFieldChanges | undefined,
 ): { readonly customFields?: CustomFieldChanges } {

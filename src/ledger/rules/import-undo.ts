@@ -21,25 +21,25 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
 ])
 
 /** @returns why the step cannot be undone, or null on success */
-export function undoImportStep(context: CommandContext, deed: RowUndoRecord): Refusal | null {
-  const decision = decideUndo(context, deed)
+export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecord): Refusal | null {
+  const decision = decideUndo(context, undoRecord)
   if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
   return decision.refusal
 }
 
 /** null if there is nothing left to undo. */
-function decideUndo(context: CommandContext, deed: RowUndoRecord): Decision | null {
+function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decision | null {
   const { rows, numbers } = context
-  const { revision: ifRevision } = deed
-  if ('back' in deed) {
-    const { back } = deed
+  const { revision: ifRevision } = undoRecord
+  if ('back' in undoRecord) {
+    const { back } = undoRecord
     return back.type === 'allocation.update'
       ? updateAllocation(context, { ...back, ifRevision })
       : updateSubnet(context, { ...back, ifRevision })
   }
-  if (deed.made === 'number') return releaseNumber(context, deed)
-  const { id } = deed
-  switch (deed.made) {
+  if (undoRecord.made === 'number') return releaseNumber(context, undoRecord)
+  const { id } = undoRecord
+  switch (undoRecord.made) {
     case 'allocation': {
       const found = rows.allocation(id)
       if (found === null || found.status !== 'allocated') return null

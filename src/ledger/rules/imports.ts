@@ -26,11 +26,26 @@ export function createImport(context: CommandContext, command: Command<'import.c
   }
   rows.imports.parts.save(partOf(uid, 0, command))
   rows.imports.imports.save({
-    ...{ uid, userId: origin.userId ?? null, name, about, partCount, filled: 1, stepCount },
+    uid,
+    userId: origin.userId ?? null,
+    name,
+    about,
+    partCount,
+    filled: 1,
+    stepCount,
     state: partCount === 1 ? 'planned' : 'filling',
-    ...{ part: 0, step: 0, taken: 0, refused: 0, made: 0, kept: 0 },
-    ...{ actor: origin.actor, actorId: origin.userId ?? null },
-    ...{ clientAddress: origin.clientAddress, createdMs, endedMs: null, revision },
+    part: 0,
+    step: 0,
+    taken: 0,
+    refused: 0,
+    made: 0,
+    kept: 0,
+    actor: origin.actor,
+    actorId: origin.userId ?? null,
+    clientAddress: origin.clientAddress,
+    createdMs,
+    endedMs: null,
+    revision,
   })
   return done()
 }

@@ -4,18 +4,19 @@ import { useMay } from '../api/session'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
-import { useData } from '../parts/useData'
+import { useAllPages } from '../parts/useAllPages'
 import { type Country, convertReservation, countriesKey, giveUp, type Reserved } from './regions'
 
 /** The user's own reservations; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
   const isAdmin = useMay('admin')
-  const query = `status=active&resource_type=region&page_size=100${isAdmin ? '&all=true' : ''}`
-  const found = useData<{ results: Reserved[] }>(
+  const query = `status=active&resource_type=region${isAdmin ? '&all=true' : ''}`
+  const found = useAllPages<Reserved>(
     [...countriesKey, 'reserved', isAdmin],
     `ipam/reservations?${query}`,
+    'results',
   )
-  const here = found?.results.filter(({ x_octet: x }) => x >= country.x_start && x <= country.x_end)
+  const here = found?.filter(({ x_octet: x }) => x >= country.x_start && x <= country.x_end)
   if (!here?.length) return null
   return (
     <>

@@ -8,14 +8,14 @@ import { ActionButton } from '../parts/Act'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { useData } from '../parts/useData'
+import { useAllPages } from '../parts/useAllPages'
 import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
 import type { SectionProps } from './SettingsPage'
 
 export function Links({ picked, sections }: SectionProps): ReactNode {
   const isAdmin = useMay('admin')
-  const path = `ipam/shares${isAdmin ? '?all=true&page_size=100' : ''}`
-  const links = useData<{ shares: PublicLink[] }>(linksKey, path)?.shares
+  const path = `ipam/shares${isAdmin ? '?all=true' : ''}`
+  const links = useAllPages<PublicLink>(linksKey, path, 'shares')
   const open = links?.filter(({ is_active }) => is_active).length
   const link = links?.find(({ share_id }) => share_id === picked)
   const close = (): void => go('settings/links')

@@ -8,7 +8,7 @@ import { go } from '../look/route'
 import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
-import { useData } from '../parts/useData'
+import { useAllPages } from '../parts/useAllPages'
 import { type Webhook, webhooksKey } from './hooks'
 import { NewWebhook } from './NewWebhook'
 import type { SectionProps } from './SettingsPage'
@@ -16,8 +16,8 @@ import { WebhookPanel } from './WebhookPanel'
 
 export function Webhooks({ picked, sections }: SectionProps): ReactNode {
   const [isAdmin, mayMake] = [useMay('admin'), useMay('update')]
-  const path = `ipam/webhooks${isAdmin ? '?all=true&page_size=100' : ''}`
-  const hooks = useData<{ webhooks: Webhook[] }>(webhooksKey, path)?.webhooks
+  const path = `ipam/webhooks${isAdmin ? '?all=true' : ''}`
+  const hooks = useAllPages<Webhook>(webhooksKey, path, 'webhooks')
   const close = (): void => go('settings/webhooks')
   const hook = hooks?.find(({ webhook_id }) => webhook_id === picked)
   const broken = hooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0

@@ -20,6 +20,7 @@ import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { stream } from '../../lists/lists.js'
 import { TimeSlicer } from '../../lists/time-slicer.js'
+import { ClientGone } from '../../request/body.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { type ExportSelection, entriesOf } from './export-entries.js'
@@ -129,7 +130,9 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
   const selection = selectionOf(call, query, cidr, { kinds: entryKinds })
   const workbook = new Workbook()
   const controller = new AbortController()
-  call.response.once('close', () => controller.abort())
+  call.response.once('close', () =>
+    controller.abort(new ClientGone('The client closed the connection.')),
+  )
   const slicer = new TimeSlicer(call.app.clock, controller.signal)
   for await (const entries of entriesOf(call.app.store.reads, selection, slicer))
     for (const entry of entries) addTo(workbook, entry)

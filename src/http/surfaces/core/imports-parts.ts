@@ -45,7 +45,9 @@ async function submitWithRetry(call: Call, command: ImportsCommand): Promise<voi
   for (let left = TRIES; ; left--) {
     try {
       const outcome = await call.app.gateway.submit(command, {
-        ...{ origin: originOf(call), principal: principalOf(call), idempotency: null },
+        origin: originOf(call),
+        principal: principalOf(call),
+        idempotency: null,
         timeoutMs: call.timeoutMs,
         // The plan may contain any step type that this version knows, and all nodes must apply it identically.
         version: COMMAND_VERSION,

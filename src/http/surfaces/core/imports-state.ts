@@ -13,7 +13,6 @@ import {
 } from '../../../ledger/index.js'
 import type { Occupant, Reads, StoreView } from '../../../store/index.js'
 
-const POOLS_MAX = 1000
 const PAGE = 1000
 
 /** Does not cache `store.reads`, as a snapshot may replace the state between event loop turns. */
@@ -57,11 +56,22 @@ export class ImportState implements State {
     let numbers = this.#numbers.get(kind)
     if (numbers === undefined) {
       const { reads } = this.store
-      const pools = reads.numberPoolPage([kind], { afterId: 0, limit: POOLS_MAX })
-      numbers = pools.map(pool => new TakenNumbers(reads, pool))
+      const pools = allPages(page => reads.numberPoolPage([kind], page))
+      numbers = Array.from(pools, pool => new TakenNumbers(reads, pool))
       this.#numbers.set(kind, numbers)
     }
     return numbers
+  }
+}
+
+function* allPages<Row extends { readonly id: number }>(
+  read: (page: { afterId: number; limit: number }) => readonly Row[],
+): Generator<Row> {
+  for (let afterId = 0; ; ) {
+    const rows = read({ afterId, limit: PAGE })
+    yield* rows
+    if (rows.length < PAGE) return
+    afterId = rows.at(-1)?.id ?? 0
   }
 }
 
@@ -91,13 +101,7 @@ class TakenNumbers implements Numbers {
     this.pool = name
     this.first = rangeStart
     this.last = rangeEnd
-    let afterId = 0
-    for (;;) {
-      const page = reads.numberPage(id, { afterId, limit: PAGE })
-      for (const { value } of page) this.#taken.add(value)
-      afterId = page.at(-1)?.id ?? 0
-      if (page.length < PAGE) return
-    }
+    for (const { value } of allPages(page => reads.numberPage(id, page))) this.#taken.add(value)
   }
 
   has(value: number): boolean {

@@ -52,8 +52,19 @@ export class ImportView {
     const { kind, encoding, notes, columns } = this.about
     const { createdMs, endedMs } = this.kept
     return {
-      ...{ id, name, kind, encoding, notes: [...notes], columns: [...columns], state },
-      ...{ summary: this.#summary(), steps: stepCount, done: taken, made, kept, actor },
+      id,
+      name,
+      kind,
+      encoding,
+      notes: [...notes],
+      columns: [...columns],
+      state,
+      summary: this.#summary(),
+      steps: stepCount,
+      done: taken,
+      made,
+      kept,
+      actor,
       created_at: timestamp(createdMs),
       ended_at: endedMs === null ? null : timestamp(endedMs),
     }

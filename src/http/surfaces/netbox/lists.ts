@@ -1,5 +1,6 @@
 // Filters, sorts and pages a list, and builds its `next` and `previous` links.
 
+import { pathAndParameters } from '../../lists/lists.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { sortInSlices } from '../../lists/sort-in-slices.js'
 import type { Answer } from '../../route.js'
@@ -144,8 +145,7 @@ function linkTo(
   { query: { limit }, context: { call, api } }: List,
   changes: { readonly [name: string]: number | string | null },
 ): string {
-  const [path = '', search = ''] = (call.request.url ?? '').split('?')
-  const parameters = new URLSearchParams(search)
+  const [path, parameters] = pathAndParameters(call)
   for (const [name, value] of Object.entries({ limit, ...changes })) {
     if (value === null) parameters.delete(name)
     else parameters.set(name, String(value))

@@ -1,0 +1,30 @@
+import { useQuery } from '@tanstack/react-query'
+import { call } from '../api/call'
+
+/** The most that a page of /ipam holds. */
+const PAGE_SIZE = 100
+
+type Page = { readonly pagination?: { readonly has_next: boolean } }
+
+/**
+ * All items of a list of /ipam, page after page; undefined while loading.
+ * @param path without a query if the list has no pages @param field the list's name in the response
+ */
+export function useAllPages<Item>(
+  key: readonly unknown[],
+  path: string,
+  field: string,
+): Item[] | undefined {
+  return useQuery({
+    queryKey: key,
+    queryFn: async ({ signal }) => {
+      const items: Item[] = []
+      for (let page = 1; ; page++) {
+        const url = path.includes('?') ? `${path}&page_size=${PAGE_SIZE}&page=${page}` : path
+        const answer = await call<Page & Record<string, Item[]>>('GET', url, undefined, { signal })
+        items.push(...(answer[field] ?? []))
+        if (!answer.pagination?.has_next) return items
+      }
+    },
+  }).data
+}
