@@ -12,6 +12,11 @@ const require = createRequire(join(root, 'package.json'))
 const compiled = ['better-sqlite3', 'classic-level']
 const prebuilt = ['@node-rs/argon2', '@node-rs/crc32']
 
+/** Parts of SQLite that the program does not use, and so need not be compiled. */
+const UNUSED_FEATURES = ['FTS3', 'FTS3_PARENTHESIS', 'FTS4', 'RTREE', 'GEOPOLY', 'DBSTAT_VTAB']
+  .map(feature => `-USQLITE_ENABLE_${feature}`)
+  .join(' ')
+
 export async function compileAddons(steps) {
   if (prebuilt.some(name => !loads(name))) {
     await steps.during('installing what is missing', () => installAgain(steps))
@@ -31,7 +36,12 @@ export async function compileAddons(steps) {
 async function compile(steps, name, what) {
   const jobs = String(availableParallelism())
   const build = flags => {
-    const defaults = { CFLAGS: flags, CXXFLAGS: flags, LDFLAGS: flags, JOBS: jobs }
+    const defaults = {
+      CFLAGS: `${flags} ${UNUSED_FEATURES}`,
+      CXXFLAGS: flags,
+      LDFLAGS: flags,
+      JOBS: jobs,
+    }
     const environment = { ...defaults, ...process.env }
     const args = ['rebuild', name, '--ignore-scripts=false', '--foreground-scripts']
     return runNpm(steps, args, { environment, what })
