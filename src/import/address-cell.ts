@@ -62,7 +62,7 @@ function readOne(text: string): ParsedAddressCell {
   if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
-  if (prefixLength === null) return unclear(`'/${short(mask)}' is no length of a network`)
+  if (prefixLength === null) return unclear(`'/${short(mask)}' is not a prefix length`)
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
@@ -121,7 +121,7 @@ export function rangeOf(
   const from = parseAddress(first)
   const to = parseAddress(last)
   if (from === null || to === null || from.family !== to.family)
-    return unclear(`${short(first)} and ${short(last)} are no ends of one range`)
+    return unclear(`${short(first)} and ${short(last)} are not in the same address family`)
   if (to.value < from.value) return unclear(`the range ends (${last}) before it starts (${first})`)
   if (to.value === from.value) return { kind: 'address', ip: first, prefixLength }
   return { kind: 'range', first, last, prefixLength }
@@ -139,17 +139,21 @@ function endOf(first: string, text: string): string | null {
 function readWild(octets: string, text: string): ParsedAddressCell {
   const ip = readAddress(`${octets}.0`)
   if (ip === null) return notAnAddress(text)
-  return { kind: 'network', cidr: `${ip}/24`, note: `${text} is taken for the network ${ip}/24` }
+  return { kind: 'network', cidr: `${ip}/24`, note: `${text} is read as the network ${ip}/24` }
 }
 
 function notAnAddress(text: string): ParsedAddressCell {
   const bare = text.split('/')[0] ?? ''
   if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f:]*:[0-9a-f:]*$/i.test(bare)) {
-    const why = explainAddress(bare) ?? 'it is no address'
+    const why = explainAddress(bare) ?? 'it is not an address'
     return unclear(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
   }
-  const hint = HAS_ADDRESS.test(text) ? ', though one stands in it' : ''
-  return { kind: 'unclear', result: 'left-out', reason: `'${short(text)}' is no address${hint}` }
+  const hint = HAS_ADDRESS.test(text) ? ', although it contains one' : ''
+  return {
+    kind: 'unclear',
+    result: 'left-out',
+    reason: `'${short(text)}' is not an address${hint}`,
+  }
 }
 
 function numberFault(value: number): string {

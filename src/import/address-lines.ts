@@ -113,7 +113,7 @@ export class AddressLines {
     const { first, last } = parsed
     const status = statusOf(line.text('status'))
     if (status === 'free') {
-      this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file says that it is free')
+      this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
       return
     }
     const prefixLength = parsed.prefixLength ?? this.#lengthBeside(line, first)
@@ -158,7 +158,8 @@ export class AddressLines {
   #takeLease(line: Line, ip: string, prefixLength: number | null): void {
     const { row } = line
     if (statusOf(line.text('status')) === 'declined') {
-      const reason = 'the DHCP server does not hand it out: another machine answered at it'
+      const reason =
+        'the DHCP server does not hand it out: another machine answered at that address'
       this.rows.leaveOut(row, 'address', ip, reason)
       return
     }
@@ -176,9 +177,12 @@ export class AddressLines {
     const cell = line.cell('expires')
     const end = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.around.dayOrder)
     if ('fault' in end)
-      this.rows.add(line.row, item, [...notes, `${end.fault}; it is kept for good`])
+      this.rows.add(line.row, item, [
+        ...notes,
+        `${end.fault}; it is imported without an expiry date`,
+      ])
     else if (end.ms !== null && end.ms <= this.rows.choices.nowMs)
-      this.rows.leaveOut(line.row, 'address', item.ip, 'its time is over, the file says')
+      this.rows.leaveOut(line.row, 'address', item.ip, 'it has already expired')
     else this.rows.add(line.row, { ...item, expiresMs: end.ms }, notes)
   }
 
@@ -227,11 +231,11 @@ export class AddressLines {
   }
 
   #freeFault(line: Line, status: Status | null): string | null {
-    if (status === 'free') return 'the file says that it is free'
+    if (status === 'free') return 'the file marks it as free'
     if (status !== null || !this.#hasFacts || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
     const isUsed = line.is('gateway') || facts.some(meaning => line.text(meaning) !== '')
-    return isUsed ? null : 'the row has nothing but the address, which is taken for free'
+    return isUsed ? null : 'the row has only an address, so it counts as free'
   }
 
   /** The prefix length from the mask column, the network column or the title, in that order. */

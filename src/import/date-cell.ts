@@ -26,7 +26,7 @@ export function readMoment(cell: Cell | undefined, order: DayOrder | null): Mome
   if (cell instanceof Date) return { ms: cell.getTime() + (isDay(cell) ? DAY_MS : 0) }
   const text = textOf(cell).replace(/年|月/g, '-').replace(/日/g, '')
   if (never.test(wordOf(text))) return { ms: null }
-  const fault = { fault: `'${text.slice(0, 60)}' is no day` }
+  const fault = { fault: `'${text.slice(0, 60)}' is not a date` }
   const named = WITH_NAME.exec(text)
   if (named !== null) {
     const month = monthOf(named[2] ?? named[3] ?? '')
@@ -35,11 +35,11 @@ export function readMoment(cell: Cell | undefined, order: DayOrder | null): Mome
   }
   const match = NUMBERS.exec(text)
   if (match === null) return fault
-  if (!hasRealTime(match)) return { fault: `'${text.slice(0, 60)}' has no real time of day` }
+  if (!hasRealTime(match)) return { fault: `'${text.slice(0, 60)}' has an invalid time of day` }
   const day = dayOf(match, order)
   if (day === null)
     return {
-      fault: `'${text}' may be a day of two months: say whether the day or the month is first`,
+      fault: `'${text}' is ambiguous: say whether the day or the month comes first`,
     }
   return momentOf(day, timeOf(match)) ?? fault
 }

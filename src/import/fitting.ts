@@ -46,7 +46,7 @@ export function fitted<One extends Item>(
       fit.hostname = null
       if (hostname !== '') {
         description = joined(hostname, description)
-        notes.push(`'${short(hostname)}' is no host name and goes into the description`)
+        notes.push(`'${short(hostname)}' is not a valid host name, so it goes into the description`)
       }
     }
   }

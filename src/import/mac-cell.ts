@@ -11,6 +11,6 @@ export function readMac(text: string): { readonly mac: string | null; readonly n
   if (mac === '00:00:00:00:00:00') return { mac: null }
   if (mac !== null) return { mac }
   if (/^\d{11}$/.test(digits))
-    return { mac: null, note: `MAC ${text} has lost a zero in front; it is left out` }
-  return { mac: null, note: `'${text.slice(0, 60)}' is no MAC address; it is left out` }
+    return { mac: null, note: `MAC ${text} has lost a leading zero; it is left out` }
+  return { mac: null, note: `'${text.slice(0, 60)}' is not a MAC address; it is left out` }
 }

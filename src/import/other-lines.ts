@@ -44,7 +44,7 @@ export function readNetworkLine(line: Line, rows: Rows): void {
     if (spelled?.kind === 'unclear' && spelled.result === 'left-out')
       rows.leaveOut(row, 'network', text, spelled.reason)
     else if (spelled?.kind === 'unclear') rows.refuse(row, 'network', text, spelled.reason)
-    else rows.refuse(row, 'network', text, 'the length of the network is missing')
+    else rows.refuse(row, 'network', text, 'the prefix length or mask is missing')
     return
   }
   const { vlan } = line
@@ -81,7 +81,7 @@ export function readRangeLine(line: Line, rows: Rows): void {
   const from = readAddress(first)
   const to = readAddress(last)
   if (from === null || to === null) {
-    rows.refuse(row, 'range', short(`${first}-${last}`), 'one of its ends is no address')
+    rows.refuse(row, 'range', short(`${first}-${last}`), 'one of its ends is not an address')
     return
   }
   const around = cidrOf(line.text('network'))
@@ -119,7 +119,7 @@ export function readVlanLine(line: Line, rows: Rows): void {
     return
   }
   if (vlan.id === null) {
-    rows.refuse(row, 'number', text, vlan.note ?? 'it is no VLAN')
+    rows.refuse(row, 'number', text, vlan.note ?? 'it is not a VLAN')
     return
   }
   const name = line.maybe('hostname') ?? line.maybe('vlanName') ?? vlan.name
@@ -144,7 +144,7 @@ export function readAsnLine(line: Line, rows: Rows): void {
   const [, high = '0', low = ''] = ASN.exec(text) ?? []
   const number = Number(high) * 2 ** 16 + Number(low)
   if (low === '' || number < 1 || number > ASN_MAX) {
-    rows.refuse(line.row, 'number', short(text), `it is no number from 1 to ${ASN_MAX}`)
+    rows.refuse(line.row, 'number', short(text), `it is not a number from 1 to ${ASN_MAX}`)
     return
   }
   rows.add(line.row, {

@@ -77,5 +77,5 @@ function noteGuess({ text, encoding, guessed }: Text, rows: Rows): void {
     ? /[^;,\t|"\n]{0,20}[^\p{ASCII}][^;,\t|"\n]{0,20}/u.exec(text)?.[0].trim()
     : undefined
   if (sample !== undefined)
-    rows.notes.push(`Read as ${encoding}: is '${sample}' right? If not, say which encoding it is.`)
+    rows.notes.push(`Read as ${encoding}: is '${sample}' right? If not, choose another encoding.`)
 }

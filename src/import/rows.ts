@@ -185,7 +185,7 @@ const emptyRange = {
 } as const
 
 /** The reason given for skipping a lease when lease import is off. */
-const LEASE = 'a lease of a DHCP server, which ends by itself; only its reservations are taken'
+const LEASE = 'a DHCP lease; leases are imported only on request'
 
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class Rows {
@@ -228,7 +228,7 @@ export class Rows {
     const { leases, nowMs } = this.choices
     const isOver = fields.expiresMs !== null && fields.expiresMs <= nowMs
     if (!leases) this.leaveOut(row, 'address', fields.ip, LEASE)
-    else if (isOver) this.leaveOut(row, 'address', fields.ip, 'a lease that is over')
+    else if (isOver) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
     else this.address(row, { tags: ['status=dhcp'], ...fields }, notes)
   }
 

@@ -25,32 +25,32 @@ type Subject = {
 }
 
 const always = 'description comment owner vrf tags status role hostname field'
-const subject = (is: Subject['is'], keeps: string): Subject => ({
+const subjectOf = (is: Subject['is'], keeps: string): Subject => ({
   is,
   keeps: new Set(keeps.split(' ')),
 })
 /** The first of these columns found in a table determines its kind. */
 const subjects: readonly (readonly [Meaning, Subject])[] = [
-  ['first', subject('range', `first last network mask section ${always}`)],
+  ['first', subjectOf('range', `first last network mask section ${always}`)],
   [
     'address',
-    subject(
+    subjectOf(
       'address',
       `address last network mask mac clientId gateway isGateway location deviceType device interface port expires vlan ${always}`,
     ),
   ],
-  ['network', subject('network', `network mask gateway vlan location section ${always}`)],
-  ['vlan', subject('vlan', 'vlan vlanName domain hostname description comment owner')],
-  ['rd', subject('vrf', 'rd vrf hostname description comment')],
-  ['asn', subject('asn', 'asn hostname description comment owner')],
+  ['network', subjectOf('network', `network mask gateway vlan location section ${always}`)],
+  ['vlan', subjectOf('vlan', 'vlan vlanName domain hostname description comment owner')],
+  ['rd', subjectOf('vrf', 'rd vrf hostname description comment')],
+  ['asn', subjectOf('asn', 'asn hostname description comment owner')],
 ]
 
 export function readTables(sheets: readonly Sheet[], rows: Rows): void {
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = blocksOf(sheet, rows.choices.columns)
-    const mended = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
-    const known = blocks.filter(block => readBlock(block, mended, rows))
+    const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
+    const known = blocks.filter(block => readBlock(block, corrections, rows))
     if (known.length === 0 && blocks.length > 0)
       rows.notes.push(
         `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
@@ -59,23 +59,25 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
 }
 
 /** @returns false if the table lists nothing importable */
-function readBlock(block: Block, mended: readonly CellCorrection[], rows: Rows): boolean {
+function readBlock(block: Block, corrections: readonly CellCorrection[], rows: Rows): boolean {
   const { titles, head } = block
-  const about = subjects.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
-  if (about === undefined) return false
+  const subject = subjects.find(([meaning]) =>
+    block.columns.some(({ use }) => use === meaning),
+  )?.[1]
+  if (subject === undefined) return false
   const places = block.columns.map(({ title, use }) => {
-    const isKept = use !== null && (use === 'none' || about.keeps.has(use))
+    const isKept = use !== null && (use === 'none' || subject.keeps.has(use))
     return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
   })
   if (head === null)
-    rows.notes.push('There is no row of headers; columns are taken for what their cells look like.')
+    rows.notes.push('There is no header row, so the columns were guessed from their contents.')
   const columns = new Columns(block.columns)
-  const lines = mended.length === 0 ? block.rows : mend(block, mended)
+  const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
     const source = lines[firstAtOrAfter(lines, row, line => line.row)]
     return source?.row === row ? shownCells(source, places) : null
   }
-  readLines(about.is, columns, lines, readTitles(titles, rows), rows)
+  readLines(subject.is, columns, lines, readTitles(titles, rows), rows)
   return true
 }
 
@@ -105,9 +107,9 @@ function readLines(
 }
 
 /** Applies the user's cell corrections. */
-function mend({ columns, rows }: Block, mended: readonly CellCorrection[]): SheetRow[] {
+function corrected({ columns, rows }: Block, corrections: readonly CellCorrection[]): SheetRow[] {
   const byRow = new Map<number, CellCorrection[]>()
-  for (const one of mended) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
+  for (const one of corrections) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
   return rows.map(line => {
     const own = byRow.get(line.row)
     if (own === undefined) return line

@@ -17,6 +17,6 @@ export function readVlan(text: string): Vlan {
   const before = /^(?:vlan)?[\s:#–-]*(\d+)(?:\s*[-–—:]\s*(.+))?$/i.exec(text)
   const id = Number(behind?.[2] ?? before?.[1] ?? Number.NaN)
   if (!(id >= 1 && id <= VLAN_MAX))
-    return { ...NONE, note: `VLAN '${short(text)}' is no number from 1 to ${VLAN_MAX}` }
+    return { ...NONE, note: `VLAN '${short(text)}' is not a number from 1 to ${VLAN_MAX}` }
   return { id, name: behind?.[1] || before?.[2] || null }
 }

@@ -25,7 +25,7 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
   if (bytes.subarray(0, 2).toString('latin1') === 'PK') {
     const names = checkUnpacked(bytes, UNPACKED_BYTES_MAX)
     if (!markerFiles.some(name => names.has(name)))
-      throw new FileRefused('file-unknown', 'This is a ZIP file, but no workbook.')
+      throw new FileRefused('file-unknown', 'This is a ZIP file, but not a workbook.')
   }
   const layouts: Layout[] = []
   // The `range` callback runs before each sheet's cells are extracted, and is the only hook that sees the raw sheet.

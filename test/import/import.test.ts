@@ -223,8 +223,8 @@ t.test('the preview knows what is over, and numbers that are written alike', asy
   ]
   const { json } = await ask('POST', '', rows.join('\n'))
   t.match((await ask('GET', `/${json.id}/rows`)).json, [
-    { result: 'left-out', reason: /its time is over/ },
-    { result: 'left-out', reason: /its time is over/ },
+    { result: 'left-out', reason: /already expired/ },
+    { result: 'left-out', reason: /already expired/ },
     { result: 'refused', reason: 'pool p0 has given it out' },
     { result: 'add' },
     { result: 'refused', reason: 'row 5 has the same number' },

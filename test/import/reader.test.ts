@@ -38,7 +38,7 @@ const office = [
 const expected = [
   '2 network 10.0.0.0/24',
   '5 address 10.0.0.1',
-  '6 left-out 10.0.0.2: the file says that it is free',
+  '6 left-out 10.0.0.2: the file marks it as free',
   '7 range 10.0.0.10-10.0.0.20',
   '8 refused 10.0.0.300: octet 300 is above 255',
   '9 address 10.0.0.30',
@@ -116,7 +116,7 @@ t.test('every spelling of an address', async t => {
     ['::ffff:10.0.0.1', '2 address 10.0.0.1'],
     [
       'DHCP (10.1.1.100+)',
-      "2 left-out DHCP (10.1.1.100+): 'DHCP (10.1.1.100+)' is no address, though one stands in it",
+      "2 left-out DHCP (10.1.1.100+): 'DHCP (10.1.1.100+)' is not an address, although it contains one",
     ],
   ]
   for (const [cell, ...rows] of cells) t.same(rowsOf(`IP;Name\n${cell};host`), rows, cell)

@@ -38,7 +38,7 @@ const small: readonly (readonly [name: string, text: string, expected: Expected]
   [
     'NetBox VLANs',
     'vid,name,status,description\n30,web,active,\n4095,all,active,',
-    { kind: 'table', rows: { number: 1 }, reasons: [/no number from 1 to 4094/] },
+    { kind: 'table', rows: { number: 1 }, reasons: [/not a number from 1 to 4094/] },
   ],
   [
     'two networks in one sheet of phpIPAM',

@@ -39,7 +39,7 @@ export const samples: { readonly [file: string]: Expected } = {
   'kea-leases4.csv': { kind: 'kea-leases', rows: {}, reasons: [lease, lease, lease] },
   // One of the four A records is of an address that another one names already.
   'bind-unit.tests.zone': { kind: 'zone-file', rows: { address: 4 } },
-  'etc-hosts': { kind: 'hosts', rows: { address: 1 }, reasons: [/every machine/] },
+  'etc-hosts': { kind: 'hosts', rows: { address: 1 }, reasons: [/loopback/] },
   'aws-describe-subnets.json': { kind: 'aws', rows: { network: 2 } },
   'openwisp-subnet.xlsx': { kind: 'xlsx', rows: { network: 1, address: 8 } },
   'made-here/netbox-export-ip-addresses.csv': {
@@ -85,7 +85,7 @@ export const samples: { readonly [file: string]: Expected } = {
   'made-here/spreadsheet-own-mask-column.csv': {
     kind: 'table',
     rows: { address: 4 },
-    reasons: [/is no address/],
+    reasons: [/is not an address/],
   },
 }
 

@@ -45,7 +45,7 @@ t.test('tables that are no CSV', t => {
     [
       'lines of JSON',
       '{"ip":"10.0.0.1","name":"srv1"}\n{"ip":"10.0.0.3"}',
-      [host, { 'left-out': /nothing but/ }],
+      [host, { 'left-out': /only an address/ }],
     ],
     ['with words nobody knows', 'Endpunkt;Kennung\n10.0.0.1;srv1\n', [host]],
     ["with Excel's first line", '\n"sep=;"\nIP;Name\n10.0.0.1;srv1', [host]],
@@ -127,8 +127,8 @@ t.test('days in every spelling', t => {
     ['2030年5月4日', nextDay],
     ['2030-05-04T10:00:00+02:00', day + 8 * 3_600_000],
     ['4.5.2030 22:30', day + 22.5 * 3_600_000],
-    ['5/4/2030 10:30 PM', /may be a day of two months/],
-    ['31.02.2030', /is no day/],
+    ['5/4/2030 10:30 PM', /is ambiguous/],
+    ['31.02.2030', /is not a date/],
     ['never', null],
   ]
   for (const [text, ends] of spelled) {
@@ -171,9 +171,9 @@ t.test('current leases are taken when somebody wants them', t => {
   for (const [name, file] of files) {
     const [lease, old, printer] = itemsOf(read(file, { leases: true, nowMs }))
     t.match(lease, { ...pc, expiresMs: ends, tags: ['status=dhcp'] }, name)
-    t.match(old, { 'left-out': /over/ }, name)
+    t.match(old, { 'left-out': /expired/ }, name)
     if (name !== 'Kea') t.match(printer, { ip: '10.0.0.3', hostname: 'printer' }, name)
-    t.match(itemsOf(read(file, { nowMs }))[0], { 'left-out': /ends by itself/ }, name)
+    t.match(itemsOf(read(file, { nowMs }))[0], { 'left-out': /only on request/ }, name)
   }
   t.end()
 })

@@ -42,7 +42,7 @@ export const dhcpdLeases: TextFormat = {
 function readLease(ip: string, lease: Statement, rows: Rows): void {
   const state = find(lease, 'binding')?.words[2] ?? 'active'
   if (state !== 'active') {
-    rows.leaveOut(lease.row, 'address', ip, `a lease of a DHCP server that is ${state}`)
+    rows.leaveOut(lease.row, 'address', ip, `a DHCP lease that is ${state}`)
     return
   }
   rows.lease(lease.row, {
@@ -65,7 +65,7 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
     const { row, words, inside } = statement
     const [word, first = '', second = '', third = ''] = words
     if (word === 'include')
-      rows.notes.push(`Row ${row}: ${first} is included and is to be imported, too.`)
+      rows.notes.push(`Row ${row}: ${first} is an included file; import it separately.`)
     else if (word === 'host') readHost(statement, rows)
     else if ((word === 'subnet' || word === 'subnet6') && inside !== null) {
       const empty = { name: '', comment: '', ranges: [], exclusions: [], reservations: [] }

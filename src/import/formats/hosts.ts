@@ -38,7 +38,7 @@ export const hosts: TextFormat = {
         if (cidr !== null) rows.network(next + 1, { cidr, description })
       }
       if (LOCAL_ADDRESS.test(ip)) {
-        rows.leaveOut(row, 'address', ip, 'it means every machine itself')
+        rows.leaveOut(row, 'address', ip, 'it is a loopback, link-local or other special address')
         continue
       }
       const [hostname = null, ...others] = names

@@ -74,7 +74,8 @@ const network =
     const address = fields.get('address') ?? ''
     const mask = fields.get('netmask') || fields.get('cidr') || ''
     const cidr = cidrOf(address.includes('/') ? address : `${address}/${mask}`)
-    if (cidr === null) return rows.refuse(row, 'network', `${address}/${mask}`, 'it is no network')
+    if (cidr === null)
+      return rows.refuse(row, 'network', `${address}/${mask}`, 'it is not a network')
     const site = fields.get('ea-site') || null
     rows.network(row, {
       vrf: viewOf(fields),
@@ -96,7 +97,7 @@ const hostRecord: Reader = (fields, row, rows) => {
   for (const text of addresses.split(/[,;\s]+/).filter(Boolean)) {
     const ip = readAddress(text)
     const common = { vrf: viewOf(fields), hostname: fields.get('fqdn') || null, mac, description }
-    if (ip === null) rows.refuse(row, 'address', text, 'it is no address')
+    if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
     else rows.address(row, { ip, ...common })
   }
 }
@@ -104,7 +105,7 @@ const hostRecord: Reader = (fields, row, rows) => {
 const fixedAddress: Reader = (fields, row, rows) => {
   const text = fields.get('ip_address') ?? ''
   const ip = readAddress(text)
-  if (ip === null) return rows.refuse(row, 'address', text, 'it is no address')
+  if (ip === null) return rows.refuse(row, 'address', text, 'it is not an address')
   const { mac } = readMac(fields.get('mac_address') ?? '')
   const common = { vrf: viewOf(fields), ip, description: fields.get('comment') || null }
   const isKept = mac === null && /^reserved$/i.test(fields.get('match_option') ?? '')

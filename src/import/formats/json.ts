@@ -5,12 +5,12 @@ import type { Cell, Sheet } from '../sheet.js'
 import { readTables } from '../tables.js'
 import type { TextFormat } from './format.js'
 
-type Thing = { readonly [name: string]: unknown }
+type JsonObject = { readonly [name: string]: unknown }
 
 export const json: TextFormat = {
   kind: 'json',
   isIt: text => /^\s*(?:\/\/[^\n]*\s*)*[{[]/.test(text),
-  read: (text, rows) => readThings(parseJson(text), rows),
+  read: (text, rows) => readObjects(parseJson(text), rows),
 }
 
 /** Lenient parsing: allows comments, trailing commas, or one object per line. @throws FileRefused */
@@ -27,16 +27,16 @@ export function parseJson(text: string): unknown {
 }
 
 /** @throws FileRefused */
-function readThings(answer: unknown, rows: Rows): void {
-  const lists = Array.isArray(answer) ? [answer] : Object.values(answer as Thing)
+function readObjects(answer: unknown, rows: Rows): void {
+  const lists = Array.isArray(answer) ? [answer] : Object.values(answer as JsonObject)
   const things = lists.find(
-    (list): list is readonly Thing[] =>
-      Array.isArray(list) && list.length > 0 && list.every(isThing),
+    (list): list is readonly JsonObject[] =>
+      Array.isArray(list) && list.length > 0 && list.every(isJsonObject),
   )
   if (things === undefined)
     throw new FileRefused('file-unknown', 'This JSON has no list of things in it.')
   const names = [...new Set(things.flatMap(thing => Object.keys(thing)))]
-  const cells = (thing: Thing) => names.map(name => textIn(thing[name]))
+  const cells = (thing: JsonObject) => names.map(name => textIn(thing[name]))
   const sheet: Sheet = {
     name: null,
     rows: [
@@ -47,7 +47,7 @@ function readThings(answer: unknown, rows: Rows): void {
   readTables([sheet], rows)
 }
 
-function isThing(value: unknown): value is Thing {
+function isJsonObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
@@ -55,7 +55,7 @@ function isThing(value: unknown): value is Thing {
 function textIn(value: unknown): Cell {
   if (value === null || value === undefined) return null
   if (Array.isArray(value)) return value.map(textIn).join(', ')
-  if (!isThing(value)) return typeof value === 'number' ? value : String(value)
+  if (!isJsonObject(value)) return typeof value === 'number' ? value : String(value)
   const { display, label, name, value: own } = value
   return textIn(display ?? label ?? name ?? own ?? JSON.stringify(value))
 }

@@ -27,11 +27,11 @@ export const keaLeases: TableFormat = {
     for (const [text, { row, cells }] of last) {
       const field = (name: string) => textOf(cells[names.indexOf(name)]).replace(/&#x2c;?/g, ',')
       const ip = readAddress(text)
-      if (ip === null) rows.refuse(row, 'address', text, 'it is no address')
+      if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
       else if (field('validlifetime') === '0')
-        rows.leaveOut(row, 'address', ip, 'its lease was given back')
+        rows.leaveOut(row, 'address', ip, 'its lease was released')
       else if (!IN_USE.test(wordOf(field('state'))))
-        rows.leaveOut(row, 'address', ip, 'it was declined, or its lease is over')
+        rows.leaveOut(row, 'address', ip, 'it was declined, or its lease has expired')
       else
         rows.lease(row, {
           ip,

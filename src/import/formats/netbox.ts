@@ -7,7 +7,7 @@ import { parseJson } from './json.js'
 
 type Named = { readonly name?: string; readonly slug?: string }
 type Choice = { readonly value?: string }
-type Thing = {
+type NetboxObject = {
   readonly name?: string
   readonly description?: string
   readonly rd?: string
@@ -33,9 +33,11 @@ type Thing = {
   readonly custom_fields?: { readonly [name: string]: unknown }
 }
 
-const readers: { readonly [endpoint: string]: (thing: Thing, row: number, rows: Rows) => void } = {
-  'ipam/vrfs': ({ name = '', rd, ...thing }, row, rows) => {
-    const { vrf: _none, customFields, ...facts } = factsOf(thing, {})
+const readers: {
+  readonly [endpoint: string]: (object: NetboxObject, row: number, rows: Rows) => void
+} = {
+  'ipam/vrfs': ({ name = '', rd, ...object }, row, rows) => {
+    const { vrf: _none, customFields, ...facts } = factsOf(object, {})
     const known = rd === undefined ? customFields : { ...customFields, rd }
     rows.add(row, { type: 'vrf', name, ...facts, customFields: known })
   },
@@ -43,57 +45,59 @@ const readers: { readonly [endpoint: string]: (thing: Thing, row: number, rows: 
   'ipam/prefixes': readPrefix,
   'ipam/ip-ranges': readRange,
   'ipam/ip-addresses': readIpAddress,
-  'ipam/vlans': ({ vid, group, ...thing }, row, rows) =>
-    readNumber('vlan', { ...thing, value: vid, pool: group?.name }, row, rows),
-  'ipam/asns': ({ asn, ...thing }, row, rows) =>
-    readNumber('asn', { ...thing, value: asn }, row, rows),
+  'ipam/vlans': ({ vid, group, ...object }, row, rows) =>
+    readNumber('vlan', { ...object, value: vid, pool: group?.name }, row, rows),
+  'ipam/asns': ({ asn, ...object }, row, rows) =>
+    readNumber('asn', { ...object, value: asn }, row, rows),
 }
 
 export const netboxApi: TextFormat = {
   kind: 'netbox',
   isIt: text => /^\s*\{\s*"netbox"\s*:/.test(text),
   read(text, rows) {
-    const { netbox } = parseJson(text) as { readonly netbox: { [endpoint: string]: Thing[] } }
+    const { netbox } = parseJson(text) as {
+      readonly netbox: { [endpoint: string]: NetboxObject[] }
+    }
     let row = 0
     for (const [endpoint, read] of Object.entries(readers)) {
       rows.sheet = endpoint
-      for (const thing of netbox[endpoint] ?? []) read(thing, ++row, rows)
+      for (const object of netbox[endpoint] ?? []) read(object, ++row, rows)
     }
   },
 }
 
-function readPrefix(thing: Thing, row: number, rows: Rows): void {
-  const { prefix = '', vlan, role, rir, site, scope, scope_type: scopeType } = thing
+function readPrefix(object: NetboxObject, row: number, rows: Rows): void {
+  const { prefix = '', vlan, role, rir, site, scope, scope_type: scopeType } = object
   const cidr = cidrOf(prefix)
   if (cidr === null) {
-    rows.refuse(row, 'network', prefix, 'it is no network')
+    rows.refuse(row, 'network', prefix, 'it is not a network')
     return
   }
   const place = site ?? scope
   const isSite = site !== undefined || scopeType === 'dcim.site'
   const links = { role: role?.slug, rir: rir?.slug, site: isSite ? place?.slug : undefined }
-  const { vrf, description, tags, customFields } = factsOf(thing, links)
+  const { vrf, description, tags, customFields } = factsOf(object, links)
   const where = { location: place?.name ?? null, vlanId: vlan?.vid ?? null }
   rows.network(row, { cidr, vrf, description, tags, customFields, ...where })
 }
 
-function readRange(thing: Thing, row: number, rows: Rows): void {
-  const [[first, length], [last]] = [ends(thing.start_address), ends(thing.end_address)]
-  const facts = factsOf(thing, { role: thing.role?.slug })
+function readRange(object: NetboxObject, row: number, rows: Rows): void {
+  const [[first, length], [last]] = [ends(object.start_address), ends(object.end_address)]
+  const facts = factsOf(object, { role: object.role?.slug })
   if (first === null || last === null)
-    rows.refuse(row, 'range', String(thing.start_address), 'one of its ends is no address')
+    rows.refuse(row, 'range', String(object.start_address), 'one of its ends is not an address')
   else if (first === last) rows.address(row, { ...facts, ip: first, prefixLength: length })
   else rows.range(row, { ...facts, first, last, prefixLength: length })
 }
 
-function readIpAddress(thing: Thing, row: number, rows: Rows): void {
-  const { address = '', dns_name: hostname = null, assigned_object: at } = thing
+function readIpAddress(object: NetboxObject, row: number, rows: Rows): void {
+  const { address = '', dns_name: hostname = null, assigned_object: at } = object
   const [ip, prefixLength] = ends(address)
   if (ip === null) {
-    rows.refuse(row, 'address', address, 'it is no address')
+    rows.refuse(row, 'address', address, 'it is not an address')
     return
   }
-  const { customFields, ...facts } = factsOf(thing, { 'ip-role': thing.role?.value })
+  const { customFields, ...facts } = factsOf(object, { 'ip-role': object.role?.value })
   const device = at?.device?.name ?? at?.virtual_machine?.name
   const holder = {
     ...(device === undefined ? {} : { device }),
@@ -105,12 +109,15 @@ function readIpAddress(thing: Thing, row: number, rows: Rows): void {
   })
 }
 
-type Numbered = Thing & { readonly value: number | undefined; readonly pool?: string | undefined }
+type Numbered = NetboxObject & {
+  readonly value: number | undefined
+  readonly pool?: string | undefined
+}
 
-function readNumber(kind: 'vlan' | 'asn', thing: Numbered, row: number, rows: Rows): void {
-  const { value, pool = null, name = null, role, site, rir } = thing
+function readNumber(kind: 'vlan' | 'asn', object: Numbered, row: number, rows: Rows): void {
+  const { value, pool = null, name = null, role, site, rir } = object
   const links = { role: role?.slug, site: site?.slug, rir: rir?.slug }
-  const { vrf: _none, ...facts } = factsOf(thing, links)
+  const { vrf: _none, ...facts } = factsOf(object, links)
   rows.add(row, { type: 'number', kind, pool, value: String(value), name, owner: null, ...facts })
 }
 
@@ -121,7 +128,7 @@ function ends(text = ''): readonly [ip: string | null, prefixLength: number | nu
 
 /** @param links references to other objects, stored as tags: tag key → slug */
 function factsOf(
-  { vrf, description, tags = [], tenant, status, custom_fields: fields = {} }: Thing,
+  { vrf, description, tags = [], tenant, status, custom_fields: fields = {} }: NetboxObject,
   links: { readonly [key: string]: string | undefined },
 ) {
   const state = status?.value === 'active' ? undefined : status?.value

@@ -20,7 +20,7 @@ export const nipap: TableFormat = {
       const cidr = cidrOf(prefix)
       if (cidr === null || !types.has(type)) {
         if (prefix !== '' && row > first)
-          rows.refuse(row, 'network', prefix, 'it is no prefix of a known type')
+          rows.refuse(row, 'network', prefix, 'it is not a prefix of a known type')
         continue
       }
       const customFields = {

@@ -101,7 +101,7 @@ function readEntry(row: number, get: Get, rows: Rows): void {
     const endMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
     if ('reason' in item) rows.leaveOut(row, item.type, item.value, item.reason)
     else if (endMs !== null && endMs <= rows.choices.nowMs)
-      rows.leaveOut(row, typeOf(entry), get('address') ?? '', 'its time is over, the file says')
+      rows.leaveOut(row, typeOf(entry), get('address') ?? '', 'it has already expired')
     else rows.add(row, item)
   } catch (error) {
     if (!(error instanceof Damaged)) throw error
@@ -163,7 +163,7 @@ function itemOf(entry: string, get: Get): Item | NotTaken {
         cidr: cidrIn(get, 'block'),
       }
     case 'region':
-      return { type: 'network', value: cidrIn(get), reason: 'an import makes no regions' }
+      return { type: 'network', value: cidrIn(get), reason: 'regions cannot be imported' }
     case 'reservation':
       return reservationIn(get)
     case 'pool':
@@ -181,7 +181,7 @@ function itemOf(entry: string, get: Get): Item | NotTaken {
         ...detailsIn(get),
       }
     default:
-      throw new Damaged(`'${short(entry)}' is no kind of entry`)
+      throw new Damaged(`'${short(entry)}' is not a known kind of entry`)
   }
 }
 
@@ -219,65 +219,65 @@ function cidrBetween(first: string, last: string): string {
   const bits = size.toString(2).length - 1
   const isCidr =
     from.family === to.family && size === 1n << BigInt(bits) && from.value % size === 0n
-  if (!isCidr) return damaged(`${first}-${last}`, 'no CIDR; write range instead of reservation')
+  if (!isCidr) return damaged(`${first}-${last}`, 'a CIDR; write range instead of reservation')
   return `${first}/${addressBits(from.family) - bits}`
 }
 
 function ipPoolIn(get: Get): Item {
   const text = get('strategy') ?? 'first'
-  const strategy = strategies.names.find(name => name === text) ?? damaged(text, 'no strategy')
+  const strategy = strategies.names.find(name => name === text) ?? damaged(text, 'a strategy')
   const [vrf, name, description] = [get('vrf'), get('pool') ?? '', get('description')]
   return { type: 'ip-pool', vrf, network: cidrIn(get), name, strategy, description }
 }
 
 function cidrIn(get: Get, field = 'network'): string {
   const text = get(field) ?? ''
-  return cidrOf(text) ?? damaged(text, 'no network')
+  return cidrOf(text) ?? damaged(text, 'a network')
 }
 
 function addressIn(text: string | null): string {
-  return readAddress(text ?? '') ?? damaged(text ?? '', 'no address')
+  return readAddress(text ?? '') ?? damaged(text ?? '', 'an address')
 }
 
 function endIn(get: Get): number | null {
   const text = get('expires_at')
   const moment = text === null ? { ms: null } : readMoment(text, null)
-  return 'ms' in moment ? moment.ms : damaged(text ?? '', 'no time')
+  return 'ms' in moment ? moment.ms : damaged(text ?? '', 'a date or time')
 }
 
 function numberIn(get: Get, field: string): number | null {
   const text = get(field)
   if (text === null) return null
-  return /^\d{1,10}$/.test(text) ? Number(text) : damaged(text, `no whole number for ${field}`)
+  return /^\d{1,10}$/.test(text) ? Number(text) : damaged(text, `a whole number for ${field}`)
 }
 
 function kindIn(get: Get): NumberKind {
   const text = get('kind')
-  return numberKinds.names.find(kind => kind === text) ?? damaged(text ?? '', 'no kind of number')
+  return numberKinds.names.find(kind => kind === text) ?? damaged(text ?? '', 'a kind of number')
 }
 
 function tagsIn(text: string | null): readonly string[] {
   if (text === null) return []
   if (!text.startsWith('[')) return text.split(/,\s*/)
   const tags = jsonIn(text) as unknown[]
-  return tags.every(tag => typeof tag === 'string') ? tags : damaged(text, 'no list of tags')
+  return tags.every(tag => typeof tag === 'string') ? tags : damaged(text, 'a list of tags')
 }
 
 function fieldsIn(text: string | null): Fields {
   if (text === null) return {}
   const fields = text.trimStart().startsWith('{') ? (jsonIn(text) as Fields) : null
   const isFlat = fields !== null && Object.values(fields).every(value => typeof value !== 'object')
-  return isFlat ? fields : damaged(text, 'no JSON object of texts, numbers and yes or no')
+  return isFlat ? fields : damaged(text, 'a JSON object of strings, numbers and booleans')
 }
 
 function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    return damaged(text, 'no JSON')
+    return damaged(text, 'JSON')
   }
 }
 
-function damaged(text: string, what: string): never {
-  throw new Damaged(`'${short(text)}' is ${what}`)
+function damaged(text: string, expected: string): never {
+  throw new Damaged(`'${short(text)}' is not ${expected}`)
 }

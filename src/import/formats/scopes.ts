@@ -29,7 +29,7 @@ export function addScope(scope: Scope, rows: Rows): void {
   const { row, name, comment, gateway } = scope
   const cidr = cidrOf(`${scope.address}/${scope.mask}`)
   if (cidr === null) {
-    rows.refuse(row, 'network', `${scope.address}/${scope.mask}`, 'it is no network')
+    rows.refuse(row, 'network', `${scope.address}/${scope.mask}`, 'it is not a network')
     return
   }
   rows.network(row, {
@@ -39,7 +39,7 @@ export function addScope(scope: Scope, rows: Rows): void {
   })
   for (const { row, ip, ...facts } of scope.reservations) {
     const address = readAddress(ip)
-    if (address === null) rows.refuse(row, 'address', ip, 'it is no address')
+    if (address === null) rows.refuse(row, 'address', ip, 'it is not an address')
     else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
   }
   for (const range of scope.ranges) addRange(scope, range, rows)
@@ -49,7 +49,12 @@ export function addScope(scope: Scope, rows: Rows): void {
 function addRange(scope: Scope, range: Ends, rows: Rows): void {
   const whole = pieceOf(range)
   if (whole === null) {
-    rows.refuse(range.row, 'range', `${range.first}-${range.last}`, 'its ends are no addresses')
+    rows.refuse(
+      range.row,
+      'range',
+      `${range.first}-${range.last}`,
+      'its start and end do not form a range',
+    )
     return
   }
   const single = scope.reservations.map(({ row, ip }) => ({ row, first: ip, last: ip }))
