@@ -9,10 +9,16 @@ import {
 } from '../ledger/index.js'
 import { short } from './fitting.js'
 import { type Cell, textOf } from './sheet.js'
+import { statusOf } from './status-words.js'
 import { isTotal } from './words.js'
 
 export type ParsedAddressCell =
-  | { readonly kind: 'address'; readonly ip: string; readonly prefixLength: number | null }
+  | {
+      readonly kind: 'address'
+      readonly ip: string
+      readonly prefixLength: number | null
+      readonly note?: string
+    }
   | { readonly kind: 'network'; readonly cidr: string; readonly note?: string }
   | {
       readonly kind: 'range'
@@ -20,7 +26,12 @@ export type ParsedAddressCell =
       readonly last: string
       readonly prefixLength: number | null
     }
-  | { readonly kind: 'unclear'; readonly result: 'left-out' | 'refused'; readonly reason: string }
+  | Unclear
+export type Unclear = {
+  readonly kind: 'unclear'
+  readonly result: 'left-out' | 'refused'
+  readonly reason: string
+}
 
 const ADDRESSES_OF_CELL_MAX = 256
 const CHANGED =
@@ -31,38 +42,61 @@ const RANGE =
   /^([0-9a-f.:]+)(\/\d{1,3})?\s*(?:-|–|—|\.\.\.?|…|\s(?:bis|to|até|à|a)\s)\s*([0-9a-f.:]+)(\/\d{1,3})?$/i
 /** Addresses mangled by a spreadsheet: `20. Oct`, `1,01E+11`, `2026-10-20`. */
 const MANGLED = /^\d{1,2}\. ?\p{L}{3,}|^\d[.,]\d+E\+\d+$|^\d{4}-\d\d-\d\d$/u
-const HAS_ADDRESS = /\d+\.\d+\.\d+\.\d+/
+const HAS_ADDRESS = /\d\.\d{1,3}\.\d{1,3}\.\d/
+/** `10.0.5`, `10..0.0.5`, `10.0.O.5`, `10 0 0 5`, `2001:db8::g` */
+const NEARLY_ADDRESS =
+  /^\W?\d[\d .,:;_-]*$|^\w{1,3}[.,] ?\d{1,3}[.,]|\d(?:[.,]\w{1,3}){2}[.,][\w?]|^[0-9a-f]{4}:[0-9a-f]{0,4}:/i
+const PLAIN_IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/
+/** The numeric keypad of a German keyboard has a comma in place of the dot. */
+const WITH_COMMAS = /^\d{1,3}(?:[.,]\d{1,3}){3}(?:\/\d{1,2})?$/
+/** `10.0.0.0 255.255.255.0`, `10.0.0.0 mask 255.255.255.0`, `10.0.0.0 (/24)` */
+const MASK_BEHIND =
+  /(?<=\d),? \(?(?:\p{L}{1,12}:? )?(255(?:\.\d{1,3}){3})\)?|(?<=\d) ?\(\/(\d{1,3})\)/gu
+/** A slash separates two addresses unless a mask follows it. */
+const LIST_SEPARATOR = / (?:und|and|et|y|e) |[ ,;&+|、]|\/(?!255\.)(?=\d{1,3}\.\d|[0-9a-f]{4}:)/i
 
 /** An empty cell gives an empty list. */
 export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
+  if (typeof cell === 'string' && PLAIN_IPV4.test(cell))
+    return [{ kind: 'address', ip: cell, prefixLength: null }]
   const text = tidy(textOf(cell))
   if (text === '') return []
   if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
-  if (text.startsWith('=')) return [unclear(NO_RESULT)]
-  if (typeof cell === 'number') return [unclear(numberFault(cell))]
-  if (cell instanceof Date || MANGLED.test(text)) return [unclear(CHANGED)]
+  if (text.startsWith('=')) return [refusal(NO_RESULT)]
+  if (typeof cell === 'number' || /^\d{4,12}$/.test(text))
+    return [refusal(numberFault(Number(text)))]
+  if (cell instanceof Date || MANGLED.test(text)) return [refusal(CHANGED)]
+  if (text.includes(',') && WITH_COMMAS.test(text)) return [readWithCommas(text)]
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
   const parts = text
     .replace(/[[\]'"]/g, ' ')
-    .split(/[\s,;]+|\s+(?:und|and)\s+/)
+    .replace(/ ?[-–—] ?| (?:bis|to) /g, '-')
+    .split(LIST_SEPARATOR)
     .filter(part => part !== '')
   if (parts.length === 0 || parts.length > ADDRESSES_OF_CELL_MAX) return [whole]
   const each = parts.map(readOne)
   return each.some(one => one.kind === 'unclear') ? [whole] : each
 }
 
+function readWithCommas(text: string): ParsedAddressCell {
+  const dotted = text.replaceAll(',', '.')
+  const parsed = readOne(dotted)
+  if (parsed.kind !== 'address' && parsed.kind !== 'network') return parsed
+  return { ...parsed, note: `${text} is read as ${dotted}` }
+}
+
 function readOne(text: string): ParsedAddressCell {
   const range = RANGE.exec(text)
   if (range !== null && !/^[0-9a-f]+$/i.test(range[1] ?? '')) return readRange(range, text)
-  const wild = /^(\d{1,3}\.\d{1,3}\.\d{1,3})\.[x*]$/i.exec(text)
+  const wild = /^(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}|\*)(?:\/24)?$/i.exec(text)
   if (wild !== null) return readWild(wild[1] ?? '', text)
   const [addressText = '', mask, ...more] = text.split('/')
   const ip = readAddress(addressText)
   if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
-  if (prefixLength === null) return unclear(`'/${short(mask)}' is not a prefix length`)
+  if (prefixLength === null) return refusal(`'/${short(mask)}' is not a prefix length`)
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
@@ -95,7 +129,8 @@ export function readAddress(text: string): string | null {
 /** Parses `24`, `/24` or `255.255.255.0`. @returns null if invalid for the address's family */
 export function readMask(text: string, ip: string): number | null {
   const bits = addressBits(ip.includes(':') ? 6 : 4)
-  const bare = text.trim().replace(/^\//, '')
+  // `255.255.255.0 (/24)` and `/24 (255.255.255.0)` say the same thing twice.
+  const bare = /^\/? ?([\d.]+)(?: ?[(/=][\d./ ]+\)?)?$/.exec(text.trim())?.[1] ?? ''
   if (/^\d{1,3}$/.test(bare)) return Number(bare) <= bits ? Number(bare) : null
   const mask = bits === 32 ? parseAddress(bare) : null
   if (mask === null || mask.family !== 4) return null
@@ -121,8 +156,8 @@ export function rangeOf(
   const from = parseAddress(first)
   const to = parseAddress(last)
   if (from === null || to === null || from.family !== to.family)
-    return unclear(`${short(first)} and ${short(last)} are not in the same address family`)
-  if (to.value < from.value) return unclear(`the range ends (${last}) before it starts (${first})`)
+    return refusal(`${short(first)} and ${short(last)} are not in the same address family`)
+  if (to.value < from.value) return refusal(`the range ends (${last}) before it starts (${first})`)
   if (to.value === from.value) return { kind: 'address', ip: first, prefixLength }
   return { kind: 'range', first, last, prefixLength }
 }
@@ -142,18 +177,19 @@ function readWild(octets: string, text: string): ParsedAddressCell {
   return { kind: 'network', cidr: `${ip}/24`, note: `${text} is read as the network ${ip}/24` }
 }
 
+/** Refuses what was probably meant as an address; other text, such as a heading, is left out. */
 function notAnAddress(text: string): ParsedAddressCell {
   const bare = text.split('/')[0] ?? ''
-  if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f:]*:[0-9a-f:]*$/i.test(bare)) {
-    const why = explainAddress(bare) ?? 'it is not an address'
-    return unclear(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
+  if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f]*:[0-9a-f:]*$/i.test(bare)) {
+    const why = explainAddress(bare) ?? `'${short(text)}' is not an address`
+    return refusal(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
   }
-  const hint = HAS_ADDRESS.test(text) ? ', although it contains one' : ''
-  return {
-    kind: 'unclear',
-    result: 'left-out',
-    reason: `'${short(text)}' is not an address${hint}`,
-  }
+  const hasAddress = HAS_ADDRESS.test(text)
+  const reason = `'${short(text)}' is not an address${hasAddress ? ', although it contains one' : ''}`
+  // "DHCP (10.0.0.100+)" says that the host has no fixed address.
+  const isRemark = text.startsWith('#') || statusOf(text.split(/[ (:]/, 1)[0] ?? '') === 'dhcp'
+  const isMistyped = !isRemark && (hasAddress || NEARLY_ADDRESS.test(text))
+  return { kind: 'unclear', result: isMistyped ? 'refused' : 'left-out', reason }
 }
 
 function numberFault(value: number): string {
@@ -162,14 +198,18 @@ function numberFault(value: number): string {
   return `${value} may stand for ${dotted}; write it with dots if that is meant`
 }
 
-function unclear(reason: string): ParsedAddressCell {
+export function refusal(reason: string): Unclear {
   return { kind: 'unclear', result: 'refused', reason }
 }
 
-/** Normalizes full-width characters and removes spaces around a slash. */
+/** Normalizes full-width characters and spaces, and joins an address to its mask with a slash. */
 function tidy(text: string): string {
   return text
     .normalize('NFKC')
-    .replace(/\s*\/\s*/g, '/')
+    .replaceAll('。', '.')
+    .replace(/\p{Cf}/gu, '')
+    .replace(/\s+/g, ' ')
+    .replace(/ ?\/ ?/g, '/')
+    .replace(MASK_BEHIND, '/$1$2')
     .trim()
 }

@@ -8,15 +8,19 @@ import {
   readAddresses,
   readMask,
 } from './address-cell.js'
+import { type AddressColumn, addressColumnsOf } from './address-columns.js'
+import { type Column, isAddress } from './column-uses.js'
 import { type DayOrder, readMoment } from './date-cell.js'
 import { joined, short } from './fitting.js'
 import type { Meaning } from './header-words.js'
-import type { Columns, Line } from './line.js'
+import { type Columns, Line } from './line.js'
 import { readMac } from './mac-cell.js'
-import { describe, tagsOf } from './other-lines.js'
+import { addNetwork, describe, nameAndDescription, networkOf, tagsOf } from './other-lines.js'
 import type { AddressItem, Fields, Rows } from './rows.js'
-import { textOf } from './sheet.js'
-import { type Status, statusOf } from './status-words.js'
+import { type SheetRow, textOf } from './sheet.js'
+import { isShortAddress, readShortAddress } from './short-address.js'
+import { placeholderOf, type Status, statusOf } from './status-words.js'
+import { networkIn, readTitles } from './titles.js'
 
 /** A row with all of these columns empty is taken to be a free address. */
 const facts: readonly Meaning[] = [
@@ -34,46 +38,103 @@ const facts: readonly Meaning[] = [
 
 /** Table-wide context. */
 type TableContext = {
-  /** Prefix length of the network named in the table's title. */
-  readonly prefixLength: number | null
+  /** The network named in the table's title. */
+  readonly network: string | null
+  /** The network named in the sheet's name, used only to complete short addresses. */
+  readonly sheetNetwork: string | null
   readonly dayOrder: DayOrder | null
 }
+
+/** Reads each address column of each row. A heading between the rows may name the network of those below it. */
+export function readAddressLines(
+  columns: readonly Column[],
+  lines: readonly SheetRow[],
+  context: TableContext,
+  rows: Rows,
+): void {
+  const readers = addressColumnsOf(columns, lines).map(one => new AddressLines(one, context, rows))
+  const [main] = readers as [AddressLines]
+  for (const source of lines) {
+    if (isHeading(source, main.columns)) {
+      main.startNetwork(readTitles([source], rows))
+      continue
+    }
+    const seen: string[] = []
+    for (const reader of readers) {
+      const line = new Line(reader.columns, source)
+      const text = line.text('address')
+      if (text === '' || seen.includes(text)) continue
+      seen.push(text)
+      reader.read(line)
+    }
+    if (seen.length > 0) continue
+    const line = new Line(main.columns, source)
+    if (facts.some(meaning => line.text(meaning) !== ''))
+      rows.leaveOut(line.row, 'address', '', 'the row has no address')
+  }
+  for (const reader of readers) reader.end()
+}
+
+/** A row whose only cell is text that names a network, such as "VLAN 20 (10.0.20.0/24)". */
+function isHeading({ cells }: SheetRow, columns: Columns): boolean {
+  const address = cells[columns.at('address')]
+  if (typeof address === 'string' && /^[\d.]+$/.test(address)) return false
+  const [text, ...others] = cells.map(textOf).filter(text => text !== '')
+  if (text === undefined || others.length > 0 || isAddress(text)) return false
+  const network = networkIn(text)
+  return network !== null && text.includes(network.slice(0, network.indexOf('/') - 1))
+}
+
+type AddressCell = Extract<ParsedAddressCell, { kind: 'address' }>
 
 /** A run of consecutive DHCP addresses. */
 type Run = { row: number; first: string; last: string; rows: number; item: AddressItem }
 
-export class AddressLines {
+/** Reads one address column. */
+class AddressLines {
+  readonly columns: Columns
+  /** The network named in the nearest title or heading. */
+  #network: string | null
+  /** The last network that had a row of its own since then; short addresses below it belong to it. */
+  #networkAbove: string | null = null
+  readonly #label: string | null
   readonly #hasFacts: boolean
   readonly #isLeases: boolean
   #run: Run | null = null
 
   constructor(
-    readonly columns: Columns,
-    readonly around: TableContext,
+    { columns, isMain, label }: AddressColumn,
+    readonly context: TableContext,
     readonly rows: Rows,
   ) {
+    this.columns = columns
+    this.#network = isMain ? context.network : null
+    this.#label = label
     this.#hasFacts = facts.some(meaning => columns.has(meaning))
     this.#isLeases = columns.has('clientId') && columns.has('expires')
   }
 
+  startNetwork(cidr: string | null): void {
+    this.#network = cidr
+    this.#networkAbove = null
+  }
+
   read(line: Line): void {
-    const parsed = withLast(readAddresses(line.cell('address')), line)
-    const value = short(textOf(line.cell('address')))
-    if (parsed.length === 0) {
-      if (facts.some(meaning => line.text(meaning) !== ''))
-        this.rows.leaveOut(line.row, 'address', '', 'the row has no address')
-      return
+    for (const one of withLast(this.#parse(line), line)) {
+      if (one.kind === 'unclear')
+        this.rows.skip(line.row, 'address', short(line.text('address')), one)
+      else this.#take(line, one)
     }
-    for (const one of parsed) {
-      if (one.kind === 'unclear') {
-        this.rows[one.result === 'refused' ? 'refuse' : 'leaveOut'](
-          line.row,
-          'address',
-          value,
-          one.reason,
-        )
-      } else this.#take(line, one)
-    }
+  }
+
+  #parse(line: Line): ParsedAddressCell[] {
+    const cell = line.cell('address')
+    if (!isShortAddress(line.text('address'))) return readAddresses(cell)
+    const hasOwnNetwork = line.text('network') !== ''
+    const network = hasOwnNetwork
+      ? networkOf(line)
+      : (this.#networkAbove ?? this.#network ?? this.context.sheetNetwork)
+    return [readShortAddress(cell, network) ?? []].flat()
   }
 
   end(): void {
@@ -91,14 +152,8 @@ export class AddressLines {
   #take(line: Line, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
     const { row } = line
     if (parsed.kind === 'network') {
-      const { vrf, customFields } = line
-      const named = joined(line.maybe('hostname'), describe(line))
-      const fields = { vrf, cidr: parsed.cidr, description: named, customFields }
-      this.rows.network(
-        row,
-        { ...fields, vlanId: line.vlan.id, location: line.maybe('location') },
-        parsed.note === undefined ? [] : [parsed.note],
-      )
+      addNetwork(line, parsed, this.rows)
+      this.#networkAbove = parsed.cidr
       return
     }
     if (parsed.kind === 'address') {
@@ -106,18 +161,17 @@ export class AddressLines {
       const isNetwork = this.columns.has('mask') && length !== null
       const network = isNetwork ? asNetwork(parsed.ip, length) : null
       if (network?.kind === 'network') this.#take(line, network)
-      else this.#takeAddress(line, parsed.ip, length)
+      else this.#takeAddress(line, { ...parsed, prefixLength: length })
       return
     }
     this.end()
     const { first, last } = parsed
-    const status = statusOf(line.text('status'))
-    if (status === 'free') {
+    if (statusIn(line) === 'free') {
       this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
       return
     }
     const prefixLength = parsed.prefixLength ?? this.#lengthBeside(line, first)
-    const description = joined(line.maybe('hostname'), describe(line))
+    const description = joined(nameAndDescription(line), this.#label)
     const { vrf, customFields } = line
     const fields = {
       vrf,
@@ -129,20 +183,23 @@ export class AddressLines {
     this.rows.range(row, { ...fields, first, last, prefixLength })
   }
 
-  #takeAddress(line: Line, ip: string, prefixLength: number | null): void {
+  #takeAddress(line: Line, address: AddressCell): void {
+    const { ip, prefixLength } = address
     if (this.#isLeases && !isReserved(line)) {
-      this.#takeLease(line, ip, prefixLength)
+      this.#takeLease(line, address)
       return
     }
-    const status = this.#isLeases ? null : statusOf(line.text('status'))
-    const free = this.#isLeases ? null : this.#freeFault(line, status)
+    const status = this.#isLeases ? null : statusIn(line)
+    const free = this.#isLeases ? null : this.#whyFree(line, status)
     if (free !== null) {
       this.end()
       this.rows.leaveOut(line.row, 'address', ip, free)
       return
     }
-    const { item, notes } = this.#item(line, ip, prefixLength)
-    const isPlain = item.hostname === null && item.mac === null && !item.isGateway
+    const { item, notes } = this.#item(line, address)
+    const isUnnamed =
+      item.hostname === null || (status === 'reserved' && placeholderOf(item.hostname) !== null)
+    const isPlain = isUnnamed && item.mac === null && !item.isGateway
     if (status === 'dhcp' && isPlain) {
       this.#extend(line.row, item)
       return
@@ -155,7 +212,8 @@ export class AddressLines {
     } else this.#add(line, item, notes)
   }
 
-  #takeLease(line: Line, ip: string, prefixLength: number | null): void {
+  #takeLease(line: Line, address: AddressCell): void {
+    const { ip } = address
     const { row } = line
     if (statusOf(line.text('status')) === 'declined') {
       const reason =
@@ -163,8 +221,8 @@ export class AddressLines {
       this.rows.leaveOut(row, 'address', ip, reason)
       return
     }
-    const { item, notes } = this.#item(line, ip, prefixLength)
-    const end = readMoment(line.cell('expires'), this.around.dayOrder)
+    const { item, notes } = this.#item(line, address)
+    const end = readMoment(line.cell('expires'), this.context.dayOrder)
     if ('fault' in end && this.rows.choices.leases) this.rows.refuse(row, 'address', ip, end.fault)
     else {
       const expiresMs = 'ms' in end ? end.ms : null
@@ -175,7 +233,7 @@ export class AddressLines {
   /** Adds the address with its expiry date, if any. */
   #add(line: Line, item: AddressItem, notes: readonly string[]): void {
     const cell = line.cell('expires')
-    const end = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.around.dayOrder)
+    const end = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.context.dayOrder)
     if ('fault' in end)
       this.rows.add(line.row, item, [
         ...notes,
@@ -186,7 +244,7 @@ export class AddressLines {
     else this.rows.add(line.row, { ...item, expiresMs: end.ms }, notes)
   }
 
-  #item(line: Line, ip: string, prefixLength: number | null) {
+  #item(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
     const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
     const device = line.maybe('device')
     // Without a host name, the device name is used instead.
@@ -206,17 +264,17 @@ export class AddressLines {
       knownOnly: false,
       vlanId: line.vlan.id,
       expiresMs: null,
-      isGateway: isGateway(line),
+      isGateway: isGateway(line, ip),
       hostname: line.maybe('hostname') ?? device,
       mac,
-      description: describe(line),
+      description: joined(describe(line), this.#label),
       owner: line.maybe('owner'),
       deviceType: line.maybe('deviceType'),
       location: line.maybe('location'),
       tags: this.#isLeases ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
       customFields,
     }
-    return { item, notes: note === undefined ? [] : [note] }
+    return { item, notes: [addressNote, note].filter(text => text !== undefined) }
   }
 
   #extend(row: number, item: AddressItem): void {
@@ -230,7 +288,7 @@ export class AddressLines {
     this.#run = { row, first: item.ip, last: item.ip, rows: 1, item }
   }
 
-  #freeFault(line: Line, status: Status | null): string | null {
+  #whyFree(line: Line, status: Status | null): string | null {
     if (status === 'free') return 'the file marks it as free'
     if (status !== null || !this.#hasFacts || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
@@ -245,11 +303,28 @@ export class AddressLines {
     if (mask !== '') return readMask(mask, ip)
     if (network[1] !== undefined && readAddress(network[0] ?? '') !== null)
       return readMask(network[1], ip)
-    return ip.includes(':') ? null : this.around.prefixLength
+    return this.#network === null || ip.includes(':') !== this.#network.includes(':')
+      ? null
+      : Number(this.#network.split('/')[1])
   }
 }
 
-function isGateway(line: Line): boolean {
+/** The status column or, if that is empty, a status written in place of all the host's details. */
+function statusIn(line: Line): Status | null {
+  if (line.text('status') !== '') return statusOf(line.text('status'))
+  let status: Status | null = null
+  for (const meaning of facts) {
+    const text = line.text(meaning)
+    if (text === '') continue
+    const placeholder = placeholderOf(text)
+    if (placeholder === null) return null
+    if (status !== 'reserved') status = placeholder
+  }
+  return status
+}
+
+function isGateway(line: Line, ip: string): boolean {
+  if (line.text('gateway') === ip) return true
   return line.is('gateway') || line.is('isGateway') || statusOf(line.text('status')) === 'gateway'
 }
 

@@ -1,5 +1,5 @@
 // One table row, with cells accessed by column meaning.
-import type { Column } from './blocks.js'
+import type { Column } from './column-uses.js'
 import { type Meaning, simplified } from './header-words.js'
 import type { Fields } from './rows.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
@@ -7,7 +7,7 @@ import { readVlan, type Vlan } from './vlan-cell.js'
 import { wordOf } from './words.js'
 
 /** Other programs' names for the default VRF. */
-const noVrf: ReadonlySet<string> = new Set(['', 'global', 'default'])
+const defaultVrfNames: ReadonlySet<string> = new Set(['', 'global', 'default'])
 const yes: ReadonlySet<string> = new Set(
   'yes y ja j true wahr vrai 1 x ✓ ✔ oui sí si sì sim 是'.split(' '),
 )
@@ -28,7 +28,7 @@ const shared: ReadonlySet<Meaning> = new Set([
 
 /** @returns null for the default VRF */
 export function vrfOf(name: string): string | null {
-  return noVrf.has(wordOf(name)) ? null : name
+  return defaultVrfNames.has(wordOf(name)) ? null : name
 }
 
 export class Columns {
@@ -42,9 +42,9 @@ export class Columns {
     const known = columns.map(({ use }, at) => [use ?? 'none', at] as const)
     this.#at = new Map(known)
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
-    const isOwn = ({ use, title }: Column) =>
+    const isPhpipamStatus = ({ use, title }: Column) =>
       use === 'status' && phpipamHeaders.has(simplified(title))
-    this.isPhpipam = this.has('section') || columns.some(isOwn)
+    this.isPhpipam = this.has('section') || columns.some(isPhpipamStatus)
   }
 
   has(meaning: Meaning): boolean {

@@ -1,10 +1,19 @@
 // Rows of tables that list networks, ranges, VLANs or VRFs.
-import { formatAddress, formatCidr, networkRange, parseCidr } from '../ledger/index.js'
-import { rangeOf, readAddress, readAddresses, readMask } from './address-cell.js'
+import { formatAddress, networkRange, parseCidr, usableRange } from '../ledger/index.js'
+import {
+  type ParsedAddressCell,
+  rangeOf,
+  readAddress,
+  readAddresses,
+  readMask,
+  refusal,
+  type Unclear,
+} from './address-cell.js'
+import { cidrOf } from './cidr-cell.js'
 import { joined, short } from './fitting.js'
 import type { Line } from './line.js'
 import type { Rows } from './rows.js'
-import { textOf } from './sheet.js'
+import { readShortAddress } from './short-address.js'
 import { type Status, statusOf } from './status-words.js'
 import { isTotal } from './words.js'
 
@@ -31,83 +40,143 @@ export function tagsOf(line: Line): string[] {
 
 export function readNetworkLine(line: Line, rows: Rows): void {
   const { row } = line
-  const text = textOf(line.cell('network'))
-  const mask = line.text('mask')
-  if (text === '') return
-  if (/\(folder\)$/.test(text)) {
+  const text = line.text('network')
+  if (text === '' && line.text('vlan') !== '')
+    rows.leaveOut(row, 'network', '', 'the row has no network')
+  else if (text.endsWith('(folder)'))
     rows.leaveOut(row, 'network', text, 'a folder has no addresses')
-    return
-  }
-  const cidr = cidrOf(mask === '' || text.includes('/') ? text : `${text}/${mask.replace('/', '')}`)
-  if (cidr === null) {
-    const [spelled] = readAddresses(line.cell('network'))
-    if (spelled?.kind === 'unclear' && spelled.result === 'left-out')
-      rows.leaveOut(row, 'network', text, spelled.reason)
-    else if (spelled?.kind === 'unclear') rows.refuse(row, 'network', text, spelled.reason)
-    else rows.refuse(row, 'network', text, 'the prefix length or mask is missing')
-    return
-  }
+  else
+    for (const network of networksOf(line)) {
+      if (network.kind === 'network') addNetwork(line, network, rows)
+      else rows.skip(row, 'network', short(text), network)
+    }
+}
+
+type NetworkCell = Extract<ParsedAddressCell, { kind: 'network' }>
+
+/** The row's network column, completed by its mask column. */
+function networksOf(line: Line): (NetworkCell | Unclear)[] {
+  const mask = line.text('mask')
+  return readAddresses(line.cell('network')).map(parsed => {
+    if (parsed.kind === 'network' || parsed.kind === 'unclear') return parsed
+    if (parsed.kind === 'range')
+      return refusal('it is a range; write the network with its prefix length')
+    const { ip } = parsed
+    if (parsed.prefixLength === null && mask === '')
+      return refusal('the prefix length or mask is missing')
+    const cidr = cidrOf(`${ip}/${parsed.prefixLength ?? readMask(mask, ip)}`)
+    if (cidr === null) return refusal(`'${short(mask)}' is not a mask or prefix length`)
+    const note = cidr.startsWith(`${ip}/`)
+      ? parsed.note
+      : `${ip} is a host address; its network ${cidr} is used`
+    return { kind: 'network', cidr, ...(note === undefined ? {} : { note }) }
+  })
+}
+
+/** @returns null unless the row names exactly one network */
+export function networkOf(line: Line): string | null {
+  const [network, ...others] = networksOf(line)
+  return network?.kind === 'network' && others.length === 0 ? network.cidr : null
+}
+
+/** Adds a network with everything that the row says about it. */
+export function addNetwork(line: Line, { cidr, note }: NetworkCell, rows: Rows): void {
   const { vlan } = line
   const owner = line.maybe('owner')
-  const gateway = readAddress(line.text('gateway').split(/[\s,;]/)[0] ?? '')
-  const item = {
-    type: 'network',
+  const vlanName = line.maybe('vlanName')
+  const gateway = gatewayOf(line, cidr)
+  const fields = {
     vrf: line.vrf,
     cidr,
-    description: describe(line) ?? line.maybe('hostname'),
-    gateway,
+    description: nameAndDescription(line) ?? vlanName,
+    gateway: gateway.ip,
     vlanId: vlan.id,
     location: line.maybe('location'),
     tags: [...tagsOf(line), ...(owner === null ? [] : [`owner=${owner}`])],
-    customFields: line.customFields,
-  } as const
-  rows.add(row, item, vlan.note === undefined ? [] : [vlan.note])
+    customFields: { ...line.customFields, ...(vlanName === null ? {} : { vlan_name: vlanName }) },
+  }
+  rows.network(
+    line.row,
+    fields,
+    [note, vlan.note, gateway.note].filter(text => text !== undefined),
+  )
 }
 
-/** Host bits are cleared; a mask may be dotted. */
-export function cidrOf(text: string): string | null {
-  const [address = '', mask = ''] = text.split('/')
-  const ip = readAddress(address.trim())
-  const length = ip === null ? null : readMask(mask, ip)
-  const cidr = length === null ? null : parseCidr(`${ip}/${length}`)
-  return cidr === null || 'reason' in cidr ? null : formatCidr(cidr)
+export function nameAndDescription(line: Line): string | null {
+  return joined(line.maybe('hostname'), describe(line))
+}
+
+/** Of several gateways, the first in the network's address family. */
+function gatewayOf(
+  line: Line,
+  cidr: string,
+): { readonly ip: string | null; readonly note?: string } {
+  const text = line.text('gateway')
+  if (text === '' || /^(?:yes|no)$/i.test(text)) return { ip: null }
+  const found = [
+    readShortAddress(line.cell('gateway'), cidr),
+    ...readAddresses(text),
+    ...readAddresses(text.split(/[\s,;]/, 1)[0]),
+  ].find(one => one?.kind === 'address' && one.ip.includes(':') === cidr.includes(':'))
+  if (found?.kind === 'address') return { ip: found.ip }
+  return {
+    ip: null,
+    note: `the gateway '${short(text)}' is not an address in ${cidr}; it is left out`,
+  }
 }
 
 export function readRangeLine(line: Line, rows: Rows): void {
-  const { row } = line
-  const [first = '', mask] = line.text('first').split('/')
-  const [last = ''] = (line.text('last') || first).split('/')
-  if (first === '') return
-  const from = readAddress(first)
-  const to = readAddress(last)
-  if (from === null || to === null) {
-    rows.refuse(row, 'range', short(`${first}-${last}`), 'one of its ends is not an address')
+  const { row, vrf } = line
+  if (line.text('first') === '') {
+    readNetworkLine(line, rows)
     return
   }
-  const around = cidrOf(line.text('network'))
-  if (around !== null) rows.network(row, { vrf: line.vrf, cidr: around })
-  if (around !== null && isWhole(around, from, to)) return
-  const prefixLength = mask === undefined ? null : readMask(mask, from)
-  const range = rangeOf(from, to, prefixLength)
+  const network = networkOf(line)
+  const range = rangeIn(line, network)
+  if (network !== null) {
+    const isOnlyNetwork = range.kind === 'range' && isWhole(network, range.first, range.last)
+    // A list of networks with their DHCP ranges has columns that a list of ranges does not.
+    if (isOnlyNetwork || line.columns.has('gateway') || line.columns.has('vlan'))
+      addNetwork(line, { kind: 'network', cidr: network }, rows)
+    else rows.network(row, { vrf, cidr: network, location: line.maybe('location') })
+    if (isOnlyNetwork) return
+  }
   const facts = {
-    vrf: line.vrf,
-    description: describe(line) ?? line.maybe('hostname'),
+    vrf,
+    description: nameAndDescription(line),
     owner: line.maybe('owner'),
+    location: line.maybe('location'),
     tags: tagsOf(line),
-    prefixLength,
     customFields: line.customFields,
   }
-  if (range.kind === 'range') rows.range(row, { ...facts, first: from, last: to })
-  else if (range.kind === 'address') rows.address(row, { ...facts, ip: from })
-  else if (range.kind === 'unclear') rows.refuse(row, 'range', `${from}-${to}`, range.reason)
+  if (range.kind === 'range') {
+    const { first, last, prefixLength } = range
+    rows.range(row, { ...facts, first, last, prefixLength })
+  } else if (range.kind === 'address')
+    rows.address(row, { ...facts, ip: range.ip, prefixLength: range.prefixLength })
+  else if (range.kind === 'unclear')
+    rows.skip(row, 'range', short(`${line.text('first')}-${line.text('last')}`), range)
 }
 
-/** Whether the range spans the whole network; network lists may include first and last address columns. */
-function isWhole(cidr: string, from: string, to: string): boolean {
-  const ends = parseCidr(cidr)
-  if ('reason' in ends) return false
-  const { first, last } = networkRange(ends)
-  return formatAddress(ends.family, first) === from && formatAddress(ends.family, last) === to
+function rangeIn(line: Line, network: string | null): ParsedAddressCell {
+  const [first = '', mask = line.text('mask')] = line.text('first').split('/')
+  const [last = ''] = (line.text('last') || first).split('/')
+  if (isTotal(first)) return { kind: 'unclear', result: 'left-out', reason: 'a row of totals' }
+  const [from, to] = [readAddress(first), readAddress(last)]
+  if (from !== null && to !== null) return rangeOf(from, to, readMask(mask, from))
+  const text = `${first}-${last}`
+  const abbreviated = readShortAddress(text, network) ?? readAddresses(text)[0]
+  return abbreviated?.kind === 'range' ? abbreviated : refusal('one of its ends is not an address')
+}
+
+/** Whether the range spans the whole network; network lists may show the first and last address, or usable address. */
+function isWhole(network: string, from: string, to: string): boolean {
+  const cidr = parseCidr(network)
+  if ('reason' in cidr) return false
+  return [networkRange(cidr), usableRange(cidr)].some(
+    ({ first, last }) =>
+      formatAddress(cidr.family, first) === from && formatAddress(cidr.family, last) === to,
+  )
 }
 
 export function readVlanLine(line: Line, rows: Rows): void {

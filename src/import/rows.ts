@@ -255,6 +255,15 @@ export class Rows {
     this.#push({ row, sheet: this.sheet, result: 'refused', type, value, reason, cells: null })
   }
 
+  skip(
+    row: number,
+    type: RowType,
+    value: string,
+    { result, reason }: Pick<SkippedRow, 'result' | 'reason'>,
+  ): void {
+    this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
+  }
+
   #push(row: ReadRow): void {
     if (++this.count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
     if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)

@@ -1,5 +1,5 @@
 // Reads generic tables, inferring from the columns what each one lists.
-import { AddressLines } from './address-lines.js'
+import { readAddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
 import type { CellCorrection } from './choices.js'
 import { orderIn } from './date-cell.js'
@@ -16,7 +16,7 @@ import {
 import type { Rows } from './rows.js'
 import type { Sheet, SheetRow } from './sheet.js'
 import { firstAtOrAfter } from './sorted.js'
-import { readTitles } from './titles.js'
+import { networkInSheetName, readTitles } from './titles.js'
 
 type Subject = {
   readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
@@ -31,7 +31,10 @@ const subjectOf = (is: Subject['is'], keeps: string): Subject => ({
 })
 /** The first of these columns found in a table determines its kind. */
 const subjects: readonly (readonly [Meaning, Subject])[] = [
-  ['first', subjectOf('range', `first last network mask section ${always}`)],
+  [
+    'first',
+    subjectOf('range', `first last network mask gateway vlan vlanName location section ${always}`),
+  ],
   [
     'address',
     subjectOf(
@@ -39,18 +42,29 @@ const subjects: readonly (readonly [Meaning, Subject])[] = [
       `address last network mask mac clientId gateway isGateway location deviceType device interface port expires vlan ${always}`,
     ),
   ],
-  ['network', subjectOf('network', `network mask gateway vlan location section ${always}`)],
+  [
+    'network',
+    subjectOf('network', `network mask gateway vlan vlanName location section ${always}`),
+  ],
   ['vlan', subjectOf('vlan', 'vlan vlanName domain hostname description comment owner')],
   ['rd', subjectOf('vrf', 'rd vrf hostname description comment')],
   ['asn', subjectOf('asn', 'asn hostname description comment owner')],
 ]
+
+const lineReaders = {
+  range: readRangeLine,
+  network: readNetworkLine,
+  vlan: readVlanLine,
+  vrf: readVrfLine,
+  asn: readAsnLine,
+}
 
 export function readTables(sheets: readonly Sheet[], rows: Rows): void {
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = blocksOf(sheet, rows.choices.columns)
     const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
-    const known = blocks.filter(block => readBlock(block, corrections, rows))
+    const known = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
     if (known.length === 0 && blocks.length > 0)
       rows.notes.push(
         `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
@@ -59,7 +73,12 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
 }
 
 /** @returns false if the table lists nothing importable */
-function readBlock(block: Block, corrections: readonly CellCorrection[], rows: Rows): boolean {
+function readBlock(
+  block: Block,
+  sheetName: string | null,
+  corrections: readonly CellCorrection[],
+  rows: Rows,
+): boolean {
   const { titles, head } = block
   const subject = subjects.find(([meaning]) =>
     block.columns.some(({ use }) => use === meaning),
@@ -71,39 +90,24 @@ function readBlock(block: Block, corrections: readonly CellCorrection[], rows: R
   })
   if (head === null)
     rows.notes.push('There is no header row, so the columns were guessed from their contents.')
-  const columns = new Columns(block.columns)
   const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
     const source = lines[firstAtOrAfter(lines, row, line => line.row)]
     return source?.row === row ? shownCells(source, places) : null
   }
-  readLines(subject.is, columns, lines, readTitles(titles, rows), rows)
+  const network = readTitles(titles, rows)
+  if (subject.is === 'address') {
+    const expiresAt = block.columns.findIndex(({ use }) => use === 'expires')
+    const dayOrder =
+      rows.choices.dayOrder ??
+      (expiresAt < 0 ? null : orderIn(lines.map(({ cells }) => cells[expiresAt])))
+    const sheetNetwork = networkInSheetName(sheetName ?? '')
+    readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
+  } else {
+    const columns = new Columns(block.columns)
+    for (const line of lines) lineReaders[subject.is](new Line(columns, line), rows)
+  }
   return true
-}
-
-function readLines(
-  is: Subject['is'],
-  columns: Columns,
-  lines: readonly SheetRow[],
-  prefixLength: number | null,
-  rows: Rows,
-): void {
-  if (is === 'address') {
-    const ends = columns.at('expires')
-    const dayOrder = rows.choices.dayOrder ?? orderIn(lines.map(({ cells }) => cells[ends]))
-    const reader = new AddressLines(columns, { prefixLength, dayOrder }, rows)
-    for (const line of lines) reader.read(new Line(columns, line))
-    reader.end()
-    return
-  }
-  const read = {
-    range: readRangeLine,
-    network: readNetworkLine,
-    vlan: readVlanLine,
-    vrf: readVrfLine,
-    asn: readAsnLine,
-  }
-  for (const line of lines) read[is](new Line(columns, line), rows)
 }
 
 /** Applies the user's cell corrections. */

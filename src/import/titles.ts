@@ -1,6 +1,7 @@
 // Extracts the network, gateway and VLAN from the title rows above a table.
 import { readAddress } from './address-cell.js'
-import { cidrOf } from './other-lines.js'
+import { cidrOf } from './cidr-cell.js'
+import { meaningOf } from './header-words.js'
 import type { Rows } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { readVlan } from './vlan-cell.js'
@@ -8,20 +9,23 @@ import { readVlan } from './vlan-cell.js'
 const OCTETS = '\\d{1,3}(?:\\.\\d{1,3}){3}'
 /** `10.0.0.0/24`, `10.0.0.0 255.255.255.0`, `10.0.0.0, Maske 255.255.255.0` */
 const NETWORK = new RegExp(
-  `(${OCTETS}|[0-9a-f:]*:[0-9a-f:]*)\\s*(?:/\\s*|[,;(]?\\s*(?:\\p{L}+:?\\s+)?(?=255\\.))(${OCTETS}|\\d{1,3})`,
+  `(${OCTETS}|[0-9a-f]{1,4}:[0-9a-f:]{1,38})\\s*(?:/\\s*|[,;(]?\\s*(?:\\p{L}+:?\\s+)?(?=255\\.))(${OCTETS}|\\d{1,3})`,
   'iu',
 )
-const VLAN = /\bvlan(?:[\s-]?id)?[:\s]*(\d+[^);,]*)/i
+const VLAN = /\bvlan(?:[\s-]?id)?[:\s]*(\d+)/i
 const GATEWAY = new RegExp(`\\b(?:gateway|gw|router|passerelle)\\b\\D{0,20}(${OCTETS})`, 'i')
 /** `Stand: 12.03.2026`, `# Exported` */
 const REMARK = /^#|^[\p{L}\d ]{1,30}:/u
+/** `192.168.1.x` */
+const WILDCARD = /\b(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}\b|\*)(?:\/24)?/i
 const DESCRIPTION_MAX = 200
+const TITLE_CHARACTERS_MAX = 1000
 
 type Title = { readonly row: number; readonly text: string }
 
-/** Adds the network named in the titles, if any. @returns its prefix length */
-export function readTitles(titles: readonly SheetRow[], rows: Rows): number | null {
-  const texts = titles.map(({ row, cells }) => ({ row, text: cells.map(textOf).join(' ').trim() }))
+/** Adds the network named in the titles, if any. @returns its CIDR */
+export function readTitles(titles: readonly SheetRow[], rows: Rows): string | null {
+  const texts = titles.map(({ row, cells }) => ({ row, text: tidy(cells.map(textOf).join(' ')) }))
   const at = texts.findIndex(({ text }) => networkIn(text) !== null)
   const named = texts[at]
   const cidr = named && networkIn(named.text)
@@ -33,19 +37,41 @@ export function readTitles(titles: readonly SheetRow[], rows: Rows): number | nu
     .replace(/[(,;\s]*\b(?:vlan|gateway|gw|router)\b.*$/i, '')
     .replace(/^[\s:)–-]+/, '')
     .trim()
-  const description = beside || titleOf(texts.slice(0, at))
+  const description = beside || (titleOf(texts.slice(0, at)) ?? nameBefore(named.text))
   rows.network(named.row, {
     cidr,
     description: description?.slice(0, DESCRIPTION_MAX) ?? null,
     gateway: readAddress(find(GATEWAY)),
     vlanId: readVlan(find(VLAN).trim()).id,
   })
-  return Number(cidr.split('/')[1])
+  return cidr
 }
 
-function networkIn(text: string): string | null {
-  const [, address, mask] = NETWORK.exec(text) ?? []
+export function networkIn(text: string): string | null {
+  const [, address, mask] = NETWORK.exec(tidy(text)) ?? []
   return address === undefined ? null : cidrOf(`${address}/${mask}`)
+}
+
+/** A sheet's name cannot contain a slash, so people write `10.0.0.0_24` or `10.0.0.0-24`. */
+export function networkInSheetName(name: string): string | null {
+  return networkIn(name.replace(/(\.\d{1,3})[ _-](\d\d)\b(?!\.)/, '$1/$2'))
+}
+
+function tidy(title: string): string {
+  return title
+    .slice(0, TITLE_CHARACTERS_MAX)
+    .replace(/\s+/g, ' ')
+    .replace(WILDCARD, '$1.0/24')
+    .trim()
+}
+
+/** The text before the network: "Servers" in `VLAN 10 - Servers (10.0.0.0/24)`. */
+function nameBefore(text: string): string | null {
+  const name = text
+    .slice(0, NETWORK.exec(text)?.index)
+    .replace(/^vlan[ -]?(?:id)?[: ]*\d+/i, '')
+    .replace(/^[ :–-]+|[ :(,–-]{1,5}$/g, '')
+  return name === '' || meaningOf(name) !== null ? null : name
 }
 
 /** The nearest title above the network that is not a remark. */

@@ -13,10 +13,12 @@ const NONE: Vlan = { id: null, name: null }
 
 export function readVlan(text: string): Vlan {
   if (text === '' || text === '0') return NONE
-  const behind = /^(.*?)\s*\((\d+)\)$/.exec(text)
-  const before = /^(?:vlan)?[\s:#–-]*(\d+)(?:\s*[-–—:]\s*(.+))?$/i.exec(text)
+  const behind = /^(.*)\((\d+)\)$/.exec(text)
+  const before = /^(?:vlan)?[\s:#–-]*(\d+)(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(
+    text.replace(/\s+/g, ' '),
+  )
   const id = Number(behind?.[2] ?? before?.[1] ?? Number.NaN)
   if (!(id >= 1 && id <= VLAN_MAX))
     return { ...NONE, note: `VLAN '${short(text)}' is not a number from 1 to ${VLAN_MAX}` }
-  return { id, name: behind?.[1] || before?.[2] || null }
+  return { id, name: behind?.[1]?.trim() || before?.[2] || before?.[3] || null }
 }

@@ -1,5 +1,5 @@
 // `aws ec2 describe-subnets` and `aws ec2 get-ipam-resource-cidrs`.
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json, parseJson } from './json.js'

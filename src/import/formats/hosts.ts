@@ -1,6 +1,6 @@
 // /etc/hosts: an address, blanks, then names.
 import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import type { TextFormat } from './format.js'
 
 const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i

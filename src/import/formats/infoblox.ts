@@ -1,8 +1,8 @@
 // Infoblox NIOS CSV, which mixes object types: a `header-NAME` row defines the columns of the `NAME` rows.
 import { rangeOf, readAddress } from '../address-cell.js'
+import { cidrOf } from '../cidr-cell.js'
 import { vrfOf } from '../line.js'
 import { readMac } from '../mac-cell.js'
-import { cidrOf } from '../other-lines.js'
 import type { Rows } from '../rows.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { readVlan } from '../vlan-cell.js'

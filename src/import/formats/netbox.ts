@@ -1,6 +1,6 @@
 // NetBox API data as collected by `ipam import --from-netbox`: one list per endpoint, with empty values omitted.
 import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import type { Fields, Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { parseJson } from './json.js'

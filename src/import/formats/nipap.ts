@@ -1,6 +1,6 @@
 // NIPAP's export-csv.py: no headers; VRF, prefix, type, node, order, customer, description.
 import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { wordOf } from '../words.js'
 import { headOf, type TableFormat } from './format.js'

@@ -1,9 +1,9 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
+import { cidrOf } from '../cidr-cell.js'
 import { readMoment } from '../date-cell.js'
 import { short } from '../fitting.js'
-import { cidrOf } from '../other-lines.js'
 import { addressFrom } from '../plan/filling.js'
 import { type Fields, type Item, type Rows, type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet, SheetRow } from '../sheet.js'

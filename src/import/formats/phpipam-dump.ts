@@ -1,6 +1,6 @@
 // phpIPAM's SQL dump. It also holds users and passwords: only the tables named here are read.
 import { formatAddress } from '../../ledger/index.js'
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import type { Rows } from '../rows.js'
 import { statusOf } from '../status-words.js'
 import type { TextFormat } from './format.js'

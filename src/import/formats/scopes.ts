@@ -1,7 +1,7 @@
 // A DHCP scope: a network with its dynamic ranges, exclusions and reservations.
 import { type Family, formatAddress, parseAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import type { Rows } from '../rows.js'
 
 export type Ends = { readonly row: number; readonly first: string; readonly last: string }

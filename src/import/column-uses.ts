@@ -1,0 +1,160 @@
+// Decides what each column holds: its header proposes a meaning, and its cells must not contradict it.
+import { readAddresses, readMask } from './address-cell.js'
+import type { ColumnUse } from './choices.js'
+import { addressLabelOf, isAboutOtherHost, macLabelOf } from './header-labels.js'
+import { type Meaning, meaningOf, simplified } from './header-words.js'
+import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
+import { isShortAddress } from './short-address.js'
+
+/** `use` is null for an unrecognized column, which is skipped. */
+export type Column = { readonly use: ColumnUse | null; readonly title: string }
+/** The user's column mappings, keyed by column title. */
+export type ChosenUses = { readonly [title: string]: ColumnUse }
+
+/** `values` are the column's first non-empty cells. */
+type Candidate = {
+  use: ColumnUse | null
+  readonly title: string
+  readonly isChosen: boolean
+  readonly values: readonly string[]
+}
+
+const SAMPLE_VALUES = 100
+const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
+const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
+const ASSIGNMENT = /^(?:static|dynamic|dhcp|reserved)$/i
+const DNS_HEADER = /dns|fqdn|hostname/
+
+export function useOf(title: string, chosen: ChosenUses): ColumnUse | null {
+  return (Object.hasOwn(chosen, title) ? chosen[title] : undefined) ?? meaningOf(title)
+}
+
+export function isAddress(cell: Cell | undefined): boolean {
+  return readAddresses(cell).some(one => one.kind !== 'unclear')
+}
+
+/** @param titles '' for a column to ignore @param hasHeaders if not, every meaning is guessed from the cells */
+export function columnsOf(
+  titles: readonly string[],
+  rows: readonly SheetRow[],
+  chosen: ChosenUses,
+  hasHeaders: boolean,
+): Column[] {
+  const columns = titles.map((title, at) => ({
+    title,
+    use: useOf(title, chosen),
+    isChosen: Object.hasOwn(chosen, title),
+    values: title === '' ? [] : sampleOf(rows, at),
+  }))
+  const open = columns.filter(({ isChosen, values }) => !isChosen && values.length > 0)
+  for (const column of open) column.use = checkedUse(column, columns)
+  for (const column of open) column.use ??= labelledUse(column, columns)
+  dropRepeatedUses(columns)
+  for (const column of open) {
+    if (column.use !== null || meaningOf(column.title) !== null) continue
+    const guessed = guess(column, hasHeaders)
+    if (!columns.some(({ use }) => use === guessed)) column.use = guessed
+  }
+  return columns.map(({ use, title }) => ({ use, title }))
+}
+
+function sampleOf(rows: readonly SheetRow[], at: number): string[] {
+  const values: string[] = []
+  for (const { cells } of rows) {
+    if (!isEmpty(cells[at]) && values.push(textOf(cells[at])) === SAMPLE_VALUES) break
+  }
+  return values
+}
+
+const mostly = (values: readonly string[], fits: (text: string) => boolean) =>
+  values.filter(fits).length > values.length / 2
+const isRepetitive = (values: readonly string[]) => new Set(values).size <= values.length / 2
+const looksLikeAddress = (text: string) => /^\d+(\.\d+){3}/.test(text) || isAddress(text)
+const isDottedMask = (text: string) => text.startsWith('255.') && readMask(text, '') !== null
+const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
+
+/** Corrects headers that have several meanings, such as "Subnet" above masks or "DNS" above name servers. */
+function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | null {
+  const { use, title, values } = column
+  const hasOther = (...uses: ColumnUse[]) =>
+    all.some(
+      other =>
+        other !== column &&
+        (uses.includes(other.use as ColumnUse) ||
+          (uses.includes('address') && addressLabelOf(other.title) !== null)) &&
+        other.values.some(looksLikeAddress),
+    )
+  switch (use) {
+    case 'network':
+      if (mostly(values, isMask)) return 'mask'
+      if (/cidr|prefix/i.test(title) && mostly(values, text => /^\d{1,3}$/.test(text)))
+        return 'mask'
+      return values.some(looksLikeAddress) || !hasOther('network') ? use : 'hostname'
+    case 'hostname':
+      if (!mostly(values, isAddress)) return use
+      return hasOther('address', 'network', 'first') || isAboutOtherHost(title) ? null : 'address'
+    case 'address':
+      return values.some(looksLikeAddress) ||
+        !hasOther('address', 'network', 'first') ||
+        (!hasOther('address') && values.some(isShortAddress))
+        ? use
+        : null
+    case 'first':
+    case 'last':
+      return values.some(text => looksLikeAddress(text) || isShortAddress(text)) ||
+        !hasOther('address', 'network')
+        ? use
+        : null
+    case 'deviceType':
+      return values.every(text => ASSIGNMENT.test(text)) &&
+        all.every(other => other.use !== 'status')
+        ? 'status'
+        : use
+    default:
+      return use
+  }
+}
+
+/** Recognizes "iLO IP" and "iLO MAC". Repeated addresses belong to something that the rows share. */
+function labelledUse({ title, values }: Candidate, all: readonly Candidate[]): Meaning | null {
+  const has = (meaning: Meaning) => all.some(({ use }) => use === meaning)
+  if (macLabelOf(title) !== null) return hasOwnAddress(title, all) ? 'mac' : null
+  if (addressLabelOf(title) === null || isAboutOtherHost(title)) return null
+  if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
+  if (has('network') && !has('address') && !has('mac') && !has('hostname')) return null
+  return has('address') && (isRepetitive(values) || has('clientId')) ? null : 'address'
+}
+
+function hasOwnAddress(macTitle: string, all: readonly Candidate[]): boolean {
+  const label = macLabelOf(macTitle)
+  return Boolean(label) && all.some(({ title }) => addressLabelOf(title) === label)
+}
+
+/** Of several columns with one meaning, the first that has values wins. A second name is kept as the device's. */
+function dropRepeatedUses(columns: readonly Candidate[]): void {
+  const rank = ({ use, title, values, isChosen }: Candidate) =>
+    (values.length > 0 ? 4 : 0) +
+    (isChosen ? 2 : 0) +
+    (use === 'hostname' && DNS_HEADER.test(simplified(title)) ? 1 : 0)
+  const taken = new Set<ColumnUse>()
+  const hasDevice = columns.some(({ use }) => use === 'device')
+  for (const column of columns.toSorted((one, other) => rank(other) - rank(one))) {
+    const { use, title, values } = column
+    if (use === null || use === 'field' || use === 'none') continue
+    if (use === 'mac' && hasOwnAddress(title, columns)) continue
+    if (taken.has(use) && !(use === 'address' && values.length > 0))
+      column.use = use === 'hostname' && !hasDevice && !taken.has('device') ? 'device' : null
+    if (column.use !== null) taken.add(column.use)
+  }
+}
+
+/** Under an unknown header among known ones, only MAC addresses are unmistakable. */
+function guess({ title, values }: Candidate, hasHeaders: boolean): Meaning | null {
+  if (mostly(values, text => MAC.test(text))) return 'mac'
+  if (hasHeaders) return null
+  if (mostly(values, isDottedMask)) return 'mask'
+  if (mostly(values, looksLikeAddress)) return isAboutOtherHost(title) ? null : 'address'
+  // Host names are mostly unique, so a column of repeated values is something else.
+  if (mostly(values, text => HOSTNAME.test(text))) return isRepetitive(values) ? null : 'hostname'
+  return mostly(values, text => text.includes(' ')) ? 'description' : null
+}

@@ -1,0 +1,39 @@
+// Joins four columns that hold one octet each into a single address column.
+import { meaningOf, simplified } from './header-words.js'
+import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
+
+const HEAD_ROWS_MAX = 20
+const OCTET_HEADER = /^(?:ip)?(?:\d(?:st|nd|rd|th)?)?(?:o[ck]t(?:ett?o?)?|byte|ip)\d?$/
+
+/** @returns the same rows if there are no such columns */
+export function withOctetsJoined(rows: readonly SheetRow[]): readonly SheetRow[] {
+  for (const [headAt, head] of rows.slice(0, HEAD_ROWS_MAX).entries()) {
+    const below = rows[headAt + 1]?.cells ?? []
+    const start = below.findIndex(
+      (_, at) => areOctets(below.slice(at, at + 4)) && areOctetHeaders(head.cells, at),
+    )
+    if (start < 0) continue
+    return rows.map((row, at) => (at < headAt ? row : joinOctets(row, start)))
+  }
+  return rows
+}
+
+function areOctets(cells: readonly Cell[]): boolean {
+  return cells.length === 4 && cells.every(cell => /^\d{1,3}\.?$/.test(textOf(cell)))
+}
+
+/** Either each column has its own header, or one address header is merged across all four. */
+function areOctetHeaders(cells: readonly Cell[], start: number): boolean {
+  const titles = [0, 1, 2, 3].map(offset => textOf(cells[start + offset]))
+  if (titles.every(title => OCTET_HEADER.test(simplified(title)))) return true
+  return meaningOf(titles[0] ?? '') === 'address' && titles.slice(1).every(isEmpty)
+}
+
+function joinOctets(row: SheetRow, start: number): SheetRow {
+  const octets = row.cells.slice(start, start + 4)
+  const isHead = areOctetHeaders(row.cells, start)
+  // A title or a total in the first of the columns stays as it is.
+  if (!isHead && octets.slice(1).every(isEmpty)) return row
+  const text = isHead ? 'IP' : octets.map(cell => textOf(cell).replace(/\.$/, '')).join('.')
+  return { ...row, cells: row.cells.toSpliced(start, 4, text, null, null, null) }
+}

@@ -1,0 +1,35 @@
+// Completes an address of which only the last octets are written (`.2`, `2`, `10-20`) from its network.
+import { type ParsedAddressCell, rangeOf, readAddress, refusal } from './address-cell.js'
+import { contains } from './cidr-cell.js'
+import type { Cell } from './sheet.js'
+import { textOf } from './sheet.js'
+
+/** Two octets need a dot in front, as `1.20` may be a number that a spreadsheet has rounded. */
+const OCTETS = '(?:(?:[x*]\\.){0,3}\\d{1,3}|(?:\\.\\d{1,3}){1,2})'
+const SHORT = new RegExp(`^(${OCTETS})(?: ?(?:-|–|—|\\.\\.|bis|to) ?(${OCTETS}))?$`, 'i')
+
+export function isShortAddress(text: string): boolean {
+  return SHORT.test(text)
+}
+
+/** @param network a CIDR, or null if the file names none @returns null if the cell is not a short address */
+export function readShortAddress(cell: Cell, network: string | null): ParsedAddressCell | null {
+  const [text, from, to] = SHORT.exec(textOf(cell)) ?? []
+  if (from === undefined) return null
+  if (network === null || network.includes(':'))
+    return refusal(`'${text}' is only the end of an address, and no IPv4 network is named for it`)
+  const [first, last] = [complete(from, network), complete(to ?? from, network)]
+  if (first === 'ambiguous' || last === 'ambiguous')
+    return refusal(`'${text}' fits more than one address in ${network}; write the whole address`)
+  if (first === null || last === null) return refusal(`'${text}' is not an address in ${network}`)
+  return rangeOf(first, last, Number(network.split('/')[1]))
+}
+
+/** @returns null if the result is not in the network */
+function complete(end: string, network: string): string | 'ambiguous' | null {
+  const [base = '', length] = network.split('/')
+  const octets = (end.match(/\d+/g) ?? []).map(Number)
+  if (Number(length) < 32 - 8 * octets.length) return 'ambiguous'
+  const ip = readAddress([...base.split('.').slice(0, -octets.length), ...octets].join('.'))
+  return ip !== null && contains(network, ip) ? ip : null
+}
