@@ -2,7 +2,7 @@
 import type { NumberKind, PlacementStrategy } from '../ledger/index.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
-import { fitted } from './fitting.js'
+import { fitted, short } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import { tooLarge } from './refusal.js'
 
@@ -184,6 +184,7 @@ const emptyRange = {
   customFields: {},
 } as const
 
+const NOTES_MAX = 100
 /** The reason given for skipping a lease when lease import is off. */
 const LEASE = 'a DHCP lease; leases are imported only on request'
 
@@ -262,6 +263,13 @@ export class Rows {
     { result, reason }: Pick<SkippedRow, 'result' | 'reason'>,
   ): void {
     this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
+  }
+
+  /** Says that a configuration includes another file. @param row null if unknown */
+  noteInclude(row: number | null, file: string): void {
+    if (this.notes.length >= NOTES_MAX) return
+    const where = row === null ? '' : `Row ${row}: `
+    this.notes.push(`${where}${short(file)} is an included file; import it separately.`)
   }
 
   #push(row: ReadRow): void {

@@ -86,7 +86,7 @@ t.test('blocks find their network in any order, and keep others out', async t =>
     { result: 'refused', reason: /in the block of row 3/ },
     { result: 'refused', reason: /in the block of row 3/ },
     { result: 'refused', reason: /not a CIDR/ },
-    { result: 'refused', reason: /no list of tags/ },
+    { result: 'refused', reason: /not a list of tags/ },
     { result: 'refused', reason: /only a pool gives out/ },
     { result: 'add', value: '10.0.0.0/16', reason: 'the file has no row for it' },
     { result: 'add', reason: 'its pool sites' },

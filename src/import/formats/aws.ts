@@ -2,7 +2,8 @@
 import { cidrOf } from '../cidr-cell.js'
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
-import { json, parseJson } from './json.js'
+import { json } from './json.js'
+import { parseJson } from './json-values.js'
 
 type Tag = { readonly Key?: string; readonly Value?: string }
 type Resource = { readonly [name: string]: unknown }

@@ -18,13 +18,15 @@ const DEPTH_MAX = 32
 export const dhcpdConf: TextFormat = {
   kind: 'dhcpd-conf',
   isIt: text =>
-    /^\s*(?:subnet6?\s+\S+\s+(?:netmask\s+\S+\s*)?\{|shared-network\s|host\s+\S+\s*\{)/m.test(text),
+    /^[ \t]*(?:subnet6?\s+\S+\s+(?:netmask\s+\S+\s*)?\{|shared-network\s|host\s+\S+\s*\{)/m.test(
+      text,
+    ),
   read: (text, rows) => readConf(parse(text), null, rows),
 }
 
 export const dhcpdLeases: TextFormat = {
   kind: 'dhcpd-leases',
-  isIt: text => /^\s*lease\s+[\d.]+\s*\{/m.test(text),
+  isIt: text => /^[ \t]*lease\s+[\d.]+\s*\{/m.test(text),
   read(text, rows) {
     // The file is append-only, so the last entry for an address or host wins.
     const leases = new Map<string, Statement>()
@@ -64,8 +66,7 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
   for (const statement of statements) {
     const { row, words, inside } = statement
     const [word, first = '', second = '', third = ''] = words
-    if (word === 'include')
-      rows.notes.push(`Row ${row}: ${first} is an included file; import it separately.`)
+    if (word === 'include') rows.noteInclude(row, first)
     else if (word === 'host') readHost(statement, rows)
     else if ((word === 'subnet' || word === 'subnet6') && inside !== null) {
       const empty = { name: '', comment: '', ranges: [], exclusions: [], reservations: [] }
@@ -86,7 +87,9 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
 }
 
 function readHost(host: Statement, rows: Rows): void {
-  const name = host.words[1] ?? null
+  // The declaration's name is only a label if the host is given a name of its own.
+  const named = host.inside?.find(({ words }) => words[1] === 'host-name')
+  const name = named?.words.at(-1) ?? host.words[1] ?? null
   const { mac } = readMac(find(host, 'hardware')?.words[2] ?? '')
   const fixed = find(host, 'fixed-address') ?? find(host, 'fixed-address6')
   const addresses = fixed?.words.slice(1) ?? []

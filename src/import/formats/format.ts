@@ -29,3 +29,17 @@ export function headOf(
       .find(isHead) ?? null
   )
 }
+
+const SAMPLE_CHARACTERS = 20_000
+
+/** The trimmed lines at the start of a file, without empty ones and comments; for detecting its format. */
+export function firstLines(text: string): string[] {
+  const lines = text.slice(0, SAMPLE_CHARACTERS).split('\n')
+  if (text.length > SAMPLE_CHARACTERS) lines.pop()
+  return lines.map(line => line.trim()).filter(line => line !== '' && !line.startsWith('#'))
+}
+
+/** Each line with its 1-based number, trimmed. */
+export function* numberedLines(text: string): Generator<readonly [row: number, line: string]> {
+  for (const [at, line] of text.split('\n').entries()) yield [at + 1, line.trim()]
+}

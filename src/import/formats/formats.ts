@@ -1,19 +1,27 @@
 // All formats other than plain tables. The first one to recognize a file reads it.
+import { ansibleInventory } from './ansible.js'
 import { awsSubnets } from './aws.js'
+import { azureNetworks } from './azure.js'
 import { dhcpdConf, dhcpdLeases } from './dhcpd.js'
+import { dnsmasqConf, dnsmasqHosts } from './dnsmasq.js'
+import { dnsmasqLeases } from './dnsmasq-leases.js'
 import type { TableFormat, TextFormat } from './format.js'
 import { hosts } from './hosts.js'
 import { infoblox } from './infoblox.js'
 import { json } from './json.js'
 import { keaLeases } from './kea.js'
+import { keaConfig } from './kea-config.js'
+import { mikrotik } from './mikrotik.js'
+import { neighborTable } from './neighbors.js'
 import { netboxApi } from './netbox.js'
 import { netsh } from './netsh.js'
 import { netshClients } from './netsh-clients.js'
 import { nipap } from './nipap.js'
-import { nmapGreppable, nmapXml } from './nmap.js'
+import { nmapGreppable, nmapNormal, nmapXml } from './nmap.js'
 import { ownJson, ownTable } from './own.js'
 import { phpipamDump } from './phpipam-dump.js'
 import { windowsDhcp } from './windows-dhcp.js'
+import { yaml } from './yaml.js'
 import { zoneFile } from './zone-file.js'
 
 export const textFormats: readonly TextFormat[] = [
@@ -21,15 +29,25 @@ export const textFormats: readonly TextFormat[] = [
   netboxApi,
   nmapXml,
   windowsDhcp,
+  keaConfig,
   awsSubnets,
+  azureNetworks,
   json,
   phpipamDump,
   netsh,
   netshClients,
+  nmapNormal,
   nmapGreppable,
   dhcpdLeases,
   dhcpdConf,
+  dnsmasqConf,
+  dnsmasqHosts,
+  dnsmasqLeases,
+  mikrotik,
+  ansibleInventory,
+  neighborTable,
   zoneFile,
+  yaml,
   hosts,
 ]
 export const tableFormats: readonly TableFormat[] = [ownTable, infoblox, keaLeases, nipap]

@@ -3,7 +3,7 @@ import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import type { Fields, Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
-import { parseJson } from './json.js'
+import { parseJson } from './json-values.js'
 
 type Named = { readonly name?: string; readonly slug?: string }
 type Choice = { readonly value?: string }

@@ -1,7 +1,7 @@
 // nmap scan results; imports the hosts that responded.
 import { readAddress } from '../address-cell.js'
 import { readMac } from '../mac-cell.js'
-import type { TextFormat } from './format.js'
+import { numberedLines, type TextFormat } from './format.js'
 import { parseXml } from './xml.js'
 
 const HOST_DOWN = 'it did not answer, which says nothing about who has the address'
@@ -22,6 +22,42 @@ export const nmapXml: TextFormat = {
       const name = names.find(({ type }) => type === 'PTR') ?? names[0]
       const { mac } = readMac(addresses.find(({ addrtype }) => addrtype === 'mac')?.addr ?? '')
       rows.address(host.row, { ip, hostname: name?.name ?? null, mac })
+    }
+  },
+}
+
+const REPORT = /^Nmap scan report for (\S+)(?: \((\S+)\))?( \[host down)?/
+
+/** What nmap prints, or saves with `-oN`. */
+export const nmapNormal: TextFormat = {
+  kind: 'nmap',
+  isIt: text => /^Nmap scan report for /m.test(text.slice(0, 20_000)),
+  read(text, rows) {
+    const hosts: {
+      row: number
+      ip: string
+      hostname: string | null
+      mac: string | null
+      isUp: boolean
+    }[] = []
+    for (const [row, line] of numberedLines(text)) {
+      const [, target, address, down] = REPORT.exec(line) ?? []
+      const ip = readAddress(address ?? target ?? '')
+      const host = hosts.at(-1)
+      if (ip !== null)
+        hosts.push({
+          row,
+          ip,
+          hostname: (address && target) ?? null,
+          mac: null,
+          isUp: down === undefined,
+        })
+      else if (host !== undefined && line.startsWith('MAC Address: '))
+        host.mac = readMac(line.split(' ')[2] ?? '').mac
+    }
+    for (const { row, isUp, ...host } of hosts) {
+      if (isUp) rows.address(row, host)
+      else rows.leaveOut(row, 'address', host.ip, HOST_DOWN)
     }
   },
 }

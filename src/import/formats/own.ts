@@ -8,7 +8,7 @@ import { addressFrom } from '../plan/filling.js'
 import { type Fields, type Item, type Rows, type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet, SheetRow } from '../sheet.js'
 import type { TableFormat, TextFormat } from './format.js'
-import { parseJson } from './json.js'
+import { parseJson } from './json-values.js'
 
 /** Reads a field of one record. @returns null if it is empty */
 type Get = (field: string) => string | null

@@ -1,10 +1,25 @@
 // A DHCP scope: a network with its dynamic ranges, exclusions and reservations.
-import { type Family, formatAddress, parseAddress } from '../../ledger/index.js'
+import {
+  type Family,
+  formatAddress,
+  networkRange,
+  parseAddress,
+  parseCidr,
+  usableRange,
+} from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import type { Rows } from '../rows.js'
+import { short } from '../fitting.js'
+import type { NetworkItem, Rows } from '../rows.js'
 
 export type Ends = { readonly row: number; readonly first: string; readonly last: string }
+export type Reservation = {
+  readonly row: number
+  readonly ip: string
+  readonly mac: string | null
+  readonly hostname: string | null
+  readonly description: string | null
+}
 export type Scope = {
   readonly row: number
   readonly address: string
@@ -13,13 +28,7 @@ export type Scope = {
   readonly comment: string
   readonly ranges: Ends[]
   readonly exclusions: Ends[]
-  readonly reservations: {
-    readonly row: number
-    readonly ip: string
-    readonly mac: string | null
-    readonly hostname: string | null
-    readonly description: string | null
-  }[]
+  readonly reservations: Reservation[]
   gateway: string | null
 }
 
@@ -37,16 +46,51 @@ export function addScope(scope: Scope, rows: Rows): void {
     description: [name, comment].filter(Boolean).join('\n') || null,
     gateway,
   })
-  for (const { row, ip, ...facts } of scope.reservations) {
-    const address = readAddress(ip)
-    if (address === null) rows.refuse(row, 'address', ip, 'it is not an address')
-    else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
-  }
-  for (const range of scope.ranges) addRange(scope, range, rows)
+  for (const reservation of scope.reservations) addReservation(reservation, rows)
+  const reserved = scope.reservations.map(({ row, ip }) => ({ row, first: ip, last: ip }))
+  const holes = [
+    ...scope.exclusions,
+    ...reserved,
+    { row, first: gateway ?? '', last: gateway ?? '' },
+  ]
+    .flatMap(hole => pieceOf(hole) ?? [])
+    .sort((one, other) => (one.first < other.first ? -1 : 1))
+  for (const range of scope.ranges) addDynamicRange(range, rows, holes)
 }
 
-/** Adds a range, minus the exclusions, reservations and gateway. */
-function addRange(scope: Scope, range: Ends, rows: Rows): void {
+/** Refuses the row if the text is not a network. */
+export function addNetwork(
+  row: number,
+  text: string,
+  fields: Partial<NetworkItem>,
+  rows: Rows,
+): void {
+  const cidr = cidrOf(text)
+  if (cidr === null) rows.refuse(row, 'network', short(text), 'it is not a network')
+  else rows.network(row, { ...fields, cidr })
+}
+
+export function addReservation({ row, ip, ...facts }: Reservation, rows: Rows): void {
+  const address = readAddress(ip)
+  if (address === null) rows.refuse(row, 'address', ip, 'it is not an address')
+  else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
+}
+
+/** A pool is `first - last`, or a CIDR; the latter may cover addresses of the subnet that no host can use. */
+export function endsOfPool(row: number, pool: string, subnet: string): Ends {
+  const [cidr, outer] = [parseCidr(pool.replaceAll(' ', '')), parseCidr(subnet)]
+  if (!pool.includes('/') || 'reason' in cidr || 'reason' in outer) {
+    const [first = '', last = first] = pool.split('-').map(end => end.trim())
+    return { row, first, last }
+  }
+  const [own, usable] = [networkRange(cidr), usableRange(outer)]
+  const first = own.first + 1n === usable.first ? usable.first : own.first
+  const last = own.last - 1n === usable.last ? usable.last : own.last
+  return { row, first: formatAddress(cidr.family, first), last: formatAddress(cidr.family, last) }
+}
+
+/** @param holes exclusions, reservations and the gateway, in ascending order */
+export function addDynamicRange(range: Ends, rows: Rows, holes: readonly Piece[] = []): void {
   const whole = pieceOf(range)
   if (whole === null) {
     rows.refuse(
@@ -57,21 +101,16 @@ function addRange(scope: Scope, range: Ends, rows: Rows): void {
     )
     return
   }
-  const single = scope.reservations.map(({ row, ip }) => ({ row, first: ip, last: ip }))
-  const gateway = scope.gateway ?? ''
-  const holes = [...scope.exclusions, ...single, { row: 0, first: gateway, last: gateway }]
-    .flatMap(hole => pieceOf(hole) ?? [])
-    .sort((one, other) => (one.first < other.first ? -1 : 1))
   let from = whole.first
   const { family } = whole
   for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last
-    if (last >= from) push(range.row, { family, first: from, last }, rows)
+    if (last >= from) addPiece(range.row, { family, first: from, last }, rows)
     if (hole.last >= from) from = hole.last + 1n
   }
 }
 
-function push(row: number, { family, first, last }: Piece, rows: Rows): void {
+function addPiece(row: number, { family, first, last }: Piece, rows: Rows): void {
   const common = { description: 'DHCP', tags: ['status=dhcp'] }
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
   if (from === to) rows.address(row, { ip: from, ...common })

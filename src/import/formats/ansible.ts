@@ -1,0 +1,47 @@
+// An Ansible inventory in INI form. A host's groups become tags.
+import { readAddress } from '../address-cell.js'
+import { short } from '../fitting.js'
+import { firstLines, numberedLines, type TextFormat } from './format.js'
+
+const GROUP = /^\[([a-z_][\w-]*)(:vars|:children)?\]$/i
+const ADDRESS_VARIABLE = /\sansible_(?:ssh_)?host=["']?([^\s"']+)/
+
+type Host = { readonly row: number; address: string; readonly groups: Set<string> }
+
+export const ansibleInventory: TextFormat = {
+  kind: 'ansible',
+  isIt(text) {
+    const [first = '', ...others] = firstLines(text).filter(line => !line.startsWith(';'))
+    return (
+      GROUP.test(first) ||
+      [first, ...others].some(line => /^[\w.-]+\s/.test(line) && ADDRESS_VARIABLE.test(line))
+    )
+  },
+  read(text, rows) {
+    for (const [name, { row, address, groups }] of hostsIn(text)) {
+      const ip = readAddress(address.replace(/^([\d.]+):\d+$/, '$1'))
+      const tags = [...groups].map(group => `group=${group}`)
+      if (ip !== null) rows.address(row, { ip, hostname: name === address ? null : name, tags })
+      else if (/^\d+\.\d+\./.test(address))
+        rows.refuse(row, 'address', short(address), 'it is not an address')
+      else
+        rows.leaveOut(row, 'address', short(address), 'it is a name, and names are not looked up')
+    }
+  },
+}
+
+/** A host may be listed in several groups, with its address in only one of them. */
+function hostsIn(text: string): Map<string, Host> {
+  const hosts = new Map<string, Host>()
+  let section: RegExpExecArray | null = null
+  for (const [row, line] of numberedLines(text)) {
+    section = GROUP.exec(line) ?? section
+    if (/^(?:[#;[]|$)/.test(line) || section?.[2] !== undefined) continue
+    const [name = ''] = line.split(/\s/, 1)
+    const host = hosts.get(name) ?? { row, address: name, groups: new Set() }
+    host.address = ADDRESS_VARIABLE.exec(line)?.[1] ?? host.address
+    if (section?.[1] !== undefined) host.groups.add(section[1])
+    hosts.set(name, host)
+  }
+  return hosts
+}

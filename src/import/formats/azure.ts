@@ -1,0 +1,79 @@
+// `az network vnet list`, `vnet show` and `vnet subnet list`, and the same from Azure's REST API.
+import { networkRange, parseCidr } from '../../ledger/index.js'
+import type { NetworkItem, Rows } from '../rows.js'
+import type { TextFormat } from './format.js'
+import { json } from './json.js'
+import {
+  isObject,
+  type JsonObject,
+  objectsIn,
+  parseJson,
+  stringIn,
+  stringsIn,
+} from './json-values.js'
+import { addNetwork } from './scopes.js'
+
+export const azureNetworks: TextFormat = {
+  kind: 'azure',
+  isIt: text =>
+    json.isIt(text) &&
+    /"addressSpace"\s*:\s*\{|\/virtualNetworks\/[^/"]+\/subnets\//.test(text) &&
+    /"addressPrefix(?:es)?"/.test(text),
+  read(text, rows) {
+    const response = parseJson(text)
+    const vnets = resourcesIn((isObject(response) && response.value) || response)
+    const names = vnets.map(({ name }) => name)
+    const hasOverlap = overlap(vnets.map(prefixesOf))
+    const isNameShared = new Set(names).size < names.length
+    for (const [at, vnet] of vnets.entries()) {
+      const name = isNameShared
+        ? `${vnet.resourceGroup ?? at + 1}/${vnet.name}`
+        : stringIn(vnet.name)
+      const common = { vrf: hasOverlap ? name : null, location: stringIn(vnet.location) }
+      for (const resource of [vnet, ...resourcesIn(vnet.subnets)])
+        readResource(at + 1, resource, common, rows)
+    }
+    if (hasOverlap) rows.notes.push('Some virtual networks overlap, so each gets its own VRF.')
+  },
+}
+
+/** The REST API nests under `properties` what the command line prints at the top. */
+function resourcesIn(value: unknown): JsonObject[] {
+  return objectsIn(value).map(resource => ({ ...objectsIn(resource.properties)[0], ...resource }))
+}
+
+function prefixesOf(resource: JsonObject): string[] {
+  const [space = resource] = objectsIn(resource.addressSpace)
+  return stringsIn(space.addressPrefix ?? space.addressPrefixes)
+}
+
+function readResource(
+  row: number,
+  resource: JsonObject,
+  common: Partial<NetworkItem>,
+  rows: Rows,
+): void {
+  const tags = Object.entries(objectsIn(resource.tags)[0] ?? {}).map(
+    ([key, value]) => `${key}=${value}`,
+  )
+  const id = stringIn(resource.id)
+  const fields = {
+    ...common,
+    description: stringIn(resource.name),
+    tags,
+    customFields: id === null ? {} : { azure_id: id },
+  }
+  for (const prefix of prefixesOf(resource)) addNetwork(row, prefix, fields, rows)
+}
+
+function overlap(prefixes: readonly (readonly string[])[]): boolean {
+  const ranges = prefixes
+    .flat()
+    .map(text => parseCidr(text))
+    .flatMap(cidr => ('reason' in cidr ? [] : [{ family: cidr.family, ...networkRange(cidr) }]))
+    .sort((one, other) => one.family - other.family || Number(one.first - other.first))
+  return ranges.some(({ family, last }, at) => {
+    const next = ranges[at + 1]
+    return next?.family === family && next.first <= last
+  })
+}

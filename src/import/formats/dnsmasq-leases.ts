@@ -1,0 +1,29 @@
+// dnsmasq's lease file: expiry, MAC (or IAID for IPv6), address, name and client id.
+import { readAddress } from '../address-cell.js'
+import { short } from '../fitting.js'
+import { readMac } from '../mac-cell.js'
+import { firstLines, numberedLines, type TextFormat } from './format.js'
+
+/** The expiry is in seconds since 1970; 0 means never. */
+const LEASE = /^(0|\d{9,11}) (\S+) ([0-9a-f.:]{3,45}) (\S+) \S+$/i
+const isEntry = (line: string) => line !== '' && !line.startsWith('duid ')
+
+export const dnsmasqLeases: TextFormat = {
+  kind: 'dnsmasq-leases',
+  isIt: text => LEASE.test(firstLines(text).find(isEntry) ?? ''),
+  read(text, rows) {
+    for (const [row, line] of numberedLines(text)) {
+      if (!isEntry(line)) continue
+      const [, seconds, mac = '', address = '', name = '*'] = LEASE.exec(line) ?? []
+      const ip = readAddress(address)
+      if (ip === null) rows.refuse(row, 'address', short(line), 'the line is not a lease')
+      else
+        rows.lease(row, {
+          ip,
+          expiresMs: Number(seconds) * 1000 || null,
+          hostname: name === '*' ? null : name,
+          mac: readMac(mac).mac,
+        })
+    }
+  },
+}

@@ -1,0 +1,128 @@
+// dnsmasq's configuration, and its dhcp-hostsdir files, which hold the values of dhcp-host options.
+import { readAddress, readMask } from '../address-cell.js'
+import { cidrOf, contains } from '../cidr-cell.js'
+import { short } from '../fitting.js'
+import { readMac } from '../mac-cell.js'
+import type { Rows } from '../rows.js'
+import { firstLines, numberedLines, type TextFormat } from './format.js'
+import { addDynamicRange, addReservation } from './scopes.js'
+
+type Option = { readonly row: number; readonly name: string; readonly values: readonly string[] }
+
+const KNOWN_OPTION = /^(?:dhcp-range|dhcp-host|host-record) ?=|^address ?= ?\//m
+const MAC = /^(?:\d\d-)?(?:[0-9a-f*]{1,2}[:-]){5}[0-9a-f*]{1,2}$/i
+/** Tags, client ids, lease times and keywords: the values that are neither an address nor a name. */
+const SETTING = /^(?:(?:set|tag|net|id|constructor):|\d+[smhdw]?$|infinite$|ignore$)/i
+const NUMERIC = /^\[|^[\d.]+$/
+/** Each gateway is compared with each network, so their number is limited. */
+const GATEWAYS_MAX = 1000
+
+export const dnsmasqConf: TextFormat = {
+  kind: 'dnsmasq',
+  isIt: text => KNOWN_OPTION.test(text),
+  read(text, rows) {
+    const options = [...numberedLines(text)].map(([row, line]) => optionOf(row, line))
+    const gateways = options.flatMap(gatewayOf).slice(0, GATEWAYS_MAX)
+    for (const option of options) {
+      const { row, name, values } = option
+      if (name === 'dhcp-range') readRange(option, gateways, rows)
+      else if (name === 'dhcp-host') readHost(row, values, rows)
+      else if (name === 'host-record') readNames(row, values, rows)
+      else if (name === 'address') readNames(row, values[0]?.split('/') ?? [], rows)
+      else if (/^(?:conf-(?:file|dir)|dhcp-hosts(?:file|dir)|addn-hosts)$/.test(name))
+        rows.noteInclude(row, values[0] ?? '')
+    }
+  },
+}
+
+export const dnsmasqHosts: TextFormat = {
+  kind: 'dnsmasq',
+  isIt(text) {
+    const lines = firstLines(text).map(valuesOf)
+    return lines.some(values => values.some(isAddress)) && lines.every(isHostLine)
+  },
+  read(text, rows) {
+    for (const [row, line] of numberedLines(text))
+      if (line !== '' && !line.startsWith('#')) readHost(row, valuesOf(line), rows)
+  },
+}
+
+const isAddress = (value: string) => readAddress(value) !== null
+const isName = (value: string) => !MAC.test(value) && !SETTING.test(value) && !NUMERIC.test(value)
+
+/** A table without headers may start with a MAC too, but has more than one column of text. */
+function isHostLine(values: readonly string[]): boolean {
+  const [first = ''] = values
+  const names = values.filter(isName)
+  return (
+    (MAC.test(first) || first.startsWith('id:')) && names.length <= 1 && !names[0]?.includes(' ')
+  )
+}
+
+function optionOf(row: number, line: string): Option {
+  const at = line.indexOf('=')
+  return { row, name: line.slice(0, Math.max(at, 0)).trim(), values: valuesOf(line.slice(at + 1)) }
+}
+
+function valuesOf(text: string): string[] {
+  const [content = ''] = text.split(/\s#/, 1)
+  return content
+    .split(',')
+    .map(value => value.trim())
+    .filter(value => value !== '')
+}
+
+function gatewayOf({ name, values }: Option): string[] {
+  if (!name.startsWith('dhcp-option')) return []
+  const at = values.findIndex(value => /^(?:option:|\d+$)/.test(value))
+  const ip = /^(?:3|option:router)$/.test(values[at] ?? '')
+    ? readAddress(values[at + 1] ?? '')
+    : null
+  return ip === null ? [] : [ip]
+}
+
+/** `[tags,]start[,end or mode][,mask[,broadcast]][,lease time]`; without a mask, the network is unknown. */
+function readRange({ row, values }: Option, gateways: readonly string[], rows: Rows): void {
+  const [first = '', ...others] = values.slice(
+    values.findIndex(value => /^[\d.]{7}|^[0-9a-f]{0,4}:[0-9a-f]{0,4}(?::|$)/i.test(value)),
+  )
+  if (values.some(value => value.startsWith('constructor:'))) {
+    rows.leaveOut(row, 'range', first, 'its prefix comes from an interface, and is not in the file')
+    return
+  }
+  const isIpv6 = first.includes(':')
+  const mask = others.find(
+    value => (isIpv6 ? /^\d+$/ : /^255\./).test(value) && readMask(value, first) !== null,
+  )
+  const cidr = cidrOf(`${first}/${mask ?? (isIpv6 ? 64 : '')}`)
+  if (cidr !== null)
+    rows.network(row, { cidr, gateway: gateways.find(ip => contains(cidr, ip)) ?? null })
+  const [last = ''] = others
+  if (!/^(?:static|proxy|ra-\w+|slaac|off-link)$/.test(last) && (!isIpv6 || last.includes(':')))
+    addDynamicRange({ row, first, last }, rows)
+  else if (cidr === null) rows.leaveOut(row, 'range', first, 'it has neither an end nor a mask')
+}
+
+function readHost(row: number, values: readonly string[], rows: Rows): void {
+  const hostname = values.find(isName) ?? null
+  const { mac } = readMac(values.find(value => MAC.test(value)) ?? '')
+  const addresses = values.filter(value => NUMERIC.test(value) && !SETTING.test(value))
+  if (addresses.length === 0)
+    rows.leaveOut(row, 'address', short(hostname ?? mac ?? ''), 'it has no fixed address')
+  for (const ip of addresses) {
+    if (ip.startsWith('[::'))
+      rows.leaveOut(row, 'address', short(ip), 'its prefix is not in the file')
+    else addReservation({ row, ip, mac, hostname, description: null }, rows)
+  }
+}
+
+/** As in a zone file, a name may point to someone else's machine. */
+function readNames(row: number, values: readonly string[], rows: Rows): void {
+  const [hostname = null, ...aliases] = values.filter(
+    value => value !== '' && !isAddress(value) && isName(value),
+  )
+  const description = aliases.length === 0 ? null : `also ${aliases.join(', ')}`
+  for (const ip of values.map(readAddress))
+    if (ip !== null && !/^(?:0\.0\.0\.0$|127\.|::1?$)/.test(ip))
+      rows.address(row, { ip, hostname, description, knownOnly: true })
+}

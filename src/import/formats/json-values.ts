@@ -1,0 +1,49 @@
+// Parses JSON leniently, and reads values whose shape is not guaranteed.
+import { FileRefused } from '../refusal.js'
+
+export type JsonObject = { readonly [name: string]: unknown }
+
+/** Strings are matched too, so that what is inside them is left alone. Both may be unterminated. */
+const STRING = /"(?:[^"\\\n]|\\.)*"?/.source
+const STRING_OR_COMMENT = new RegExp(`(${STRING})|(?://|#)[^\\n]*|/\\*[^]*?(?:\\*/|$)`, 'g')
+const STRING_OR_TRAILING_COMMA = new RegExp(`(${STRING})|,(?=\\s*[}\\]])`, 'g')
+
+/**
+ * Allows comments, trailing commas, or one object per line.
+ * @param preprocess removes a format's own extensions, once the comments are gone
+ * @throws FileRefused
+ */
+export function parseJson(text: string, preprocess = (code: string) => code): unknown {
+  const attempts = [
+    () => text,
+    () => preprocess(text.replace(STRING_OR_COMMENT, '$1')).replace(STRING_OR_TRAILING_COMMA, '$1'),
+    () => `[${text.trim().replace(/\}[ \t]*\n\s*\{/g, '},{')}]`,
+  ]
+  for (const attempt of attempts) {
+    try {
+      return JSON.parse(attempt())
+    } catch {
+      // Try the next variant.
+    }
+  }
+  throw new FileRefused('file-not-readable', 'The JSON is damaged or was cut off.')
+}
+
+export function isObject(value: unknown): value is JsonObject {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
+/** The objects in a list, or the value itself if it is one. */
+export function objectsIn(value: unknown): JsonObject[] {
+  return [value].flat().filter(isObject)
+}
+
+/** The non-empty strings in a list, or the value itself if it is one. */
+export function stringsIn(value: unknown): string[] {
+  return [value].flat().flatMap(one => stringIn(one) ?? [])
+}
+
+/** @returns null unless the value is a non-empty string */
+export function stringIn(value: unknown): string | null {
+  return typeof value === 'string' && value !== '' ? value : null
+}

@@ -1,0 +1,57 @@
+// ARP and neighbor tables: `arp -a` on Linux, macOS and Windows, `arp -n`, `ip neigh`, and Cisco's `show ip arp`.
+import { readAddress } from '../address-cell.js'
+import { short } from '../fitting.js'
+import { readMac } from '../mac-cell.js'
+import { firstLines, numberedLines, type TextFormat } from './format.js'
+
+const IP = '(?<ip>[0-9a-f]{1,4}[.:][0-9a-f.:]{1,40})'
+const layouts = [
+  `(?<name>\\S+) \\(${IP}\\) (?:at|auf|à|en) (?<mac>\\S+)`,
+  `${IP} (?:dev \\S+ )?lladdr (?<mac>\\S+)`,
+  `${IP} (?:dev \\S+ )?(?:router )?(?:FAILED|INCOMPLETE)$`,
+  `${IP} (?:ether (?<mac>\\S+) [CMP]|\\(incomplete\\))`,
+  `Internet ${IP} [\\d-]+ (?<mac>\\S+) ARPA`,
+  // Windows translates the last word, but always starts it the same way.
+  `${IP} (?<mac>(?:[0-9a-f]{2}-){5}[0-9a-f]{2}) (?:d[yi]n[aá]mi|[eé]?st[aá]ti|invalid|ungültig|动态|静态)\\S*$`,
+].map(layout => new RegExp(`^${layout}`, 'i'))
+/** Windows heads each interface's list with its own address. */
+const INTERFACE = / --- 0x[0-9a-f]+$/i
+/** The lowest bit of the first byte marks a multicast or broadcast MAC. */
+const GROUP_MAC = /^.[13579bdf]/
+
+export const neighborTable: TextFormat = {
+  kind: 'arp',
+  isIt(text) {
+    const lines = firstLines(text).filter(hasAddress)
+    return lines.filter(line => entryOf(line) !== undefined).length > lines.length / 2
+  },
+  read(text, rows) {
+    for (const [row, line] of numberedLines(text)) {
+      if (!hasAddress(line)) continue
+      const entry = entryOf(line)
+      const ip = readAddress(entry?.ip ?? '')
+      const { mac } = readMac(entry?.mac ?? '')
+      if (ip === null) rows.refuse(row, 'address', short(line), 'the line is not a neighbor entry')
+      else if (mac === null) rows.leaveOut(row, 'address', ip, 'no host answered at this address')
+      else if (GROUP_MAC.test(mac))
+        rows.leaveOut(row, 'address', ip, 'it is a broadcast or multicast address')
+      else if (/^(?:fe80:|169\.254\.)/.test(ip))
+        rows.leaveOut(row, 'address', ip, 'it is a link-local address')
+      else
+        rows.address(row, { ip, mac, hostname: entry?.name === '?' ? null : (entry?.name ?? null) })
+    }
+  },
+}
+
+function hasAddress(line: string): boolean {
+  return (
+    /\d\.\d{1,3}\.\d{1,3}\.\d|^[0-9a-f]{4}:/i.test(line) &&
+    !INTERFACE.test(line) &&
+    !line.startsWith('#')
+  )
+}
+
+function entryOf(line: string): { readonly [name: string]: string | undefined } | undefined {
+  const spaced = line.replace(/\s+/g, ' ')
+  return layouts.find(layout => layout.test(spaced))?.exec(spaced)?.groups
+}

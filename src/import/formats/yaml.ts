@@ -1,0 +1,45 @@
+// YAML, such as an Ansible inventory; read like generic JSON.
+import { createRequire } from 'node:module'
+import { FileRefused } from '../refusal.js'
+import { firstLines, type TextFormat } from './format.js'
+import { readLists } from './json.js'
+
+/** The parser needs many times the text's size in memory. */
+const MEBIBYTES_MAX = 8
+const KEY = /^(?:- +)?["']?[\w.-]+["']?:(?: |$)/
+
+/** Loaded lazily, as few files need it. */
+const library = (): typeof import('yaml') => createRequire(import.meta.url)('yaml')
+
+export const yaml: TextFormat = {
+  kind: 'yaml',
+  isIt(text) {
+    const lines = firstLines(text).filter(line => line !== '---')
+    const fitting = lines.filter(line => KEY.test(line) || line.startsWith('- '))
+    return KEY.test(lines[0] ?? '') && fitting.length > Math.max(1, lines.length * 0.8)
+  },
+  read: (text, rows) => readLists(parseYaml(text), rows),
+}
+
+/** @throws FileRefused */
+function parseYaml(text: string): unknown {
+  if (text.length > MEBIBYTES_MAX * 2 ** 20)
+    throw new FileRefused(
+      'file-too-large',
+      `YAML is limited to ${MEBIBYTES_MAX} MiB; send it as JSON or in parts.`,
+    )
+  try {
+    // The failsafe schema keeps every value as it is written, so a MAC made of digits stays text.
+    const options = {
+      schema: 'failsafe',
+      merge: true,
+      uniqueKeys: false,
+      logLevel: 'error',
+    } as const
+    // Going through JSON rejects an alias that contains itself.
+    return JSON.parse(JSON.stringify(library().parse(text, options)))
+  } catch (error) {
+    const [why = ''] = (error as Error).message.split('\n')
+    throw new FileRefused('file-not-readable', `The YAML cannot be read: ${why.replace(/:$/, '')}.`)
+  }
+}
