@@ -9,7 +9,7 @@ import {
   readMask,
 } from './address-cell.js'
 import { type AddressColumn, addressColumnsOf } from './address-columns.js'
-import { type Column, isAddress } from './column-uses.js'
+import type { Column } from './column-uses.js'
 import { type DayOrder, readMoment } from './date-cell.js'
 import { joined, short } from './fitting.js'
 import type { Meaning } from './header-words.js'
@@ -19,8 +19,8 @@ import { addNetwork, describe, nameAndDescription, networkOf, tagsOf } from './o
 import type { AddressItem, Fields, Rows } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { isShortAddress, readShortAddress } from './short-address.js'
-import { placeholderOf, type Status, statusOf } from './status-words.js'
-import { networkIn, readTitles } from './titles.js'
+import { placeholderOf, type Status } from './status-words.js'
+import { headingIn, readTitles } from './titles.js'
 
 /** A row with all of these columns empty is taken to be a free address. */
 const facts: readonly Meaning[] = [
@@ -55,8 +55,9 @@ export function readAddressLines(
   const readers = addressColumnsOf(columns, lines).map(one => new AddressLines(one, context, rows))
   const [main] = readers as [AddressLines]
   for (const source of lines) {
-    if (isHeading(source, main.columns)) {
-      main.startNetwork(readTitles([source], rows))
+    const heading = headingIn(source, main.columns)
+    if (heading !== null) {
+      main.startNetwork(readTitles([heading], rows))
       continue
     }
     const seen: string[] = []
@@ -73,16 +74,6 @@ export function readAddressLines(
       rows.leaveOut(line.row, 'address', '', 'the row has no address')
   }
   for (const reader of readers) reader.end()
-}
-
-/** A row whose only cell is text that names a network, such as "VLAN 20 (10.0.20.0/24)". */
-function isHeading({ cells }: SheetRow, columns: Columns): boolean {
-  const address = cells[columns.at('address')]
-  if (typeof address === 'string' && /^[\d.]+$/.test(address)) return false
-  const [text, ...others] = cells.map(textOf).filter(text => text !== '')
-  if (text === undefined || others.length > 0 || isAddress(text)) return false
-  const network = networkIn(text)
-  return network !== null && text.includes(network.slice(0, network.indexOf('/') - 1))
 }
 
 type AddressCell = Extract<ParsedAddressCell, { kind: 'address' }>
@@ -161,7 +152,7 @@ class AddressLines {
       const isNetwork = this.columns.has('mask') && length !== null
       const network = isNetwork ? asNetwork(parsed.ip, length) : null
       if (network?.kind === 'network') this.#take(line, network)
-      else this.#takeAddress(line, { ...parsed, prefixLength: length })
+      else this.#takeAddress(line, length === null ? parsed : { ...parsed, prefixLength: length })
       return
     }
     this.end()
@@ -215,7 +206,7 @@ class AddressLines {
   #takeLease(line: Line, address: AddressCell): void {
     const { ip } = address
     const { row } = line
-    if (statusOf(line.text('status')) === 'declined') {
+    if (line.status === 'declined') {
       const reason =
         'the DHCP server does not hand it out: another machine answered at that address'
       this.rows.leaveOut(row, 'address', ip, reason)
@@ -241,7 +232,7 @@ class AddressLines {
       ])
     else if (end.ms !== null && end.ms <= this.rows.choices.nowMs)
       this.rows.leaveOut(line.row, 'address', item.ip, 'it has already expired')
-    else this.rows.add(line.row, { ...item, expiresMs: end.ms }, notes)
+    else this.rows.add(line.row, end.ms === null ? item : { ...item, expiresMs: end.ms }, notes)
   }
 
   #item(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
@@ -265,7 +256,8 @@ class AddressLines {
       vlanId: line.vlan.id,
       expiresMs: null,
       isGateway: isGateway(line, ip),
-      hostname: line.maybe('hostname') ?? device,
+      // Scanners repeat the address when they find no name.
+      hostname: line.text('hostname') === ip ? device : (line.maybe('hostname') ?? device),
       mac,
       description: joined(describe(line), this.#label),
       owner: line.maybe('owner'),
@@ -299,8 +291,8 @@ class AddressLines {
   /** The prefix length from the mask column, the network column or the title, in that order. */
   #lengthBeside(line: Line, ip: string): number | null {
     const mask = line.text('mask')
-    const network = line.text('network').split('/')
     if (mask !== '') return readMask(mask, ip)
+    const network = line.text('network').split('/')
     if (network[1] !== undefined && readAddress(network[0] ?? '') !== null)
       return readMask(network[1], ip)
     return this.#network === null || ip.includes(':') !== this.#network.includes(':')
@@ -311,7 +303,7 @@ class AddressLines {
 
 /** The status column or, if that is empty, a status written in place of all the host's details. */
 function statusIn(line: Line): Status | null {
-  if (line.text('status') !== '') return statusOf(line.text('status'))
+  if (line.text('status') !== '') return line.status
   let status: Status | null = null
   for (const meaning of facts) {
     const text = line.text(meaning)
@@ -325,7 +317,7 @@ function statusIn(line: Line): Status | null {
 
 function isGateway(line: Line, ip: string): boolean {
   if (line.text('gateway') === ip) return true
-  return line.is('gateway') || line.is('isGateway') || statusOf(line.text('status')) === 'gateway'
+  return line.is('gateway') || line.is('isGateway') || line.status === 'gateway'
 }
 
 /** DHCP servers mark reservations in either the expiry or the status column. */
@@ -335,6 +327,7 @@ function isReserved(line: Line): boolean {
 
 /** Handles tables that give the end of a range in a separate column. */
 function withLast(parsed: ParsedAddressCell[], line: Line): ParsedAddressCell[] {
+  if (line.text('last') === '') return parsed
   const last = readAddress(line.text('last'))
   const [first] = parsed
   return last === null || first?.kind !== 'address' || parsed.length > 1

@@ -22,7 +22,7 @@ type Candidate = {
 const SAMPLE_VALUES = 100
 const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
 const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
-const ASSIGNMENT = /^(?:static|dynamic|dhcp|reserved)$/i
+const ASSIGNMENT = /^(?:static|dynamic|dhcp|reserved|both)$/i
 const DNS_HEADER = /dns|fqdn|hostname/
 
 export function useOf(title: string, chosen: ChosenUses): ColumnUse | null {
@@ -71,6 +71,7 @@ const mostly = (values: readonly string[], fits: (text: string) => boolean) =>
 const isRepetitive = (values: readonly string[]) => new Set(values).size <= values.length / 2
 const looksLikeAddress = (text: string) => /^\d+(\.\d+){3}/.test(text) || isAddress(text)
 const isDottedMask = (text: string) => text.startsWith('255.') && readMask(text, '') !== null
+const isIpv6 = (text: string) => text.includes(':') && isAddress(text)
 const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
 
 /** Corrects headers that have several meanings, such as "Subnet" above masks or "DNS" above name servers. */
@@ -106,22 +107,26 @@ function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | n
         ? use
         : null
     case 'deviceType':
-      return values.every(text => ASSIGNMENT.test(text)) &&
-        all.every(other => other.use !== 'status')
-        ? 'status'
-        : use
+      if (!values.every(text => ASSIGNMENT.test(text))) return use
+      return values.includes('Both') || all.some(other => other.use === 'status') ? null : 'status'
+    case 'status':
+      // A count of used or free addresses.
+      return mostly(values, text => /^[\d.,]+ ?%?$/.test(text)) && hasOther('network') ? null : use
     default:
       return use
   }
 }
 
 /** Recognizes "iLO IP" and "iLO MAC". Repeated addresses belong to something that the rows share. */
-function labelledUse({ title, values }: Candidate, all: readonly Candidate[]): Meaning | null {
+function labelledUse(column: Candidate, all: readonly Candidate[]): Meaning | null {
+  const { title, values } = column
   const has = (meaning: Meaning) => all.some(({ use }) => use === meaning)
   if (macLabelOf(title) !== null) return hasOwnAddress(title, all) ? 'mac' : null
   if (addressLabelOf(title) === null || isAboutOtherHost(title)) return null
   if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
-  if (has('network') && !has('address') && !has('mac') && !has('hostname')) return null
+  // A list of networks names the network first, and then addresses such as its firewall's.
+  const followsNetwork = all.slice(0, all.indexOf(column)).some(({ use }) => use === 'network')
+  if (followsNetwork && !has('address') && !has('mac')) return null
   return has('address') && (isRepetitive(values) || has('clientId')) ? null : 'address'
 }
 
@@ -137,10 +142,12 @@ function dropRepeatedUses(columns: readonly Candidate[]): void {
     (isChosen ? 2 : 0) +
     (use === 'hostname' && DNS_HEADER.test(simplified(title)) ? 1 : 0)
   const taken = new Set<ColumnUse>()
+  const isNetworkList = !columns.some(({ use }) => use === 'address' || use === 'first')
   const hasDevice = columns.some(({ use }) => use === 'device')
   for (const column of columns.toSorted((one, other) => rank(other) - rank(one))) {
     const { use, title, values } = column
     if (use === null || use === 'field' || use === 'none') continue
+    if (use === 'network' && isNetworkList && values.length > 0 && values.every(isIpv6)) continue
     if (use === 'mac' && hasOwnAddress(title, columns)) continue
     if (taken.has(use) && !(use === 'address' && values.length > 0))
       column.use = use === 'hostname' && !hasDevice && !taken.has('device') ? 'device' : null

@@ -13,6 +13,9 @@ const FIELDS_MAX = 50
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
 const HOSTNAME = new RegExp(`^${LABEL}(?:\\.${LABEL})*\\.?$`)
 
+/** Short ASCII words with single spaces between them, which need no cleaning. */
+const CLEAN = /^[!-~]{1,100}(?: [!-~]{1,100}){0,30}$/
+
 /** For the name of a VRF or a number. */
 const NAME_MAX = 100
 const FIELD_NAME_MAX = 100
@@ -69,12 +72,14 @@ export function fitted<One extends Item>(
 }
 
 function fitTags(tags: readonly string[]): string[] {
+  if (tags.length === 0) return []
   const cleaned = tags.map(tag => (line(tag) ?? '').slice(0, TAG_MAX)).filter(tag => tag !== '')
   return [...new Set(cleaned)].slice(0, TAGS_MAX)
 }
 
 function fitFields(fields: Fields, notes: string[]): Fields {
   const given = Object.entries(fields)
+  if (given.length === 0) return fields
   if (given.length > FIELDS_MAX) notes.push(`custom fields beyond ${FIELDS_MAX} are left out`)
   const fit = given.slice(0, FIELDS_MAX).map(([name, value]) => {
     const shortName = (line(name) ?? 'field').slice(0, FIELD_NAME_MAX)
@@ -104,6 +109,7 @@ function cut(what: string, text: string | null, max: number, notes: string[]): s
 
 /** Collapses text to one line, without control characters or lone surrogates. */
 function line(text: string | null): string | null {
+  if (text !== null && CLEAN.test(text)) return text
   return (
     text
       ?.normalize('NFC')
@@ -113,6 +119,7 @@ function line(text: string | null): string | null {
 }
 
 function lines(text: string | null): string | null {
+  if (text !== null && CLEAN.test(text)) return text
   return (
     text
       ?.normalize('NFC')

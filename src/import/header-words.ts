@@ -33,9 +33,9 @@ export type Meaning =
 
 const words: { readonly [Name in Meaning]: string } = {
   address:
-    'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',
+    'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr iprange ipranges ipbereich addressrange adressbereich plageip lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',
   first:
-    'startaddress rangestart dhcpstart firstusable firstusableip firsthost start startip startipaddress startrange firstip firstaddress from von anfang beginn erste ersteip début inicio inizio desde 起始地址 起始ip 开始地址',
+    'startaddress rangestart dhcpstart dhcprange dhcppool dhcpbereich firstusable firstusableip firsthost start startip startipaddress startrange firstip firstaddress from von anfang beginn erste ersteip début inicio inizio desde 起始地址 起始ip 开始地址',
   last: 'endaddress rangeend dhcpend lastusable lastusableip lasthost end endip endipaddress endrange lastip lastaddress to bis ende letzte letzteip fin final fine hasta 结束地址 结束ip',
   network:
     'subnet subnets network networks prefix aggregate cidr netz netzwerk netzwerke subnetz netblock scopeid subnetnetwork netzadresse networkaddress netzwerkadresse subnetaddress ipnetwork ipsubnet ipprefix ipv4subnet ipv6subnet ipv4prefix ipv6prefix cidrblock subnetcidr networkcidr ipcidrrange addressprefix réseau reseau sousréseau sousreseau red subred rete sottorete rede subrede netwerk 子网 网段 网络 网络地址 前缀',
@@ -51,7 +51,7 @@ const words: { readonly [Name in Meaning]: string } = {
   owner:
     'owner wer assignedto assignee user username contact responsible responsibleperson verantwortlich verantwortlicher ansprechpartner besitzer eigentümer zuständig benutzer tenant customer kunde department abteilung team propriétaire proprietaire responsable utilisateur client usuario propietario cliente responsabile utente proprietario eigenaar 负责人 使用人 用户 所有者 联系人 部门',
   status:
-    'status state ipstate ipaddressstate tag addressstate typ belegt zustand statut état etat estado stato staat inuse used 状态 使用状态',
+    'status state ipstate ipaddressstate tag addressstate typ belegt zustand statut état etat estado stato staat inuse used free available frei libre 状态 使用状态',
   role: 'role rolle',
   vlan: 'vlan vlanid vid vlannumber vlannr vlannummer vlantag number 虚拟局域网 vlan号',
   vlanName: 'vlanname vlanbezeichnung nomduvlan vlan名称',
@@ -104,5 +104,5 @@ export function simplified(header: string): string {
     .normalize('NFKC')
     .toLowerCase()
     .replace(/\([^()]*\)/g, '')
-    .replace(/[\s_\-*.:/#'’"]+/g, '')
+    .replace(/[\s_\-*.:/#'’"?]+/g, '')
 }

@@ -3,11 +3,12 @@ import type { Column } from './column-uses.js'
 import { type Meaning, simplified } from './header-words.js'
 import type { Fields } from './rows.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
+import { type Status, statusUnder } from './status-words.js'
 import { readVlan, type Vlan } from './vlan-cell.js'
 import { wordOf } from './words.js'
 
 /** Other programs' names for the default VRF. */
-const defaultVrfNames: ReadonlySet<string> = new Set(['', 'global', 'default'])
+const defaultVrfNames: ReadonlySet<string> = new Set(['global', 'default'])
 const yes: ReadonlySet<string> = new Set(
   'yes y ja j true wahr vrai 1 x ✓ ✔ oui sí si sì sim 是'.split(' '),
 )
@@ -28,10 +29,11 @@ const shared: ReadonlySet<Meaning> = new Set([
 
 /** @returns null for the default VRF */
 export function vrfOf(name: string): string | null {
-  return defaultVrfNames.has(wordOf(name)) ? null : name
+  return name === '' || defaultVrfNames.has(wordOf(name)) ? null : name
 }
 
 export class Columns {
+  readonly all: readonly Column[]
   readonly #at: ReadonlyMap<string, number>
   /** Columns that become custom fields. */
   readonly fields: readonly (readonly [title: string, at: number])[]
@@ -39,8 +41,9 @@ export class Columns {
   readonly isPhpipam: boolean
 
   constructor(columns: readonly Column[]) {
+    this.all = columns
     const known = columns.map(({ use }, at) => [use ?? 'none', at] as const)
-    this.#at = new Map(known)
+    this.#at = new Map(known.reverse())
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
     const isPhpipamStatus = ({ use, title }: Column) =>
       use === 'status' && phpipamHeaders.has(simplified(title))
@@ -49,6 +52,10 @@ export class Columns {
 
   has(meaning: Meaning): boolean {
     return this.#at.has(meaning)
+  }
+
+  titleOf(meaning: Meaning): string {
+    return this.all[this.at(meaning)]?.title ?? ''
   }
 
   at(meaning: Meaning): number {
@@ -99,7 +106,12 @@ export class Line {
   }
 
   is(meaning: Meaning): boolean {
-    return yes.has(wordOf(this.text(meaning)))
+    return this.columns.has(meaning) && yes.has(wordOf(this.text(meaning)))
+  }
+
+  get status(): Status | null {
+    const text = this.text('status')
+    return text === '' ? null : statusUnder(this.columns.titleOf('status'), text)
   }
 
   get vrf(): string | null {
@@ -111,6 +123,7 @@ export class Line {
   }
 
   get tags(): string[] {
+    if (this.text('tags') === '') return []
     const tags = this.text('tags').split(/[,;]/)
     return tags.map(tag => tag.trim()).filter(tag => tag !== '')
   }

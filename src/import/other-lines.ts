@@ -14,7 +14,7 @@ import { joined, short } from './fitting.js'
 import type { Line } from './line.js'
 import type { Rows } from './rows.js'
 import { readShortAddress } from './short-address.js'
-import { type Status, statusOf } from './status-words.js'
+import type { Status } from './status-words.js'
 import { isTotal } from './words.js'
 
 export function describe(line: Line): string | null {
@@ -26,7 +26,7 @@ const implied: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 
 /** Values with no matching field are kept as tags, so that nothing is lost. */
 export function tagsOf(line: Line): string[] {
-  const status = statusOf(line.text('status'))
+  const { status } = line
   const kept = implied.has(status) ? null : (status ?? line.maybe('status'))
   const role = line.maybe('role')
   const section = line.maybe('section')
@@ -41,7 +41,7 @@ export function tagsOf(line: Line): string[] {
 export function readNetworkLine(line: Line, rows: Rows): void {
   const { row } = line
   const text = line.text('network')
-  if (text === '' && line.text('vlan') !== '')
+  if (text === '' && line.text('vlan') !== '' && !/v6/i.test(line.columns.titleOf('network')))
     rows.leaveOut(row, 'network', '', 'the row has no network')
   else if (text.endsWith('(folder)'))
     rows.leaveOut(row, 'network', text, 'a folder has no addresses')
@@ -119,6 +119,8 @@ function gatewayOf(
     ...readAddresses(text.split(/[\s,;]/, 1)[0]),
   ].find(one => one?.kind === 'address' && one.ip.includes(':') === cidr.includes(':'))
   if (found?.kind === 'address') return { ip: found.ip }
+  // The gateway of a dual-stack row is usually only the IPv4 one.
+  if (cidr.includes(':') && !text.includes(':')) return { ip: null }
   return {
     ip: null,
     note: `the gateway '${short(text)}' is not an address in ${cidr}; it is left out`,
@@ -135,18 +137,18 @@ export function readRangeLine(line: Line, rows: Rows): void {
   const range = rangeIn(line, network)
   if (network !== null) {
     const isOnlyNetwork = range.kind === 'range' && isWhole(network, range.first, range.last)
-    // A list of networks with their DHCP ranges has columns that a list of ranges does not.
-    if (isOnlyNetwork || line.columns.has('gateway') || line.columns.has('vlan'))
+    if (isOnlyNetwork || listsNetworks(line))
       addNetwork(line, { kind: 'network', cidr: network }, rows)
     else rows.network(row, { vrf, cidr: network, location: line.maybe('location') })
     if (isOnlyNetwork) return
   }
+  const isDhcp = /dhcp/i.test(line.columns.titleOf('first'))
   const facts = {
     vrf,
-    description: nameAndDescription(line),
+    description: isDhcp && network !== null ? 'DHCP' : nameAndDescription(line),
     owner: line.maybe('owner'),
     location: line.maybe('location'),
-    tags: tagsOf(line),
+    tags: [...tagsOf(line), ...(isDhcp ? ['status=dhcp'] : [])],
     customFields: line.customFields,
   }
   if (range.kind === 'range') {
@@ -158,14 +160,25 @@ export function readRangeLine(line: Line, rows: Rows): void {
     rows.skip(row, 'range', short(`${line.text('first')}-${line.text('last')}`), range)
 }
 
+/** A list of networks with their DHCP ranges has columns that a list of ranges does not. */
+function listsNetworks({ columns }: Line): boolean {
+  return (
+    columns.has('gateway') ||
+    columns.has('vlan') ||
+    columns.has('mask') ||
+    /dhcp/i.test(columns.titleOf('first'))
+  )
+}
+
 function rangeIn(line: Line, network: string | null): ParsedAddressCell {
   const [first = '', mask = line.text('mask')] = line.text('first').split('/')
   const [last = ''] = (line.text('last') || first).split('/')
   if (isTotal(first)) return { kind: 'unclear', result: 'left-out', reason: 'a row of totals' }
   const [from, to] = [readAddress(first), readAddress(last)]
   if (from !== null && to !== null) return rangeOf(from, to, readMask(mask, from))
-  const text = `${first}-${last}`
-  const abbreviated = readShortAddress(text, network) ?? readAddresses(text)[0]
+  const text = line.text('last') === '' ? first : `${first}-${last}`
+  const [abbreviated, ...others] = [readShortAddress(text, network) ?? readAddresses(text)].flat()
+  if (others.length > 0) return refusal('the cell has several ranges; give each its own row')
   return abbreviated?.kind === 'range' ? abbreviated : refusal('one of its ends is not an address')
 }
 

@@ -18,7 +18,7 @@ export type SheetRow = {
 
 /** Placeholders that mean "empty". */
 const nothing: ReadonlySet<string> = new Set(
-  ' na n/a n.a #n/a none null nil undefined <empty> k.a n.v kein keine aucun aucune ninguno ninguna nessuno 无 ?'.split(
+  ' na n/a n.a #n/a [n/a] [n/s] none null nil undefined <empty> k.a n.v kein keine aucun aucune ninguno ninguna nessuno 无 ?'.split(
     ' ',
   ),
 )

@@ -13,12 +13,12 @@ export type Status =
   | 'gateway'
 
 const words: { readonly [Name in Status]: string } = {
-  used: 'used|in use|inuse|active|online|conflict|冲突|allocated|assigned|static|taken|occupied|yes|up|activereservation|inactivereservation|belegt|vergeben|in benutzung|in verwendung|genutzt|statisch|aktiv|ja|utilisé|utilisée|occupé|attribué|actif|usado|usada|en uso|ocupado|ocupada|asignado|asignada|activo|activa|in uso|occupato|assegnato|attivo|em uso|em utilização|in gebruik|已分配|已使用|使用中|在用|占用',
-  free: 'free|spare|available|unused|vacant|unassigned|unallocated|not used|not in use|open|no|frei|verfügbar|unbenutzt|ungenutzt|nicht belegt|leer|nein|libre|disponible|inutilisé|non utilisé|no usado|sin usar|libero|disponibile|livre|disponível|vrij|beschikbaar|空闲|可用|未使用|未分配',
+  used: 'used|in use|inuse|active|online|conflict|冲突|allocated|assigned|static|taken|occupied|yes|true|wahr|x|✓|✔|oui|是|up|on|alive|activereservation|inactivereservation|belegt|vergeben|in benutzung|in verwendung|genutzt|statisch|aktiv|ja|utilisé|utilisée|occupé|attribué|actif|usado|usada|en uso|ocupado|ocupada|asignado|asignada|activo|activa|in uso|occupato|assegnato|attivo|em uso|em utilização|in gebruik|已分配|已使用|使用中|在用|占用',
+  free: 'free|spare|available|unused|vacant|unassigned|unallocated|not used|not in use|open|no|false|falsch|non|否|frei|verfügbar|unbenutzt|ungenutzt|nicht belegt|leer|nein|libre|disponible|inutilisé|non utilisé|no usado|sin usar|libero|disponibile|livre|disponível|vrij|beschikbaar|空闲|可用|未使用|未分配',
   reserved:
     'reserved|keep|keep free|blocked|on hold|planned|reserviert|gesperrt|geplant|freihalten|réservé|réservée|bloqué|reservado|reservada|bloqueado|riservato|riservata|prenotato|gereserveerd|保留|已保留|预留|已预留',
   dhcp: 'dhcp|dynamic|pool|dhcp pool|dhcp range|dhcp-bereich|dynamisch|dynamique|dinámico|dinamico|动态',
-  offline: 'offline|inactive|down|inaktiv|hors ligne|inactif|inactivo|inattivo|离线|停用',
+  offline: 'offline|dead|inactive|down|inaktiv|hors ligne|inactif|inactivo|inattivo|离线|停用',
   deprecated:
     'deprecated|decommissioned|retired|obsolete|old|alt|veraltet|außer betrieb|stillgelegt|obsolète|obsoleto|retirado|dismesso|废弃|已废弃',
   container: 'container',
@@ -33,14 +33,26 @@ const statuses: ReadonlyMap<string, Status> = new Map(
 )
 
 /** These answer a question such as "In use?", and say nothing about an address in other columns. */
-const answers: ReadonlySet<string> = new Set(['no', 'nein', 'open'])
+const answers: ReadonlySet<string> = new Set(
+  'yes true wahr x ✓ ✔ ja oui 是 no false falsch nein non 否'.split(' '),
+)
 const DECORATED_WORD = /^[-–*<([ ]{0,5}(\p{L}[\p{L} ]{0,14}?)[-–*>)\].! ]{0,5}$/u
 
 /** Recognizes a status written in place of a name: `free`, `(spare)`, `-- reserviert --`. */
 export function placeholderOf(text: string): 'free' | 'reserved' | null {
   const word = DECORATED_WORD.exec(text)?.[1]
-  const status = word === undefined || answers.has(wordOf(word)) ? null : statusOf(word)
+  const status =
+    word === undefined || answers.has(wordOf(word)) || wordOf(word) === 'open'
+      ? null
+      : statusOf(word)
   return status === 'free' || status === 'reserved' ? status : null
+}
+
+/** Under a header such as "Free", yes means free and no means used. */
+export function statusUnder(header: string, text: string): Status | null {
+  const status = statusOf(text)
+  if (!answers.has(wordOf(text)) || statusOf(header.replace('?', '')) !== 'free') return status
+  return status === 'free' ? 'used' : 'free'
 }
 
 /** @returns null for an unrecognized word */

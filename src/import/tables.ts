@@ -2,6 +2,7 @@
 import { readAddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
 import type { CellCorrection } from './choices.js'
+import type { Column } from './column-uses.js'
 import { orderIn } from './date-cell.js'
 import { shownCells } from './file-columns.js'
 import type { Meaning } from './header-words.js'
@@ -104,10 +105,24 @@ function readBlock(
     const sheetNetwork = networkInSheetName(sheetName ?? '')
     readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
   } else {
-    const columns = new Columns(block.columns)
-    for (const line of lines) lineReaders[subject.is](new Line(columns, line), rows)
+    const views =
+      subject.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
+    for (const line of lines)
+      for (const columns of views) lineReaders[subject.is](new Line(columns, line), rows)
   }
   return true
+}
+
+/** A dual-stack table has one network column per family; each is read with the row's other columns. */
+function networkViews(columns: readonly Column[]): Columns[] {
+  return columns
+    .filter(({ use }) => use === 'network')
+    .map(
+      own =>
+        new Columns(
+          columns.map(one => (one.use === 'network' && one !== own ? { ...one, use: null } : one)),
+        ),
+    )
 }
 
 /** Applies the user's cell corrections. */

@@ -1,9 +1,12 @@
 // Extracts the network, gateway and VLAN from the title rows above a table.
 import { readAddress } from './address-cell.js'
 import { cidrOf } from './cidr-cell.js'
+import { isAddress } from './column-uses.js'
 import { meaningOf } from './header-words.js'
+import type { Columns } from './line.js'
 import type { Rows } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
+import { isShortAddress } from './short-address.js'
 import { readVlan } from './vlan-cell.js'
 
 const OCTETS = '\\d{1,3}(?:\\.\\d{1,3}){3}'
@@ -18,6 +21,7 @@ const GATEWAY = new RegExp(`\\b(?:gateway|gw|router|passerelle)\\b\\D{0,20}(${OC
 const REMARK = /^#|^[\p{L}\d ]{1,30}:/u
 /** `192.168.1.x` */
 const WILDCARD = /\b(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}\b|\*)(?:\/24)?/i
+const HEADING_START = /^(?:vlan|(?:sub)?net(?:work|z|zwerk)?\b|réseau)/i
 const DESCRIPTION_MAX = 200
 const TITLE_CHARACTERS_MAX = 1000
 
@@ -50,6 +54,26 @@ export function readTitles(titles: readonly SheetRow[], rows: Rows): string | nu
 export function networkIn(text: string): string | null {
   const [, address, mask] = NETWORK.exec(tidy(text)) ?? []
   return address === undefined ? null : cidrOf(`${address}/${mask}`)
+}
+
+/**
+ * Recognizes a row between a table's rows that names the network of those below it: "VLAN 20 (10.0.20.0/24)".
+ * @returns the row's cells in this table, or null if it is not a heading
+ */
+export function headingIn({ row, cells }: SheetRow, columns: Columns): SheetRow | null {
+  const address = cells[columns.at('address')]
+  if (typeof address === 'string' && /^[\d.]+$/.test(address)) return null
+  const own = cells.filter((_, at) => columns.all[at]?.title !== '').map(textOf)
+  const texts = own.filter(text => text !== '')
+  const [first = ''] = texts
+  if (first !== own[0] && first !== textOf(address)) return null
+  if (texts.length > 1 && (columns.has('network') || !HEADING_START.test(first))) return null
+  const text = tidy(texts.join(' '))
+  const written = NETWORK.exec(text)?.[1]
+  if (written === undefined || !networkIn(text)?.startsWith(`${readAddress(written)}/`)) return null
+  const isEntry =
+    (first === textOf(address) && isAddress(address)) || isShortAddress(textOf(address))
+  return isEntry ? null : { row, cells: texts }
 }
 
 /** A sheet's name cannot contain a slash, so people write `10.0.0.0_24` or `10.0.0.0-24`. */

@@ -1,22 +1,24 @@
-// `aws ec2 describe-subnets` and `aws ec2 get-ipam-resource-cidrs`.
-import { cidrOf } from '../cidr-cell.js'
+// `aws ec2 describe-subnets`, `describe-vpcs` and `aws ec2 get-ipam-resource-cidrs`.
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
-import { parseJson } from './json-values.js'
+import { objectsIn, parseJson, stringsIn } from './json-values.js'
+import { addNetwork } from './scopes.js'
 
 type Tag = { readonly Key?: string; readonly Value?: string }
 type Resource = { readonly [name: string]: unknown }
 
 const SUBNETS = 'Subnets'
+const VPCS = 'Vpcs'
 const CIDRS = 'IpamResourceCidrs'
 
 export const awsSubnets: TextFormat = {
   kind: 'aws',
-  isIt: text => json.isIt(text) && new RegExp(`"(?:${SUBNETS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
+  isIt: text =>
+    json.isIt(text) && new RegExp(`"(?:${SUBNETS}|${VPCS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
   read(text, rows) {
     const answer = parseJson(text) as Resource
-    const subnets = (answer[SUBNETS] ?? answer[CIDRS] ?? []) as readonly Resource[]
+    const subnets = (answer[SUBNETS] ?? answer[VPCS] ?? answer[CIDRS] ?? []) as readonly Resource[]
     const vpcs = new Set(subnets.map(vpcOf))
     for (const [at, subnet] of subnets.entries()) readSubnet(subnet, at + 1, vpcs.size > 1, rows)
   },
@@ -24,18 +26,16 @@ export const awsSubnets: TextFormat = {
 
 /** VPCs may overlap, so each gets its own VRF if there are several. */
 function readSubnet(subnet: Resource, row: number, inVrf: boolean, rows: Rows): void {
-  const text = String(subnet?.CidrBlock ?? subnet?.ResourceCidr ?? '')
-  const cidr = cidrOf(text)
-  if (cidr === null) {
-    rows.refuse(row, 'network', text, 'it has no CIDR')
+  const cidrs = cidrsOf(subnet)
+  if (cidrs.length === 0) {
+    rows.refuse(row, 'network', '', 'it has no CIDR')
     return
   }
   const given = (subnet.Tags ?? subnet.ResourceTags ?? []) as Tag[]
   const name = given.find(({ Key }) => Key === 'Name')?.Value ?? subnet.ResourceName ?? null
   const id = subnet.SubnetId ?? subnet.ResourceId
   const vpc = vpcOf(subnet)
-  rows.network(row, {
-    cidr,
+  const fields = {
     vrf: inVrf ? vpc : null,
     description: name === null ? null : String(name),
     location: String(subnet.AvailabilityZone ?? subnet.ResourceRegion ?? '') || null,
@@ -44,7 +44,21 @@ function readSubnet(subnet: Resource, row: number, inVrf: boolean, rows: Rows): 
       ...(id === undefined ? {} : { aws_id: String(id) }),
       ...(vpc === null ? {} : { aws_vpc: vpc }),
     },
+  }
+  for (const cidr of cidrs) addNetwork(row, cidr, fields, rows)
+}
+
+/** The main CIDR, and any IPv6 or secondary ones. */
+function cidrsOf(resource: Resource): string[] {
+  const associations = objectsIn(
+    [resource?.CidrBlockAssociationSet, resource?.Ipv6CidrBlockAssociationSet].flat(),
+  )
+  const current = associations.filter(one => {
+    const [state] = objectsIn(one.CidrBlockState ?? one.Ipv6CidrBlockState)
+    return state === undefined || state.State === 'associated'
   })
+  const others = current.map(one => one.CidrBlock ?? one.Ipv6CidrBlock)
+  return [...new Set(stringsIn([resource?.CidrBlock ?? resource?.ResourceCidr, ...others]))]
 }
 
 function vpcOf(subnet: Resource): string | null {

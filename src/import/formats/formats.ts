@@ -1,4 +1,5 @@
 // All formats other than plain tables. The first one to recognize a file reads it.
+import { addressList } from './address-list.js'
 import { ansibleInventory } from './ansible.js'
 import { awsSubnets } from './aws.js'
 import { azureNetworks } from './azure.js'
@@ -47,6 +48,7 @@ export const textFormats: readonly TextFormat[] = [
   ansibleInventory,
   neighborTable,
   zoneFile,
+  addressList,
   yaml,
   hosts,
 ]

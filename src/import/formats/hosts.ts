@@ -1,6 +1,8 @@
 // /etc/hosts: an address, blanks, then names.
-import { readAddress } from '../address-cell.js'
+import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { short } from '../fitting.js'
+import { placeholderOf } from '../status-words.js'
 import type { TextFormat } from './format.js'
 
 const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i
@@ -8,7 +10,7 @@ const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\
 /** What phpIPAM writes above the hosts of a network. */
 const NETWORK = /^# (.*) \((\S+\/\d+)\) - /
 
-type Entry = { row: number; ip: string; names: string[]; comment: string }
+type Entry = { row: number; ip: string | null; address: string; names: string[]; comment: string }
 
 function entriesOf(text: string): Entry[] | null {
   const entries: Entry[] = []
@@ -20,9 +22,9 @@ function entriesOf(text: string): Entry[] | null {
     const ip = readAddress(address)
     const areNames = names.length > 0 && names.every(name => /^[\w.-]+$/.test(name))
     if (ip === null || !areNames) others++
-    else entries.push({ row: at + 1, ip, names, comment: comment.join('#').trim() })
+    entries.push({ row: at + 1, ip, address, names, comment: comment.join('#').trim() })
   }
-  return entries.length > others ? entries : null
+  return entries.length > 2 * others ? entries : null
 }
 
 export const hosts: TextFormat = {
@@ -31,11 +33,22 @@ export const hosts: TextFormat = {
   read(text, rows) {
     const lines = text.split('\n')
     let next = 0
-    for (const { row, ip, names, comment } of entriesOf(text) ?? []) {
+    for (const { row, ip, address, names, comment } of entriesOf(text) ?? []) {
       for (; next < row; next++) {
         const [, description = null, named = ''] = NETWORK.exec(lines[next] ?? '') ?? []
         const cidr = cidrOf(named)
         if (cidr !== null) rows.network(next + 1, { cidr, description })
+      }
+      if (ip === null) {
+        const [parsed] = readAddresses(address)
+        if (parsed?.kind === 'unclear') rows.skip(row, 'address', short(address), parsed)
+        else if (parsed !== undefined)
+          rows.refuse(row, 'address', short(address), 'it is not a single address')
+        continue
+      }
+      if (placeholderOf(names.join(' ')) === 'free' && comment === '') {
+        rows.leaveOut(row, 'address', ip, 'the file marks it as free')
+        continue
       }
       if (LOCAL_ADDRESS.test(ip)) {
         rows.leaveOut(row, 'address', ip, 'it is a loopback, link-local or other special address')

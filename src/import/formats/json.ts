@@ -9,7 +9,7 @@ import type { TextFormat } from './format.js'
 import { isObject, type JsonObject, parseJson } from './json-values.js'
 
 const DEPTH_MAX = 16
-const HAS_ADDRESS = /\d\.\d{1,3}\.\d{1,3}\.\d|[0-9a-f]{4}:[0-9a-f:]*:/i
+const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}:)/i
 
 export const json: TextFormat = {
   kind: 'json',
@@ -35,8 +35,9 @@ export function readLists(document: unknown, rows: Rows): void {
 }
 
 function collect(key: string, value: unknown, depth: number, lists: Lists): void {
-  if (typeof value !== 'object' || value === null || depth > DEPTH_MAX) return
-  const records = recordsIn(value)
+  // Ansible's `vars` name the servers that a group uses, not its members.
+  if (typeof value !== 'object' || value === null || depth > DEPTH_MAX || key === 'vars') return
+  const records = [...recordsIn(value), ...plainAddressesIn(key, value)]
   if (records.length === 0) {
     for (const [name, inner] of Object.entries(value))
       collect(Array.isArray(value) ? key : name, inner, depth + 1, lists)
@@ -45,37 +46,60 @@ function collect(key: string, value: unknown, depth: number, lists: Lists): void
   const list = lists.get(key) ?? []
   lists.set(key, list)
   for (const record of records) {
-    list.push(record)
     // A network may list its hosts. Other nested values only refer to something, and stay cells.
-    for (const [name, inner] of Object.entries(record))
-      if (isListOfRecords(inner)) collect(name, inner, depth + 1, lists)
+    const nested = Object.keys(record).filter(name => recordsIn(record[name]).length > 0)
+    for (const name of nested) collect(name, record[name], depth + 1, lists)
+    list.push(
+      nested.length === 0
+        ? record
+        : { ...record, ...Object.fromEntries(nested.map(name => [name, null])) },
+    )
   }
 }
 
-/** Accepts `[{ip}]`, `{web1: {ip}}` and `["10.0.0.1"]`. @returns an empty list for anything else */
-function recordsIn(value: object): JsonObject[] {
-  if (Array.isArray(value)) {
-    if (isListOfRecords(value)) return value.filter(isObject)
-    return value.length > 0 && value.every(isAddressText) ? value.map(ip => ({ ip })) : []
-  }
+/** Accepts `[{ip}]` and `{web1: {ip}}`. @returns an empty list for anything else */
+function recordsIn(value: unknown): JsonObject[] {
+  if (Array.isArray(value)) return value.some(isRecord) ? value.filter(isObject) : []
+  if (!isObject(value)) return []
   const entries = Object.entries(value)
   const isByName =
-    entries.every(([, one]) => one === null || isObject(one)) &&
-    entries.some(([, one]) => isRecord(one))
-  return isByName ? entries.map(([name, one]) => ({ name, ...one })) : []
+    entries.every(([, one]) => !one || isObject(one)) &&
+    entries.some(([name, one]) => isAddressText(name) || (name !== 'vars' && hasAddressKey(one)))
+  return isByName
+    ? entries.map(([name, one]) => ({
+        name,
+        ...(isAddressText(name) ? { ip: name } : {}),
+        ...(one as object),
+      }))
+    : []
 }
 
-const isListOfRecords = (value: unknown) => Array.isArray(value) && value.some(isRecord)
-const isAddressText = (value: unknown) =>
-  typeof value === 'string' && HAS_ADDRESS.test(value.slice(0, 100))
+/** Accepts `["10.0.0.1"]` and `{web1: "10.0.0.1"}`, unless the key says that they are something else. */
+function plainAddressesIn(key: string, value: object): JsonObject[] {
+  const meaning = key === '' ? 'address' : meaningOf(key)
+  if (key === '' && hasAddressKey(value)) return [value as JsonObject]
+  if (meaning !== 'address' && meaning !== 'network' && key !== 'hosts') return []
+  const entries = Object.entries(value)
+  if (hasAddressKey(value) || !entries.every(([, one]) => isAddressText(one))) return []
+  return entries.map(([name, ip]) => (Array.isArray(value) ? { ip } : { name, ip }))
+}
+
+const isAddressText = (value: unknown) => typeof value === 'string' && STARTS_AS_ADDRESS.test(value)
+const isKey = (name: string) => keyMeanings.has(meaningOf(name) as Meaning)
+
+function hasAddressKey(value: unknown): boolean {
+  return (
+    isObject(value) &&
+    Object.entries(value).some(([name, one]) => isAddressText(one) && isKey(name))
+  )
+}
 
 function isRecord(value: unknown): boolean {
   return (
     isObject(value) &&
     Object.entries(value).some(
       ([name, one]) =>
-        isAddressText(one) ||
-        (keyMeanings.has(meaningOf(name) as Meaning) && !isListOfRecords(one)),
+        isAddressText(one) || (isKey(name) && !(Array.isArray(one) && one.some(isObject))),
     )
   )
 }
@@ -86,7 +110,7 @@ function sheetOf(name: string | null, objects: readonly JsonObject[]): Sheet {
     throw tooLarge(`has more than ${COLUMNS_MAX} different keys in one list`)
   const lines = objects.map((object, at) => ({
     row: at + 1,
-    cells: keys.map(key => (isListOfRecords(object[key]) ? null : cellOf(object[key]))),
+    cells: keys.map(key => cellOf(object[key])),
   }))
   return { name, rows: [{ row: 0, cells: keys }, ...lines] }
 }

@@ -1,19 +1,27 @@
 // DNS zone files (RFC 1035, 5), read for the host names of addresses.
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
+import { short } from '../fitting.js'
 import type { TextFormat } from './format.js'
 
 const SOA = /^(?:\$ORIGIN|\$TTL)\s|^\S*\s[^;\n]*\bSOA\b/m
-const TTL_OR_CLASS = /^(?:\d+[smhdw]?\w*|IN|CH|HS)$/i
+/** An included part of a zone has no SOA record. */
+const RECORD = /^\S*[ \t]+(?:\d\w*[ \t]+)?IN[ \t]+(?:A|AAAA|PTR)[ \t]/im
+/** Windows adds a timestamp, `[AGE:3636]`, to dynamic records. */
+const TTL_OR_CLASS = /^(?:\d\w*|IN|CH|HS|\[AGE:\d+\])$/i
 
 type Name = { row: number; ip: string; names: string[] }
 
 export const zoneFile: TextFormat = {
   kind: 'zone-file',
-  isIt: text => SOA.test(text.slice(0, 20_000)),
+  isIt: text => [SOA, RECORD].some(pattern => pattern.test(text.slice(0, 20_000))),
   read(text, rows) {
     const found = new Map<string, Name>()
-    for (const { row, ip, name } of records(text)) {
+    for (const { row, ip, name, value } of records(text)) {
+      if (ip === null) {
+        rows.refuse(row, 'address', short(value), 'it is not an address')
+        continue
+      }
       const known = found.get(ip)
       if (known === undefined) found.set(ip, { row, ip, names: [name] })
       else if (!known.names.includes(name)) known.names.push(name)
@@ -40,10 +48,11 @@ function* records(text: string) {
     if (words[0]?.startsWith('$')) continue
     if (/^\S/.test(line)) owner = full(words.shift() ?? '', origin)
     while (words[0] !== undefined && TTL_OR_CLASS.test(words[0])) words.shift()
-    const [type = '', value = ''] = words
+    const [type, value = ''] = [words[0]?.toUpperCase(), words[1]]
     const isForward = type === 'A' || type === 'AAAA'
     const ip = isForward ? readAddress(value) : type === 'PTR' ? reversed(owner) : null
-    if (ip !== null) yield { row: at + 1, ip, name: isForward ? owner : full(value, origin) }
+    if (ip !== null || isForward)
+      yield { row: at + 1, ip, value, name: isForward ? owner : full(value, origin) }
   }
 }
 
