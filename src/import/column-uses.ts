@@ -23,6 +23,8 @@ const SAMPLE_VALUES = 100
 const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
 const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
 const ASSIGNMENT = /^(?:static|dynamic|dhcp|reserved|both)$/i
+const RANGE_HEADER = /range|bereich|plage/i
+const NETWORK_NAME_HEADER = /^(?:subnet|network|netz)/i
 const DNS_HEADER = /dns|fqdn|hostname/
 
 export function useOf(title: string, chosen: ChosenUses): ColumnUse | null {
@@ -82,15 +84,20 @@ function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | n
       other =>
         other !== column &&
         (uses.includes(other.use as ColumnUse) ||
-          (uses.includes('address') && addressLabelOf(other.title) !== null)) &&
+          (uses.includes('address') && isHostAddressHeader(other.title))) &&
         other.values.some(looksLikeAddress),
     )
+  // "IP range" beside a network only spells it out; beside a host, a range or network name is not the host's own.
+  if (use === 'address' && RANGE_HEADER.test(title) && hasOther('address', 'network')) return null
+  if (use === 'first' && /dhcp/i.test(title) && hasOther('address')) return null
+  if (use === 'hostname' && NETWORK_NAME_HEADER.test(title) && hasOther('address')) return null
   switch (use) {
     case 'network':
       if (mostly(values, isMask)) return 'mask'
       if (/cidr|prefix/i.test(title) && mostly(values, text => /^\d{1,3}$/.test(text)))
         return 'mask'
-      return values.some(looksLikeAddress) || !hasOther('network') ? use : 'hostname'
+      if (values.some(looksLikeAddress) || !hasOther('network')) return use
+      return hasOther('address') ? null : 'hostname'
     case 'hostname':
       if (!mostly(values, isAddress)) return use
       return hasOther('address', 'network', 'first') || isAboutOtherHost(title) ? null : 'address'
@@ -122,12 +129,16 @@ function labelledUse(column: Candidate, all: readonly Candidate[]): Meaning | nu
   const { title, values } = column
   const has = (meaning: Meaning) => all.some(({ use }) => use === meaning)
   if (macLabelOf(title) !== null) return hasOwnAddress(title, all) ? 'mac' : null
-  if (addressLabelOf(title) === null || isAboutOtherHost(title)) return null
+  if (!isHostAddressHeader(title)) return null
   if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
   // A list of networks names the network first, and then addresses such as its firewall's.
   const followsNetwork = all.slice(0, all.indexOf(column)).some(({ use }) => use === 'network')
   if (followsNetwork && !has('address') && !has('mac')) return null
   return has('address') && (isRepetitive(values) || has('clientId')) ? null : 'address'
+}
+
+function isHostAddressHeader(title: string): boolean {
+  return addressLabelOf(title) !== null && !isAboutOtherHost(title)
 }
 
 function hasOwnAddress(macTitle: string, all: readonly Candidate[]): boolean {

@@ -35,10 +35,10 @@ const words: { readonly [Name in Meaning]: string } = {
   address:
     'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr iprange ipranges ipbereich addressrange adressbereich plageip lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',
   first:
-    'startaddress rangestart dhcpstart dhcprange dhcppool dhcpbereich firstusable firstusableip firsthost start startip startipaddress startrange firstip firstaddress from von anfang beginn erste ersteip début inicio inizio desde 起始地址 起始ip 开始地址',
-  last: 'endaddress rangeend dhcpend lastusable lastusableip lasthost end endip endipaddress endrange lastip lastaddress to bis ende letzte letzteip fin final fine hasta 结束地址 结束ip',
+    'startaddress rangestart dhcpstart dhcprange dhcppool dhcpbereich start startip startipaddress startrange firstip firstaddress from von anfang beginn erste ersteip début inicio inizio desde 起始地址 起始ip 开始地址',
+  last: 'endaddress rangeend dhcpend end endip endipaddress endrange lastip lastaddress to bis ende letzte letzteip fin final fine hasta 结束地址 结束ip',
   network:
-    'subnet subnets network networks prefix aggregate cidr netz netzwerk netzwerke subnetz netblock scopeid subnetnetwork netzadresse networkaddress netzwerkadresse subnetaddress ipnetwork ipsubnet ipprefix ipv4subnet ipv6subnet ipv4prefix ipv6prefix cidrblock subnetcidr networkcidr ipcidrrange addressprefix réseau reseau sousréseau sousreseau red subred rete sottorete rede subrede netwerk 子网 网段 网络 网络地址 前缀',
+    'subnet subnets net network networks prefix aggregate cidr netz netzwerk netzwerke subnetz netblock scopeid subnetnetwork netzadresse networkaddress netzwerkadresse subnetaddress ipnetwork ipsubnet ipprefix ipv4subnet ipv6subnet ipv4prefix ipv6prefix cidrblock subnetcidr networkcidr ipcidrrange addressprefix réseau reseau sousréseau sousreseau red subred rete sottorete rede subrede netwerk 子网 网段 网络 网络地址 前缀',
   mask: 'mask netmask subnetmask subnetzmaske netzmaske netzwerkmaske maske prefixlength prefixlen masque masqueréseau masquedesousréseau máscara mascara maschera subnetmasker 子网掩码 掩码',
   hostname:
     'hostname hostnames systemname sysname nodename vmname netbiosname subnetname networkname netzname host name dnsname dns fqdn computername computer devicename rechner rechnername gerätename geraetename servername server machine maschine nomdhôte nomdhote nom nombre nombredehost nomehost nome hostnaam naam 主机名 主机 名称 设备名称 设备名',

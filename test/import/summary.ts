@@ -1,0 +1,41 @@
+// A file's rows as short lines of text, so that a test can compare every value.
+import { type Choices, noChoices } from '../../src/import/choices.js'
+import type { ReadRow } from '../../src/import/rows.js'
+import { readFile } from './read.js'
+
+export type Example = readonly [name: string, file: string, rows: readonly string[]]
+
+const hidden = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask'])
+
+export function summaryOf(file: string | Buffer, choices: Partial<Choices> = {}): string[] {
+  const bytes = typeof file === 'string' ? Buffer.from(file) : file
+  return readFile(bytes, { ...noChoices, ...choices }).rows.map(lineOf)
+}
+
+/** The value, the fields that are set in alphabetical order, then the notes. */
+function lineOf(row: ReadRow): string {
+  if (!('item' in row)) return `${row.result} ${row.value}: ${row.reason}`
+  const { item } = row
+  const value =
+    'ip' in item
+      ? item.ip
+      : 'cidr' in item
+        ? item.cidr
+        : 'first' in item
+          ? `${item.first}-${item.last}`
+          : ''
+  const fields = Object.entries(item)
+    .filter(([name]) => !hidden.has(name))
+    .map(([name, field]) => `${name}=${textOf(field)}`)
+    .filter(field => !field.endsWith('='))
+  const notes = row.notes.map(note => `(${note})`)
+  return [item.type, value, ...fields.sort(), ...notes].filter(Boolean).join(' ')
+}
+
+function textOf(field: unknown): string {
+  if (field === null || field === false) return ''
+  if (Array.isArray(field) || typeof field !== 'object') return String(field).replaceAll('\n', '|')
+  return Object.entries(field)
+    .map(([name, value]) => `${name}:${value}`)
+    .join()
+}
