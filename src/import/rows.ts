@@ -265,11 +265,15 @@ export class Rows {
     this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
   }
 
+  /** Adds a note that a file may give rise to many times; only the first ones are kept. */
+  note(text: string): void {
+    if (this.notes.length < NOTES_MAX) this.notes.push(text)
+  }
+
   /** Says that a configuration includes another file. @param row null if unknown */
   noteInclude(row: number | null, file: string): void {
-    if (this.notes.length >= NOTES_MAX) return
     const where = row === null ? '' : `Row ${row}: `
-    this.notes.push(`${where}${short(file)} is an included file; import it separately.`)
+    this.note(`${where}${short(file)} is an included file; import it separately.`)
   }
 
   #push(row: ReadRow): void {

@@ -371,9 +371,15 @@ t.test('included files are named', async t => {
   t.same(notes, ['Row 1: /etc/dnsmasq.d is an included file; import it separately.'])
 })
 
+t.test('a mistyped router in a Kea subnet is named', async t => {
+  const subnet = { subnet: '10.0.0.0/24', 'option-data': [{ name: 'routers', data: '10.0.0' }] }
+  const { notes } = readFile(Buffer.from(JSON.stringify({ Dhcp4: { subnet4: [subnet] } })))
+  t.same(notes, ["The router of 10.0.0.0/24, '10.0.0', is not an address and is left out."])
+})
+
 t.test('damaged YAML is refused with the cause', async t => {
   t.throws(() => summaryOf('hosts:\n  - ip: [10.0.0.1\n  - ip: 10.0.0.2'), {
     message: /YAML cannot be read.*line 3/,
   })
-  t.throws(() => summaryOf('a: &a\n  b: *a'), { reason: 'file-not-readable' })
+  t.throws(() => summaryOf('a: &a\n  b: *a'), { message: /YAML cannot be read/ })
 })

@@ -1,5 +1,6 @@
 // Kea's configuration for DHCPv4 and DHCPv6, as a file or as the response to `config-get`.
 import { readAddress } from '../address-cell.js'
+import { short } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
@@ -53,7 +54,7 @@ class KeaReader {
         ...{ row, address, mask, ranges, exclusions: [] },
         name: stringIn(group.name) ?? '',
         comment: commentOf(subnet) ?? '',
-        gateway: gatewayOf(subnet) ?? gatewayOf(group),
+        gateway: this.#gatewayOf(routerOf(subnet) ?? routerOf(group), `${address}/${mask}`),
         reservations: this.#reservationsOf(subnet),
       },
       this.rows,
@@ -65,6 +66,15 @@ class KeaReader {
         { description: 'DHCPv6 prefix delegation' },
         this.rows,
       )
+  }
+
+  #gatewayOf(router: string | null, subnet: string): string | null {
+    const ip = readAddress(router ?? '')
+    if (router !== null && ip === null)
+      this.rows.note(
+        `The router of ${short(subnet)}, '${short(router)}', is not an address and is left out.`,
+      )
+    return ip
   }
 
   #reservationsOf(parent: JsonObject): Reservation[] {
@@ -85,11 +95,12 @@ class KeaReader {
   }
 }
 
-function gatewayOf(parent: JsonObject): string | null {
+/** The first address of the `routers` option, as written. */
+function routerOf(parent: JsonObject): string | null {
   const routers = objectsIn(parent['option-data']).find(
     ({ name, code }) => name === 'routers' || (name === undefined && code === 3),
   )
-  return readAddress(stringIn(routers?.data)?.split(',')[0]?.trim() ?? '')
+  return stringIn(routers?.data)?.split(',')[0]?.trim() ?? null
 }
 
 function commentOf(parent: JsonObject): string | null {

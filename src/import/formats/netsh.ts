@@ -4,11 +4,11 @@ import { readMac } from '../mac-cell.js'
 import type { TextFormat } from './format.js'
 import { addScope, type Scope } from './scopes.js'
 
-const LINE = /^\s*Dhcp Server \\\\\S+\s+(.*)$/i
+const LINE = /^[ \t]*Dhcp Server \\\\\S+\s+(.*)$/i
 
 export const netsh: TextFormat = {
   kind: 'netsh',
-  isIt: text => /^\s*Dhcp Server \\\\/im.test(text),
+  isIt: text => /^[ \t]*Dhcp Server \\\\/im.test(text),
   read(text, rows) {
     const scopes = new Map<string, Scope>()
     for (const [at, line] of text.split('\n').entries()) {
