@@ -2,7 +2,7 @@
 import type { NumberKind, PlacementStrategy } from '../ledger/index.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
-import { fitted } from './fitting.js'
+import { fitted, short } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import { tooLarge } from './refusal.js'
 
@@ -184,8 +184,9 @@ const emptyRange = {
   customFields: {},
 } as const
 
+const NOTES_MAX = 100
 /** The reason given for skipping a lease when lease import is off. */
-const LEASE = 'a lease of a DHCP server, which ends by itself; only its reservations are taken'
+const LEASE = 'a DHCP lease; leases are imported only on request'
 
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class Rows {
@@ -228,7 +229,7 @@ export class Rows {
     const { leases, nowMs } = this.choices
     const isOver = fields.expiresMs !== null && fields.expiresMs <= nowMs
     if (!leases) this.leaveOut(row, 'address', fields.ip, LEASE)
-    else if (isOver) this.leaveOut(row, 'address', fields.ip, 'a lease that is over')
+    else if (isOver) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
     else this.address(row, { tags: ['status=dhcp'], ...fields }, notes)
   }
 
@@ -253,6 +254,26 @@ export class Rows {
 
   refuse(row: number, type: RowType, value: string, reason: string): void {
     this.#push({ row, sheet: this.sheet, result: 'refused', type, value, reason, cells: null })
+  }
+
+  skip(
+    row: number,
+    type: RowType,
+    value: string,
+    { result, reason }: Pick<SkippedRow, 'result' | 'reason'>,
+  ): void {
+    this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
+  }
+
+  /** Adds a note that a file may give rise to many times; only the first ones are kept. */
+  note(text: string): void {
+    if (this.notes.length < NOTES_MAX) this.notes.push(text)
+  }
+
+  /** Says that a configuration includes another file. @param row null if unknown */
+  noteInclude(row: number | null, file: string): void {
+    const where = row === null ? '' : `Row ${row}: `
+    this.note(`${where}${short(file)} is an included file; import it separately.`)
   }
 
   #push(row: ReadRow): void {

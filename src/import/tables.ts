@@ -1,7 +1,8 @@
 // Reads generic tables, inferring from the columns what each one lists.
-import { AddressLines } from './address-lines.js'
+import { readAddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
 import type { CellCorrection } from './choices.js'
+import type { Column } from './column-uses.js'
 import { orderIn } from './date-cell.js'
 import { shownCells } from './file-columns.js'
 import type { Meaning } from './header-words.js'
@@ -16,7 +17,7 @@ import {
 import type { Rows } from './rows.js'
 import type { Sheet, SheetRow } from './sheet.js'
 import { firstAtOrAfter } from './sorted.js'
-import { readTitles } from './titles.js'
+import { networkInSheetName, readTitles } from './titles.js'
 
 type Subject = {
   readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
@@ -25,32 +26,46 @@ type Subject = {
 }
 
 const always = 'description comment owner vrf tags status role hostname field'
-const subject = (is: Subject['is'], keeps: string): Subject => ({
+const subjectOf = (is: Subject['is'], keeps: string): Subject => ({
   is,
   keeps: new Set(keeps.split(' ')),
 })
 /** The first of these columns found in a table determines its kind. */
 const subjects: readonly (readonly [Meaning, Subject])[] = [
-  ['first', subject('range', `first last network mask section ${always}`)],
+  [
+    'first',
+    subjectOf('range', `first last network mask gateway vlan vlanName location section ${always}`),
+  ],
   [
     'address',
-    subject(
+    subjectOf(
       'address',
       `address last network mask mac clientId gateway isGateway location deviceType device interface port expires vlan ${always}`,
     ),
   ],
-  ['network', subject('network', `network mask gateway vlan location section ${always}`)],
-  ['vlan', subject('vlan', 'vlan vlanName domain hostname description comment owner')],
-  ['rd', subject('vrf', 'rd vrf hostname description comment')],
-  ['asn', subject('asn', 'asn hostname description comment owner')],
+  [
+    'network',
+    subjectOf('network', `network mask gateway vlan vlanName location section ${always}`),
+  ],
+  ['vlan', subjectOf('vlan', 'vlan vlanName domain hostname description comment owner')],
+  ['rd', subjectOf('vrf', 'rd vrf hostname description comment')],
+  ['asn', subjectOf('asn', 'asn hostname description comment owner')],
 ]
+
+const lineReaders = {
+  range: readRangeLine,
+  network: readNetworkLine,
+  vlan: readVlanLine,
+  vrf: readVrfLine,
+  asn: readAsnLine,
+}
 
 export function readTables(sheets: readonly Sheet[], rows: Rows): void {
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = blocksOf(sheet, rows.choices.columns)
-    const mended = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
-    const known = blocks.filter(block => readBlock(block, mended, rows))
+    const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
+    const known = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
     if (known.length === 0 && blocks.length > 0)
       rows.notes.push(
         `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
@@ -59,55 +74,61 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
 }
 
 /** @returns false if the table lists nothing importable */
-function readBlock(block: Block, mended: readonly CellCorrection[], rows: Rows): boolean {
+function readBlock(
+  block: Block,
+  sheetName: string | null,
+  corrections: readonly CellCorrection[],
+  rows: Rows,
+): boolean {
   const { titles, head } = block
-  const about = subjects.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
-  if (about === undefined) return false
+  const subject = subjects.find(([meaning]) =>
+    block.columns.some(({ use }) => use === meaning),
+  )?.[1]
+  if (subject === undefined) return false
   const places = block.columns.map(({ title, use }) => {
-    const isKept = use !== null && (use === 'none' || about.keeps.has(use))
+    const isKept = use !== null && (use === 'none' || subject.keeps.has(use))
     return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
   })
   if (head === null)
-    rows.notes.push('There is no row of headers; columns are taken for what their cells look like.')
-  const columns = new Columns(block.columns)
-  const lines = mended.length === 0 ? block.rows : mend(block, mended)
+    rows.notes.push('There is no header row, so the columns were guessed from their contents.')
+  const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
     const source = lines[firstAtOrAfter(lines, row, line => line.row)]
     return source?.row === row ? shownCells(source, places) : null
   }
-  readLines(about.is, columns, lines, readTitles(titles, rows), rows)
+  const network = readTitles(titles, rows)
+  if (subject.is === 'address') {
+    const expiresAt = block.columns.findIndex(({ use }) => use === 'expires')
+    const dayOrder =
+      rows.choices.dayOrder ??
+      (expiresAt < 0 ? null : orderIn(lines.map(({ cells }) => cells[expiresAt])))
+    const sheetNetwork = networkInSheetName(sheetName ?? '')
+    readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
+  } else {
+    const views =
+      subject.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
+    for (const line of lines)
+      for (const columns of views) lineReaders[subject.is](new Line(columns, line), rows)
+  }
   return true
 }
 
-function readLines(
-  is: Subject['is'],
-  columns: Columns,
-  lines: readonly SheetRow[],
-  prefixLength: number | null,
-  rows: Rows,
-): void {
-  if (is === 'address') {
-    const ends = columns.at('expires')
-    const dayOrder = rows.choices.dayOrder ?? orderIn(lines.map(({ cells }) => cells[ends]))
-    const reader = new AddressLines(columns, { prefixLength, dayOrder }, rows)
-    for (const line of lines) reader.read(new Line(columns, line))
-    reader.end()
-    return
-  }
-  const read = {
-    range: readRangeLine,
-    network: readNetworkLine,
-    vlan: readVlanLine,
-    vrf: readVrfLine,
-    asn: readAsnLine,
-  }
-  for (const line of lines) read[is](new Line(columns, line), rows)
+/** A dual-stack table has one network column per family; each is read with the row's other columns. */
+function networkViews(columns: readonly Column[]): Columns[] {
+  return columns
+    .filter(({ use }) => use === 'network')
+    .map(
+      own =>
+        new Columns(
+          columns.map(one => (one.use === 'network' && one !== own ? { ...one, use: null } : one)),
+        ),
+    )
 }
 
 /** Applies the user's cell corrections. */
-function mend({ columns, rows }: Block, mended: readonly CellCorrection[]): SheetRow[] {
+function corrected({ columns, rows }: Block, corrections: readonly CellCorrection[]): SheetRow[] {
   const byRow = new Map<number, CellCorrection[]>()
-  for (const one of mended) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
+  for (const one of corrections) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
   return rows.map(line => {
     const own = byRow.get(line.row)
     if (own === undefined) return line

@@ -1,61 +1,125 @@
-// Generic JSON: an array of objects, as any API might return, read as a table.
-import { FileRefused } from '../refusal.js'
+// Generic JSON, as any API might return: each list of objects is read as a table.
+import { keyMeanings, type Meaning, meaningOf } from '../header-words.js'
+import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
+import { FileRefused, tooLarge } from '../refusal.js'
 import type { Rows } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
 import { readTables } from '../tables.js'
 import type { TextFormat } from './format.js'
+import { isObject, type JsonObject, parseJson } from './json-values.js'
 
-type Thing = { readonly [name: string]: unknown }
+const DEPTH_MAX = 16
+const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}:)/i
 
 export const json: TextFormat = {
   kind: 'json',
-  isIt: text => /^\s*(?:\/\/[^\n]*\s*)*[{[]/.test(text),
-  read: (text, rows) => readThings(parseJson(text), rows),
+  // `[web]` starts an INI file, and `[2001:db8::1]` a table.
+  isIt: text => /^\s*(?:\/\/[^\n]*\n\s*){0,100}(?:\{|\[\s*(?:[{["\]/]|$))/.test(text),
+  read: (text, rows) => readLists(parseJson(text), rows),
 }
 
-/** Lenient parsing: allows comments, trailing commas, or one object per line. @throws FileRefused */
-export function parseJson(text: string): unknown {
-  const tidied = text.replace(/^\s*\/\/[^\n]*$/gm, '').replace(/,(\s*[}\]])/g, '$1')
-  for (const attempt of [text, tidied, `[${text.trim().replace(/\}\s*\n\s*\{/g, '},{')}]`]) {
-    try {
-      return JSON.parse(attempt)
-    } catch {
-      // Try the next variant.
-    }
-  }
-  throw new FileRefused('file-not-readable', 'The JSON is damaged or was cut off.')
-}
+/** The objects of all lists with the same key, wherever they are nested. */
+type Lists = Map<string, JsonObject[]>
 
 /** @throws FileRefused */
-function readThings(answer: unknown, rows: Rows): void {
-  const lists = Array.isArray(answer) ? [answer] : Object.values(answer as Thing)
-  const things = lists.find(
-    (list): list is readonly Thing[] =>
-      Array.isArray(list) && list.length > 0 && list.every(isThing),
+export function readLists(document: unknown, rows: Rows): void {
+  const lists: Lists = new Map()
+  collect('', document, 0, lists)
+  if (lists.size === 0)
+    throw new FileRefused('file-unknown', 'The file has no list of addresses, networks or VLANs.')
+  if (lists.size > SHEETS_MAX) throw tooLarge(`has more than ${SHEETS_MAX} lists`)
+  readTables(
+    [...lists].map(([name, objects]) => sheetOf(name || null, objects)),
+    rows,
   )
-  if (things === undefined)
-    throw new FileRefused('file-unknown', 'This JSON has no list of things in it.')
-  const names = [...new Set(things.flatMap(thing => Object.keys(thing)))]
-  const cells = (thing: Thing) => names.map(name => textIn(thing[name]))
-  const sheet: Sheet = {
-    name: null,
-    rows: [
-      { row: 0, cells: names },
-      ...things.map((thing, at) => ({ row: at + 1, cells: cells(thing) })),
-    ],
-  }
-  readTables([sheet], rows)
 }
 
-function isThing(value: unknown): value is Thing {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
+function collect(key: string, value: unknown, depth: number, lists: Lists): void {
+  // Ansible's `vars` name the servers that a group uses, not its members.
+  if (typeof value !== 'object' || value === null || depth > DEPTH_MAX || key === 'vars') return
+  const records = [...recordsIn(value), ...plainAddressesIn(key, value)]
+  if (records.length === 0) {
+    for (const [name, inner] of Object.entries(value))
+      collect(Array.isArray(value) ? key : name, inner, depth + 1, lists)
+    return
+  }
+  const list = lists.get(key) ?? []
+  lists.set(key, list)
+  for (const record of records) {
+    // A network may list its hosts. Other nested values only refer to something, and stay cells.
+    const nested = Object.keys(record).filter(name => recordsIn(record[name]).length > 0)
+    for (const name of nested) collect(name, record[name], depth + 1, lists)
+    list.push(
+      nested.length === 0
+        ? record
+        : { ...record, ...Object.fromEntries(nested.map(name => [name, null])) },
+    )
+  }
+}
+
+/** Accepts `[{ip}]` and `{web1: {ip}}`. @returns an empty list for anything else */
+function recordsIn(value: unknown): JsonObject[] {
+  if (Array.isArray(value)) return value.some(isRecord) ? value.filter(isObject) : []
+  if (!isObject(value)) return []
+  const entries = Object.entries(value)
+  const isByName =
+    entries.every(([, one]) => !one || isObject(one)) &&
+    entries.some(([name, one]) => isAddressText(name) || (name !== 'vars' && hasAddressKey(one)))
+  return isByName
+    ? entries.map(([name, one]) => ({
+        name,
+        ...(isAddressText(name) ? { ip: name } : {}),
+        ...(one as object),
+      }))
+    : []
+}
+
+/** Accepts `["10.0.0.1"]` and `{web1: "10.0.0.1"}`, unless the key says that they are something else. */
+function plainAddressesIn(key: string, value: object): JsonObject[] {
+  const meaning = key === '' ? 'address' : meaningOf(key)
+  if (key === '' && hasAddressKey(value)) return [value as JsonObject]
+  if (meaning !== 'address' && meaning !== 'network' && key !== 'hosts') return []
+  const entries = Object.entries(value)
+  if (hasAddressKey(value) || !entries.every(([, one]) => isAddressText(one))) return []
+  return entries.map(([name, ip]) => (Array.isArray(value) ? { ip } : { name, ip }))
+}
+
+const isAddressText = (value: unknown) => typeof value === 'string' && STARTS_AS_ADDRESS.test(value)
+const isKey = (name: string) => keyMeanings.has(meaningOf(name) as Meaning)
+
+function hasAddressKey(value: unknown): boolean {
+  return (
+    isObject(value) &&
+    Object.entries(value).some(([name, one]) => isAddressText(one) && isKey(name))
+  )
+}
+
+function isRecord(value: unknown): boolean {
+  return (
+    isObject(value) &&
+    Object.entries(value).some(
+      ([name, one]) =>
+        isAddressText(one) || (isKey(name) && !(Array.isArray(one) && one.some(isObject))),
+    )
+  )
+}
+
+function sheetOf(name: string | null, objects: readonly JsonObject[]): Sheet {
+  const keys = [...new Set(objects.flatMap(object => Object.keys(object)))]
+  if (keys.length > COLUMNS_MAX)
+    throw tooLarge(`has more than ${COLUMNS_MAX} different keys in one list`)
+  const lines = objects.map((object, at) => ({
+    row: at + 1,
+    cells: keys.map(key => cellOf(object[key])),
+  }))
+  return { name, rows: [{ row: 0, cells: keys }, ...lines] }
 }
 
 /** Flattens a value to a cell; a nested object becomes its display name. */
-function textIn(value: unknown): Cell {
+function cellOf(value: unknown): Cell {
   if (value === null || value === undefined) return null
-  if (Array.isArray(value)) return value.map(textIn).join(', ')
-  if (!isThing(value)) return typeof value === 'number' ? value : String(value)
+  if (Array.isArray(value)) return value.map(cellOf).join(', ')
+  if (!isObject(value)) return typeof value === 'number' ? value : String(value)
   const { display, label, name, value: own } = value
-  return textIn(display ?? label ?? name ?? own ?? JSON.stringify(value))
+  return cellOf(display ?? label ?? name ?? own ?? JSON.stringify(value))
 }

@@ -1,6 +1,6 @@
 // NIPAP's export-csv.py: no headers; VRF, prefix, type, node, order, customer, description.
 import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../other-lines.js'
+import { cidrOf } from '../cidr-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { wordOf } from '../words.js'
 import { headOf, type TableFormat } from './format.js'
@@ -20,7 +20,7 @@ export const nipap: TableFormat = {
       const cidr = cidrOf(prefix)
       if (cidr === null || !types.has(type)) {
         if (prefix !== '' && row > first)
-          rows.refuse(row, 'network', prefix, 'it is no prefix of a known type')
+          rows.refuse(row, 'network', prefix, 'it is not a prefix of a known type')
         continue
       }
       const customFields = {
