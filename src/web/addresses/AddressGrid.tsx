@@ -116,7 +116,16 @@ export function AddressGrid(props: Props): ReactNode {
           if (line.kind === 'page')
             return <PageLine key={key} network={network} known={known} at={line.at} style={style} />
           if (line.kind === 'gap')
-            return <GapLine key={key} {...{ network, known, line, style, onOpen }} />
+            return (
+              <GapLine
+                key={key}
+                network={network}
+                known={known}
+                line={line}
+                style={style}
+                onOpen={onOpen}
+              />
+            )
           const end = line.at + BigInt(line.count) - 1n
           const isHere = picked && picked.first <= end && picked.last >= line.at
           return (

@@ -180,10 +180,31 @@ export type Difference = {
 
 /** Fields that mean nothing to users or are shown elsewhere. */
 const hiddenFields = new Set([
-  ...['id', 'revision', 'created_at', 'updated_at', 'vrf_id', 'subnet_id', 'pool_id', 'network_id'],
-  ...['entity_type', 'former_mac_addresses', 'created_by', 'allocated_by', 'allocated_at', 'uid'],
-  ...['ip_address', 'end_ip_address', 'allocated_cidr', 'owner_id', 'holder_id'],
-  ...['block_id', 'last_login', 'failed_logins', 'pool_created_at', 'status', 'released_at'],
+  'id',
+  'revision',
+  'created_at',
+  'updated_at',
+  'vrf_id',
+  'subnet_id',
+  'pool_id',
+  'network_id',
+  'entity_type',
+  'former_mac_addresses',
+  'created_by',
+  'allocated_by',
+  'allocated_at',
+  'uid',
+  'ip_address',
+  'end_ip_address',
+  'allocated_cidr',
+  'owner_id',
+  'holder_id',
+  'block_id',
+  'last_login',
+  'failed_logins',
+  'pool_created_at',
+  'status',
+  'released_at',
 ])
 
 export function differencesOf({ old_values: before, new_values: after }: Entry): Difference[] {

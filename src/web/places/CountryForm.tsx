@@ -76,5 +76,9 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
 }
 
 const factsOf = ({ country_code, country, continent, x_start, x_end }: Country): CountryFacts => ({
-  ...{ country_code, country, continent, x_start, x_end },
+  country_code,
+  country,
+  continent,
+  x_start,
+  x_end,
 })

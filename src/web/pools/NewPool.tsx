@@ -26,7 +26,9 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
     } else {
       const of = typed('admin_value')
       const body = {
-        ...{ ...common, kind, range_start: Number(typed('range_start')) },
+        ...common,
+        kind,
+        range_start: Number(typed('range_start')),
         range_end: Number(typed('range_end')),
         ...(of && { admin_value: of }),
         ...(hasAdministrator && { format_type: formatOf(of) }),

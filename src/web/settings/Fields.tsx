@@ -29,7 +29,11 @@ const customFields = new Catalogue<CustomField>(
   'api/custom-fields',
   ({ field_name }) => field_name,
   ({ entity_type, field_name, field_type, is_required, field_options }) => ({
-    ...{ entity_type, field_name, field_type, is_required, field_options },
+    entity_type,
+    field_name,
+    field_type,
+    is_required,
+    field_options,
   }),
 )
 

@@ -40,7 +40,10 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
         send={async typed => {
           const username = typed('username')
           await invite({
-            ...{ username, password, email: typed('email'), role: typed('role') as Role },
+            username,
+            password,
+            email: typed('email'),
+            role: typed('role') as Role,
           })
           setInvited(username)
         }}

@@ -24,9 +24,14 @@ export type Delivery = {
 }
 
 export const events = [
-  ...['region.created', 'region.updated', 'region.retired'],
-  ...['host.allocated', 'host.updated', 'host.released'],
-  ...['capacity.warning', 'capacity.critical'],
+  'region.created',
+  'region.updated',
+  'region.retired',
+  'host.allocated',
+  'host.updated',
+  'host.released',
+  'capacity.warning',
+  'capacity.critical',
 ] as const
 
 export const webhooksKey = ['webhooks']
