@@ -6,36 +6,45 @@ import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 
 type Props = {
-  readonly said: TakenAddress | undefined
+  readonly record: TakenAddress | undefined
   readonly allocation: Allocation | undefined
 }
 
 /** An address's details. Empty fields are left out. */
-export function AddressFacts({ said, allocation }: Props): ReactNode {
-  const ends = said?.ends_at
-  const also = allocation?.former_mac_addresses?.join(' ')
-  const { device_type: kind, location, allocated_at: since, custom_fields: more } = allocation ?? {}
+export function AddressFacts({ record, allocation }: Props): ReactNode {
+  const endsAt = record?.ends_at
+  const formerMacs = allocation?.former_mac_addresses?.join(' ')
+  const {
+    device_type: deviceType,
+    location,
+    allocated_at: since,
+    custom_fields: customFields,
+  } = allocation ?? {}
   return (
     <>
       <Fact name={t('range')} isMono>
-        {said?.end_ip && rangeOf(said)}
+        {record?.end_ip && rangeOf(record)}
       </Fact>
       <Fact name={t('since')}>{since && <Time time={since} />}</Fact>
       <Fact name={t('untilHead')}>
-        {ends ? <Time time={ends} /> : allocation && <span className="quiet">{t('noEnd')}</span>}
+        {endsAt ? (
+          <Time time={endsAt} />
+        ) : (
+          allocation && <span className="quiet">{t('noEnd')}</span>
+        )}
       </Fact>
       <Fact name={t('mac')} isMono>
-        {said?.mac_address}
+        {record?.mac_address}
       </Fact>
-      <Fact name={t('also')} isMono isWrong>
-        {also}
+      <Fact name={t('also')} isMono isError>
+        {formerMacs}
       </Fact>
-      <Fact name={t('kind')}>{kind}</Fact>
-      <Fact name={t('whose')}>{said?.owner}</Fact>
+      <Fact name={t('kind')}>{deviceType}</Fact>
+      <Fact name={t('whose')}>{record?.owner}</Fact>
       <Fact name={t('place')}>{location}</Fact>
-      <Fact name={t('about')}>{said?.hostname && said.description}</Fact>
-      <Fact name={t('tags')}>{said?.tags?.join(', ')}</Fact>
-      {Object.entries(more ?? {}).map(([name, value]) => (
+      <Fact name={t('about')}>{record?.hostname && record.description}</Fact>
+      <Fact name={t('tags')}>{record?.tags?.join(', ')}</Fact>
+      {Object.entries(customFields ?? {}).map(([name, value]) => (
         <Fact key={name} name={name}>
           {String(value)}
         </Fact>
@@ -48,12 +57,12 @@ type FactProps = {
   readonly name: string
   readonly children: ReactNode
   readonly isMono?: boolean
-  readonly isWrong?: boolean
+  readonly isError?: boolean
 }
 
-function Fact({ name, children, isMono, isWrong }: FactProps): ReactNode {
+function Fact({ name, children, isMono, isError }: FactProps): ReactNode {
   if (!children) return null
-  const classes = [isMono && 'mono', isWrong && 'wrong-word'].filter(Boolean).join(' ')
+  const classes = [isMono && 'mono', isError && 'wrong-word'].filter(Boolean).join(' ')
   return (
     <>
       <dt>{name}</dt>

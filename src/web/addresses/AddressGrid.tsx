@@ -19,7 +19,7 @@ import type { Holder } from './taken'
 import { useGridKeys } from './useGridKeys'
 import { useGridPointer } from './useGridPointer'
 
-const WIDE = 16
+const WIDE_COLUMNS = 16
 const HEIGHT = { page: 36, gap: 44 }
 
 export type GridHandle = {
@@ -36,71 +36,72 @@ export type SelectHandler = (range: Range | undefined, isDone: boolean) => void
 
 type Props = {
   readonly network: Network
-  readonly known: LoadedAddresses
+  readonly loaded: LoadedAddresses
   /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
   readonly onOpen: (page: bigint) => void
-  readonly onSeen: (seen: VisibleRange) => void
-  readonly shown: ((holder: Holder | undefined) => boolean) | undefined
-  readonly picked: Range | undefined
-  readonly onPick: SelectHandler
+  readonly onVisibleRange: (seen: VisibleRange) => void
+  readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
+  readonly selected: Range | undefined
+  readonly onSelect: SelectHandler
   readonly columns: number
   readonly rowHeight: number
   readonly handle: Ref<GridHandle>
 }
 
 export function AddressGrid(props: Props): ReactNode {
-  const { network, known, pages, onOpen, onSeen, shown, picked, onPick } = props
+  const { network, loaded, pages, onOpen, onVisibleRange, matchesFilter, selected, onSelect } =
+    props
   const { columns, rowHeight, handle } = props
-  const { taken, knows } = known
+  const { taken, isLoaded } = loaded
   const scroller = useRef<HTMLDivElement>(null)
   const lines = useMemo(() => linesOf(network, pages, columns), [network, pages, columns])
   const [focus, setFocus] = useState(
-    () => picked?.first ?? taken.nextFree(network.start, network.end) ?? network.start,
+    () => selected?.first ?? taken.nextFree(network.start, network.end) ?? network.start,
   )
-  const rows = useVirtualizer({
+  const virtualizer = useVirtualizer({
     count: lines.length,
     getScrollElement: () => scroller.current,
     getItemKey: at => `${lines[at]?.kind} ${lines[at]?.at}`,
     estimateSize: at => heightOf(lines[at] as Line, rowHeight),
     overscan: 6,
   })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: heights have changed
-  useEffect(() => rows.measure(), [rowHeight, lines])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: remeasure when the row heights change
+  useEffect(() => virtualizer.measure(), [rowHeight, lines])
 
-  const { startIndex = 0, endIndex = 0 } = rows.range ?? {}
+  const { startIndex = 0, endIndex = 0 } = virtualizer.range ?? {}
   const [first, last] = [lines[startIndex]?.at, lines[endIndex]?.at]
   const middle = lines[(startIndex + endIndex) >> 1]?.at
   useEffect(() => {
     if (first !== undefined && middle !== undefined && last !== undefined)
-      onSeen({ first, middle, last })
-  }, [first, middle, last, onSeen])
+      onVisibleRange({ first, middle, last })
+  }, [first, middle, last, onVisibleRange])
 
-  const [wanted, setWanted] = useState<bigint>()
+  const [scrollTarget, setScrollTarget] = useState<bigint>()
   const show = (address: bigint): void => {
     if (isPaged(network)) onOpen(pageOf(network, address))
-    setWanted(address)
+    setScrollTarget(address)
   }
   useEffect(() => {
-    if (wanted === undefined) return
-    const heading = lines.findIndex(({ kind, at }) => kind === 'page' && at === wanted)
+    if (scrollTarget === undefined) return
+    const heading = lines.findIndex(({ kind, at }) => kind === 'page' && at === scrollTarget)
     // On a phone, scroll to the top, because the bottom sheet for the selection covers the rest.
-    const isOnTop = heading >= 0 || columns < WIDE
-    const align = isOnTop ? 'start' : isPaged(network) ? 'center' : 'auto'
-    rows.scrollToIndex(heading >= 0 ? heading : lineWith(lines, wanted), { align })
-    setWanted(undefined)
-  }, [wanted, lines, rows, network, columns])
+    const alignsToTop = heading >= 0 || columns < WIDE_COLUMNS
+    const align = alignsToTop ? 'start' : isPaged(network) ? 'center' : 'auto'
+    virtualizer.scrollToIndex(heading >= 0 ? heading : lineWith(lines, scrollTarget), { align })
+    setScrollTarget(undefined)
+  }, [scrollTarget, lines, virtualizer, network, columns])
   useImperativeHandle(handle, () => ({ show }))
 
   const goTo = (address: bigint): void => {
     setFocus(address)
-    rows.scrollToIndex(lineWith(lines, address))
+    virtualizer.scrollToIndex(lineWith(lines, address))
     requestAnimationFrame(() =>
       scroller.current?.querySelector<HTMLElement>(`[data-at="${address}"]`)?.focus(),
     )
   }
-  const keys = useGridKeys({ network, taken, columns, picked, onPick, goTo })
-  const pointer = useGridPointer({ picked, onPick, onFocus: setFocus })
+  const keys = useGridKeys({ network, taken, columns, selected, onSelect, goTo })
+  const pointer = useGridPointer({ selected, onSelect, onFocus: setFocus })
   return (
     <div className="grid-scroll" ref={scroller} {...keys} {...pointer}>
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms */}
@@ -108,26 +109,28 @@ export function AddressGrid(props: Props): ReactNode {
         role="group"
         aria-label={t('addressesOf', { cidr: network.cidr })}
         className="tall"
-        style={{ height: rows.getTotalSize() }}
+        style={{ height: virtualizer.getTotalSize() }}
       >
-        {rows.getVirtualItems().map(({ key, index, start, size }) => {
+        {virtualizer.getVirtualItems().map(({ key, index, start, size }) => {
           const line = lines[index] as Line
           const style = { transform: `translateY(${start}px)`, height: size }
           if (line.kind === 'page')
-            return <PageLine key={key} network={network} known={known} at={line.at} style={style} />
+            return (
+              <PageLine key={key} network={network} loaded={loaded} at={line.at} style={style} />
+            )
           if (line.kind === 'gap')
             return (
               <GapLine
                 key={key}
                 network={network}
-                known={known}
+                loaded={loaded}
                 line={line}
                 style={style}
                 onOpen={onOpen}
               />
             )
           const end = line.at + BigInt(line.count) - 1n
-          const isHere = picked && picked.first <= end && picked.last >= line.at
+          const overlapsSelection = selected && selected.first <= end && selected.last >= line.at
           return (
             <GridRow
               key={key}
@@ -135,9 +138,9 @@ export function AddressGrid(props: Props): ReactNode {
               at={line.at}
               count={line.count}
               taken={taken}
-              isLoading={!knows(line.at)}
-              shown={shown}
-              picked={isHere ? picked : undefined}
+              isLoading={!isLoaded(line.at)}
+              matchesFilter={matchesFilter}
+              selected={overlapsSelection ? selected : undefined}
               focus={line.at <= focus && focus <= end ? focus : undefined}
               style={style}
             />

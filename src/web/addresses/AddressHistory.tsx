@@ -92,15 +92,15 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
   const [before, after] = [withCustomFields(change.before), withCustomFields(change.after)]
   const custom = Object.keys({ ...before, ...after }).filter(name => name.startsWith(PREFIX))
   return [...Object.keys(fields), ...custom].map(name => {
-    const [old, now] = [formatValue(before[name]), formatValue(after[name])]
-    if (old === now) return null
+    const [oldValue, newValue] = [formatValue(before[name]), formatValue(after[name])]
+    if (oldValue === newValue) return null
     const title = fields[name]
     return (
       <p key={name}>
         {title !== null && (
           <span className="quiet">{title ? t(title) : name.slice(PREFIX.length)} </span>
         )}
-        {old && <del>{old}</del>} {now && <ins>{now}</ins>}
+        {oldValue && <del>{oldValue}</del>} {newValue && <ins>{newValue}</ins>}
       </p>
     )
   })

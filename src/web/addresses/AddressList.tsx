@@ -7,12 +7,12 @@ import { exactTime, t, when } from '../look/words'
 import { SelectAllBox, SelectBox, SelectionBar } from '../many/SelectBox'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { setHot, useIsHot } from './hot'
+import { setHovered, useIsHovered } from './hot'
 import { Swatch, stateNames } from './States'
 import type { Holder, Taken } from './taken'
 import type { Found } from './useFound'
 
-const ROW = { wide: 28, phone: 44 }
+const ROW_HEIGHT = { wide: 28, phone: 44 }
 
 type Item = { readonly first: bigint; readonly last: bigint; readonly holder: Holder | undefined }
 type Props = {
@@ -20,41 +20,41 @@ type Props = {
   readonly taken: Taken
   readonly first: bigint
   readonly last: bigint
-  readonly shown: ((holder: Holder | undefined) => boolean) | undefined
+  readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
   /** Search results from the whole of a large network, shown instead of the visible range. */
   readonly found: Found | undefined
-  readonly picked: bigint | undefined
+  readonly selected: bigint | undefined
   /** Hides the MAC and expiry columns to make room for the panel. */
-  readonly isBrief: boolean
+  readonly isCompact: boolean
 }
 
 export function AddressList(props: Props): ReactNode {
-  const { network, taken, first, last, shown, found, picked, isBrief } = props
+  const { network, taken, first, last, matchesFilter, found, selected, isCompact } = props
   const items = useMemo(() => {
     if (found) return found.holders.map(holder => ({ ...holder, holder }))
     const all = itemsOf(taken, first, last)
-    return shown ? all.filter(({ holder }) => shown(holder)) : all
-  }, [taken, first, last, shown, found])
+    return matchesFilter ? all.filter(({ holder }) => matchesFilter(holder)) : all
+  }, [taken, first, last, matchesFilter, found])
   const order = useMemo(
-    () => items.flatMap(({ holder }) => holder?.said?.allocation ?? []),
+    () => items.flatMap(({ holder }) => holder?.record?.allocation ?? []),
     [items],
   )
   const scroller = useRef<HTMLDivElement>(null)
-  const height = useScreen('phone') ? ROW.phone : ROW.wide
-  const rows = useVirtualizer({
+  const height = useScreen('phone') ? ROW_HEIGHT.phone : ROW_HEIGHT.wide
+  const virtualizer = useVirtualizer({
     count: items.length,
     getScrollElement: () => scroller.current,
     estimateSize: () => height,
     overscan: 8,
   })
-  const at = items.findIndex(item => picked !== undefined && item.last >= picked)
-  const isThere = at >= 0
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only when somebody picks, not when others change the list
+  const selectedIndex = items.findIndex(item => selected !== undefined && item.last >= selected)
+  const hasSelectedItem = selectedIndex >= 0
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when the selection changes, not when the list does
   useEffect(() => {
-    if (isThere) rows.scrollToIndex(at, { align: 'auto' })
-  }, [picked, isThere])
+    if (hasSelectedItem) virtualizer.scrollToIndex(selectedIndex, { align: 'auto' })
+  }, [selected, hasSelectedItem])
   return (
-    <section className={`list${isBrief ? ' brief' : ''}`} aria-label={t('addresses')}>
+    <section className={`list${isCompact ? ' brief' : ''}`} aria-label={t('addresses')}>
       <div className="list-row list-head">
         {(['address', 'name', 'mac', 'untilHead'] as const).map(name => (
           <span key={name}>
@@ -66,8 +66,8 @@ export function AddressList(props: Props): ReactNode {
         ))}
       </div>
       <div className="list-scroll" ref={scroller}>
-        <ul className="tall" style={{ height: rows.getTotalSize() }}>
-          {rows.getVirtualItems().map(({ index, start }) => {
+        <ul className="tall" style={{ height: virtualizer.getTotalSize() }}>
+          {virtualizer.getVirtualItems().map(({ index, start }) => {
             const item = items[index] as Item
             return (
               <ListRow
@@ -77,12 +77,16 @@ export function AddressList(props: Props): ReactNode {
                 order={order}
                 top={start}
                 height={height}
-                isPicked={picked !== undefined && item.first <= picked && picked <= item.last}
+                isSelected={
+                  selected !== undefined && item.first <= selected && selected <= item.last
+                }
               />
             )
           })}
         </ul>
-        {found?.isAll === false && <p className="nothing">{t('firstOnes', { n: items.length })}</p>}
+        {found?.isComplete === false && (
+          <p className="nothing">{t('firstOnes', { n: items.length })}</p>
+        )}
         {items.length === 0 && <p className="nothing">{t('noneHere')}</p>}
       </div>
       <SelectionBar kind="address" />
@@ -109,23 +113,23 @@ type RowProps = {
   readonly order: readonly string[]
   readonly top: number
   readonly height: number
-  readonly isPicked: boolean
+  readonly isSelected: boolean
 }
 
-function ListRow({ network, item, order, top, height, isPicked }: RowProps): ReactNode {
+function ListRow({ network, item, order, top, height, isSelected }: RowProps): ReactNode {
   const { first, last, holder } = item
-  const isHot = useIsHot(first, last)
+  const isHovered = useIsHovered(first, last)
   const state = holder?.state ?? 'free'
-  const { allocation: id, hostname, description, mac_address: mac } = holder?.said ?? {}
-  const ends = holder?.said?.ends_at
+  const { allocation: id, hostname, description, mac_address: mac } = holder?.record ?? {}
+  const endsAt = holder?.record?.ends_at
   const free = last === first ? t('isFree') : t('nFree', { n: last - first + 1n })
-  const classes = ['list-row', state, isHot && 'hot', isPicked && 'picked']
+  const classes = ['list-row', state, isHovered && 'hot', isSelected && 'picked']
   return (
     <li
       className={classes.filter(Boolean).join(' ')}
       style={{ transform: `translateY(${top}px)`, height }}
-      onPointerEnter={() => setHot(first)}
-      onPointerLeave={() => setHot(undefined)}
+      onPointerEnter={() => setHovered(first)}
+      onPointerLeave={() => setHovered(undefined)}
     >
       <span className="mono cut">
         {id && (
@@ -145,7 +149,9 @@ function ListRow({ network, item, order, top, height, isPicked }: RowProps): Rea
         {holder ? (hostname ?? description ?? t(stateNames[state])) : free}
       </span>
       <span className="mono quiet cut">{mac}</span>
-      <span className="cut when">{ends && <span title={exactTime(ends)}>{when(ends)}</span>}</span>
+      <span className="cut when">
+        {endsAt && <span title={exactTime(endsAt)}>{when(endsAt)}</span>}
+      </span>
     </li>
   )
 }
@@ -156,8 +162,8 @@ function formatRange({ version }: Network, first: bigint, last: bigint): string 
   if (first === last) return from
   const to = formatAddress(version, last)
   const separator = version === 4 ? '.' : ':'
-  const shared = to.lastIndexOf(separator) + 1
-  return from.slice(0, shared) === to.slice(0, shared)
-    ? `${from}–${to.slice(shared)}`
+  const prefixLength = to.lastIndexOf(separator) + 1
+  return from.slice(0, prefixLength) === to.slice(0, prefixLength)
+    ? `${from}–${to.slice(prefixLength)}`
     : `${from}–${to}`
 }

@@ -28,14 +28,14 @@ type Props = {
   /** undefined if the address is free. */
   readonly holder: Holder | undefined
   /** undefined if the address cannot be allocated. */
-  readonly onGive: (() => void) | undefined
+  readonly onAllocate: (() => void) | undefined
   readonly onClose: () => void
 }
 
 export function AddressPanel(props: Props): ReactNode {
-  const { network, address, holder, onGive, onClose } = props
+  const { network, address, holder, onAllocate, onClose } = props
   const ip = formatAddress(network.version, address)
-  const id = holder?.said?.allocation
+  const id = holder?.record?.allocation
   const { data: allocation } = useQuery({
     queryKey: ['allocation', id],
     queryFn: ({ signal }) =>
@@ -43,17 +43,17 @@ export function AddressPanel(props: Props): ReactNode {
     enabled: id !== undefined,
   })
   const [isEditing, setEditing] = useState(false)
-  const box = usePanelFocus(id, isEditing)
+  const panelRef = usePanelFocus(id, isEditing)
   const state = holder?.state ?? 'free'
-  const name = holder?.said?.hostname ?? holder?.said?.description
-  const copyIt = async (): Promise<void> => {
+  const name = holder?.record?.hostname ?? holder?.record?.description
+  const copyAddress = async (): Promise<void> => {
     if (await copy(ip)) showNotice(t('isCopied', { ip }))
   }
   return (
-    <aside ref={box} className="panel" aria-label={ip} tabIndex={-1}>
+    <aside ref={panelRef} className="panel" aria-label={ip} tabIndex={-1}>
       <header>
         <h2 className="mono">{ip}</h2>
-        <ActionIcon aria-label={t('copy')} title={t('copy')} onClick={() => void copyIt()}>
+        <ActionIcon aria-label={t('copy')} title={t('copy')} onClick={() => void copyAddress()}>
           <Icon name="copy" />
         </ActionIcon>
         <ActionIcon aria-label={t('close')} onClick={onClose}>
@@ -69,20 +69,20 @@ export function AddressPanel(props: Props): ReactNode {
             <dt>{t('state')}</dt>
             <dd>
               <Swatch state={state} /> {t(stateNames[state])}
-              {state === 'conflict' && endsSoon(holder?.said?.ends_at ?? null) && (
+              {state === 'conflict' && endsSoon(holder?.record?.ends_at ?? null) && (
                 <span className="soon-word"> · {t('soon')}</span>
               )}
             </dd>
-            <AddressFacts said={holder?.said} allocation={allocation} />
+            <AddressFacts record={holder?.record} allocation={allocation} />
           </dl>
-          {onGive && (
+          {onAllocate && (
             <div className="buttons">
-              <Button onClick={onGive}>{t('allocate')}</Button>
+              <Button onClick={onAllocate}>{t('allocate')}</Button>
             </div>
           )}
           {allocation && <Actions allocation={allocation} onEdit={() => setEditing(true)} />}
-          {holder?.said && state === 'reserved' && (
-            <ReservationActions network={network} said={holder.said} />
+          {holder?.record && state === 'reserved' && (
+            <ReservationActions network={network} record={holder.record} />
           )}
           <AddressHistory network={network} ip={ip} />
         </>
@@ -101,7 +101,7 @@ function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
       {mayRenew && (
         <RenewMenu
           name={t('renew')}
-          isMain={allocation.expires_at !== null}
+          isPrimary={allocation.expires_at !== null}
           onChoose={hours => renew(allocation, hours)}
         />
       )}
@@ -115,19 +115,19 @@ function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
   )
 }
 
-type ReservationProps = { readonly network: Network; readonly said: TakenAddress }
+type ReservationProps = { readonly network: Network; readonly record: TakenAddress }
 
-function ReservationActions({ network, said }: ReservationProps): ReactNode {
+function ReservationActions({ network, record }: ReservationProps): ReactNode {
   const mayReserve = useMay('allocate')
   // A range is a single reservation, which is created and cancelled elsewhere.
-  if (!mayReserve || said.end_ip !== null) return null
-  const { ip, description: reason, ends_at: until } = said
+  if (!mayReserve || record.end_ip !== null) return null
+  const { ip, description: reason, ends_at: until } = record
   const reservation = { ip, reason, until }
   return (
     <div className="buttons">
       <RenewMenu
         name={t('extend')}
-        isMain={until !== null}
+        isPrimary={until !== null}
         onChoose={hours => extend(network.id, [reservation], timeIn(hours))}
       />
       <ReleaseButton onRelease={() => unreserve(network.id, [reservation])} />

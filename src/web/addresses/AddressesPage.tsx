@@ -20,18 +20,18 @@ import { Legend } from './Legend'
 import { isPaged, PAGE, pageOf } from './lines'
 import { goUp, NetworkHead } from './NetworkHead'
 import { PageMap } from './PageMap'
-import { STRETCH, stretchOf, useTaken } from './queries'
+import { CHUNK_SIZE, chunkOf, useTaken } from './queries'
 import { SeveralBar } from './SeveralBar'
-import { exportOf, shownBy } from './shown'
+import { exportFilterOf, filterPredicate } from './shown'
 import { useFound } from './useFound'
 import { usePages } from './usePages'
-import { useShown, withShown } from './useShown'
+import { useViewParams, withViewParams } from './useShown'
 import { ViewSwitch } from './ViewSwitch'
 
 const ROWS = 16
 /** Total height of the content above and below the grid, in px. */
-const AROUND_GRID = 250
-const ROW = { min: 33, max: 43 }
+const RESERVED_HEIGHT = 250
+const ROW_HEIGHT = { min: 33, max: 43 }
 
 export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNode {
   const { network } = branch
@@ -40,97 +40,114 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const isPhone = useScreen('phone')
   const windowHeight = useWindowHeight()
   const place = usePlace()
-  const at = useMemo(() => {
+  const urlAddress = useMemo(() => {
     const parsed = parseAddress(place.query.get('a') ?? '')
     return parsed?.version === version && start <= parsed.value && parsed.value < end
       ? parsed.value
       : undefined
   }, [place, version, start, end])
 
-  const [seen, setSeen] = useState<VisibleRange>({ first: start, middle: start, last: start })
+  const [visibleRange, setVisibleRange] = useState<VisibleRange>({
+    first: start,
+    middle: start,
+    last: start,
+  })
   const { pages, open, free } = usePages(branch)
   const firstWithFree = start + PAGE * BigInt(Math.max(0, free?.findIndex(count => count > 0) ?? 0))
-  const stretches = useMemo(() => {
-    const wanted = [firstWithFree, seen.first, seen.last, ...(at === undefined ? [] : [at])]
-    return [...new Set(wanted.map(address => stretchOf(network, address)))]
-  }, [network, firstWithFree, seen, at])
-  const known = useTaken(branch, stretches)
-  const { taken, knows } = known
+  const chunks = useMemo(() => {
+    const neededAddresses = [
+      firstWithFree,
+      visibleRange.first,
+      visibleRange.last,
+      ...(urlAddress === undefined ? [] : [urlAddress]),
+    ]
+    return [...new Set(neededAddresses.map(address => chunkOf(network, address)))]
+  }, [network, firstWithFree, visibleRange, urlAddress])
+  const loaded = useTaken(branch, chunks)
+  const { taken, isLoaded } = loaded
 
   const [range, setRange] = useState<Range>()
-  const [giving, setGiving] = useState<bigint>()
-  const { state, setState, filter, setFilter, view, setView } = useShown()
-  const shown = useMemo(() => shownBy(state, filter), [state, filter])
+  const [allocatingAddress, setAllocatingAddress] = useState<bigint>()
+  const { state, setState, filter, setFilter, view, setView } = useViewParams()
+  const matchesFilter = useMemo(() => filterPredicate(state, filter), [state, filter])
   const grid = useRef<GridHandle>(null)
 
   const baseQuery = branch.children.length > 0 ? '?addresses' : ''
-  const choose = useCallback(
+  const selectAddress = useCallback(
     (address: bigint | undefined): void => {
       const query = address === undefined ? baseQuery : `?a=${formatAddress(version, address)}`
-      go(`networks/${id}${withShown(query)}`, { instead: true })
+      go(`networks/${id}${withViewParams(query)}`, { instead: true })
     },
     [id, version, baseQuery],
   )
-  const isKnown = at !== undefined && knows(at)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a form that is open stays open, whatever others do meanwhile
+  const isAddressLoaded = urlAddress !== undefined && isLoaded(urlAddress)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changes by other users must not close an open form
   useEffect(() => {
-    const inside = isKnown ? taken.at(at)?.network : undefined
-    if (inside && at !== undefined)
-      return go(`networks/${inside.id}?a=${formatAddress(version, at)}`, { instead: true })
-    setGiving(isKnown && mayAllocate && taken.at(at) === undefined ? at : undefined)
-    if (isKnown) grid.current?.show(at)
-  }, [at, isKnown, mayAllocate])
+    const childNetwork = isAddressLoaded ? taken.at(urlAddress)?.network : undefined
+    if (childNetwork && urlAddress !== undefined)
+      return go(`networks/${childNetwork.id}?a=${formatAddress(version, urlAddress)}`, {
+        instead: true,
+      })
+    setAllocatingAddress(
+      isAddressLoaded && mayAllocate && taken.at(urlAddress) === undefined ? urlAddress : undefined,
+    )
+    if (isAddressLoaded) grid.current?.show(urlAddress)
+  }, [urlAddress, isAddressLoaded, mayAllocate])
 
-  const isFree = isKnown && taken.at(at) === undefined
-  const give = useCallback(() => {
-    if (isFree && mayAllocate) setGiving(at)
-  }, [isFree, mayAllocate, at])
+  const isFree = isAddressLoaded && taken.at(urlAddress) === undefined
+  const openAllocateForm = useCallback(() => {
+    if (isFree && mayAllocate) setAllocatingAddress(urlAddress)
+  }, [isFree, mayAllocate, urlAddress])
 
-  const picked = range ?? (at === undefined ? undefined : { first: at, last: at })
-  const onPick = useCallback(
+  const selected =
+    range ?? (urlAddress === undefined ? undefined : { first: urlAddress, last: urlAddress })
+  const onSelect = useCallback(
     (next: Range | undefined, isDone: boolean): void => {
-      const isOne = next === undefined || next.first === next.last
-      setRange(isDone && isOne ? undefined : next)
+      const isSingle = next === undefined || next.first === next.last
+      setRange(isDone && isSingle ? undefined : next)
       if (!isDone) return
-      choose(isOne ? next?.first : undefined)
+      selectAddress(isSingle ? next?.first : undefined)
       // If the address was released while selected, the URL does not change, so open the form explicitly.
-      if (isOne && next && next.first === at) give()
+      if (isSingle && next && next.first === urlAddress) openAllocateForm()
     },
-    [choose, at, give],
+    [selectAddress, urlAddress, openAllocateForm],
   )
-  const anchor = useCallback(() => cellAt(giving), [giving])
-  const isPanel = isKnown && giving === undefined
-  const nextFree = knows(firstWithFree) ? taken.nextFree(firstWithFree, end) : undefined
+  const anchor = useCallback(() => cellAt(allocatingAddress), [allocatingAddress])
+  const showsPanel = isAddressLoaded && allocatingAddress === undefined
+  const nextFree = isLoaded(firstWithFree) ? taken.nextFree(firstWithFree, end) : undefined
   const closeForm = (): void => {
-    choose(undefined)
+    selectAddress(undefined)
     // Return focus to the cell, so keyboard users keep their place.
-    cellAt(giving)?.focus()
+    cellAt(allocatingAddress)?.focus()
   }
-  const goNext = (): boolean => {
+  const selectNextFree = (): boolean => {
     // When a cell has focus, useGridKeys handles this key instead and searches from that cell.
     if (nextFree === undefined || !mayAllocate) return false
-    choose(nextFree)
+    selectAddress(nextFree)
     return true
   }
   const goBack = (): void => {
-    if (at === undefined && range === undefined) goUp(branch)
-    else onPick(undefined, true)
+    if (urlAddress === undefined && range === undefined) goUp(branch)
+    else onSelect(undefined, true)
   }
-  useKeys({ n: goNext, Escape: goBack })
+  useKeys({ n: selectNextFree, Escape: goBack })
   const wantsNext = place.query.get('a') === 'next'
   useEffect(() => {
-    if (wantsNext && nextFree !== undefined) choose(nextFree)
-  }, [wantsNext, nextFree, choose])
-  const isWhole = end - start <= STRETCH
-  const found = useFound(network, filter, !isWhole)
-  const first = isPaged(network) ? pageOf(network, seen.middle) : start
+    if (wantsNext && nextFree !== undefined) selectAddress(nextFree)
+  }, [wantsNext, nextFree, selectAddress])
+  const isFullyLoaded = end - start <= CHUNK_SIZE
+  const found = useFound(network, filter, !isFullyLoaded)
+  const first = isPaged(network) ? pageOf(network, visibleRange.middle) : start
   const last = isPaged(network) ? first + PAGE - 1n : end - 1n
   return (
     <div className="network-page">
-      <NetworkHead branch={branch} seen={exportOf(state, filter)} />
+      <NetworkHead branch={branch} exportFilter={exportFilterOf(state, filter)} />
       <div className="bar">
         {mayAllocate && nextFree !== undefined && (
-          <Button rightSection={<Icon name="to" size={14} />} onClick={() => choose(nextFree)}>
+          <Button
+            rightSection={<Icon name="to" size={14} />}
+            onClick={() => selectAddress(nextFree)}
+          >
             {t('nextFree')}&ensp;<span className="mono">{tailOf(network, nextFree)}</span>
           </Button>
         )}
@@ -146,7 +163,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
         <ViewSwitch view={view} onView={setView} />
       </div>
       <div
-        className={`halves shows-${view}${isPanel ? ' with-panel' : ''}${free ? ' with-map' : ''}`}
+        className={`halves shows-${view}${showsPanel ? ' with-panel' : ''}${free ? ' with-map' : ''}`}
       >
         {free && free.length > 1 && (
           <PageMap
@@ -159,21 +176,24 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
         <section className="grid-half" aria-label={t('grid')}>
           <Legend
             network={network}
-            taken={isWhole ? taken : undefined}
+            taken={isFullyLoaded ? taken : undefined}
             chosen={state}
             onChoose={setState}
           />
           <AddressGrid
             network={network}
-            known={known}
+            loaded={loaded}
             pages={pages}
             onOpen={open}
-            onSeen={setSeen}
-            shown={shown}
-            picked={picked}
-            onPick={onPick}
+            onVisibleRange={setVisibleRange}
+            matchesFilter={matchesFilter}
+            selected={selected}
+            onSelect={onSelect}
             columns={isPhone ? 8 : 16}
-            rowHeight={Math.min(ROW.max, Math.max(ROW.min, (windowHeight - AROUND_GRID) / ROWS))}
+            rowHeight={Math.min(
+              ROW_HEIGHT.max,
+              Math.max(ROW_HEIGHT.min, (windowHeight - RESERVED_HEIGHT) / ROWS),
+            )}
             handle={grid}
           />
           {range && range.first !== range.last ? (
@@ -195,28 +215,28 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
           taken={taken}
           first={first}
           last={last}
-          shown={shown}
+          matchesFilter={matchesFilter}
           found={found}
-          picked={isKnown ? at : undefined}
-          isBrief={isPanel}
+          selected={isAddressLoaded ? urlAddress : undefined}
+          isCompact={showsPanel}
         />
-        {isPanel && (
+        {showsPanel && (
           <AddressPanel
-            key={String(at)}
+            key={String(urlAddress)}
             network={network}
-            address={at}
-            holder={taken.at(at)}
-            onGive={isFree && mayAllocate ? give : undefined}
-            onClose={() => choose(undefined)}
+            address={urlAddress}
+            holder={taken.at(urlAddress)}
+            onAllocate={isFree && mayAllocate ? openAllocateForm : undefined}
+            onClose={() => selectAddress(undefined)}
           />
         )}
       </div>
-      {giving !== undefined && (
+      {allocatingAddress !== undefined && (
         <Floating anchor={anchor} label={t('allocate')} onClose={closeForm}>
           <GiveOut
-            key={String(giving)}
+            key={String(allocatingAddress)}
             network={network}
-            address={giving}
+            address={allocatingAddress}
             taken={taken}
             onClose={closeForm}
           />

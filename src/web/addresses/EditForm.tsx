@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import type { Allocation } from '../api/types'
-import { wordsIn } from '../look/Form'
+import { splitList } from '../look/Form'
 import { type TextKey, t } from '../look/words'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { change } from './actions'
 
 const fields = [
@@ -23,15 +23,15 @@ export function EditForm({ allocation, onClose }: Props): ReactNode {
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(allocation)
   const tags = before.tags.join(', ')
-  const save = async (typed: Typed, form: HTMLFormElement): Promise<void> => {
-    const lines = fields
+  const save = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
+    const changedEntries = fields
       .filter(({ name }) => typed(name) !== (before[name] ?? ''))
       .map(({ name }) => [name, typed(name) || null])
-    const own = changedValues(form)
+    const customChanges = changedValues(form)
     const changed = {
-      ...Object.fromEntries(lines),
-      ...(typed('tags') !== tags && { tags: wordsIn(typed('tags')) }),
-      ...(Object.keys(own).length > 0 && { custom_fields: own }),
+      ...Object.fromEntries(changedEntries),
+      ...(typed('tags') !== tags && { tags: splitList(typed('tags')) }),
+      ...(Object.keys(customChanges).length > 0 && { custom_fields: customChanges }),
     }
     if (Object.keys(changed).length > 0) await change(allocation, changed)
     onClose()

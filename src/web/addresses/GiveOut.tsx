@@ -1,7 +1,7 @@
 // Allocates a free address: type a name and press Enter. Other fields and actions are under "More".
 import { ActionIcon, Button, TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { FormButtons, textOf, useSending } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { Icon } from '../look/Icon'
 import { type TextKey, t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
@@ -12,7 +12,7 @@ import { durations, timeIn } from './durations'
 import { reserve } from './reservations'
 import type { Taken } from './taken'
 
-const more = [
+const extraFields = [
   { name: 'mac_address', label: 'mac' },
   { name: 'assigned_to', label: 'whose' },
   { name: 'description', label: 'about' },
@@ -30,23 +30,23 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
   const { id, version, end } = network
   const [name, setName] = useState('')
   const [hours, setHours] = useState<number | null>(null)
-  const [isMore, setMore] = useState(false)
-  const { refusal, isBusy, submit, run } = useSending(async data => {
-    const facts = more.map(({ name: fact }) => [fact, textOf(data, fact)] as const)
-    await allocate(place, {
+  const [isExpanded, setExpanded] = useState(false)
+  const { refusal, isBusy, submit, run } = useSubmit(async data => {
+    const entries = extraFields.map(({ name: field }) => [field, textOf(data, field)] as const)
+    await allocate(target, {
       ...(name.trim() && { hostname: name.trim() }),
-      ...Object.fromEntries(facts.filter(([, text]) => text !== '')),
+      ...Object.fromEntries(entries.filter(([, text]) => text !== '')),
       ...(hours !== null && { ttl_hours: hours }),
     })
     onClose()
   })
-  const instead = refusal?.status === 409 ? taken.nextFree(address + 1n, end) : undefined
-  const place = { network_id: id, ip: formatAddress(version, instead ?? address) }
+  const fallbackAddress = refusal?.status === 409 ? taken.nextFree(address + 1n, end) : undefined
+  const target = { network_id: id, ip: formatAddress(version, fallbackAddress ?? address) }
   const reserveAddress = async (): Promise<void> => {
-    await reserve(id, [{ ip: place.ip, reason: name.trim() || null, until: timeIn(hours) }])
+    await reserve(id, [{ ip: target.ip, reason: name.trim() || null, until: timeIn(hours) }])
     onClose()
   }
-  const isExtraFieldError = more.some(({ name: fact }) => fact === refusal?.field)
+  const isExtraFieldError = extraFields.some(({ name: field }) => field === refusal?.field)
   return (
     <form className="give-out" onSubmit={submit}>
       <header>
@@ -66,14 +66,14 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
         autoCapitalize="none"
         spellCheck={false}
       />
-      {isMore && (
+      {isExpanded && (
         <>
-          {more.map(({ name: fact, label }) => (
+          {extraFields.map(({ name: field, label }) => (
             <TextInput
-              key={fact}
-              name={fact}
+              key={field}
+              name={field}
               label={t(label)}
-              error={refusal?.field === fact && refusal.message}
+              error={refusal?.field === field && refusal.message}
               autoComplete="off"
               spellCheck={false}
             />
@@ -96,21 +96,21 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
         </>
       )}
       <FormButtons
-        action={instead === undefined ? t('allocate') : t('insteadGive', { ip: place.ip })}
+        action={fallbackAddress === undefined ? t('allocate') : t('insteadGive', { ip: target.ip })}
         icon={<Icon name="enter" size={13} />}
         isBusy={isBusy}
       >
-        {isMore ? (
+        {isExpanded ? (
           <Button variant="default" disabled={isBusy} onClick={() => void run(reserveAddress)}>
             {t('reserve')}
           </Button>
         ) : (
-          <Button variant="subtle" onClick={() => setMore(true)}>
+          <Button variant="subtle" onClick={() => setExpanded(true)}>
             {t('more')}
           </Button>
         )}
       </FormButtons>
-      {isMore && <AddressHistory network={network} ip={formatAddress(version, address)} />}
+      {isExpanded && <AddressHistory network={network} ip={formatAddress(version, address)} />}
     </form>
   )
 }

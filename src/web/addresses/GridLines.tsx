@@ -7,15 +7,15 @@ import type { LoadedAddresses } from './queries'
 
 type PageProps = {
   readonly network: Network
-  readonly known: LoadedAddresses
+  readonly loaded: LoadedAddresses
   readonly at: bigint
   readonly style: CSSProperties
 }
 
 /** The heading above each page of 256 addresses. */
-export function PageLine({ network, known, at, style }: PageProps): ReactNode {
+export function PageLine({ network, loaded, at, style }: PageProps): ReactNode {
   const last = at + PAGE - 1n
-  const taken = known.taken
+  const taken = loaded.taken
     .between(at, last)
     .filter(({ state }) => state !== 'edge')
     .reduce((sum, { first, last: end }) => sum + overlap(first, end, at, last), 0n)
@@ -24,7 +24,9 @@ export function PageLine({ network, known, at, style }: PageProps): ReactNode {
       <b className="mono">
         {formatAddress(network.version, at)}/{widthOf(network.version) - 8}
       </b>
-      <span>{known.knows(at) && (taken === 0n ? t('allFree') : t('nTaken', { n: taken }))}</span>
+      <span>
+        {loaded.isLoaded(at) && (taken === 0n ? t('allFree') : t('nTaken', { n: taken }))}
+      </span>
     </div>
   )
 }
@@ -35,17 +37,17 @@ function overlap(first: bigint, last: bigint, from: bigint, to: bigint): bigint 
 
 type GapProps = {
   readonly network: Network
-  readonly known: LoadedAddresses
+  readonly loaded: LoadedAddresses
   readonly line: Line & { kind: 'gap' }
   readonly style: CSSProperties
   readonly onOpen: (page: bigint) => void
 }
 
 /** Collapses empty pages into one line. Clicking it expands the first page. */
-export function GapLine({ network, known, line, style, onOpen }: GapProps): ReactNode {
+export function GapLine({ network, loaded, line, style, onOpen }: GapProps): ReactNode {
   // A collapsed range can contain only child networks.
   const last = line.end - 1n
-  const inside = known.taken
+  const inside = loaded.taken
     .between(line.at, last)
     .reduce((sum, holder) => sum + overlap(holder.first, holder.last, line.at, last), 0n)
   const free = line.end - line.at - inside

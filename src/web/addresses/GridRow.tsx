@@ -13,9 +13,9 @@ type Props = {
   readonly count: number
   readonly taken: Taken
   readonly isLoading: boolean
-  readonly shown: ((holder: Holder | undefined) => boolean) | undefined
+  readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
   /** The selection, if it overlaps this row. */
-  readonly picked: Range | undefined
+  readonly selected: Range | undefined
   /** The grid's tab stop, if it is in this row. */
   readonly focus: bigint | undefined
   readonly style: CSSProperties
@@ -23,7 +23,7 @@ type Props = {
 
 /** Re-rendered only when something in it has changed. */
 export const GridRow = memo(function GridRow(props: Props): ReactNode {
-  const { network, at, count, taken, isLoading, shown, picked, focus, style } = props
+  const { network, at, count, taken, isLoading, matchesFilter, selected, focus, style } = props
   const cells = Array.from({ length: count }, (_, column) => at + BigInt(column))
   if (isLoading)
     return (
@@ -38,12 +38,12 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
       {cells.map(address => {
         const holder = taken.at(address)
         const state = holder?.state ?? 'free'
-        const isPicked = picked && picked.first <= address && address <= picked.last
+        const isSelected = selected && selected.first <= address && address <= selected.last
         const classes = [
           'cell',
           state,
-          isPicked && 'chosen',
-          shown && !shown(holder) && 'dim',
+          isSelected && 'chosen',
+          matchesFilter && !matchesFilter(holder) && 'dim',
           state === 'block' && address === holder?.first && 'begins',
           state === 'block' && (address === holder?.last || address === cells.at(-1)) && 'ends',
         ]
@@ -53,7 +53,7 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
             type="button"
             data-at={String(address)}
             tabIndex={address === focus ? 0 : -1}
-            aria-pressed={isPicked ?? false}
+            aria-pressed={isSelected ?? false}
             aria-label={ariaLabel(network, address, holder)}
             className={classes.filter(Boolean).join(' ')}
           >
@@ -66,11 +66,11 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
 }, isSame)
 
 function isSame(before: Props, after: Props): boolean {
-  const names = ['network', 'taken', 'at', 'count', 'isLoading', 'shown', 'focus'] as const
+  const names = ['network', 'taken', 'at', 'count', 'isLoading', 'matchesFilter', 'focus'] as const
   return (
     names.every(name => before[name] === after[name]) &&
-    before.picked?.first === after.picked?.first &&
-    before.picked?.last === after.picked?.last &&
+    before.selected?.first === after.selected?.first &&
+    before.selected?.last === after.selected?.last &&
     before.style.transform === after.style.transform &&
     before.style.height === after.style.height
   )
@@ -79,7 +79,7 @@ function isSame(before: Props, after: Props): boolean {
 /** The screen reader label: "10.64.0.17 used, varnish-02.fra, ends soon". */
 function ariaLabel({ version }: Network, address: bigint, holder: Holder | undefined): string {
   const state = holder?.state ?? 'free'
-  const name = holder?.said?.hostname ?? holder?.said?.description
+  const name = holder?.record?.hostname ?? holder?.record?.description
   const words = [t(stateNames[state === 'soon' ? 'used' : state]).toLowerCase(), name]
   if (state === 'soon') words.push(t('soon').toLowerCase())
   return `${formatAddress(version, address)} ${words.filter(Boolean).join(', ')}`

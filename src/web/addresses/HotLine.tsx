@@ -3,7 +3,7 @@ import { useScreen } from '../look/screen'
 import { exactTime, t, when } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { useHot } from './hot'
+import { useHovered } from './hot'
 import { Swatch, stateNames } from './States'
 import type { Taken } from './taken'
 
@@ -15,17 +15,17 @@ type Props = {
 
 /** Details of the hovered address. Shown in a fixed line, because a tooltip would cover its neighbours. */
 export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
-  const at = useHot()
+  const address = useHovered()
   const isPhone = useScreen('phone')
-  if (at === undefined || at < network.start || at >= network.end)
+  if (address === undefined || address < network.start || address >= network.end)
     return <p className="hot quiet">{mayAllocate && t(isPhone ? 'howToTap' : 'howToGive')}</p>
-  const holder = taken.at(at)
+  const holder = taken.at(address)
   const state = holder?.state ?? 'free'
-  const { hostname, description, mac_address: mac, ends_at: ends } = holder?.said ?? {}
+  const { hostname, description, mac_address: mac, ends_at: ends } = holder?.record ?? {}
   return (
     <p className="hot">
       <Swatch state={state} />
-      <b className="mono">{formatAddress(network.version, at)}</b>
+      <b className="mono">{formatAddress(network.version, address)}</b>
       <span>{t(stateNames[state])}</span>
       <b className="cut">{hostname ?? description}</b>
       {mac && <span className="mono quiet">{mac}</span>}

@@ -8,7 +8,7 @@ import { useForest } from '../networks/forest'
 import type { Branch } from '../networks/tree'
 
 /** There may be thousands of siblings, so only the nearest are listed. */
-const SHOWN = 50
+const SHOWN_MAX = 50
 
 type Props = { readonly branch: Branch }
 
@@ -17,11 +17,11 @@ export function Neighbours({ branch }: Props): ReactNode {
   const forest = useForest()
   const { parent, network } = branch
   const siblings = parent?.children ?? forest?.roots.get(network.vrf) ?? []
-  const first = Math.max(0, siblings.indexOf(branch) - SHOWN / 2)
-  const step = (by: number): boolean => {
+  const first = Math.max(0, siblings.indexOf(branch) - SHOWN_MAX / 2)
+  const step = (offset: number): boolean => {
     // Not limited to siblings: the next network of the same kind may have a different parent.
-    const alike = [...(forest?.byId.values() ?? [])].filter(isLike(branch))
-    const next = alike[alike.indexOf(branch) + by]
+    const sameKind = [...(forest?.byId.values() ?? [])].filter(isSameKindAs(branch))
+    const next = sameKind[sameKind.indexOf(branch) + offset]
     if (next) go(`networks/${next.network.id}`)
     return next !== undefined
   }
@@ -35,7 +35,7 @@ export function Neighbours({ branch }: Props): ReactNode {
         </ActionIcon>
       </Menu.Target>
       <Menu.Dropdown className="neighbours">
-        {siblings.slice(first, first + SHOWN).map(({ network: { id, cidr, name } }) => (
+        {siblings.slice(first, first + SHOWN_MAX).map(({ network: { id, cidr, name } }) => (
           <Menu.Item
             key={id}
             aria-current={id === network.id || undefined}
@@ -50,7 +50,7 @@ export function Neighbours({ branch }: Props): ReactNode {
 }
 
 /** Matches leaves if `branch` is a leaf, and parent networks otherwise. */
-const isLike =
+const isSameKindAs =
   (branch: Branch) =>
   ({ children }: Branch): boolean =>
     children.length > 0 === branch.children.length > 0

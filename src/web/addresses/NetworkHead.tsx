@@ -18,15 +18,15 @@ export function goUp({ parent }: Branch): void {
 type Props = {
   readonly branch: Branch
   /** The current view's filter as export parameters; null if the view cannot be exported. */
-  readonly seen?: { readonly [name: string]: string } | null
+  readonly exportFilter?: { readonly [name: string]: string } | null
   readonly children?: ReactNode
 }
 
 /** The network's breadcrumbs, name and details. */
-export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
+export function NetworkHead({ branch, exportFilter = {}, children }: Props): ReactNode {
   const { cidr, name, vrf, vlan, gateway, place, tags } = branch.network
   const maySeeHistory = useMay('update')
-  const own = useCustomValues(branch.network.id) ?? {}
+  const customValues = useCustomValues(branch.network.id) ?? {}
   return (
     <header className="network-head">
       <nav aria-label={t('way')}>
@@ -56,9 +56,9 @@ export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
             {t('history')}
           </Link>
         )}
-        {seen && (
+        {exportFilter && (
           <a
-            href={exportUrl({ format: 'xlsx', network: cidr, vrf, ...seen })}
+            href={exportUrl({ format: 'xlsx', network: cidr, vrf, ...exportFilter })}
             className="other-view"
             aria-label={t('download')}
             title={t('download')}
@@ -68,7 +68,7 @@ export function NetworkHead({ branch, seen = {}, children }: Props): ReactNode {
           </a>
         )}
         {/* These load later, so they go last to avoid shifting the layout. */}
-        {Object.entries(own).map(([field, value]) => (
+        {Object.entries(customValues).map(([field, value]) => (
           <Fact key={field} name={field}>
             {String(value)}
           </Fact>

@@ -4,12 +4,12 @@ import { Link } from '../look/Link'
 import { t } from '../look/words'
 import { BlockMap } from '../networks/BlockMap'
 import { NetworkTree } from '../networks/NetworkTree'
-import { type Branch, growForest, type Network } from '../networks/tree'
+import { type Branch, buildForest, type Network } from '../networks/tree'
 import { goUp, NetworkHead } from './NetworkHead'
 
 /** Shows a network's children side by side as a map drawn to scale and as a tree. */
 export function NetworkOfNetworks({ branch }: { readonly branch: Branch }): ReactNode {
-  const forest = useMemo(() => growForest(allIn(branch)), [branch])
+  const forest = useMemo(() => buildForest(flattenBranch(branch)), [branch])
   const back = (): void => goUp(branch)
   useKeys({ Escape: back })
   return (
@@ -21,12 +21,12 @@ export function NetworkOfNetworks({ branch }: { readonly branch: Branch }): Reac
       </NetworkHead>
       <div className="halves">
         <BlockMap branch={branch} />
-        <NetworkTree forest={forest} isBrief />
+        <NetworkTree forest={forest} isCompact />
       </div>
     </div>
   )
 }
 
-function allIn({ network, children }: Branch): Network[] {
-  return [network, ...children.flatMap(allIn)]
+function flattenBranch({ network, children }: Branch): Network[] {
+  return [network, ...children.flatMap(flattenBranch)]
 }

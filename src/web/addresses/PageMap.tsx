@@ -3,10 +3,10 @@ import { t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { PAGE } from './lines'
-import { usable } from './usePages'
+import { usableCount } from './usePages'
 
 /** Colour intensity of a page with only one address taken. */
-const PALEST = 0.3
+const INTENSITY_MIN = 0.3
 
 type Props = {
   readonly network: Network
@@ -25,8 +25,9 @@ export function PageMap({ network, free, page, onShow }: Props): ReactNode {
       <div>
         {free.map((count, index) => {
           const first = start + BigInt(index) * PAGE
-          const all = usable(free, index)
-          const much = count === all ? 0 : PALEST + (1 - PALEST) * (1 - count / all)
+          const capacity = usableCount(free, index)
+          const intensity =
+            count === capacity ? 0 : INTENSITY_MIN + (1 - INTENSITY_MIN) * (1 - count / capacity)
           const name = `${formatAddress(version, first)}: ${t('nFree', { n: count })}`
           return (
             <button
@@ -36,7 +37,7 @@ export function PageMap({ network, free, page, onShow }: Props): ReactNode {
               aria-label={name}
               aria-current={first === page ? 'true' : undefined}
               title={name}
-              style={{ '--much': `${Math.round(much * 100)}%` } as object}
+              style={{ '--much': `${Math.round(intensity * 100)}%` } as object}
               onClick={() => onShow(first)}
             />
           )

@@ -7,20 +7,20 @@ import { durations } from './durations'
 type Props = {
   readonly name: string
   /** Whether to style it as the primary button. */
-  readonly isMain: boolean
+  readonly isPrimary: boolean
   /** @param hours null = never expires */
   readonly onChoose: (hours: number | null) => Promise<void>
 }
 
 /** A menu to choose a new lifetime, counted from now. */
-export function RenewMenu({ name, isMain, onChoose }: Props): ReactNode {
+export function RenewMenu({ name, isPrimary, onChoose }: Props): ReactNode {
   const choose = (hours: number | null): void => {
     onChoose(hours).catch(error => showError((error as Error).message))
   }
   return (
     <Menu position="bottom-start" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
       <Menu.Target>
-        <Button variant={isMain ? 'filled' : 'default'}>{name}</Button>
+        <Button variant={isPrimary ? 'filled' : 'default'}>{name}</Button>
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Label>{t('fromNow')}</Menu.Label>

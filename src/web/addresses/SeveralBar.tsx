@@ -2,7 +2,7 @@
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
-import { FormButtons, useSending } from '../look/Form'
+import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
@@ -28,21 +28,21 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
   const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
   const [name, setName] = useState('')
   const isTooMany = range.last - range.first >= STEPS_MAX
-  const ips = isTooMany ? [] : freeIn(taken, range).map(at => formatAddress(version, at))
+  const ips = isTooMany ? [] : freeIn(taken, range).map(address => formatAddress(version, address))
   const holders = taken.between(range.first, range.last)
-  const used = isTooMany ? [] : holders.flatMap(({ said }) => said?.allocation ?? [])
+  const used = isTooMany ? [] : holders.flatMap(({ record }) => record?.allocation ?? [])
   const leases = isTooMany ? [] : holders.flatMap(leaseOf)
   const reserved = isTooMany ? [] : holders.flatMap(reservationOf)
 
-  const { refusal, isBusy, submit, run } = useSending(async () => {
+  const { refusal, isBusy, submit, run } = useSubmit(async () => {
     await allocateSeveral(id, ips, name.trim())
     onDone()
   })
-  const button = (text: string, work: () => Promise<void>): ReactNode => (
+  const button = (text: string, action: () => Promise<void>): ReactNode => (
     <Button
       variant="default"
       disabled={isBusy}
-      onClick={() => void run(async () => work().then(onDone))}
+      onClick={() => void run(async () => action().then(onDone))}
     >
       {text}
     </Button>
@@ -81,7 +81,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
       {mayAllocate && leases.length > 0 && (
         <RenewMenu
           name={t('renewN', { n: leases.length })}
-          isMain={false}
+          isPrimary={false}
           onChoose={hours => renewSeveral(id, leases, hours).then(onDone)}
         />
       )}
@@ -91,7 +91,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
       {mayAllocate && reserved.length > 0 && (
         <RenewMenu
           name={t('extendN', { n: reserved.length })}
-          isMain={false}
+          isPrimary={false}
           onChoose={hours => extend(id, reserved, timeIn(hours)).then(onDone)}
         />
       )}
@@ -105,18 +105,19 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
 }
 
 /** Only allocations that expire need renewing. */
-function leaseOf({ said }: Holder): Lease[] {
-  const { allocation: id, ends_at: ends = null } = said ?? {}
+function leaseOf({ record }: Holder): Lease[] {
+  const { allocation: id, ends_at: ends = null } = record ?? {}
   return id === undefined || ends === null ? [] : [{ id, ends }]
 }
 
-function reservationOf({ state, said }: Holder) {
-  if (!said || state !== 'reserved' || said.end_ip !== null) return []
-  return [{ ip: said.ip, reason: said.description, until: said.ends_at }]
+function reservationOf({ state, record }: Holder) {
+  if (!record || state !== 'reserved' || record.end_ip !== null) return []
+  return [{ ip: record.ip, reason: record.description, until: record.ends_at }]
 }
 
 function freeIn(taken: Taken, { first, last }: Range): bigint[] {
   const free: bigint[] = []
-  for (let at = first; at <= last; at++) if (taken.at(at) === undefined) free.push(at)
+  for (let address = first; address <= last; address++)
+    if (taken.at(address) === undefined) free.push(address)
   return free
 }

@@ -5,10 +5,10 @@ import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
 import { showNotice } from '../look/Notice'
 import { t, when } from '../look/words'
-import { type CustomChanges, formerValues } from '../parts/customValues'
+import { type CustomChanges, previousValues } from '../parts/customValues'
 import { hoursUntil } from './durations'
 
-type Place = { readonly network_id: string; readonly ip: string }
+type Target = { readonly network_id: string; readonly ip: string }
 /** Optional fields of a new allocation. */
 export type AllocationFields = {
   readonly hostname?: string
@@ -26,13 +26,13 @@ export async function refresh(networkId: string): Promise<void> {
 }
 
 /** @throws Refusal if, for example, someone else took the address first */
-export async function allocate(place: Place, fields: AllocationFields): Promise<void> {
-  const made = await call<Allocation>('POST', 'api/v1/allocations', { ...place, ...fields })
-  const isCopied = await copy(made.ip)
-  const name = made.hostname ?? ''
-  const words = t(name ? 'belongsTo' : 'isYours', { ip: made.ip, name })
-  showNotice(isCopied ? `${words} ${t('copied')}` : words, () => undoAllocation(made))
-  await refresh(made.network_id)
+export async function allocate(target: Target, fields: AllocationFields): Promise<void> {
+  const allocation = await call<Allocation>('POST', 'api/v1/allocations', { ...target, ...fields })
+  const isCopied = await copy(allocation.ip)
+  const name = allocation.hostname ?? ''
+  const message = t(name ? 'belongsTo' : 'isYours', { ip: allocation.ip, name })
+  showNotice(isCopied ? `${message} ${t('copied')}` : message, () => undoAllocation(allocation))
+  await refresh(allocation.network_id)
 }
 
 /** Undoes an allocation by releasing it with no hold period. */
@@ -68,12 +68,12 @@ export type Reservation = {
   readonly until: string | null
 }
 export type Step =
-  | { readonly allocate: Place & AllocationFields }
+  | { readonly allocate: Target & AllocationFields }
   | { readonly release: { readonly id: string; readonly hold?: false } }
   | { readonly restore: { readonly id: string } }
   | { readonly renew: { readonly id: string; readonly ttl_hours: number | null } }
-  | { readonly reserve: Place & Reservation }
-  | { readonly unreserve: Place }
+  | { readonly reserve: Target & Reservation }
+  | { readonly unreserve: Target }
 
 /** Applies the steps atomically. */
 export async function applyBulk(
@@ -98,10 +98,10 @@ export async function allocateSeveral(
     const hostname = numbered(name, index)
     return { allocate: { network_id: networkId, ip, ...(hostname && { hostname }) } }
   })
-  const made = await applyBulk(networkId, steps)
-  showNotice(t('severalAllocated', { n: made.length }), async () => {
-    const back = made.map(({ id }) => ({ release: { id, hold: false } as const }))
-    await applyBulk(networkId, back)
+  const allocations = await applyBulk(networkId, steps)
+  showNotice(t('severalAllocated', { n: allocations.length }), async () => {
+    const undoSteps = allocations.map(({ id }) => ({ release: { id, hold: false } as const }))
+    await applyBulk(networkId, undoSteps)
   })
 }
 
@@ -144,17 +144,19 @@ export async function renewSeveral(
 /** @param hours counted from now; null = never expires */
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
   const { id, network_id, expires_at: before } = allocation
-  const set = async (ttl_hours: number | null): Promise<Allocation> => {
+  const setLifetime = async (ttl_hours: number | null): Promise<Allocation> => {
     const renewed = await call<Allocation>('POST', `api/v1/allocations/${id}/renew`, { ttl_hours })
     await refresh(network_id)
     return renewed
   }
-  const { expires_at: ends } = await set(hours)
+  const { expires_at: ends } = await setLifetime(hours)
   const ip = rangeOf(allocation)
   const canUndo = before === null || hoursUntil(before) > 0
   showNotice(
     ends ? t('keptUntil', { ip, when: when(ends) }) : t('keptForGood', { ip }),
-    canUndo ? async () => void (await set(before === null ? null : hoursUntil(before))) : undefined,
+    canUndo
+      ? async () => void (await setLifetime(before === null ? null : hoursUntil(before)))
+      : undefined,
   )
 }
 
@@ -168,7 +170,7 @@ export async function change(allocation: Allocation, changed: Changes): Promise<
   const before = {
     ...Object.fromEntries(names.map(name => [name, allocation[name] ?? null])),
     ...(changed.custom_fields && {
-      custom_fields: formerValues(changed.custom_fields, allocation.custom_fields),
+      custom_fields: previousValues(changed.custom_fields, allocation.custom_fields),
     }),
   }
   await call('PATCH', path, changed)

@@ -2,14 +2,14 @@
 import { useSyncExternalStore } from 'react'
 import { makeStore } from '../api/store'
 
-const hot = makeStore<bigint | undefined>(undefined)
-export const setHot = hot.set
-export const useHot = hot.use
+const hovered = makeStore<bigint | undefined>(undefined)
+export const setHovered = hovered.set
+export const useHovered = hovered.use
 
 /** Whether the hovered address is in the range. The caller re-renders only when the result changes. */
-export function useIsHot(first: bigint, last: bigint): boolean {
-  return useSyncExternalStore(hot.subscribe, () => {
-    const at = hot.get()
-    return at !== undefined && first <= at && at <= last
+export function useIsHovered(first: bigint, last: bigint): boolean {
+  return useSyncExternalStore(hovered.subscribe, () => {
+    const address = hovered.get()
+    return address !== undefined && first <= address && address <= last
   })
 }

@@ -1,4 +1,4 @@
-// Fetches addresses in fixed-size chunks ("stretches") as they come into view.
+// Fetches addresses in fixed-size chunks as they come into view.
 import { useQueries } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call } from '../api/call'
@@ -8,49 +8,49 @@ import type { Branch, Network } from '../networks/tree'
 import { type Holder, readHolder, Taken } from './taken'
 
 /** Addresses per request: 16 pages. */
-export const STRETCH = 4096n
+export const CHUNK_SIZE = 4096n
 
 export type LoadedAddresses = {
   readonly taken: Taken
   /** Whether this address's chunk has been loaded. */
-  readonly knows: (address: bigint) => boolean
+  readonly isLoaded: (address: bigint) => boolean
 }
 
-export const stretchOf = (network: Network, address: bigint): bigint =>
-  address - ((address - network.start) % STRETCH)
+export const chunkOf = (network: Network, address: bigint): bigint =>
+  address - ((address - network.start) % CHUNK_SIZE)
 
-/** @param stretches start addresses of the chunks to load */
-export function useTaken(branch: Branch, stretches: readonly bigint[]): LoadedAddresses {
+/** @param chunks start addresses of the chunks to load */
+export function useTaken(branch: Branch, chunks: readonly bigint[]): LoadedAddresses {
   const { network } = branch
-  const found = useQueries({
-    queries: stretches.map(first => ({
+  const chunkHolders = useQueries({
+    queries: chunks.map(first => ({
       queryKey: ['addresses', network.id, String(first)],
-      queryFn: ({ signal }: { signal: AbortSignal }) => readStretch(network, first, signal),
+      queryFn: ({ signal }: { signal: AbortSignal }) => readChunk(network, first, signal),
       structuralSharing: false,
     })),
     combine: results => results.map(({ data }) => data),
   })
   return useMemo(() => {
-    const known = new Set(stretches.filter((_, at) => found[at] !== undefined))
+    const loaded = new Set(chunks.filter((_, index) => chunkHolders[index] !== undefined))
     return {
       taken: new Taken(
         branch,
-        found.flatMap(holders => holders ?? []),
+        chunkHolders.flatMap(holders => holders ?? []),
       ),
-      knows: address => known.has(stretchOf(network, address)),
+      isLoaded: address => loaded.has(chunkOf(network, address)),
     }
-  }, [branch, network, stretches, found])
+  }, [branch, network, chunks, chunkHolders])
 }
 
-async function readStretch(
+async function readChunk(
   { id, version, start, end }: Network,
   first: bigint,
   signal: AbortSignal,
 ): Promise<readonly Holder[]> {
-  const left = end - first
+  const remaining = end - first
   const query = new URLSearchParams({
     from: formatAddress(version, first < start ? start : first),
-    count: String(left < STRETCH ? left : STRETCH),
+    count: String(remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE),
   })
   const path = `api/v1/networks/${id}/addresses?${query}`
   const { taken } = await call<NetworkAddresses>('GET', path, undefined, { signal })

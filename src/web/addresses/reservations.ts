@@ -6,12 +6,12 @@ import { applyBulk, type Reservation, type Step } from './actions'
 export async function reserve(networkId: string, reserved: readonly Reservation[]): Promise<void> {
   await applyBulk(
     networkId,
-    reserved.map(one => ({ reserve: { network_id: networkId, ...one } })),
+    reserved.map(reservation => ({ reserve: { network_id: networkId, ...reservation } })),
   )
   const [first] = reserved
   const message = reserved.length === 1 && first ? t('isReserved', { ip: first.ip }) : ''
   showNotice(message || t('severalReserved', { n: reserved.length }), async () => {
-    await applyBulk(networkId, reserved.map(unreserving(networkId)))
+    await applyBulk(networkId, reserved.map(toUnreserveStep(networkId)))
   })
 }
 
@@ -19,12 +19,14 @@ export async function unreserve(
   networkId: string,
   reserved: readonly Reservation[],
 ): Promise<void> {
-  await applyBulk(networkId, reserved.map(unreserving(networkId)))
+  await applyBulk(networkId, reserved.map(toUnreserveStep(networkId)))
   const [first] = reserved
   const message = reserved.length === 1 && first ? t('isReleased', { ip: first.ip }) : ''
   showNotice(message || t('severalReleased', { n: reserved.length }), async () => {
-    const again = reserved.map(one => ({ reserve: { network_id: networkId, ...one } }))
-    await applyBulk(networkId, again)
+    const reserveSteps = reserved.map(reservation => ({
+      reserve: { network_id: networkId, ...reservation },
+    }))
+    await applyBulk(networkId, reserveSteps)
   })
 }
 
@@ -33,17 +35,19 @@ export async function extend(
   reserved: readonly Reservation[],
   until: string | null,
 ): Promise<void> {
-  const set = async (changed: readonly Reservation[]): Promise<void> => {
-    const again = changed.map(one => ({ reserve: { network_id: networkId, ...one } }))
-    await applyBulk(networkId, [...reserved.map(unreserving(networkId)), ...again])
+  const replaceWith = async (changed: readonly Reservation[]): Promise<void> => {
+    const reserveSteps = changed.map(reservation => ({
+      reserve: { network_id: networkId, ...reservation },
+    }))
+    await applyBulk(networkId, [...reserved.map(toUnreserveStep(networkId)), ...reserveSteps])
   }
-  await set(reserved.map(one => ({ ...one, until })))
-  const ip = reserved.map(one => one.ip).join(', ')
+  await replaceWith(reserved.map(reservation => ({ ...reservation, until })))
+  const ip = reserved.map(reservation => reservation.ip).join(', ')
   showNotice(until ? t('keptUntil', { ip, when: when(until) }) : t('keptForGood', { ip }), () =>
-    set(reserved),
+    replaceWith(reserved),
   )
 }
 
-const unreserving =
+const toUnreserveStep =
   (network_id: string) =>
   ({ ip }: Reservation): Step => ({ unreserve: { network_id, ip } })

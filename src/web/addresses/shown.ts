@@ -5,7 +5,7 @@ import { type Holder, SOON_MS, type State } from './taken'
 const MINUTE_MS = 60_000
 
 /** A predicate for addresses that have this state and all these words; undefined if there is no filter. */
-export function shownBy(state: State | undefined, filter: string) {
+export function filterPredicate(state: State | undefined, filter: string) {
   const words = fold(filter).split(/\s+/).filter(Boolean)
   if (state === undefined && words.length === 0) return undefined
   return (holder: Holder | undefined): boolean => {
@@ -13,7 +13,7 @@ export function shownBy(state: State | undefined, filter: string) {
     const isUsed = state === 'used' && (actual === 'soon' || actual === 'conflict')
     if (state !== undefined && state !== actual && !isUsed) return false
     if (words.length === 0) return true
-    const { ip, hostname, description, mac_address: mac, owner, tags } = holder?.said ?? {}
+    const { ip, hostname, description, mac_address: mac, owner, tags } = holder?.record ?? {}
     const fields = [
       ip,
       hostname,
@@ -29,12 +29,12 @@ export function shownBy(state: State | undefined, filter: string) {
 }
 
 /** The same filter for an export; null for free and held addresses, which no export has. */
-export function exportOf(state: State | undefined, filter: string) {
+export function exportFilterOf(state: State | undefined, filter: string) {
   if (state === 'free' || state === 'held') return null
-  const words = { q: filter.trim(), entries: 'address,range,block,reservation' }
-  if (state === undefined) return words.q === '' ? {} : words
-  if (state !== 'soon') return { ...words, state: state === 'used' ? 'used,conflict' : state }
+  const params = { q: filter.trim(), entries: 'address,range,block,reservation' }
+  if (state === undefined) return params.q === '' ? {} : params
+  if (state !== 'soon') return { ...params, state: state === 'used' ? 'used,conflict' : state }
   // Round to the minute, so the link does not change on every render.
   const end = new Date(Math.ceil((now() + SOON_MS) / MINUTE_MS) * MINUTE_MS)
-  return { ...words, state: 'used', expires_before: end.toISOString() }
+  return { ...params, state: 'used', expires_before: end.toISOString() }
 }

@@ -12,7 +12,7 @@ export type Holder = {
   readonly last: bigint
   readonly state: State
   /** The API record; undefined for the network and broadcast addresses. */
-  readonly said: TakenAddress | undefined
+  readonly record: TakenAddress | undefined
   /** The child network that owns this range, if any. */
   readonly network?: Network
 }
@@ -23,11 +23,11 @@ export const SOON_MS = 3 * DAY_MS
 export const endsSoon = (time: string | null): boolean =>
   time !== null && Date.parse(time) - now() < SOON_MS
 
-export function readHolder(said: TakenAddress): Holder {
-  const first = parseAddress(said.ip)?.value ?? 0n
-  const last = said.end_ip === null ? first : (parseAddress(said.end_ip)?.value ?? first)
-  const state = said.state === 'used' && endsSoon(said.ends_at) ? 'soon' : said.state
-  return { first, last, state, said }
+export function readHolder(record: TakenAddress): Holder {
+  const first = parseAddress(record.ip)?.value ?? 0n
+  const last = record.end_ip === null ? first : (parseAddress(record.end_ip)?.value ?? first)
+  const state = record.state === 'used' && endsSoon(record.ends_at) ? 'soon' : record.state
+  return { first, last, state, record }
 }
 
 export class Taken {
@@ -51,8 +51,8 @@ export class Taken {
   /** Holders that overlap [first, last]. */
   between(first: bigint, last: bigint): readonly Holder[] {
     const found: Holder[] = []
-    for (let at = Math.max(0, this.#indexBefore(first)); at < this.holders.length; at++) {
-      const holder = this.holders[at] as Holder
+    for (let index = Math.max(0, this.#indexBefore(first)); index < this.holders.length; index++) {
+      const holder = this.holders[index] as Holder
       if (holder.first > last) break
       if (holder.last >= first) found.push(holder)
     }
@@ -86,13 +86,13 @@ function holderOf({ network }: Branch): Holder {
   const { version, start, end, cidr, name } = network
   const [ip, end_ip] = [formatAddress(version, start), formatAddress(version, end - 1n)]
   const hostname = `${cidr} ${name}`.trim()
-  const said = { ip, end_ip, state: 'block', hostname, description: null, ends_at: null } as const
-  return { first: start, last: end - 1n, state: 'block', said, network }
+  const record = { ip, end_ip, state: 'block', hostname, description: null, ends_at: null } as const
+  return { first: start, last: end - 1n, state: 'block', record, network }
 }
 
 /** The network address and the IPv4 broadcast address, which cannot be allocated. */
 function edgesOf({ version, length, start, end }: Network): Holder[] {
   if (widthOf(version) - length < 2) return []
   const edges = version === 4 ? [start, end - 1n] : [start]
-  return edges.map(address => ({ first: address, last: address, state: 'edge', said: undefined }))
+  return edges.map(address => ({ first: address, last: address, state: 'edge', record: undefined }))
 }

@@ -1,14 +1,14 @@
 // Undoes the latest change to an address.
 import { call } from '../api/call'
 import type { Change, CustomValues, Image, Permission } from '../api/types'
-import { type CustomChanges, formerValues } from '../parts/customValues'
+import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
 
 type Undo = { readonly needs: Permission; readonly run: () => Promise<void> }
 
 /** Maps history field names to PATCH field names, where they differ. */
-const names: { readonly [field: string]: string } = { allocated_to: 'assigned_to' }
+const patchNames: { readonly [field: string]: string } = { allocated_to: 'assigned_to' }
 const editable = new Set([
   'hostname',
   'description',
@@ -33,11 +33,11 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
         name =>
           editable.has(name) && JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name]),
       )
-      const old = changed.map(name => [names[name] ?? name, before?.[name] ?? null])
+      const previous = changed.map(name => [patchNames[name] ?? name, before?.[name] ?? null])
       const custom = formerCustomFields(before, after)
-      if (old.length === 0 && custom === undefined) return undefined
+      if (previous.length === 0 && custom === undefined) return undefined
       const run = async (): Promise<void> => {
-        const body = { ...Object.fromEntries(old), ...(custom && { custom_fields: custom }) }
+        const body = { ...Object.fromEntries(previous), ...(custom && { custom_fields: custom }) }
         await call('PATCH', path, body)
         await refresh(network_id)
       }
@@ -60,7 +60,11 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
 
 /** Previous values of the changed custom fields; undefined if none changed. */
 function formerCustomFields(before: Image | null, after: Image | null): CustomChanges | undefined {
-  const [old, now] = [before, after].map(image => (image?.custom_fields ?? {}) as CustomValues)
-  const changed = Object.entries({ ...old, ...now }).filter(([name]) => old?.[name] !== now?.[name])
-  return changed.length > 0 ? formerValues(Object.fromEntries(changed), old) : undefined
+  const [previous, current] = [before, after].map(
+    image => (image?.custom_fields ?? {}) as CustomValues,
+  )
+  const changed = Object.entries({ ...previous, ...current }).filter(
+    ([name]) => previous?.[name] !== current?.[name],
+  )
+  return changed.length > 0 ? previousValues(Object.fromEntries(changed), previous) : undefined
 }

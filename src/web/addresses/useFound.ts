@@ -8,22 +8,22 @@ import { type Holder, readHolder } from './taken'
 
 const LIMIT = 100
 
-export type Found = { readonly holders: readonly Holder[]; readonly isAll: boolean }
+export type Found = { readonly holders: readonly Holder[]; readonly isComplete: boolean }
 
 /** @returns undefined if there is no search, or until the first results arrive */
-export function useFound(network: Network, filter: string, isWanted: boolean): Found | undefined {
+export function useFound(network: Network, filter: string, isEnabled: boolean): Found | undefined {
   const text = useDeferredValue(filter.trim())
   const { data } = useQuery({
     queryKey: ['addresses', network.id, 'found', text],
     queryFn: async ({ signal }): Promise<Found> => {
       const holders = await search(network, text, signal)
-      return { holders, isAll: holders.length < LIMIT }
+      return { holders, isComplete: holders.length < LIMIT }
     },
-    enabled: isWanted && text !== '',
+    enabled: isEnabled && text !== '',
     placeholderData: before => before,
     structuralSharing: false,
   })
-  return isWanted && text !== '' ? data : undefined
+  return isEnabled && text !== '' ? data : undefined
 }
 
 async function search({ id }: Network, text: string, signal: AbortSignal): Promise<Holder[]> {

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { Network } from '../networks/tree'
 import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
-import { setHot } from './hot'
+import { setHovered } from './hot'
 import { PAGE } from './lines'
 import type { Taken } from './taken'
 
@@ -10,8 +10,8 @@ type Grid = {
   readonly network: Network
   readonly taken: Taken
   readonly columns: number
-  readonly picked: Range | undefined
-  readonly onPick: SelectHandler
+  readonly selected: Range | undefined
+  readonly onSelect: SelectHandler
   readonly goTo: (address: bigint) => void
 }
 
@@ -20,14 +20,14 @@ type Grid = {
  * jumps to the next free address.
  */
 export function useGridKeys(grid: Grid) {
-  const { network, taken, columns, picked, onPick, goTo } = grid
+  const { network, taken, columns, selected, onSelect, goTo } = grid
   // A ref rather than state, because the next key may arrive before React renders.
   const focus = useRef(network.start)
   /** Where the Shift selection started. */
   const anchor = useRef<bigint>(undefined)
   useEffect(() => {
-    if (!picked) anchor.current = undefined
-  }, [picked])
+    if (!selected) anchor.current = undefined
+  }, [selected])
   const steps: { readonly [key: string]: bigint } = {
     ArrowLeft: -1n,
     ArrowRight: 1n,
@@ -42,31 +42,36 @@ export function useGridKeys(grid: Grid) {
   }
   const moveBy = (step: bigint, isExtended: boolean): void => {
     const from = focus.current
-    const wanted = from + step
-    if (wanted < network.start || wanted >= network.end) return
-    move(wanted)
-    setHot(wanted)
+    const destination = from + step
+    if (destination < network.start || destination >= network.end) return
+    move(destination)
+    setHovered(destination)
     if (!isExtended) {
       anchor.current = undefined
       return
     }
     anchor.current ??= from
     const fixed = anchor.current
-    onPick(fixed < wanted ? { first: fixed, last: wanted } : { first: wanted, last: fixed }, false)
+    onSelect(
+      fixed < destination
+        ? { first: fixed, last: destination }
+        : { first: destination, last: fixed },
+      false,
+    )
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const { at } = (event.target as HTMLElement).dataset
     if (at === undefined || event.ctrlKey || event.metaKey) return
     const step = steps[event.key]
-    const here = focus.current
+    const focused = focus.current
     if (step !== undefined) moveBy(step, event.shiftKey)
-    else if (event.key === 'n') move(taken.nextFree(here + 1n, network.end) ?? here)
-    else if (event.key === 'Escape' && picked) {
+    else if (event.key === 'n') move(taken.nextFree(focused + 1n, network.end) ?? focused)
+    else if (event.key === 'Escape' && selected) {
       anchor.current = undefined
-      onPick(undefined, true)
+      onSelect(undefined, true)
     } else if (event.key === 'Enter' || event.key === ' ') {
-      const isSeveral = picked !== undefined && picked.first !== picked.last
-      onPick(isSeveral ? picked : { first: here, last: here }, true)
+      const isRange = selected !== undefined && selected.first !== selected.last
+      onSelect(isRange ? selected : { first: focused, last: focused }, true)
     } else return
     event.preventDefault()
   }

@@ -1,59 +1,60 @@
 import { type MouseEvent, type PointerEvent, useEffect, useRef } from 'react'
 import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
-import { setHot } from './hot'
+import { setHovered } from './hot'
 
 type Grid = {
-  readonly picked: Range | undefined
-  readonly onPick: SelectHandler
+  readonly selected: Range | undefined
+  readonly onSelect: SelectHandler
   readonly onFocus: (address: bigint) => void
 }
 type Drag = { readonly from: bigint; readonly to: bigint }
 
 /** A click or tap selects one address. Dragging selects a contiguous range, like selecting text. */
-export function useGridPointer({ picked, onPick, onFocus }: Grid) {
+export function useGridPointer({ selected, onSelect, onFocus }: Grid) {
   // A ref rather than state, because the button may be released before React renders.
   const drag = useRef<Drag>(undefined)
-  const pick = (next: Drag, isDone: boolean): void => {
+  const select = (next: Drag, isDone: boolean): void => {
     const { from, to } = next
-    onPick(from < to ? { first: from, last: to } : { first: to, last: from }, isDone)
+    onSelect(from < to ? { first: from, last: to } : { first: to, last: from }, isDone)
   }
-  const latest = useRef(pick)
-  latest.current = pick
+  const latest = useRef(select)
+  latest.current = select
   useEffect(() => {
-    const letGo = (): void => {
-      const done = drag.current
+    const endDrag = (): void => {
+      const finishedDrag = drag.current
       drag.current = undefined
-      if (done) latest.current(done, true)
+      if (finishedDrag) latest.current(finishedDrag, true)
     }
-    window.addEventListener('pointerup', letGo)
-    return () => window.removeEventListener('pointerup', letGo)
+    window.addEventListener('pointerup', endDrag)
+    return () => window.removeEventListener('pointerup', endDrag)
   }, [])
   return {
     onPointerDown: (event: PointerEvent): void => {
-      const at = addressAt(event.target)
-      if (at === undefined || event.button !== 0 || event.pointerType === 'touch') return
-      drag.current = { from: event.shiftKey && picked ? picked.first : at, to: at }
-      onFocus(at)
+      const address = addressAt(event.target)
+      if (address === undefined || event.button !== 0 || event.pointerType === 'touch') return
+      drag.current = { from: event.shiftKey && selected ? selected.first : address, to: address }
+      onFocus(address)
     },
     onPointerMove: (event: PointerEvent): void => {
-      const at = addressAt(event.target)
-      setHot(at)
-      if (!drag.current || at === undefined || drag.current.to === at) return
-      drag.current = { from: drag.current.from, to: at }
-      pick(drag.current, false)
+      const address = addressAt(event.target)
+      setHovered(address)
+      if (!drag.current || address === undefined || drag.current.to === address) return
+      drag.current = { from: drag.current.from, to: address }
+      select(drag.current, false)
     },
-    onPointerLeave: (): void => setHot(undefined),
+    onPointerLeave: (): void => setHovered(undefined),
     /** For touch and screen readers. The pointer handlers above cover the mouse. */
     onClick: (event: MouseEvent): void => {
-      const at = addressAt(event.target)
+      const address = addressAt(event.target)
       const { pointerType } = event.nativeEvent as unknown as { pointerType?: string }
-      if (at !== undefined && pointerType !== 'mouse') pick({ from: at, to: at }, true)
+      if (address !== undefined && pointerType !== 'mouse')
+        select({ from: address, to: address }, true)
     },
   }
 }
 
 function addressAt(target: EventTarget): bigint | undefined {
-  const at = (target as HTMLElement).closest?.<HTMLElement>('[data-at]')?.dataset.at
-  return at === undefined ? undefined : BigInt(at)
+  const address = (target as HTMLElement).closest?.<HTMLElement>('[data-at]')?.dataset.at
+  return address === undefined ? undefined : BigInt(address)
 }

@@ -6,7 +6,7 @@ import type { NetworkAddresses } from '../api/types'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import { type Branch, gapsOf, type Network } from '../networks/tree'
 import { isPaged, PAGE, pageOf } from './lines'
-import { STRETCH } from './queries'
+import { CHUNK_SIZE } from './queries'
 
 type Pages = {
   /** Sorted start addresses of the pages to show. */
@@ -15,16 +15,16 @@ type Pages = {
   /** Free address count of every page, in order; null if there are too many pages. */
   readonly free: readonly number[] | null
 }
-type Found = { readonly filled: readonly bigint[]; readonly free: readonly number[] | null }
+type PageScan = { readonly filled: readonly bigint[]; readonly free: readonly number[] | null }
 
-const nothing: Found = { filled: [], free: null }
+const emptyScan: PageScan = { filled: [], free: null }
 /** Maximum requests when scanning a large network. Each one skips ahead to the next taken address. */
-const HOPS_MAX = 64
+const REQUESTS_MAX = 64
 
 export function usePages(branch: Branch): Pages {
   const { network, children } = branch
   const [opened, setOpened] = useState<ReadonlySet<bigint>>(new Set())
-  const { data: found = nothing } = useQuery({
+  const { data: scan = emptyScan } = useQuery({
     queryKey: ['addresses', network.id, 'pages'],
     queryFn: ({ signal }) => findPages(network, signal),
     enabled: isPaged(network),
@@ -34,26 +34,26 @@ export function usePages(branch: Branch): Pages {
     if (!isPaged(network)) return []
     const isInside = (page: bigint): boolean =>
       children.some(({ network: { start, end } }) => start <= page && page + PAGE <= end)
-    const filled = found.filled.filter(page => !isInside(page))
-    const [own] = children.length > 0 ? gapsOf(branch) : [network]
-    const first = own ? [pageOf(network, own.start)] : []
+    const filled = scan.filled.filter(page => !isInside(page))
+    const [firstGap] = children.length > 0 ? gapsOf(branch) : [network]
+    const first = firstGap ? [pageOf(network, firstGap.start)] : []
     const all = new Set([...first, ...filled, ...opened])
     return [...all].sort((a, b) => (a < b ? -1 : 1))
-  }, [branch, network, children, found, opened])
+  }, [branch, network, children, scan, opened])
   const open = useCallback(
     (page: bigint) => setOpened(before => (before.has(page) ? before : new Set([...before, page]))),
     [],
   )
-  return { pages, open, free: found.free }
+  return { pages, open, free: scan.free }
 }
 
-async function findPages(network: Network, signal: AbortSignal): Promise<Found> {
+async function findPages(network: Network, signal: AbortSignal): Promise<PageScan> {
   const { id, version, start, end } = network
   const filled = new Set<bigint>()
   let from: bigint | undefined = start
-  for (let hop = 0; hop < HOPS_MAX && from !== undefined; hop++) {
-    const left: bigint = end - from
-    const count = left < STRETCH ? left : STRETCH
+  for (let requestCount = 0; requestCount < REQUESTS_MAX && from !== undefined; requestCount++) {
+    const remaining: bigint = end - from
+    const count = remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE
     const path: string = `api/v1/networks/${id}/addresses?from=${formatAddress(version, from)}&count=${count}`
     const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
     if (chunk.pages) return { filled: filledOf(network, chunk.pages), free: chunk.pages }
@@ -67,11 +67,11 @@ async function findPages(network: Network, signal: AbortSignal): Promise<Found> 
 
 function filledOf({ start }: Network, free: readonly number[]): bigint[] {
   return free.flatMap((count, page) =>
-    count < usable(free, page) ? [start + BigInt(page) * PAGE] : [],
+    count < usableCount(free, page) ? [start + BigInt(page) * PAGE] : [],
   )
 }
 
 /** Usable addresses in a page, excluding the network and broadcast addresses. */
-export function usable(free: readonly number[], page: number): number {
+export function usableCount(free: readonly number[], page: number): number {
   return Number(PAGE) - (page === 0 || page === free.length - 1 ? 1 : 0)
 }

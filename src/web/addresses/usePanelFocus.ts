@@ -8,21 +8,21 @@ export function usePanelFocus(
   allocation: string | undefined,
   isEditing: boolean,
 ): RefObject<HTMLElement | null> {
-  const box = useRef<HTMLElement>(null)
+  const panelRef = useRef<HTMLElement>(null)
   useLayoutEffect(() => {
-    const panel = box.current
-    const before = document.querySelector<HTMLElement>('.cell:focus-visible')
-    if (before) panel?.focus()
+    const panel = panelRef.current
+    const focusedCell = document.querySelector<HTMLElement>('.cell:focus-visible')
+    if (focusedCell) panel?.focus()
     return () => {
-      if (panel?.contains(document.activeElement)) before?.focus()
+      if (panel?.contains(document.activeElement)) focusedCell?.focus()
     }
   }, [])
-  const isNew = useRef(true)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: when buttons have come or gone
+  const isFirstRender = useRef(true)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these values decide which buttons exist
   useEffect(() => {
-    if (!isNew.current && document.activeElement === document.body)
-      box.current?.focus({ preventScroll: true })
-    isNew.current = false
+    if (!isFirstRender.current && document.activeElement === document.body)
+      panelRef.current?.focus({ preventScroll: true })
+    isFirstRender.current = false
   }, [allocation, isEditing])
-  return box
+  return panelRef
 }

@@ -1,13 +1,13 @@
 // How a network's addresses are filtered and shown. It is kept in the URL, so a reload or a link shows the same.
-import { useTyped } from '../look/route'
+import { useQueryParam } from '../look/route'
 import { stateNames } from './States'
 import type { State } from './taken'
 import type { View } from './ViewSwitch'
 
-export function useShown() {
-  const [filter, setFilter] = useTyped('q')
-  const [state, setState] = useTyped('state')
-  const [view, setView] = useTyped('view')
+export function useViewParams() {
+  const [filter, setFilter] = useQueryParam('q')
+  const [state, setState] = useQueryParam('state')
+  const [view, setView] = useQueryParam('view')
   return {
     filter,
     setFilter,
@@ -18,8 +18,8 @@ export function useShown() {
   }
 }
 
-/** Carries these choices over into another query string of the same page. */
-export function withShown(query: string): string {
+/** Appends the current filter and view parameters to a query string. */
+export function withViewParams(query: string): string {
   const all = [...new URLSearchParams(location.search)]
   const kept = all.filter(([name]) => ['q', 'state', 'view'].includes(name))
   if (kept.length === 0) return query

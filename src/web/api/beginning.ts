@@ -6,7 +6,7 @@ const FRESH_MS = 60_000
 let first: { readonly revision: number; readonly atMs: number } | null = null
 
 /** @param revision from a response; null if it had none */
-export function learnRevision(revision: string | null): void {
+export function recordFirstRevision(revision: string | null): void {
   if (first === null && revision !== null)
     first = { revision: Number(revision), atMs: performance.now() }
 }

@@ -1,6 +1,6 @@
 // The HTTP client. It retries while the node is unavailable and prompts for sign-in when the session has expired.
-import { learnRevision } from './beginning'
-import { learnTime } from './clock'
+import { recordFirstRevision } from './beginning'
+import { syncClock } from './clock'
 import { makeStore } from './store'
 
 /** Relative, because the console may be served under any path prefix. */
@@ -19,20 +19,20 @@ export const trouble = makeStore<'silent' | 'undecided' | null>(null)
 export const indexing = makeStore(false)
 
 /** Time of the last user input. Background requests must not keep the session alive. */
-let usedAt = 0
-const USED_MS = 60_000
+let lastInputAt = 0
+const IDLE_MS = 60_000
 for (const event of ['pointerdown', 'keydown'])
-  addEventListener(event, () => (usedAt = performance.now()), { capture: true, passive: true })
+  addEventListener(event, () => (lastInputAt = performance.now()), { capture: true, passive: true })
 
 /** Set while a request waits for sign-in. Call it when the user signs in or cancels. */
-export const signInWanted = makeStore<((isSignedIn: boolean) => void) | null>(null)
+export const pendingSignIn = makeStore<((isSignedIn: boolean) => void) | null>(null)
 let signIn: Promise<boolean> | null = null
 
 /** @returns whether the user signed in */
 export function askForSignIn(): Promise<boolean> {
-  signIn ??= new Promise<boolean>(resolve => signInWanted.set(resolve)).finally(() => {
+  signIn ??= new Promise<boolean>(resolve => pendingSignIn.set(resolve)).finally(() => {
     signIn = null
-    signInWanted.set(null)
+    pendingSignIn.set(null)
   })
   return signIn
 }
@@ -44,7 +44,7 @@ export class Refusal extends Error {
     message: string,
     /** The field that the error refers to, such as "hostname". */
     readonly field: string | undefined,
-    /** Of a 503: 'known' if it is certain that nothing happened. */
+    /** For a 503: 'known' if the request was certainly not applied. */
     readonly outcome?: string,
   ) {
     super(message)
@@ -58,13 +58,13 @@ type Options = {
   /** Apply only if the resource is still at this revision. */
   readonly ifMatch?: number
   /** Do not retry on 502, 503 or 504. */
-  readonly isOnce?: boolean
+  readonly skipsRetry?: boolean
 }
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
 
 const RETRY_MS = [300, 700, 1500, 3000]
 /** Statuses that a node or a proxy returns when temporarily unavailable. */
-const cannotAnswer = new Set([502, 503, 504])
+const retryableStatuses = new Set([502, 503, 504])
 
 /** Writes are retried with the same idempotency key, so they are applied only once. */
 export async function call<T>(
@@ -73,7 +73,7 @@ export async function call<T>(
   body?: object,
   options: Options = {},
 ): Promise<T> {
-  return read<T>(await ask(method, path, body, options))
+  return readBody<T>(await fetchWithRetry(method, path, body, options))
 }
 
 export type Page<T> = {
@@ -84,42 +84,42 @@ export type Page<T> = {
 
 /** Fetches one page of an /api/v1 list. */
 export async function callPage<T>(path: string, options: Options = {}): Promise<Page<T>> {
-  const response = await ask('GET', path, undefined, options)
+  const response = await fetchWithRetry('GET', path, undefined, options)
   const [, next = null] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
-  return { rows: await read<T[]>(response), next: next?.replace(/^\//, '') ?? null }
+  return { rows: await readBody<T[]>(response), next: next?.replace(/^\//, '') ?? null }
 }
 
-async function ask(
+async function fetchWithRetry(
   method: Method,
   path: string,
   body: object | undefined,
-  { signal, isSignIn = false, ifMatch, isOnce = false }: Options,
+  { signal, isSignIn = false, ifMatch, skipsRetry = false }: Options,
 ): Promise<Response> {
   const headers: Record<string, string> = { Accept: 'application/json' }
   // The browser sets the Content-Type for FormData.
   const isForm = body instanceof FormData
   if (body !== undefined && !isForm) headers['Content-Type'] = 'application/json'
-  if (method !== 'GET' && !isSignIn) headers['Idempotency-Key'] = newKey()
+  if (method !== 'GET' && !isSignIn) headers['Idempotency-Key'] = newIdempotencyKey()
   if (ifMatch !== undefined) headers['If-Match'] = `"${ifMatch}"`
-  if (performance.now() - usedAt > USED_MS) headers['IPAM-Background'] = 'true'
+  if (performance.now() - lastInputAt > IDLE_MS) headers['IPAM-Background'] = 'true'
   const request: RequestInit = { method, headers, credentials: 'same-origin' }
   if (body !== undefined) request.body = isForm ? body : JSON.stringify(body)
   if (signal) request.signal = signal
   let isIndexing = false
-  for (let tries = 0; ; tries++) {
+  for (let attempt = 0; ; attempt++) {
     const response = await fetch(apiUrl(path), request).catch(error => {
       if (signal?.aborted) throw error
       return null
     })
-    if (response === null || (!isOnce && cannotAnswer.has(response.status))) {
-      isIndexing = await noteTrouble(response)
-      await new Promise(done => setTimeout(done, RETRY_MS[Math.min(tries, RETRY_MS.length - 1)]))
+    if (response === null || (!skipsRetry && retryableStatuses.has(response.status))) {
+      isIndexing = await reportUnavailable(response)
+      await new Promise(done => setTimeout(done, RETRY_MS[Math.min(attempt, RETRY_MS.length - 1)]))
       signal?.throwIfAborted()
       continue
     }
     trouble.set(null)
-    learnTime(response.headers.get('Date'))
-    if (response.ok) learnRevision(response.headers.get('IPAM-Revision'))
+    syncClock(response.headers.get('Date'))
+    if (response.ok) recordFirstRevision(response.headers.get('IPAM-Revision'))
     if (isIndexing) indexing.set(false)
     if (response.status === 401 && !isSignIn && (await askForSignIn())) continue
     return response
@@ -127,7 +127,7 @@ async function ask(
 }
 
 /** @returns whether the only problem is that the search index is not ready */
-async function noteTrouble(response: Response | null): Promise<boolean> {
+async function reportUnavailable(response: Response | null): Promise<boolean> {
   const body = response && ((await response.json().catch(() => null)) as ErrorBody | null)
   const isIndexing = body?.reason === 'search-not-ready'
   if (isIndexing) indexing.set(true)
@@ -146,18 +146,18 @@ type ErrorBody = {
   readonly field?: string
 }
 
-async function read<T>(response: Response): Promise<T> {
+async function readBody<T>(response: Response): Promise<T> {
   const text = await response.text()
-  const answer = text === '' ? undefined : parse(text)
-  if (response.ok) return answer as T
-  const { error, message, field, outcome, details = {} } = (answer ?? {}) as ErrorBody
+  const body = text === '' ? undefined : parse(text)
+  if (response.ok) return body as T
+  const { error, message, field, outcome, details = {} } = (body ?? {}) as ErrorBody
   const inner = typeof error === 'object' ? error : {}
-  const words = message ?? inner.message ?? (error as string | undefined)
-  const about = field ?? inner.details?.field ?? Object.keys(details)[0]
+  const errorMessage = message ?? inner.message ?? (error as string | undefined)
+  const errorField = field ?? inner.details?.field ?? Object.keys(details)[0]
   throw new Refusal(
     response.status,
-    words ?? `${response.status} ${response.statusText}`,
-    about,
+    errorMessage ?? `${response.status} ${response.statusText}`,
+    errorField,
     outcome,
   )
 }
@@ -171,7 +171,7 @@ function parse(text: string): unknown {
 }
 
 /** Avoids randomUUID, which browsers provide only in secure contexts (HTTPS). */
-function newKey(): string {
+function newIdempotencyKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')
 }

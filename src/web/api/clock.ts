@@ -6,7 +6,7 @@ let aheadMs = 0
 
 export const now = (): number => Date.now() + aheadMs
 
-export function learnTime(date: string | null): void {
+export function syncClock(date: string | null): void {
   const nodeTime = Date.parse(date ?? '')
   if (Number.isNaN(nodeTime)) return
   const ahead = nodeTime - Date.now()

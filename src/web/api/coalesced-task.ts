@@ -10,18 +10,18 @@ export class CoalescedTask {
   }
 
   /** Schedules a run within `ms`. The earliest deadline wins. */
-  ask(ms: number): void {
+  schedule(ms: number): void {
     const due = performance.now() + ms
     if (due >= this.#due) return
     this.#due = due
-    if (!this.#isRunning) this.#plan()
+    if (!this.#isRunning) this.#startTimer()
   }
 
   stop(): void {
     clearTimeout(this.#timer)
   }
 
-  #plan(): void {
+  #startTimer(): void {
     clearTimeout(this.#timer)
     this.#timer = window.setTimeout(() => void this.#run(), this.#due - performance.now())
   }
@@ -33,7 +33,7 @@ export class CoalescedTask {
       await this.#work()
     } finally {
       this.#isRunning = false
-      if (this.#due < Number.POSITIVE_INFINITY) this.#plan()
+      if (this.#due < Number.POSITIVE_INFINITY) this.#startTimer()
     }
   }
 }

@@ -5,11 +5,11 @@ import { client } from './client'
 import { CoalescedTask } from './coalesced-task'
 import type { Change } from './types'
 
-const GATHER_MS = 300
+const BATCH_MS = 300
 /** The tree is one large response, so its counts may lag this long when only addresses change. */
 const TREE_MS = 5_000
-const RECONNECT_MS = { first: 1_000, most: 30_000 }
-const MARKED_MAX = 50
+const RECONNECT_MS = { first: 1_000, max: 30_000 }
+const HIGHLIGHTED_MAX = 50
 
 /** @returns a function that unsubscribes */
 export function listen(): () => void {
@@ -20,7 +20,7 @@ export function listen(): () => void {
   let socket: WebSocket | undefined
   const from = feedStartRevision()
   if (from !== undefined) url.searchParams.set('from', String(from))
-  let [timer, wait, isAgain] = [0, RECONNECT_MS.first, from === undefined]
+  let [timer, reconnectMs, needsRefetch] = [0, RECONNECT_MS.first, from === undefined]
 
   const refresh = new CoalescedTask(async () => {
     const [stale, changed] = [[...networks], [...addresses]]
@@ -30,33 +30,33 @@ export function listen(): () => void {
       client.invalidateQueries({ queryKey: ['history'] }),
       ...stale.map(id => client.invalidateQueries({ queryKey: ['addresses', id] })),
     ])
-    changed.slice(0, MARKED_MAX).forEach(mark)
+    changed.slice(0, HIGHLIGHTED_MAX).forEach(highlight)
   })
   const refreshTree = new CoalescedTask(() => client.invalidateQueries({ queryKey: ['networks'] }))
 
-  const take = ({ action, before, after }: Change): void => {
+  const onChange = ({ action, before, after }: Change): void => {
     for (const image of [before, after]) {
       if (typeof image?.network_id === 'string') networks.add(image.network_id)
       if (typeof image?.ip === 'string') addresses.add(image.ip)
     }
-    refresh.ask(GATHER_MS)
-    refreshTree.ask(/^(network|vrf)_/.test(action) ? GATHER_MS : TREE_MS)
+    refresh.schedule(BATCH_MS)
+    refreshTree.schedule(/^(network|vrf)_/.test(action) ? BATCH_MS : TREE_MS)
   }
   const connect = (): void => {
     socket = new WebSocket(url)
     socket.onopen = () => {
       // Refetch everything visible instead of replaying the missed changes.
-      if (isAgain) void client.invalidateQueries()
-      wait = RECONNECT_MS.first
+      if (needsRefetch) void client.invalidateQueries()
+      reconnectMs = RECONNECT_MS.first
     }
-    socket.onmessage = ({ data }) => take(JSON.parse(data as string))
+    socket.onmessage = ({ data }) => onChange(JSON.parse(data as string))
     socket.onclose = () => {
-      isAgain = true
+      needsRefetch = true
       url.search = ''
       // Check that the node is still reachable; any request would do.
       void client.invalidateQueries({ queryKey: ['session'] }, { cancelRefetch: false })
-      timer = window.setTimeout(connect, wait)
-      wait = Math.min(2 * wait, RECONNECT_MS.most)
+      timer = window.setTimeout(connect, reconnectMs)
+      reconnectMs = Math.min(2 * reconnectMs, RECONNECT_MS.max)
     }
   }
   connect()
@@ -70,7 +70,7 @@ export function listen(): () => void {
 }
 
 /** Briefly highlights the address's cell with a ring. */
-function mark(ip: string): void {
+function highlight(ip: string): void {
   if (matchMedia('(prefers-reduced-motion: reduce)').matches) return
   const ring = [{ boxShadow: '0 0 0 3px var(--ink)' }, { boxShadow: '0 0 0 3px transparent' }]
   document.querySelector(`.cell[aria-label^="${ip} "]`)?.animate(ring, 1600)

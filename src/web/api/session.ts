@@ -1,6 +1,6 @@
 // The current user and their permissions, used to hide actions that would be refused.
 import { useQuery } from '@tanstack/react-query'
-import { askForSignIn, call, signInWanted } from './call'
+import { askForSignIn, call, pendingSignIn } from './call'
 import { client } from './client'
 import type { Permission, Session } from './types'
 
@@ -16,18 +16,21 @@ export function useSession(): Session | undefined {
 
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
-  const before = client.getQueryData<Session>(key)
-  const now = await call<Session>('GET', 'api/v1/session', undefined, { signal, isSignIn: true })
-  const hasEnded = before?.user && !now.user && !now.open
-  if (!hasEnded || !(await askForSignIn())) return now
-  return client.getQueryData<Session>(key) ?? now
+  const previous = client.getQueryData<Session>(key)
+  const current = await call<Session>('GET', 'api/v1/session', undefined, {
+    signal,
+    isSignIn: true,
+  })
+  const hasEnded = previous?.user && !current.user && !current.open
+  if (!hasEnded || !(await askForSignIn())) return current
+  return client.getQueryData<Session>(key) ?? current
 }
 
 /** @throws Refusal with the node's error message */
 export async function signIn(username: string, password: string): Promise<void> {
   const body = { username, password }
   client.setQueryData(key, await call<Session>('POST', 'api/v1/session', body, { isSignIn: true }))
-  signInWanted.get()?.(true)
+  pendingSignIn.get()?.(true)
 }
 
 export async function signOut(): Promise<void> {

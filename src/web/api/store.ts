@@ -8,8 +8,8 @@ export type Store<T> = {
   readonly subscribe: (listener: () => void) => () => void
 }
 
-export function makeStore<T>(first: T): Store<T> {
-  let value = first
+export function makeStore<T>(initial: T): Store<T> {
+  let value = initial
   const listeners = new Set<() => void>()
   const subscribe = (listener: () => void): (() => void) => {
     listeners.add(listener)

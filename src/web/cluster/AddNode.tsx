@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { add, type NewNode, replace } from './change'
@@ -26,9 +26,9 @@ export function AddNode({ status, replaces, onClose }: Props): ReactNode {
 
 function NodeForm({ status, replaces, onClose }: Props): ReactNode {
   const highest = Math.max(...status.members.map(({ node_id }) => node_id))
-  const [next, setNext] = useState(String(highest + 1))
+  const [nodeId, setNodeId] = useState(String(highest + 1))
   const voters = votersOf(status).length
-  const send = async (typed: Typed): Promise<void> => {
+  const send = async (typed: FieldReader): Promise<void> => {
     const node: NewNode = {
       node_id: Number(typed('node_id')),
       addr: typed('addr'),
@@ -40,7 +40,7 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
   return (
     <>
       <p>{t('startFirst')}</p>
-      <Snippet text={`ipam serve --config cluster.yaml --node ${next} --join`} />
+      <Snippet text={`ipam serve --config cluster.yaml --node ${nodeId} --join`} />
       <p className="quiet">
         {replaces
           ? t('placeTaken', { node: replaces.node_id })
@@ -54,14 +54,14 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
       </p>
       <Form
         send={send}
-        button={replaces ? t('replaceIt') : t('addNodeN', { node: next })}
+        button={replaces ? t('replaceIt') : t('addNodeN', { node: nodeId })}
         onCancel={onClose}
       >
         <Field
           name="node_id"
           label={t('nodeId')}
-          value={next}
-          onChange={event => setNext(event.currentTarget.value.trim())}
+          value={nodeId}
+          onChange={event => setNodeId(event.currentTarget.value.trim())}
           inputMode="numeric"
         />
         <Field

@@ -29,8 +29,8 @@ export function BackupDays(): ReactNode {
       button={t('save')}
       onCancel={() => setEditing(false)}
       send={async typed => {
-        const wanted = numberOrText(typed('backup_retention_days'))
-        if (wanted !== days) await changeSettings(settings, { backup_retention_days: wanted })
+        const newDays = numberOrText(typed('backup_retention_days'))
+        if (newDays !== days) await changeSettings(settings, { backup_retention_days: newDays })
         setEditing(false)
       }}
     >

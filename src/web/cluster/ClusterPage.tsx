@@ -21,15 +21,15 @@ import { PausedExpiry } from './Waits'
 export function ClusterPage({ rest }: PageProps): ReactNode {
   const status = useStatus()
   const isAdmin = useMay('admin')
-  const isAlone = useSession()?.mode === 'standalone'
+  const isStandalone = useSession()?.mode === 'standalone'
   if (!status) return <Loading />
   const close = (): void => go('cluster')
-  const picked = status.members.find(({ node_id }) => String(node_id) === rest)
+  const selected = status.members.find(({ node_id }) => String(node_id) === rest)
   const panel =
-    rest === 'add' && isAdmin && !isAlone ? (
+    rest === 'add' && isAdmin && !isStandalone ? (
       <AddNode status={status} onClose={close} />
     ) : (
-      picked && <NodePanel key={rest} member={picked} status={status} onClose={close} />
+      selected && <NodePanel key={rest} member={selected} status={status} onClose={close} />
     )
   const others = status.members.filter(({ node_id }) => node_id !== status.node_id)
   return (
@@ -40,7 +40,7 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
     >
       {isAdmin && !status.removed && (
         <div className="bar">
-          {!isAlone && (
+          {!isStandalone && (
             <Button leftSection={<Icon name="plus" />} onClick={() => go('cluster/add')}>
               {t('addNode')}
             </Button>
@@ -57,7 +57,7 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
         </div>
       )}
       <PausedExpiry />
-      {isAlone && <p className="quiet">{t('aloneMeans')}</p>}
+      {isStandalone && <p className="quiet">{t('aloneMeans')}</p>}
       {status.removed && (
         <p>
           {t('goElsewhere')}{' '}
@@ -74,7 +74,7 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
         rows={status.members}
         columns={columnsFor(status)}
         keyOf={({ node_id }) => node_id}
-        isPicked={member => member === picked}
+        isSelected={member => member === selected}
       />
       <MembershipProgress status={status} />
       {!status.removed && <BackupDays />}

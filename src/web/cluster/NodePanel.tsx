@@ -10,7 +10,7 @@ import { ActionButton } from '../parts/Act'
 import { ConfirmByName } from '../parts/Final'
 import { Panel } from '../parts/Page'
 import { AddNode } from './AddNode'
-import { handOver, remove } from './change'
+import { remove, transferLeader } from './change'
 import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
@@ -18,19 +18,19 @@ type Props = { readonly member: Member; readonly status: Status; readonly onClos
 export function NodePanel({ member, status, onClose }: Props): ReactNode {
   const { node_id: id, addr, api_addr: api, history_conflict: conflict, role } = member
   const isAdmin = useMay('admin')
-  const isAlone = useSession()?.mode === 'standalone'
+  const isStandalone = useSession()?.mode === 'standalone'
   const [isReplacing, setReplacing] = useState(false)
   if (isReplacing)
     return <AddNode status={status} replaces={member} onClose={() => setReplacing(false)} />
-  const lead = async (to: number): Promise<void> => {
+  const transferLeadership = async (to: number): Promise<void> => {
     const before = status.leader_id
-    await handOver(to)
+    await transferLeader(to)
     showNotice(
       t('leadsNow', { node: to }),
       before === null
         ? undefined
         : async () => {
-            await handOver(before)
+            await transferLeader(before)
           },
     )
   }
@@ -47,11 +47,11 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
         <dd className="mono">{api}</dd>
       </dl>
       {conflict && <p className="wrong-word">{t(conflicts[conflict])}</p>}
-      {isAdmin && !isAlone && !member.leaving && (
+      {isAdmin && !isStandalone && !member.leaving && (
         <>
           <div className="buttons">
             {role === 'follower' && (
-              <ActionButton work={() => lead(id)}>{t('letLead')}</ActionButton>
+              <ActionButton work={() => transferLeadership(id)}>{t('letLead')}</ActionButton>
             )}
             <Button variant="default" onClick={() => setReplacing(true)}>
               {t('replaceIt')}
@@ -69,7 +69,7 @@ const conflicts = { forgot: 'diskPutBack', 'another-history': 'anotherHistory' }
 /** Removal is refused if too few reachable voters would remain. To force it, the user must type the node's name. */
 function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): ReactNode {
   const [risk, setRisk] = useState('')
-  const rest = votersOf(status).filter(({ node_id }) => node_id !== id).length
+  const remainingVoters = votersOf(status).filter(({ node_id }) => node_id !== id).length
   const send = async (isForced: boolean): Promise<void> => {
     try {
       const outcome = await remove(id, isForced)
@@ -84,9 +84,9 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
     <section className="removal">
       <h3>{t('removeNode', { node: id })}</h3>
       <p className="quiet">
-        {toleratedFailures(rest) > 0
-          ? t('restBears', { voters: rest, n: toleratedFailures(rest) })
-          : t('restBearsNone', { n: rest })}
+        {toleratedFailures(remainingVoters) > 0
+          ? t('restBears', { voters: remainingVoters, n: toleratedFailures(remainingVoters) })
+          : t('restBearsNone', { n: remainingVoters })}
       </p>
       {risk ? (
         <>

@@ -4,17 +4,17 @@ import { useMay } from '../api/session'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { keep, remove } from './change'
-import { isMoving, type Member, type Status, toleratedFailures, votersOf } from './status'
+import { isJoiningOrLeaving, type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status }
 
 export function MembershipProgress({ status }: { readonly status: Status }): ReactNode {
-  const moving = status.members.filter(isMoving)
-  if (moving.length === 0) return null
+  const changing = status.members.filter(isJoiningOrLeaving)
+  if (changing.length === 0) return null
   return (
     <section aria-label={t('underWay')} aria-live="polite">
       <h2>{t('underWay')}</h2>
-      {moving.map(member =>
+      {changing.map(member =>
         member.leaving ? (
           <Leaving key={member.node_id} member={member} />
         ) : (
@@ -28,17 +28,17 @@ export function MembershipProgress({ status }: { readonly status: Status }): Rea
 function Joining({ member, status }: Props): ReactNode {
   const { node_id: node, active, match_index: match, lag, held, replaces } = member
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
-  const isHeard = active === true
+  const isReachable = active === true
   const isAdmin = useMay('admin')
-  const copied = match === 0 ? t('waitsForCopy') : t('nToGo', { n: lag ?? 0 })
+  const copyProgress = match === 0 ? t('waitsForCopy') : t('nToGo', { n: lag ?? 0 })
   return (
     <>
       <ol className="steps">
-        <Step state={isHeard ? 'done' : 'now'} name={t('nodeJoins', { node })}>
-          {!isHeard && <span className="soon-word">{t('isItStarted')}</span>}
+        <Step state={isReachable ? 'done' : 'now'} name={t('nodeJoins', { node })}>
+          {!isReachable && <span className="soon-word">{t('isItStarted')}</span>}
         </Step>
-        <Step state={isHeard ? 'now' : 'later'} name={t('itCopies')}>
-          {isHeard && copied}
+        <Step state={isReachable ? 'now' : 'later'} name={t('itCopies')}>
+          {isReachable && copyProgress}
         </Step>
         <Step state="later" name={t('itVotes')}>
           {replaces !== null
@@ -46,7 +46,7 @@ function Joining({ member, status }: Props): ReactNode {
             : t('votersBear', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
-      {held && isHeard && <p className="soon-word">{t('isHeld', { why: held })}</p>}
+      {held && isReachable && <p className="soon-word">{t('isHeld', { why: held })}</p>}
       {isAdmin && (
         <ActionButton work={() => remove(node)}>{t('stopAdding', { node })}</ActionButton>
       )}

@@ -7,13 +7,13 @@ const NODES = 'api/v1/cluster/nodes'
 /** A slow change returns 503 but continues in the background. */
 const UNDER_WAY = 503
 
-async function ask(
+async function requestChange(
   method: 'POST' | 'DELETE',
   path: string,
   body?: object,
 ): Promise<'done' | 'under way'> {
   try {
-    await call(method, path, body, { isOnce: true })
+    await call(method, path, body, { skipsRetry: true })
     return 'done'
   } catch (error) {
     if (error instanceof Refusal && error.status === UNDER_WAY && error.outcome !== 'known')
@@ -30,10 +30,11 @@ export type NewNode = {
   readonly api_addr?: string
 }
 
-export const add = (node: NewNode) => ask('POST', NODES, node)
-export const replace = (old: number, node: NewNode) =>
-  ask('POST', 'api/v1/cluster/replace', { ...node, old_node_id: old })
-export const keep = (id: number) => ask('POST', 'api/v1/cluster/keep', { node_id: id })
-export const handOver = (to: number) => ask('POST', 'api/v1/cluster/transfer', { node_id: to })
+export const add = (node: NewNode) => requestChange('POST', NODES, node)
+export const replace = (oldId: number, node: NewNode) =>
+  requestChange('POST', 'api/v1/cluster/replace', { ...node, old_node_id: oldId })
+export const keep = (id: number) => requestChange('POST', 'api/v1/cluster/keep', { node_id: id })
+export const transferLeader = (to: number) =>
+  requestChange('POST', 'api/v1/cluster/transfer', { node_id: to })
 export const remove = (id: number, isForced = false) =>
-  ask('DELETE', `${NODES}/${id}${isForced ? '?force=true' : ''}`)
+  requestChange('DELETE', `${NODES}/${id}${isForced ? '?force=true' : ''}`)

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
 import { count, t, tenths } from '../look/words'
 import type { Column } from '../parts/List'
-import { isClockOff, isDiskFull, isOld, type Member, type Status } from './status'
+import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
 
 /** Only the cell with the problem, and its suggested fix, is highlighted in amber. */
-const soon = (isWrong: boolean): string => (isWrong ? 'soon-word' : '')
+const warningClass = (isError: boolean): string => (isError ? 'soon-word' : '')
 
 export function columnsFor(status: Status): Column<Member>[] {
   const { members } = status
@@ -24,7 +24,7 @@ export function columnsFor(status: Status): Column<Member>[] {
     hasValues('disk_used_bytes') && {
       title: t('disk'),
       cell: member => (
-        <span className={soon(isDiskFull(member))}>
+        <span className={warningClass(isDiskFull(member))}>
           {member.disk_used_bytes !== null &&
             t('ofDisk', {
               used: gigabytes(member.disk_used_bytes),
@@ -36,7 +36,7 @@ export function columnsFor(status: Status): Column<Member>[] {
     hasValues('clock_offset_ms') && {
       title: t('clockHead'),
       cell: member => (
-        <span className={soon(isClockOff(member))}>
+        <span className={warningClass(isClockOff(member))}>
           {member.clock_offset_ms === null ? '–' : `${signed(member.clock_offset_ms)} ms`}
         </span>
       ),
@@ -44,7 +44,7 @@ export function columnsFor(status: Status): Column<Member>[] {
     {
       title: t('version'),
       cell: member =>
-        isOld(member, status) ? (
+        isOutdated(member, status) ? (
           <span className="soon-word">{t('updateIt', { version: member.program ?? '' })}</span>
         ) : (
           (member.program ?? '–')

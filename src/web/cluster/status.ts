@@ -37,8 +37,8 @@ export type Status = {
   } | null
 }
 
-const CALM_MS = 5_000
-const CHANGING_MS = 700
+const IDLE_POLL_MS = 5_000
+const CHANGING_POLL_MS = 700
 
 export const statusKey = ['cluster']
 
@@ -47,12 +47,14 @@ export function useStatus(): Status | undefined {
   return useQuery({
     queryKey: statusKey,
     queryFn: ({ signal }) => call<Status>('GET', 'api/v1/cluster/status', undefined, { signal }),
-    refetchInterval: ({ state }) => (isChanging(state.data) ? CHANGING_MS : CALM_MS),
+    refetchInterval: ({ state }) => (isChanging(state.data) ? CHANGING_POLL_MS : IDLE_POLL_MS),
   }).data
 }
 
-export const isMoving = ({ role, leaving }: Member): boolean => role === 'learner' || leaving
-const isChanging = (status: Status | undefined): boolean => status?.members.some(isMoving) === true
+export const isJoiningOrLeaving = ({ role, leaving }: Member): boolean =>
+  role === 'learner' || leaving
+const isChanging = (status: Status | undefined): boolean =>
+  status?.members.some(isJoiningOrLeaving) === true
 
 /** How many voters can fail without losing quorum. */
 export const toleratedFailures = (voters: number): number => Math.floor((voters - 1) / 2)
@@ -63,16 +65,16 @@ export const votersOf = ({ members }: Status): readonly Member[] =>
 /** The page's headline: whether the cluster can tolerate another failure. */
 export function sentenceOf(status: Status): string {
   const voters = votersOf(status)
-  const silent = voters.filter(({ active }) => active === false)
-  const left = toleratedFailures(voters.length) - silent.length
+  const unreachable = voters.filter(({ active }) => active === false)
+  const spareVoters = toleratedFailures(voters.length) - unreachable.length
   if (status.removed) return t('isNoMember', { node: status.node_id })
   if (status.leader_id === null) return t('noLeader')
   if (voters.length === 1) return t('aloneNode')
-  const names = silent.map(({ node_id }) => node_id).join(', ')
-  const missing =
-    silent.length === 0 ? t('allAnswer') : t('nodesSilent', { n: silent.length, names })
-  const more = left > 0 ? t('mayFail', { n: left }) : t('noneMayFail')
-  return t('both', { first: missing, second: more })
+  const names = unreachable.map(({ node_id }) => node_id).join(', ')
+  const reachability =
+    unreachable.length === 0 ? t('allAnswer') : t('nodesSilent', { n: unreachable.length, names })
+  const tolerance = spareVoters > 0 ? t('mayFail', { n: spareVoters }) : t('noneMayFail')
+  return t('both', { first: reachability, second: tolerance })
 }
 
 const CLOCK_OFF_MS = 500
@@ -81,11 +83,11 @@ const DISK_FULL = 0.85
 
 export const isClockOff = ({ clock_offset_ms: off }: Member): boolean =>
   Math.abs(off ?? 0) > CLOCK_OFF_MS
-export const isDiskFull = ({ disk_used_bytes: used, disk_total_bytes: all }: Member): boolean =>
-  used != null && all != null && used / all > DISK_FULL
+export const isDiskFull = ({ disk_used_bytes: used, disk_total_bytes: total }: Member): boolean =>
+  used != null && total != null && used / total > DISK_FULL
 
 /** Whether the node runs an older version than another member and needs an upgrade. */
-export function isOld({ program }: Member, { members }: Status): boolean {
+export function isOutdated({ program }: Member, { members }: Status): boolean {
   const compare = new Intl.Collator('en', { numeric: true }).compare
   return (
     program !== null && members.some(other => other.program && compare(other.program, program) > 0)
@@ -103,6 +105,6 @@ export function worstProblemOf(status: Status): string | undefined {
   if (full) return t('diskFull', { node: full.node_id })
   const off = members.find(isClockOff)
   if (off) return t('clockOff', { node: off.node_id })
-  const old = members.find(member => isOld(member, status))
+  const old = members.find(member => isOutdated(member, status))
   return old && t('nodeOld', { node: old.node_id })
 }

@@ -6,7 +6,7 @@ import { usePlace } from '../look/route'
 import { useLanguage } from '../look/words'
 import { Failure } from './Failure'
 import { Frame } from './Frame'
-import { NetworkPage, placeOf } from './pages'
+import { NetworkPage, routeOf } from './pages'
 import { SignInDialog, SignInPage } from './SignIn'
 import { Trouble } from './Trouble'
 
@@ -19,8 +19,8 @@ export function App(): ReactNode {
   const language = useLanguage()
   const [first, token = ''] = usePlace().path.split('/')
   const session = useSession()
-  const isIn = session !== undefined && (session.user !== null || session.open)
-  useEffect(() => (isIn ? listen() : undefined), [isIn])
+  const hasAccess = session !== undefined && (session.user !== null || session.open)
+  useEffect(() => (hasAccess ? listen() : undefined), [hasAccess])
   if (first === 'shared')
     return (
       <Suspense>
@@ -37,7 +37,7 @@ export function App(): ReactNode {
   return (
     // The key remounts everything when the language changes, including memoized rows.
     <div className="whole" key={language}>
-      {isIn ? (
+      {hasAccess ? (
         <Frame>
           <Page />
         </Frame>
@@ -54,9 +54,9 @@ function Page(): ReactNode {
   const [first = '', ...others] = path.split('/')
   const rest = others.join('/')
   const isNetwork = first === 'networks' && rest !== ''
-  const { Page } = isNetwork ? { Page: NetworkPage } : placeOf(path)
+  const { Page } = isNetwork ? { Page: NetworkPage } : routeOf(path)
   return (
-    <Failure key={first} at={path}>
+    <Failure key={first} path={path}>
       <Suspense fallback={<div className="loading" />}>
         <Page key={isNetwork ? rest : undefined} rest={rest} />
       </Suspense>

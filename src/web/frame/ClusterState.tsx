@@ -5,27 +5,27 @@ import { useSession } from '../api/session'
 import type { ClusterStatus } from '../api/types'
 import { t } from '../look/words'
 
-const ASK_EVERY_MS = 15_000
+const POLL_MS = 15_000
 
 /** Shows the node count and whether any node is unreachable. */
 export function ClusterState(): ReactNode {
-  const isAnswering = trouble.use() === null
+  const isReachable = trouble.use() === null
   const mode = useSession()?.mode
   const status = useQuery({
     queryKey: ['cluster'],
     queryFn: ({ signal }) =>
       call<ClusterStatus>('GET', 'api/v1/cluster/status', undefined, { signal }),
     enabled: mode === 'cluster',
-    refetchInterval: ASK_EVERY_MS,
-    staleTime: ASK_EVERY_MS,
+    refetchInterval: POLL_MS,
+    staleTime: POLL_MS,
   })
-  const data = mode === 'standalone' ? alone : status.data
+  const data = mode === 'standalone' ? standaloneStatus : status.data
   if (!data) return null
   const missing = data.members.filter(({ active }) => active === false).length
-  const isWell = isAnswering && missing === 0 && data.leader_id !== null
+  const isHealthy = isReachable && missing === 0 && data.leader_id !== null
   return (
     <span className="cluster" role="status">
-      <i className={isWell ? 'well' : 'ill'} />
+      <i className={isHealthy ? 'well' : 'ill'} />
       <span>
         {missing > 0
           ? t('nodesMissing', { n: missing, all: data.members.length })
@@ -36,4 +36,4 @@ export function ClusterState(): ReactNode {
 }
 
 /** A standalone node has no cluster status, so this stands in for it. */
-const alone: ClusterStatus = { leader_id: 1, members: [{ node_id: 1, active: true }] }
+const standaloneStatus: ClusterStatus = { leader_id: 1, members: [{ node_id: 1, active: true }] }

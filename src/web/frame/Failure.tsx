@@ -9,7 +9,7 @@ const RELOAD_GAP_MS = 10_000
 
 type Props = {
   /** The current location. Navigating away clears the error. */
-  readonly at: string
+  readonly path: string
   readonly children: ReactNode
 }
 type State = { readonly error: Error | null }
@@ -31,7 +31,7 @@ export class Failure extends Component<Props, State> {
   }
 
   override componentDidUpdate(before: Props): void {
-    if (before.at !== this.props.at && this.state.error !== null) this.setState({ error: null })
+    if (before.path !== this.props.path && this.state.error !== null) this.setState({ error: null })
   }
 
   override render(): ReactNode {

@@ -4,7 +4,7 @@ import { apiUrl, askForSignIn } from '../api/call'
 import { client } from '../api/client'
 import { signOut, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
-import { choose, type Language, languages, t, useLanguage } from '../look/words'
+import { chooseLanguage, type Language, languages, t, useLanguage } from '../look/words'
 
 export function PersonMenu(): ReactNode {
   const session = useSession()
@@ -39,7 +39,7 @@ export function PersonMenu(): ReactNode {
             checkIcon="✓"
             lang={name}
             closeMenuOnClick
-            onChange={() => choose(name)}
+            onChange={() => chooseLanguage(name)}
           >
             {languages[name]}
           </Menu.RadioItem>

@@ -6,29 +6,29 @@ import { Link } from '../look/Link'
 import { go, usePlace } from '../look/route'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
-import { placeOf, places } from './pages'
+import { routeOf, routes } from './pages'
 
 /** The main navigation, at the top. On a phone it is at the bottom, with some pages under "More". */
 export function Places(): ReactNode {
   const { path } = usePlace()
   const isPhone = useScreen('phone')
-  const here = placeOf(path)
+  const current = routeOf(path)
   const session = useSession()
-  const mine = places.filter(({ needs }) => !needs || may(session, needs))
-  const shown = isPhone ? mine.filter(({ icon }) => icon) : mine
-  const others = mine.filter(place => !shown.includes(place))
+  const permitted = routes.filter(({ needs }) => !needs || may(session, needs))
+  const shown = isPhone ? permitted.filter(({ icon }) => icon) : permitted
+  const others = permitted.filter(route => !shown.includes(route))
   return (
     <nav className="places" aria-label={t('pages')}>
-      {shown.map(place => (
-        <Link key={place.to} to={place.to} aria-current={place === here ? 'page' : undefined}>
-          {isPhone && place.icon && <Icon name={place.icon} size={18} />}
-          {t(place.name)}
+      {shown.map(route => (
+        <Link key={route.to} to={route.to} aria-current={route === current ? 'page' : undefined}>
+          {isPhone && route.icon && <Icon name={route.icon} size={18} />}
+          {t(route.name)}
         </Link>
       ))}
       {others.length > 0 && (
         <Menu position="top-end" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
           <Menu.Target>
-            <button type="button" data-here={others.includes(here) || undefined}>
+            <button type="button" data-here={others.includes(current) || undefined}>
               <Icon name="more" size={18} />
               {t('more')}
             </button>

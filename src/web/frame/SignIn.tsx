@@ -1,9 +1,9 @@
 // The sign-in form: a full page at first, and a dialog when the session expires during use.
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { signInWanted } from '../api/call'
+import { pendingSignIn } from '../api/call'
 import { signIn, useSession } from '../api/session'
-import { FormButtons, textOf, useSending } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/words'
 
 export function SignInPage(): ReactNode {
@@ -19,19 +19,19 @@ export function SignInPage(): ReactNode {
 
 /** The page underneath keeps its state, and its requests resume after sign-in. */
 export function SignInDialog(): ReactNode {
-  const answer = signInWanted.use()
+  const resolveSignIn = pendingSignIn.use()
   const dialog = useRef<HTMLDialogElement>(null)
-  const isWanted = answer !== null
+  const isOpen = resolveSignIn !== null
   useEffect(() => {
-    if (isWanted) dialog.current?.showModal()
+    if (isOpen) dialog.current?.showModal()
     else dialog.current?.close()
-  }, [isWanted])
+  }, [isOpen])
   return (
-    <dialog ref={dialog} className="sign-in" onCancel={() => answer?.(false)}>
-      {answer && (
+    <dialog ref={dialog} className="sign-in" onCancel={() => resolveSignIn?.(false)}>
+      {resolveSignIn && (
         <>
           <h2>{t('signIn')}</h2>
-          <SignInForm onDone={() => answer(true)} onCancel={() => answer(false)} />
+          <SignInForm onDone={() => resolveSignIn(true)} onCancel={() => resolveSignIn(false)} />
         </>
       )}
     </dialog>
@@ -41,8 +41,8 @@ export function SignInDialog(): ReactNode {
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 function SignInForm({ onDone, onCancel }: Props): ReactNode {
-  const known = useSession()?.user?.username ?? ''
-  const { refusal, isBusy, submit } = useSending(async data => {
+  const lastUsername = useSession()?.user?.username ?? ''
+  const { refusal, isBusy, submit } = useSubmit(async data => {
     await signIn(textOf(data, 'username'), String(data.get('password')))
     onDone()
   })
@@ -52,11 +52,11 @@ function SignInForm({ onDone, onCancel }: Props): ReactNode {
         label={t('userName')}
         name="username"
         size="sm"
-        defaultValue={known}
+        defaultValue={lastUsername}
         autoComplete="username"
         autoCapitalize="none"
         spellCheck={false}
-        autoFocus={known === ''}
+        autoFocus={lastUsername === ''}
       />
       <TextInput
         label={t('password')}
@@ -64,7 +64,7 @@ function SignInForm({ onDone, onCancel }: Props): ReactNode {
         size="sm"
         type="password"
         autoComplete="current-password"
-        autoFocus={known !== ''}
+        autoFocus={lastUsername !== ''}
         error={refusal?.message}
       />
       <FormButtons action={t('signIn')} isBusy={isBusy} onCancel={onCancel} />

@@ -4,11 +4,11 @@ import { t } from '../look/words'
 
 /** A banner that explains stalled requests: the node is unreachable or the cluster is unavailable. */
 export function Trouble(): ReactNode {
-  const why = trouble.use()
-  if (!why) return null
+  const reason = trouble.use()
+  if (!reason) return null
   return (
     <p className="silent" role="alert">
-      {t(why === 'silent' ? 'noAnswer' : 'noDecision')}
+      {t(reason === 'silent' ? 'noAnswer' : 'noDecision')}
     </p>
   )
 }

@@ -6,7 +6,7 @@ import type { PageProps } from '../look/route'
 import type { TextKey } from '../look/words'
 import { NetworksPage } from '../networks/NetworksPage'
 
-type Place = {
+type Route = {
   /** The first path segment after /ui/. */
   readonly to: string
   readonly name: TextKey
@@ -22,8 +22,8 @@ function lazyPage(load: () => Promise<ComponentType<PageProps>>): ComponentType<
   return lazy(async () => ({ default: await load() }))
 }
 
-const networks: Place = { to: '', name: 'networks', icon: 'networks', Page: NetworksPage }
-export const places: readonly Place[] = [
+const networks: Route = { to: '', name: 'networks', icon: 'networks', Page: NetworksPage }
+export const routes: readonly Route[] = [
   networks,
   {
     to: 'overview',
@@ -62,7 +62,7 @@ export const places: readonly Place[] = [
 ]
 
 /** Pages left out of the navigation bar. Other pages link to them when the feature is in use. */
-const others: readonly Place[] = [
+const others: readonly Route[] = [
   {
     to: 'places',
     name: 'place',
@@ -76,7 +76,7 @@ export const NetworkPage = lazyPage(
 )
 
 /** The page for a URL path. Unknown paths fall back to the networks page. */
-export function placeOf(path: string): Place {
+export function routeOf(path: string): Route {
   const [first] = path.split('/')
-  return [...places, ...others].find(({ to }) => to === first) ?? networks
+  return [...routes, ...others].find(({ to }) => to === first) ?? networks
 }

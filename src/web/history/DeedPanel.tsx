@@ -14,17 +14,17 @@ import {
   fontClassOf,
   kindOf,
   nameOf,
-  placeOf,
+  pathOf,
 } from './entry'
-import { canTakeBack, takeBack } from './takeBack'
+import { canUndoGroup, undoGroup } from './takeBack'
 
 const SHOWN_MAX = 50
 
-type Props = { readonly deed: EntryGroup; readonly onClose: () => void }
+type Props = { readonly group: EntryGroup; readonly onClose: () => void }
 
 /** Shows everything that one request changed, field by field. */
-export function DeedPanel({ deed, onClose }: Props): ReactNode {
-  const { first, entries } = deed
+export function ChangePanel({ group, onClose }: Props): ReactNode {
+  const { first, entries } = group
   const mayChange = useMay('update')
   const [refusal, setRefusal] = useState('')
   const [isBusy, setBusy] = useState(false)
@@ -32,7 +32,7 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
     setBusy(true)
     setRefusal('')
     try {
-      await takeBack(deed)
+      await undoGroup(group)
       showNotice(t('isTakenBack', { name: nameOf(first) }))
     } catch (error) {
       setRefusal((error as Error).message)
@@ -60,7 +60,7 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
           </>
         )}
       </dl>
-      {mayChange && canTakeBack(deed) && (
+      {mayChange && canUndoGroup(group) && (
         <div className="buttons">
           <Button variant="default" disabled={isBusy} onClick={() => void undo()}>
             {entries.length > 1 ? t('takeBackN', { n: entries.length }) : t('takeBack')}
@@ -88,12 +88,12 @@ export function DeedPanel({ deed, onClose }: Props): ReactNode {
 }
 
 function Title({ entry }: { readonly entry: Entry }): ReactNode {
-  const place = placeOf(entry)
+  const path = pathOf(entry)
   return (
     <p>
       <span className="quiet">{kindOf(entry)}</span>{' '}
       <span className={fontClassOf(nameOf(entry))}>
-        {place ? <Link to={place}>{nameOf(entry)}</Link> : nameOf(entry)}
+        {path ? <Link to={path}>{nameOf(entry)}</Link> : nameOf(entry)}
       </span>
     </p>
   )

@@ -27,14 +27,14 @@ const TIME = /^\d{4}-\d\d-\d\dT/
 type Props = {
   readonly entry: Entry
   /** Maximum number of fields to show in a table row. */
-  readonly most?: number
+  readonly fieldsMax?: number
 }
 
 /** Shows old values struck through, next to the new ones. */
-export function Differences({ entry, most }: Props): ReactNode {
+export function Differences({ entry, fieldsMax }: Props): ReactNode {
   const all = differencesOf(entry)
   // A row shows no fields for a new entity, since it already shows the name.
-  const shown = most === undefined ? all : entry.old_values ? all.slice(0, most) : []
+  const shown = fieldsMax === undefined ? all : entry.old_values ? all.slice(0, fieldsMax) : []
   return shown.map(difference => <Line key={difference.field} {...difference} />)
 }
 

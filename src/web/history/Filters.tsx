@@ -45,22 +45,28 @@ export function Filters({ query, entries }: Props): ReactNode {
   const forest = useForest()
   const networks = [...(forest?.byId.values() ?? [])].map(({ network }) => network)
   const vrfs = [...(forest?.roots.keys() ?? [])]
-  const list = useId()
-  const [typed, setTyped] = useState('')
-  const matching = networks.filter(({ words }) => words.includes(fold(typed)))
-  const set = (name: string, value: string, more: { readonly vrf?: string } = {}): void => {
+  const listId = useId()
+  const [networkText, setNetworkText] = useState('')
+  const matching = networks.filter(({ words }) => words.includes(fold(networkText)))
+  const setParam = (
+    name: string,
+    value: string,
+    extraParams: { readonly vrf?: string } = {},
+  ): void => {
     const next = new URLSearchParams(query)
     next.delete('entry')
-    for (const [field, wanted] of Object.entries({ [name]: value, ...more }))
-      if (wanted === '') next.delete(field)
-      else next.set(field, wanted)
+    for (const [field, newValue] of Object.entries({ [name]: value, ...extraParams }))
+      if (newValue === '') next.delete(field)
+      else next.set(field, newValue)
     go(`history?${next}`, { instead: true })
   }
   /** Also selects a VRF that has the network, preferring the default VRF. */
-  const setNetwork = (wanted: string): void => {
-    const having = networks.filter(network => network.cidr === wanted).map(({ vrf }) => vrf)
-    const [vrf = DEFAULT_VRF] = having.includes(DEFAULT_VRF) ? [] : having
-    set('network', wanted, { vrf: vrf === DEFAULT_VRF ? '' : vrf })
+  const setNetwork = (newValue: string): void => {
+    const vrfsWithNetwork = networks
+      .filter(network => network.cidr === newValue)
+      .map(({ vrf }) => vrf)
+    const [vrf = DEFAULT_VRF] = vrfsWithNetwork.includes(DEFAULT_VRF) ? [] : vrfsWithNetwork
+    setParam('network', newValue, { vrf: vrf === DEFAULT_VRF ? '' : vrf })
   }
   const cidr = query.get('network') ?? ''
   return (
@@ -69,7 +75,7 @@ export function Filters({ query, entries }: Props): ReactNode {
         label={t('person')}
         value={query.get('person') ?? ''}
         options={[['', t('everybody')], ...people]}
-        onChange={value => set('person', value)}
+        onChange={value => setParam('person', value)}
       />
       <Choice
         label={t('kind')}
@@ -78,20 +84,20 @@ export function Filters({ query, entries }: Props): ReactNode {
           ['', t('everything')],
           ...Object.entries(kinds).map(([type, name]) => [type, t(name)] as const),
         ]}
-        onChange={value => set('kind', value)}
+        onChange={value => setParam('kind', value)}
       />
       <TextInput
         key={cidr}
         label={t('network')}
         placeholder="10.0.0.0/24"
-        list={list}
+        list={listId}
         defaultValue={cidr}
-        onInput={event => setTyped(event.currentTarget.value)}
+        onInput={event => setNetworkText(event.currentTarget.value)}
         onKeyDown={event => event.key === 'Enter' && setNetwork(event.currentTarget.value)}
         onBlur={({ currentTarget: { value } }) => value !== cidr && setNetwork(value)}
         classNames={{ input: 'mono' }}
       />
-      <datalist id={list}>
+      <datalist id={listId}>
         {matching.slice(0, NETWORKS_SHOWN).map(({ id, cidr, name, vrf }) => (
           <option key={id} value={cidr}>
             {vrf === DEFAULT_VRF ? name : `${name} ${vrf}`}
@@ -103,7 +109,7 @@ export function Filters({ query, entries }: Props): ReactNode {
           label={t('vrf')}
           value={query.get('vrf') ?? DEFAULT_VRF}
           options={vrfs.map(name => [name, name])}
-          onChange={value => set('vrf', value)}
+          onChange={value => setParam('vrf', value)}
         />
       )}
       {(['from', 'to'] as const).map(name => (
@@ -112,7 +118,7 @@ export function Filters({ query, entries }: Props): ReactNode {
           type="date"
           label={t(name === 'from' ? 'fromDay' : 'toDay')}
           value={query.get(name) ?? ''}
-          onChange={event => set(name, event.currentTarget.value)}
+          onChange={event => setParam(name, event.currentTarget.value)}
         />
       ))}
     </search>

@@ -9,8 +9,8 @@ import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
-import { useIsSeen } from '../parts/useIsSeen'
-import { DeedPanel } from './DeedPanel'
+import { useIsInView } from '../parts/useIsSeen'
+import { ChangePanel } from './DeedPanel'
 import { Differences } from './Differences'
 import {
   actionLabelOf,
@@ -36,54 +36,57 @@ function Log(): ReactNode {
   const { query } = usePlace()
   const top = useRef<HTMLDivElement>(null)
   const end = useRef<HTMLDivElement>(null)
-  const isAtTop = useIsSeen(top)
-  const isAtEnd = useIsSeen(end)
-  const [isOver, setOver] = useState(false)
-  const { deeds, waiting, showWaiting, more } = useChanges(auditQueryOf(query), isOver || !isAtTop)
+  const isAtTop = useIsInView(top)
+  const isAtEnd = useIsInView(end)
+  const [isHovered, setHovered] = useState(false)
+  const { groups, withheldCount, showWithheld, loadMore } = useChanges(
+    auditQueryOf(query),
+    isHovered || !isAtTop,
+  )
   useEffect(() => {
-    if (isAtEnd) more?.()
-  }, [isAtEnd, more])
+    if (isAtEnd) loadMore?.()
+  }, [isAtEnd, loadMore])
 
-  const picked = deeds?.find(({ revision }) => String(revision) === query.get('entry'))
-  const addressOf = (revision?: number): string => {
+  const selected = groups?.find(({ revision }) => String(revision) === query.get('entry'))
+  const urlOf = (revision?: number): string => {
     const next = new URLSearchParams(query)
     if (revision === undefined) next.delete('entry')
     else next.set('entry', String(revision))
     return `history?${next}`
   }
-  const latest = deeds?.[0]?.first
+  const latest = groups?.[0]?.first
   const sentence = latest
     ? t('latestChange', { when: when(latest.created_at), name: latest.user_name })
-    : deeds
+    : groups
       ? t('noChanges')
       : t('history')
   return (
     <SummaryPage
       title={t('history')}
       sentence={sentence}
-      panel={picked && <DeedPanel deed={picked} onClose={() => go(addressOf())} />}
+      panel={selected && <ChangePanel group={selected} onClose={() => go(urlOf())} />}
     >
       <div ref={top} />
-      <Filters query={query} entries={deeds?.map(({ first }) => first) ?? []} />
-      {waiting > 0 && (
+      <Filters query={query} entries={groups?.map(({ first }) => first) ?? []} />
+      {withheldCount > 0 && (
         <Button
           className="new-ones"
           onClick={() => {
-            showWaiting()
+            showWithheld()
             top.current?.scrollIntoView()
           }}
         >
-          {t('nNew', { n: waiting })}
+          {t('nNew', { n: withheldCount })}
         </Button>
       )}
-      {deeds ? (
-        <div onPointerEnter={() => setOver(true)} onPointerLeave={() => setOver(false)}>
+      {groups ? (
+        <div onPointerEnter={() => setHovered(true)} onPointerLeave={() => setHovered(false)}>
           <List
             label={t('history')}
-            rows={deeds}
+            rows={groups}
             keyOf={({ revision }) => revision}
-            columns={columnsFor(addressOf)}
-            isPicked={deed => deed === picked}
+            columns={columnsFor(urlOf)}
+            isSelected={group => group === selected}
           />
         </div>
       ) : (
@@ -94,11 +97,11 @@ function Log(): ReactNode {
   )
 }
 
-function columnsFor(addressOf: (revision: number) => string): Column<EntryGroup>[] {
+function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
   return [
     {
       title: t('whenHead'),
-      looks: 'quiet num at',
+      cellClass: 'quiet num at',
       cell: ({ first: { created_at: time } }) => (
         <time dateTime={time} title={exactTime(time)}>
           {when(time)}
@@ -107,14 +110,14 @@ function columnsFor(addressOf: (revision: number) => string): Column<EntryGroup>
     },
     {
       title: t('whoHead'),
-      looks: 'who',
+      cellClass: 'who',
       cell: ({ first }) => <b>{first.user_name}</b>,
     },
     {
       title: t('whatHead'),
-      looks: 'what',
+      cellClass: 'what',
       cell: ({ revision, first, entries }) => (
-        <Link to={addressOf(revision)} className="row-link">
+        <Link to={urlOf(revision)} className="row-link">
           {actionLabelOf(first)}{' '}
           {!isOwnSignIn(first) && (
             <>
@@ -131,8 +134,8 @@ function columnsFor(addressOf: (revision: number) => string): Column<EntryGroup>
     },
     {
       title: t('changedHead'),
-      looks: 'differences',
-      cell: ({ first }) => <Differences entry={first} most={2} />,
+      cellClass: 'differences',
+      cell: ({ first }) => <Differences entry={first} fieldsMax={2} />,
     },
   ]
 }

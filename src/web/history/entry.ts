@@ -31,33 +31,33 @@ const PAUSE_MS = 2_000
 
 /** @param entries newest first */
 export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
-  const deeds: EntryGroup[] = []
+  const groups: EntryGroup[] = []
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let touched = new Set<string>()
   for (const entry of entries) {
     const { revision } = entry
     const entity = `${entry.entity_type} ${entry.entity_id}`
-    const last = deeds.at(-1)
+    const last = groups.at(-1)
     if (last && isOwnSignIn(entry) && isAlike(entry, last.first))
-      deeds[deeds.length - 1] = { ...last, entries: [...last.entries, entry] }
+      groups[groups.length - 1] = { ...last, entries: [...last.entries, entry] }
     else if (
       last?.revision === revision ||
       (last && !touched.has(entity) && isAlike(entry, last.first) && isSoonAfter(entry, last.first))
     )
-      deeds[deeds.length - 1] = { revision, first: entry, entries: [entry, ...last.entries] }
+      groups[groups.length - 1] = { revision, first: entry, entries: [entry, ...last.entries] }
     else {
-      deeds.push({ revision, first: entry, entries: [entry] })
+      groups.push({ revision, first: entry, entries: [entry] })
       touched = new Set()
     }
     touched.add(entity)
   }
-  return deeds
+  return groups
 }
 
-const isAlike = (one: Entry, other: Entry): boolean =>
-  one.action === other.action &&
-  one.entity_type === other.entity_type &&
-  one.user_name === other.user_name
+const isAlike = (entry: Entry, other: Entry): boolean =>
+  entry.action === other.action &&
+  entry.entity_type === other.entity_type &&
+  entry.user_name === other.user_name
 
 const isSoonAfter = (earlier: Entry, later: Entry): boolean =>
   Date.parse(later.created_at) - Date.parse(earlier.created_at) <= PAUSE_MS
@@ -87,7 +87,7 @@ export const kinds = {
   job: 'kindJob',
 } as const satisfies { readonly [type: string]: TextKey }
 
-const deeds: { readonly [action: string]: TextKey } = {
+const actionLabels: { readonly [action: string]: TextKey } = {
   CREATE: 'didCreate',
   RESTORE: 'didBringBack',
   RECOVER: 'didRecover',
@@ -116,11 +116,11 @@ const deeds: { readonly [action: string]: TextKey } = {
   RESOLVE: 'didResolve',
   PRUNE: 'didPrune',
 }
-export const actionLabelOf = ({ action }: Entry): string => t(deeds[action] ?? 'didChange')
+export const actionLabelOf = ({ action }: Entry): string => t(actionLabels[action] ?? 'didChange')
 export const kindOf = ({ entity_type: type }: Entry): string =>
   type in kinds ? t(kinds[type as keyof typeof kinds]) : type
 
-const text = (value: unknown): string => (typeof value === 'string' ? value : '')
+const asText = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** Types that need no name, as there is only one per system or per user. */
 const singletons = new Set(['system_config', 'preferences'])
@@ -130,11 +130,11 @@ export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
   const values = after ?? before ?? {}
   if (singletons.has(type)) return ''
-  if (type === 'user') return text(values.username)
+  if (type === 'user') return asText(values.username)
   const { ip_address: ip, end_ip_address: end, allocated_cidr: cidr } = values
   // A reservation may cover a whole network.
-  const whole = text(cidr) || (type === 'ip' && text(values.network))
-  if (ip) return whole || (end ? `${ip}–${end}` : text(ip))
+  const cidrName = asText(cidr) || (type === 'ip' && asText(values.network))
+  if (ip) return cidrName || (end ? `${ip}–${end}` : asText(ip))
   const names = [
     'network',
     'value',
@@ -146,15 +146,15 @@ export function nameOf(entry: Entry): string {
     'message',
     'addr',
   ]
-  for (const name of names) if (text(values[name])) return text(values[name])
-  return text(values.alert_message) || text(values.description) || String(id)
+  for (const name of names) if (asText(values[name])) return asText(values[name])
+  return asText(values.alert_message) || asText(values.description) || String(id)
 }
 
 /** A secondary label, such as the hostname or owner; empty if it would repeat the name. */
 export function aliasOf(entry: Entry): string {
   const { old_values: before, new_values: after } = entry
   const { hostname, assigned_to: owner, pool_name: pool, description } = after ?? before ?? {}
-  const alias = text(hostname) || text(owner) || text(pool) || text(description)
+  const alias = asText(hostname) || asText(owner) || asText(pool) || asText(description)
   return alias === nameOf(entry) ? '' : alias
 }
 
@@ -166,7 +166,7 @@ export const fontClassOf = (name: string): string =>
 export const isOwnSignIn = ({ action }: Entry): boolean => action.startsWith('LOGIN')
 
 /** Path of the entity's page, if it has one. */
-export function placeOf({ entity_type: type, entity_id: id, new_values: after }: Entry) {
+export function pathOf({ entity_type: type, entity_id: id, new_values: after }: Entry) {
   if (type === 'subnet' && after) return `networks/net-${id}`
   const { ip_address: ip, subnet_id: network } = after ?? {}
   return type === 'ip' && network ? `networks/net-${network}?a=${ip}` : undefined

@@ -9,10 +9,10 @@ type Request = {
   readonly body?: object
 }
 /** @returns null if there is nothing to revert */
-type Opposite = (entry: Entry, before: Values, after: Values) => Request | null
+type Inverse = (entry: Entry, before: Values, after: Values) => Request | null
 
 /** Inverse requests for the changes that the node cannot undo itself. */
-const opposites: { readonly [deed: string]: Opposite } = {
+const inverses: { readonly [group: string]: Inverse } = {
   'subnet CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/v1/networks/net-${id}` }),
   'tag CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/tags/${id}` }),
   'tag UPDATE': ({ entity_id: id }, before) => ({
@@ -32,7 +32,7 @@ const opposites: { readonly [deed: string]: Opposite } = {
   'custom_field DELETE': (_, before) => ({
     method: 'POST',
     path: 'api/custom-fields',
-    body: pick(before, fieldFields),
+    body: pick(before, customFieldFields),
   }),
   'user UPDATE': ({ entity_id: id }, before, after) => {
     const changed = userFields.filter(name => before[name] !== after[name])
@@ -42,33 +42,39 @@ const opposites: { readonly [deed: string]: Opposite } = {
 }
 
 const tagFields = ['name', 'color', 'description']
-const fieldFields = ['entity_type', 'field_name', 'field_type', 'is_required', 'field_options']
+const customFieldFields = [
+  'entity_type',
+  'field_name',
+  'field_type',
+  'is_required',
+  'field_options',
+]
 const userFields = ['email', 'role', 'is_active']
 
 const pick = (values: Values, fields: readonly string[]): Values =>
   Object.fromEntries(fields.filter(name => name in values).map(name => [name, values[name]]))
 
-function oppositeOf(entry: Entry): Request | null {
+function inverseOf(entry: Entry): Request | null {
   const { entity_type: type, action, old_values: before, new_values: after } = entry
-  return opposites[`${type} ${action}`]?.(entry, before ?? {}, after ?? {}) ?? null
+  return inverses[`${type} ${action}`]?.(entry, before ?? {}, after ?? {}) ?? null
 }
 
-export const canTakeBack = ({ entries }: EntryGroup): boolean =>
-  entries.every(entry => entry.can_undo || oppositeOf(entry) !== null)
+export const canUndoGroup = ({ entries }: EntryGroup): boolean =>
+  entries.every(entry => entry.can_undo || inverseOf(entry) !== null)
 
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
-export async function takeBack({ entries }: EntryGroup): Promise<void> {
+export async function undoGroup({ entries }: EntryGroup): Promise<void> {
   const undone = new Set<number>()
   for (const entry of [...entries].reverse()) {
     const { revision, can_undo: canUndo } = entry
     if (canUndo && !undone.has(revision)) await call('POST', `api/v1/changes/${revision}/undo`, {})
     if (canUndo) undone.add(revision)
-    else await doOpposite(entry)
+    else await sendInverse(entry)
   }
 }
 
-async function doOpposite(entry: Entry): Promise<void> {
-  const request = oppositeOf(entry)
+async function sendInverse(entry: Entry): Promise<void> {
+  const request = inverseOf(entry)
   if (request === null) return
   const { revision } = entry.new_values ?? {}
   const options = typeof revision === 'number' ? { ifMatch: revision } : {}

@@ -11,24 +11,24 @@ const NEWEST_SIZE = 50
 
 export type Changes = {
   /** undefined while loading. */
-  readonly deeds: readonly EntryGroup[] | undefined
-  /** Number of new entries withheld from `deeds` while the user is reading. */
-  readonly waiting: number
-  readonly showWaiting: () => void
+  readonly groups: readonly EntryGroup[] | undefined
+  /** Number of new entries withheld from `groups` while the user is reading. */
+  readonly withheldCount: number
+  readonly showWithheld: () => void
   /** Loads older entries; undefined if there are none or they are already loading. */
-  readonly more: (() => void) | undefined
+  readonly loadMore: (() => void) | undefined
 }
 
 /**
  * @param filter the query string for the audit log API
- * @param isRead whether the user is reading, in which case new entries are withheld
+ * @param isReading whether the user is reading, in which case new entries are withheld
  */
-export function useChanges(filter: string, isRead: boolean): Changes {
-  const ask = (page: number, size: number, signal: AbortSignal): Promise<Page> =>
+export function useChanges(filter: string, isReading: boolean): Changes {
+  const fetchPage = (page: number, size: number, signal: AbortSignal): Promise<Page> =>
     call('GET', `api/audit-logs?${filter}&page=${page}&size=${size}`, undefined, { signal })
   const older = useInfiniteQuery({
     queryKey: ['audit', filter],
-    queryFn: ({ pageParam, signal }) => ask(pageParam, OLDER_SIZE, signal),
+    queryFn: ({ pageParam, signal }) => fetchPage(pageParam, OLDER_SIZE, signal),
     initialPageParam: 1,
     getNextPageParam: (last, pages) =>
       pages.length < last.pagination.pages ? pages.length + 1 : undefined,
@@ -37,30 +37,30 @@ export function useChanges(filter: string, isRead: boolean): Changes {
   // The change feed invalidates this query on every change.
   const newest = useQuery({
     queryKey: ['history', 'audit', filter],
-    queryFn: ({ signal }) => ask(1, NEWEST_SIZE, signal),
+    queryFn: ({ signal }) => fetchPage(1, NEWEST_SIZE, signal),
   })
-  const known = older.data?.pages.flatMap(({ data }) => data)
-  const top = known?.[0]?.id ?? 0
+  const loaded = older.data?.pages.flatMap(({ data }) => data)
+  const newestLoadedId = loaded?.[0]?.id ?? 0
   const fresh = (older.isPlaceholderData ? [] : (newest.data?.data ?? [])).filter(
-    ({ id }) => id > top,
+    ({ id }) => id > newestLoadedId,
   )
-  const [seen, setSeen] = useState(0)
-  const latest = fresh[0]?.id ?? top
+  const [shownUpToId, setShownUpToId] = useState(0)
+  const latest = fresh[0]?.id ?? newestLoadedId
   useEffect(() => {
-    if (!isRead) setSeen(latest)
-  }, [isRead, latest])
+    if (!isReading) setShownUpToId(latest)
+  }, [isReading, latest])
   const { refetch } = older
   // There may be more new entries than fit in the newest page.
-  const isGap = fresh.length === NEWEST_SIZE
+  const hasGap = fresh.length === NEWEST_SIZE
   useEffect(() => {
-    if (isGap) void refetch()
-  }, [isGap, refetch])
-  const shown = fresh.filter(({ id }) => id <= seen)
+    if (hasGap) void refetch()
+  }, [hasGap, refetch])
+  const shown = fresh.filter(({ id }) => id <= shownUpToId)
   return {
-    deeds: known && groupEntries([...shown, ...known]),
-    waiting: fresh.length - shown.length,
-    showWaiting: () => setSeen(latest),
-    more:
+    groups: loaded && groupEntries([...shown, ...loaded]),
+    withheldCount: fresh.length - shown.length,
+    showWithheld: () => setShownUpToId(latest),
+    loadMore:
       older.hasNextPage && !older.isFetchingNextPage ? () => void older.fetchNextPage() : undefined,
   }
 }

@@ -2,24 +2,24 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/words'
 import { Choice } from '../parts/Form'
-import { type Choices, choose, type Import, useWanted } from './imports'
+import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
 const leaseFiles = new Set(['netsh', 'windows-dhcp', 'dhcpd-leases', 'kea-leases'])
 
-type Props = { readonly one: Import; readonly choices: Choices }
+type Props = { readonly importJob: Import; readonly choices: Choices }
 
-export function Answers({ one, choices: answered }: Props): ReactNode {
-  const choices = { ...answered, ...useWanted() }
-  const uses = one.columns.map(({ use }) => use)
+export function Answers({ importJob, choices: answered }: Props): ReactNode {
+  const choices = { ...answered, ...usePendingChoices() }
+  const uses = importJob.columns.map(({ use }) => use)
   const hasLeases =
-    leaseFiles.has(one.kind) || (uses.includes('clientId') && uses.includes('expires'))
+    leaseFiles.has(importJob.kind) || (uses.includes('clientId') && uses.includes('expires'))
   return (
     <fieldset className="bar answers">
       <Choice
         label={t('isThere')}
         value={choices.existing ?? 'fill'}
-        onChange={existing => choose({ existing })}
+        onChange={existing => changeChoices({ existing })}
         options={[
           ['fill', t('fillEmpty')],
           ['overwrite', t('takeTheirs')],
@@ -30,7 +30,7 @@ export function Answers({ one, choices: answered }: Props): ReactNode {
         <Choice
           label={t('leases')}
           value={String(choices.leases ?? false)}
-          onChange={value => choose({ leases: value === 'true' })}
+          onChange={value => changeChoices({ leases: value === 'true' })}
           options={[
             ['false', t('leaveOut')],
             ['true', t('leasesToo')],
@@ -41,7 +41,7 @@ export function Answers({ one, choices: answered }: Props): ReactNode {
         <Choice
           label={t('days')}
           value={choices.day_order ?? ''}
-          onChange={day_order => choose({ day_order })}
+          onChange={day_order => changeChoices({ day_order })}
           options={[
             ['', t('asFound')],
             ['day-first', '31/12/2030'],
@@ -49,12 +49,12 @@ export function Answers({ one, choices: answered }: Props): ReactNode {
           ]}
         />
       )}
-      {one.encoding !== null && one.encoding !== 'utf-8' && (
+      {importJob.encoding !== null && importJob.encoding !== 'utf-8' && (
         <Choice
           label={t('letters')}
-          value={one.encoding}
-          onChange={encoding => choose({ encoding })}
-          options={[...new Set([one.encoding, ...encodings])].map(name => [name, name])}
+          value={importJob.encoding}
+          onChange={encoding => changeChoices({ encoding })}
+          options={[...new Set([importJob.encoding, ...encodings])].map(name => [name, name])}
         />
       )}
     </fieldset>

@@ -6,9 +6,9 @@ import { exactTime, t, when } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { type Import, isUnderWay, send } from './imports'
+import { type Import, isUnderWay, uploadFile } from './imports'
 
-/** Formats that need no further choice, by the name of what reads them. */
+/** Export formats that need no options, with the name of the program that reads each. */
 const programs = {
   hosts: '/etc/hosts',
   dnsmasq: 'dnsmasq',
@@ -21,7 +21,7 @@ const programs = {
 }
 
 /** The import start page: a drop zone above the list of earlier imports. */
-export function Begin(): ReactNode {
+export function ImportStart(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (
     <SummaryPage title={t('importExport')} sentence={t('bringFile')}>
@@ -60,11 +60,11 @@ const columns = (): Column<Import>[] => [
       </Link>
     ),
   },
-  { title: t('isNow'), cell: one => stateOf(one) },
+  { title: t('isNow'), cell: importJob => stateOf(importJob) },
   { title: t('byWhom'), cell: ({ actor }) => actor },
   {
     title: t('atTime'),
-    looks: 'quiet num',
+    cellClass: 'quiet num',
     cell: ({ created_at: time }) => (
       <time dateTime={time} title={exactTime(time)}>
         {when(time)}
@@ -73,24 +73,24 @@ const columns = (): Column<Import>[] => [
   },
 ]
 
-function stateOf(one: Import): string {
-  const { state, made, kept } = one
+function stateOf(importJob: Import): string {
+  const { state, made, kept } = importJob
   if (state === 'applied' || state === 'stopped') return t('nMade', { n: made })
   if (state === 'undone') return kept === 0 ? t('isBack') : t('someStay', { n: kept })
-  return isUnderWay(one) ? t('underWay') : t('notYet')
+  return isUnderWay(importJob) ? t('underWay') : t('notYet')
 }
 
 export function DropZone(): ReactNode {
   const input = useRef<HTMLInputElement>(null)
-  const [isOver, setOver] = useState(false)
+  const [isDraggedOver, setDraggedOver] = useState(false)
   const [name, setName] = useState<string>()
   const [refusal, setRefusal] = useState<string>()
-  const take = async (file: File | undefined): Promise<void> => {
+  const upload = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return
     setName(file.name)
     setRefusal(undefined)
     try {
-      await send(file)
+      await uploadFile(file)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       setRefusal(error.message)
@@ -100,19 +100,19 @@ export function DropZone(): ReactNode {
   }
   const drop = (event: DragEvent): void => {
     event.preventDefault()
-    setOver(false)
-    void take(event.dataTransfer.files[0])
+    setDraggedOver(false)
+    void upload(event.dataTransfer.files[0])
   }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the button in it does the same with the keyboard
+    // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the button inside
     <div
       className="drop-zone"
-      data-over={isOver || undefined}
+      data-over={isDraggedOver || undefined}
       onDragOver={event => {
         event.preventDefault()
-        setOver(true)
+        setDraggedOver(true)
       }}
-      onDragLeave={() => setOver(false)}
+      onDragLeave={() => setDraggedOver(false)}
       onDrop={drop}
     >
       <p>{name === undefined ? t('dropHere') : t('reading', { name })}</p>
@@ -126,7 +126,7 @@ export function DropZone(): ReactNode {
         tabIndex={-1}
         aria-label={t('file')}
         onChange={event => {
-          void take(event.currentTarget.files?.[0])
+          void upload(event.currentTarget.files?.[0])
           event.currentTarget.value = ''
         }}
       />

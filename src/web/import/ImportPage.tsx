@@ -2,9 +2,9 @@
 import './import.css'
 import type { ReactNode } from 'react'
 import type { PageProps } from '../look/route'
-import { Begin } from './Begin'
-import { OneImport } from './OneImport'
+import { ImportStart } from './Begin'
+import { ImportDetails } from './OneImport'
 
 export function ImportPage({ rest }: PageProps): ReactNode {
-  return rest === '' ? <Begin /> : <OneImport id={rest} />
+  return rest === '' ? <ImportStart /> : <ImportDetails id={rest} />
 }

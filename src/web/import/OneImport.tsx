@@ -10,13 +10,13 @@ import { ActionButton } from '../parts/Act'
 import { SummaryPage } from '../parts/Page'
 import { Answers } from './Answers'
 import {
+  currentUpload,
   type Import,
   isUnderWay,
   type Result,
   results,
   runImportAction,
   saveRefused,
-  sent,
   useIsPlanning,
 } from './imports'
 import { Rows } from './Rows'
@@ -24,27 +24,27 @@ import { Rows } from './Rows'
 const POLL_MS = 400
 
 /** An import's preview, or its result once applied. */
-export function OneImport({ id }: { readonly id: string }): ReactNode {
-  const [shown, setShown] = useState<Result | null>(null)
-  const { data: one, isError } = useQuery({
+export function ImportDetails({ id }: { readonly id: string }): ReactNode {
+  const [resultFilter, setResultFilter] = useState<Result | null>(null)
+  const { data: importJob, isError } = useQuery({
     queryKey: ['import', id],
     queryFn: ({ signal }) => call<Import>('GET', `api/v1/imports/${id}`, undefined, { signal }),
     refetchInterval: ({ state }) => (state.data && isUnderWay(state.data) ? POLL_MS : false),
   })
-  const upload = sent.use()
+  const upload = currentUpload.use()
   useEffect(() => {
     if (isError) go('import', { instead: true })
   }, [isError])
-  if (!one)
+  if (!importJob)
     return (
       <SummaryPage title={t('importExport')} sentence={t('importExport')}>
         <Loading />
       </SummaryPage>
     )
-  const { summary, name, kind } = one
-  const mayChange = upload?.id === id && one.state === 'planned'
+  const { summary, name, kind } = importJob
+  const mayChange = upload?.id === id && importJob.state === 'planned'
   return (
-    <SummaryPage title={t('importExport')} sentence={sentenceOf(one)}>
+    <SummaryPage title={t('importExport')} sentence={sentenceOf(importJob)}>
       <p className="import-file">
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
@@ -59,34 +59,34 @@ export function OneImport({ id }: { readonly id: string }): ReactNode {
             <button
               key={result}
               type="button"
-              aria-pressed={shown === result}
-              onClick={() => setShown(shown === result ? null : result)}
+              aria-pressed={resultFilter === result}
+              onClick={() => setResultFilter(resultFilter === result ? null : result)}
             >
               <span className={`result ${result}`}>{t(result)}</span>
               <b className="num">{count(summary[result])}</b>
             </button>
           ))}
       </div>
-      {isUnderWay(one) && <Progress one={one} />}
-      {one.notes.map(note => (
+      {isUnderWay(importJob) && <Progress importJob={importJob} />}
+      {importJob.notes.map(note => (
         <p key={note} className="quiet">
           {note}
         </p>
       ))}
-      {mayChange && <Answers one={one} choices={upload.choices} />}
-      <Rows one={one} result={shown} mayChange={mayChange} />
+      {mayChange && <Answers importJob={importJob} choices={upload.choices} />}
+      <Rows importJob={importJob} result={resultFilter} mayChange={mayChange} />
       <footer className="import-deeds">
-        <Actions one={one} />
+        <Actions importJob={importJob} />
       </footer>
     </SummaryPage>
   )
 }
 
 function sentenceOf({ state, summary, steps, made, kept }: Import): string {
-  const all = Object.values(summary).reduce((sum, rows) => sum + rows, 0)
+  const total = Object.values(summary).reduce((sum, rows) => sum + rows, 0)
   switch (state) {
     case 'planned':
-      return steps === 0 ? t('nothingNew') : t('willChange', { n: steps, all })
+      return steps === 0 ? t('nothingNew') : t('willChange', { n: steps, all: total })
     case 'applying':
       return t('isImporting')
     case 'undoing':
@@ -100,15 +100,15 @@ function sentenceOf({ state, summary, steps, made, kept }: Import): string {
   }
 }
 
-function Progress({ one }: { readonly one: Import }): ReactNode {
-  const { state, steps, done, made } = one
-  const [all] = useState(state === 'undoing' ? made : steps)
-  const now = state === 'undoing' ? all - made : done
-  return <progress aria-label={t('underWay')} max={all} value={now} />
+function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
+  const { state, steps, done, made } = importJob
+  const [total] = useState(state === 'undoing' ? made : steps)
+  const completed = state === 'undoing' ? total - made : done
+  return <progress aria-label={t('underWay')} max={total} value={completed} />
 }
 
-function Actions({ one }: { readonly one: Import }): ReactNode {
-  const { id, state, steps, made, summary } = one
+function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
+  const { id, state, steps, made, summary } = importJob
   const isPlanning = useIsPlanning()
   return (
     <>
@@ -124,8 +124,8 @@ function Actions({ one }: { readonly one: Import }): ReactNode {
       {(state === 'applied' || state === 'stopped') && made > 0 && (
         <ActionButton work={() => runImportAction(id, 'undo')}>{t('takeBack')}</ActionButton>
       )}
-      {summary.refused > 0 && !isUnderWay(one) && (
-        <ActionButton work={() => saveRefused(one)}>
+      {summary.refused > 0 && !isUnderWay(importJob) && (
+        <ActionButton work={() => saveRefused(importJob)}>
           {t('saveRefused', { n: summary.refused })}
         </ActionButton>
       )}

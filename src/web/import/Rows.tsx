@@ -6,12 +6,12 @@ import { t } from '../look/words'
 import { useLongList } from '../parts/useLongList'
 import {
   type Column,
-  choose,
+  changeChoices,
   type Import,
   type Result,
   type Row,
   useIsPlanning,
-  useWanted,
+  usePendingChoices,
 } from './imports'
 
 /** The fields that a column can map to, in menu order. */
@@ -38,21 +38,21 @@ type Use = (typeof uses)[number]
 const isUse = (use: string): use is Use => (uses as readonly string[]).includes(use)
 
 /** The column to flag in a refused row, by row type. The first one that the file has is used. */
-const faulty: { readonly [type: string]: readonly string[] } = {
+const errorColumns: { readonly [type: string]: readonly string[] } = {
   network: ['network', 'address'],
   number: ['vlan'],
   range: ['first', 'address'],
 }
 
 type Props = {
-  readonly one: Import
+  readonly importJob: Import
   /** null shows all rows. */
   readonly result: Result | null
   readonly mayChange: boolean
 }
 
-export function Rows({ one, result, mayChange }: Props): ReactNode {
-  const { id, columns, state } = one
+export function Rows({ importJob, result, mayChange }: Props): ReactNode {
+  const { id, columns, state } = importJob
   const end = useRef<HTMLDivElement>(null)
   const path = `api/v1/imports/${id}/rows${result === null ? '' : `?result=${result}`}`
   const pages = useLongList<readonly Row[]>(['import-rows', state, path], path, end)
@@ -61,7 +61,7 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
   const isPhone = useScreen('phone')
   return (
     <div className="import-rows" aria-busy={useIsPlanning()}>
-      {isPhone && isTable && mayChange && <Meanings columns={columns} />}
+      {isPhone && isTable && mayChange && <ColumnMapping columns={columns} />}
       <table className="plain-list">
         <thead>
           <tr>
@@ -70,7 +70,7 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
             {isTable ? (
               columns.map(column => (
                 <th key={column.title} scope="col">
-                  <Head column={column} isOpen={mayChange && !isPhone} />
+                  <ColumnHeader column={column} isEditable={mayChange && !isPhone} />
                 </th>
               ))
             ) : (
@@ -95,14 +95,14 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
                   row={row}
                   cells={row.cells}
                   columns={columns}
-                  onMend={
+                  onCorrect={
                     mayChange &&
                     ((column, text) =>
-                      choose({ cells: [{ sheet: row.sheet, row: row.row, column, text }] }))
+                      changeChoices({ cells: [{ sheet: row.sheet, row: row.row, column, text }] }))
                   }
                 />
               ) : (
-                <Plain row={row} span={Math.max(1, columns.length - 1)} />
+                <PlainCells row={row} span={Math.max(1, columns.length - 1)} />
               )}
             </tr>
           ))}
@@ -114,14 +114,14 @@ export function Rows({ one, result, mayChange }: Props): ReactNode {
 }
 
 /** Phones show no table header, so the column mapping goes above the rows. */
-function Meanings({ columns }: Pick<Import, 'columns'>): ReactNode {
+function ColumnMapping({ columns }: Pick<Import, 'columns'>): ReactNode {
   return (
     <details className="meanings">
       <summary>{t('columns')}</summary>
       <div>
         {columns.map(column => (
           <p key={column.title}>
-            <Head column={column} isOpen />
+            <ColumnHeader column={column} isEditable />
           </p>
         ))}
       </div>
@@ -132,32 +132,32 @@ function Meanings({ columns }: Pick<Import, 'columns'>): ReactNode {
 type HeadProps = {
   readonly column: Column
   /** Whether the user can change the mapping. */
-  readonly isOpen: boolean
+  readonly isEditable: boolean
 }
 
 /** The file's column title, above the field it maps to. */
-function Head({ column, isOpen }: HeadProps): ReactNode {
+function ColumnHeader({ column, isEditable }: HeadProps): ReactNode {
   const { title } = column
-  const use = useWanted().columns[title] ?? column.use ?? 'none'
-  const known = isUse(use) ? t(`use_${use}`) : use
+  const use = usePendingChoices().columns[title] ?? column.use ?? 'none'
+  const label = isUse(use) ? t(`use_${use}`) : use
   return (
     <>
       <span className="mono theirs">{title}</span>
-      {isOpen ? (
+      {isEditable ? (
         <select
           aria-label={t('meaningOf', { title })}
           value={use}
-          onChange={event => choose({ columns: { [title]: event.currentTarget.value } })}
+          onChange={event => changeChoices({ columns: { [title]: event.currentTarget.value } })}
         >
-          {!isUse(use) && <option value={use}>{known}</option>}
-          {uses.map(one => (
-            <option key={one} value={one}>
-              {t(`use_${one}`)}
+          {!isUse(use) && <option value={use}>{label}</option>}
+          {uses.map(option => (
+            <option key={option} value={option}>
+              {t(`use_${option}`)}
             </option>
           ))}
         </select>
       ) : (
-        <span className="quiet">{known}</span>
+        <span className="quiet">{label}</span>
       )}
     </>
   )
@@ -167,28 +167,32 @@ type CellsProps = {
   readonly row: Row
   readonly cells: readonly string[]
   readonly columns: readonly Column[]
-  readonly onMend: false | ((column: string, text: string) => void)
+  readonly onCorrect: false | ((column: string, text: string) => void)
 }
 
-function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
-  const wrong =
+function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
+  const errorColumn =
     row.result !== 'refused'
       ? undefined
-      : (faulty[row.type] ?? ['address']).find(use => columns.some(one => one.use === use))
+      : (errorColumns[row.type] ?? ['address']).find(use =>
+          columns.some(candidate => candidate.use === use),
+        )
   const changeOf = ({ title, use }: Column) =>
     row.changes.find(({ field }) => field === use || (use === 'field' && field === title))
   // If no column shows the change, the reason goes under the faulty column or else the first mapped one.
   const isShownInline = row.changes.length > 0 && columns.some(column => changeOf(column))
-  return columns.map((column, at) => {
+  return columns.map((column, index) => {
     const { title, use } = column
-    const text = cells[at] ?? ''
+    const text = cells[index] ?? ''
     const change = changeOf(column)
-    const isFirst =
-      use === (wrong ?? columns.find(one => one.use !== null && one.use !== 'none')?.use)
+    const showsReason =
+      use ===
+      (errorColumn ??
+        columns.find(candidate => candidate.use !== null && candidate.use !== 'none')?.use)
     return (
       <td key={title} data-title={title} className={classOf(use)}>
-        {use === wrong && wrong !== undefined && onMend ? (
-          <Mend title={title} text={text} onMend={value => onMend(title, value)} />
+        {use === errorColumn && errorColumn !== undefined && onCorrect ? (
+          <CellEditor title={title} text={text} onCorrect={value => onCorrect(title, value)} />
         ) : change?.from ? (
           <>
             <del>{change.from}</del> <ins>{change.to}</ins>
@@ -198,7 +202,7 @@ function Cells({ row, cells, columns, onMend }: CellsProps): ReactNode {
         ) : (
           text
         )}
-        {isFirst && row.reason !== null && !isShownInline && (
+        {showsReason && row.reason !== null && !isShownInline && (
           <p className={row.result === 'refused' ? 'wrong-word' : 'quiet small'}>{row.reason}</p>
         )}
       </td>
@@ -211,19 +215,19 @@ function classOf(use: string | null): string {
   return /^(?:address|network|mask|mac|gateway|first|last|clientId)$/.test(use) ? 'mono' : ''
 }
 
-type MendProps = {
+type CellEditorProps = {
   readonly title: string
   readonly text: string
-  readonly onMend: (text: string) => void
+  readonly onCorrect: (text: string) => void
 }
 
-function Mend({ title, text, onMend }: MendProps): ReactNode {
+function CellEditor({ title, text, onCorrect }: CellEditorProps): ReactNode {
   return (
     <form
       onSubmit={event => {
         event.preventDefault()
         const value = String(new FormData(event.currentTarget).get('text')).trim()
-        if (value !== text) onMend(value)
+        if (value !== text) onCorrect(value)
       }}
     >
       <input
@@ -239,7 +243,7 @@ function Mend({ title, text, onMend }: MendProps): ReactNode {
 }
 
 /** Shows an entry that did not come from a table row. */
-function Plain({ row, span }: { readonly row: Row; readonly span: number }): ReactNode {
+function PlainCells({ row, span }: { readonly row: Row; readonly span: number }): ReactNode {
   return (
     <>
       <td className="mono">{row.value}</td>

@@ -55,68 +55,68 @@ export type Choices = {
   readonly leases?: boolean
 }
 
-const nothing: Choices = { columns: {}, cells: [] }
+const noChoices: Choices = { columns: {}, cells: [] }
 
 /** One import's file and options. A reload loses them, after which the plan can only be applied as it is. */
-type Sent = { readonly id: string; readonly file: File; readonly choices: Choices }
-export const sent = makeStore<Sent | null>(null)
+type Upload = { readonly id: string; readonly file: File; readonly choices: Choices }
+export const currentUpload = makeStore<Upload | null>(null)
 
 export const isUnderWay = ({ state }: Import): boolean =>
   state === 'applying' || state === 'undoing'
 
 /** Uploads the file for planning and opens the preview. @throws Refusal if the file cannot be parsed */
-export async function send(file: File, choices: Choices = nothing): Promise<void> {
+export async function uploadFile(file: File, choices: Choices = noChoices): Promise<void> {
   const form = new FormData()
   form.set('file', file, file.name)
   form.set('choices', JSON.stringify(choices))
-  const before = sent.get()
+  const before = currentUpload.get()
   const planned = await call<Import>('POST', 'api/v1/imports', form)
   client.setQueryData(['import', planned.id], planned)
-  const isAgain = before?.file === file
+  const isReplan = before?.file === file
   // Do both in the same tick, or the page would briefly show a read-only plan.
-  sent.set({ id: planned.id, file, choices })
-  go(`import/${planned.id}`, { instead: isAgain })
+  currentUpload.set({ id: planned.id, file, choices })
+  go(`import/${planned.id}`, { instead: isReplan })
   // Delete the superseded plan.
-  if (isAgain) void forget(before.id)
+  if (isReplan) void deleteImport(before.id)
   void client.invalidateQueries({ queryKey: ['imports'] })
 }
 
 /** Option changes still waiting for the node's response. */
-const wanted = makeStore(nothing)
-export const useWanted = wanted.use
-export const useIsPlanning = (): boolean => wanted.use() !== nothing
-let last: Promise<unknown> = Promise.resolve()
+const pendingChoices = makeStore(noChoices)
+export const usePendingChoices = pendingChoices.use
+export const useIsPlanning = (): boolean => pendingChoices.use() !== noChoices
+let queue: Promise<unknown> = Promise.resolve()
 
 /** Replans the file with a changed option. Calls are queued, as the user may change another before the response. */
-export function choose(change: Partial<Choices>): void {
-  const all = join(wanted.get(), change)
-  wanted.set(all)
-  last = last
-    .then(() => sendAgain(change))
+export function changeChoices(change: Partial<Choices>): void {
+  const merged = mergeChoices(pendingChoices.get(), change)
+  pendingChoices.set(merged)
+  queue = queue
+    .then(() => replan(change))
     .catch(error => showError((error as Error).message))
-    .finally(() => wanted.get() === all && wanted.set(nothing))
+    .finally(() => pendingChoices.get() === merged && pendingChoices.set(noChoices))
 }
 
-async function sendAgain(change: Partial<Choices>): Promise<void> {
-  const before = sent.get()
+async function replan(change: Partial<Choices>): Promise<void> {
+  const before = currentUpload.get()
   if (before === null) throw new Error('There is no file any more.')
-  await send(before.file, join(before.choices, change))
+  await uploadFile(before.file, mergeChoices(before.choices, change))
 }
 
-const join = (choices: Choices, change: Partial<Choices>): Choices => ({
+const mergeChoices = (choices: Choices, change: Partial<Choices>): Choices => ({
   ...choices,
   ...change,
   columns: { ...choices.columns, ...change.columns },
   cells: [...choices.cells, ...(change.cells ?? [])],
 })
 
-export async function runImportAction(id: string, what: 'apply' | 'undo'): Promise<void> {
-  const now = await call<Import>('POST', `api/v1/imports/${id}/${what}`)
-  client.setQueryData(['import', id], now)
+export async function runImportAction(id: string, action: 'apply' | 'undo'): Promise<void> {
+  const updated = await call<Import>('POST', `api/v1/imports/${id}/${action}`)
+  client.setQueryData(['import', id], updated)
   void client.invalidateQueries({ queryKey: ['imports'] })
 }
 
-async function forget(id: string): Promise<void> {
+async function deleteImport(id: string): Promise<void> {
   await call('DELETE', `api/v1/imports/${id}`).catch(() => undefined)
 }
 

@@ -14,41 +14,42 @@ type Props = {
 
 /** A popover for a small form. Escape closes it; clicking outside does not, so input is not lost. */
 export function Floating({ anchor, label, onClose, children }: Props): ReactNode {
-  const box = useRef<HTMLDivElement>(null)
+  const popoverRef = useRef<HTMLDivElement>(null)
   // Read during the first render, before a field inside takes focus.
-  const [before] = useState(() => document.activeElement as HTMLElement | null)
+  const [previousFocus] = useState(() => document.activeElement as HTMLElement | null)
   useLayoutEffect(() => {
-    const element = box.current
+    const element = popoverRef.current
     return () => {
-      if (element?.contains(document.activeElement)) before?.focus()
+      if (element?.contains(document.activeElement)) previousFocus?.focus()
     }
-  }, [before])
+  }, [previousFocus])
   useLayoutEffect(() => {
-    const element = box.current
+    const element = popoverRef.current
     if (!element) return
-    const place = (): void => {
-      const at = anchor()?.getBoundingClientRect()
-      if (!at) return
+    const position = (): void => {
+      const anchorRect = anchor()?.getBoundingClientRect()
+      if (!anchorRect) return
       const { offsetWidth: width, offsetHeight: height } = element
-      const isBelow = at.bottom + GAP + height < innerHeight - MARGIN || at.top < height + GAP
-      const left = Math.max(MARGIN, Math.min(at.left, innerWidth - width - MARGIN))
-      const top = isBelow ? at.bottom + GAP : at.top - GAP - height
+      const isBelow =
+        anchorRect.bottom + GAP + height < innerHeight - MARGIN || anchorRect.top < height + GAP
+      const left = Math.max(MARGIN, Math.min(anchorRect.left, innerWidth - width - MARGIN))
+      const top = isBelow ? anchorRect.bottom + GAP : anchorRect.top - GAP - height
       element.style.translate = `${left}px ${Math.min(top, innerHeight - height - MARGIN)}px`
     }
-    place()
-    const size = new ResizeObserver(place)
-    size.observe(element)
-    addEventListener('scroll', place, true)
-    addEventListener('resize', place)
+    position()
+    const observer = new ResizeObserver(position)
+    observer.observe(element)
+    addEventListener('scroll', position, true)
+    addEventListener('resize', position)
     return () => {
-      size.disconnect()
-      removeEventListener('scroll', place, true)
-      removeEventListener('resize', place)
+      observer.disconnect()
+      removeEventListener('scroll', position, true)
+      removeEventListener('resize', position)
     }
   }, [anchor])
   return createPortal(
     <div
-      ref={box}
+      ref={popoverRef}
       className="floating"
       role="dialog"
       aria-label={label}

@@ -5,7 +5,7 @@ import { Refusal } from '../api/call'
 import { Icon } from './Icon'
 import { t } from './words'
 
-type Sending = {
+type Submission = {
   readonly refusal: Refusal | undefined
   readonly isBusy: boolean
   /** The form's onSubmit handler. */
@@ -15,14 +15,14 @@ type Sending = {
 }
 
 /** @param work receives the form data; if it throws a Refusal, that is stored for display and the input is kept */
-export function useSending(work: (data: FormData) => Promise<void>): Sending {
+export function useSubmit(work: (data: FormData) => Promise<void>): Submission {
   const [refusal, setRefusal] = useState<Refusal>()
   const [isBusy, setBusy] = useState(false)
-  const run = async (what: () => Promise<void>): Promise<void> => {
+  const run = async (task: () => Promise<void>): Promise<void> => {
     if (isBusy) return
     setBusy(true)
     try {
-      await what()
+      await task()
       setRefusal(undefined)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
@@ -46,13 +46,13 @@ type Props = {
   readonly onCancel?: (() => void) | undefined
   readonly icon?: ReactNode
   /** For inline forms: shows a cross instead of "Cancel". */
-  readonly isBrief?: boolean
+  readonly isCompact?: boolean
   /** Extra buttons. */
   readonly children?: ReactNode
 }
 
 export function FormButtons(props: Props): ReactNode {
-  const { action, isBusy, onCancel, icon, isBrief, children } = props
+  const { action, isBusy, onCancel, icon, isCompact, children } = props
   return (
     <div className="buttons">
       <Button type="submit" disabled={isBusy} rightSection={icon}>
@@ -61,7 +61,7 @@ export function FormButtons(props: Props): ReactNode {
       {children}
       {onCancel && (
         <Button variant="subtle" aria-label={t('cancel')} onClick={onCancel}>
-          {isBrief ? <Icon name="cross" /> : t('cancel')}
+          {isCompact ? <Icon name="cross" /> : t('cancel')}
         </Button>
       )}
     </div>
@@ -70,13 +70,13 @@ export function FormButtons(props: Props): ReactNode {
 
 export const textOf = (data: FormData, name: string): string => String(data.get(name) ?? '').trim()
 
-/** A mistyped number stays text, so that the server names the mistake: as NaN it would be sent as null, and clear the field. */
+/** Keeps an invalid number as text, so the server reports it. NaN would be sent as null and clear the field. */
 export function numberOrText(text: string): number | string | null {
   return /^\d+$/.test(text) ? Number(text) : text || null
 }
 
 /** Splits a comma-separated list, such as "web, production". */
-export function wordsIn(text: string): string[] {
+export function splitList(text: string): string[] {
   return text
     .split(/[,，]/)
     .map(part => part.trim())

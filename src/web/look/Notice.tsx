@@ -7,13 +7,13 @@ import { t } from './words'
 
 type Message = {
   readonly text: string
-  readonly isWrong?: boolean
+  readonly isError?: boolean
   readonly undo?: (() => Promise<void>) | undefined
 }
 const current = makeStore<Message | null>(null)
 export const showNotice = (text: string, undo?: () => Promise<void>): void =>
   current.set({ text, undo })
-export const showError = (text: string): void => current.set({ text, isWrong: true })
+export const showError = (text: string): void => current.set({ text, isError: true })
 
 /** Errors stay longer, to give time to read them. */
 const SHOWN_MS = { done: 8_000, wrong: 20_000 }
@@ -27,33 +27,33 @@ function undo(): void {
 /** Stays open while hovered or focused. */
 export function Notice(): ReactNode {
   const notice = current.use()
-  const [isHeld, setHeld] = useState(false)
+  const [isPaused, setPaused] = useState(false)
   useEffect(() => {
-    if (!notice) return setHeld(false)
-    if (isHeld) return
-    const timer = setTimeout(() => current.set(null), SHOWN_MS[notice.isWrong ? 'wrong' : 'done'])
+    if (!notice) return setPaused(false)
+    if (isPaused) return
+    const timer = setTimeout(() => current.set(null), SHOWN_MS[notice.isError ? 'wrong' : 'done'])
     return () => clearTimeout(timer)
-  }, [notice, isHeld])
+  }, [notice, isPaused])
   useEffect(() => {
-    const listen = (event: KeyboardEvent): void => {
+    const onGlobalKeyDown = (event: KeyboardEvent): void => {
       const isCommand = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey
       // In a text field, leave undo to the browser.
       if (!isCommand || event.key !== 'z' || isField(event.target) || !current.get()?.undo) return
       event.preventDefault()
       undo()
     }
-    addEventListener('keydown', listen)
-    return () => removeEventListener('keydown', listen)
+    addEventListener('keydown', onGlobalKeyDown)
+    return () => removeEventListener('keydown', onGlobalKeyDown)
   }, [])
   return (
     <div className="notice" role="status">
       {notice && (
         <p
-          className={notice.isWrong ? 'wrong' : ''}
-          onPointerEnter={() => setHeld(true)}
-          onPointerLeave={() => setHeld(false)}
-          onFocus={() => setHeld(true)}
-          onBlur={() => setHeld(false)}
+          className={notice.isError ? 'wrong' : ''}
+          onPointerEnter={() => setPaused(true)}
+          onPointerLeave={() => setPaused(false)}
+          onFocus={() => setPaused(true)}
+          onBlur={() => setPaused(false)}
         >
           <span>{notice.text}</span>
           {notice.undo && (

@@ -11,11 +11,11 @@ export async function copy(text: string): Promise<boolean> {
   // Fallback for plain HTTP, where navigator.clipboard is unavailable.
   const field = document.createElement('textarea')
   field.value = text
-  const before = document.activeElement as HTMLElement | null
+  const previousFocus = document.activeElement as HTMLElement | null
   document.body.append(field)
   field.select()
   const isCopied = document.execCommand('copy')
   field.remove()
-  before?.focus()
+  previousFocus?.focus()
   return isCopied
 }

@@ -8,17 +8,17 @@ export function useKeys(keys: Keys): void {
   const latest = useRef(keys)
   latest.current = keys
   useEffect(() => {
-    const listen = (event: KeyboardEvent): void => {
+    const onGlobalKeyDown = (event: KeyboardEvent): void => {
       const { key, target, ctrlKey, metaKey, altKey } = event
       // Many layouts need AltGr for brackets, and some systems report it as Ctrl+Alt.
       const isCommand = (ctrlKey || metaKey || altKey) && !event.getModifierState('AltGraph')
       if (event.defaultPrevented || isCommand || isField(target)) return
       if (document.querySelector('dialog[open], [role="menu"]')) return
-      const work = latest.current[key]
-      if (work && work() !== false) event.preventDefault()
+      const handler = latest.current[key]
+      if (handler && handler() !== false) event.preventDefault()
     }
-    addEventListener('keydown', listen)
-    return () => removeEventListener('keydown', listen)
+    addEventListener('keydown', onGlobalKeyDown)
+    return () => removeEventListener('keydown', onGlobalKeyDown)
   }, [])
 }
 

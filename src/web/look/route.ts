@@ -35,7 +35,7 @@ export function go(to: string, { instead = false } = {}): void {
 }
 
 /** Keeps a filter's text in the URL, so Back restores it and links include it. */
-export function useTyped(name: string): readonly [text: string, type: (text: string) => void] {
+export function useQueryParam(name: string): readonly [text: string, type: (text: string) => void] {
   const { query } = usePlace()
   const [text, setText] = useState(query.get(name) ?? '')
   useEffect(() => setText(query.get(name) ?? ''), [query, name])

@@ -25,36 +25,38 @@ const translations = {
   es: () => import('../texts/es.json'),
 } satisfies Record<Language, () => Promise<{ readonly default: Texts }>>
 
-const shown = makeStore<Language>('en')
-export const useLanguage = shown.use
+const currentLanguage = makeStore<Language>('en')
+export const useLanguage = currentLanguage.use
 let texts: Texts = en
 
 export async function loadLanguage(language: Language): Promise<void> {
   texts = (await translations[language]()).default
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : language
-  shown.set(language)
+  currentLanguage.set(language)
 }
 
 const STORAGE_KEY = 'ipam.language'
 
-export function choose(language: Language): void {
+export function chooseLanguage(language: Language): void {
   localStorage.setItem(STORAGE_KEY, language)
   void loadLanguage(language)
 }
 
 /** The saved choice, or else the browser's first supported language. */
 export function preferredLanguage(): Language {
-  const wanted = [localStorage.getItem(STORAGE_KEY), ...navigator.languages]
-  const known = wanted.map(name => name?.slice(0, 2)).find(name => name && name in languages)
-  return (known ?? 'en') as Language
+  const candidates = [localStorage.getItem(STORAGE_KEY), ...navigator.languages]
+  const supported = candidates
+    .map(name => name?.slice(0, 2))
+    .find(name => name && name in languages)
+  return (supported ?? 'en') as Language
 }
 
 export type Values = { readonly [name: string]: string | number | bigint }
 
-/** @param values for the {names} in the text; `n` also chooses the form */
+/** @param values for the {names} in the text; `n` also selects the plural form */
 export const t = (key: TextKey, values?: Values): string => fill(texts[key], values)
 
-/** Hebrew, Arabic and others: isolated, so that numbers beside a name stay where they are. */
+/** Right-to-left values get bidi isolation, so they do not reorder the numbers beside them. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 
 function fill(text: Text, values: Values = {}): string {
@@ -69,13 +71,13 @@ function fill(text: Text, values: Values = {}): string {
 
 /** Zero always takes the plural, even in French, because most singular texts spell out "one". */
 const formFor = (n: number): Intl.LDMLPluralRule =>
-  n === 0 ? 'other' : new Intl.PluralRules(shown.get()).select(n)
+  n === 0 ? 'other' : new Intl.PluralRules(currentLanguage.get()).select(n)
 
 /** The locale for numbers and dates: the browser's regional variant of the current language, if it has one. */
 function locale(): string {
-  const language = shown.get()
-  const own = navigator.languages.find(name => name.startsWith(`${language}-`))
-  return own ?? (language === 'en' ? 'en-GB' : language)
+  const language = currentLanguage.get()
+  const regional = navigator.languages.find(name => name.startsWith(`${language}-`))
+  return regional ?? (language === 'en' ? 'en-GB' : language)
 }
 
 /** "65,536", or "2⁷²" for numbers too long to read. */
@@ -98,18 +100,19 @@ const units = [
   ['minute', 60 * SECOND],
 ] as const
 /** Beyond this many days, show the date instead of a relative time. */
-const DAYS_AWAY = 14
+const RELATIVE_DAYS_MAX = 14
 
 /** A relative time or a short date: "in 5 hr.", "21 Feb". */
 export function when(time: string): string {
-  const away = Date.parse(time) - now()
-  const [unit, size] = units.find(([, length]) => Math.abs(away) >= 1.5 * length) ?? units[2]
-  if (unit === 'day' && Math.abs(away) > DAYS_AWAY * size) return day(new Date(time))
+  const offsetMs = Date.parse(time) - now()
+  const [unit, size] = units.find(([, length]) => Math.abs(offsetMs) >= 1.5 * length) ?? units[2]
+  if (unit === 'day' && Math.abs(offsetMs) > RELATIVE_DAYS_MAX * size)
+    return formatDay(new Date(time))
   const format = new Intl.RelativeTimeFormat(locale(), { style: 'short', numeric: 'auto' })
-  return format.format(Math.round(away / size), unit)
+  return format.format(Math.round(offsetMs / size), unit)
 }
 
-function day(date: Date): string {
+function formatDay(date: Date): string {
   const isThisYear = date.getFullYear() === new Date(now()).getFullYear()
   const year = isThisYear ? {} : { year: 'numeric' as const }
   return date.toLocaleDateString(locale(), { day: 'numeric', month: 'short', ...year })
@@ -121,7 +124,7 @@ export const isToday = (time: string): boolean =>
 /** The time of day if it is today, otherwise the date. */
 export function clock(time: string): string {
   const date = new Date(time)
-  if (!isToday(time)) return day(date)
+  if (!isToday(time)) return formatDay(date)
   return date.toLocaleTimeString(locale(), { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
 }
 

@@ -1,10 +1,10 @@
 // The bulk edit form. Only ticked fields are applied to the selected rows; typing in a field ticks it.
 import { Checkbox } from '@mantine/core'
 import { type ReactNode, useId, useState } from 'react'
-import { numberOrText, wordsIn } from '../look/Form'
+import { numberOrText, splitList } from '../look/Form'
 import { type TextKey, t } from '../look/words'
-import { Field, Form, type Typed } from '../parts/Form'
-import { changeMany, type Wanted } from './change'
+import { Field, type FieldReader, Form } from '../parts/Form'
+import { type BulkEdit, changeMany } from './change'
 import type { Kind } from './selection'
 
 const fields: { readonly [kind in Kind]: readonly (readonly [name: string, label: TextKey])[] } = {
@@ -21,7 +21,7 @@ const fields: { readonly [kind in Kind]: readonly (readonly [name: string, label
   ],
 }
 
-const isNumber = new Set(['vlan_id'])
+const numericFields = new Set(['vlan_id'])
 
 type Props = {
   readonly kind: Kind
@@ -37,17 +37,17 @@ export function EditMany({ kind, ids, onClose }: Props): ReactNode {
     else next.delete(name)
     setTicked(next)
   }
-  const send = async (typed: Typed): Promise<void> => {
-    const factOf = (name: string): string | number | null => {
+  const send = async (typed: FieldReader): Promise<void> => {
+    const fieldValue = (name: string): string | number | null => {
       const text = typed(name)
-      return isNumber.has(name) ? numberOrText(text) : text || null
+      return numericFields.has(name) ? numberOrText(text) : text || null
     }
-    const wanted: Wanted = {
-      set: Object.fromEntries([...ticked].map(name => [name, factOf(name)])),
-      addTags: wordsIn(typed('add_tags')),
-      removeTags: wordsIn(typed('remove_tags')),
+    const edit: BulkEdit = {
+      set: Object.fromEntries([...ticked].map(name => [name, fieldValue(name)])),
+      addTags: splitList(typed('add_tags')),
+      removeTags: splitList(typed('remove_tags')),
     }
-    await changeMany(kind, ids, wanted)
+    await changeMany(kind, ids, edit)
     onClose()
   }
   return (

@@ -17,18 +17,18 @@ type Props = {
 
 /** A row's checkbox. Visible on hover and whenever any row is selected. */
 export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode {
-  const { kind: chosen, ids } = useSelection()
+  const { kind: selectedKind, ids } = useSelection()
   const mayChange = useMay('update')
   if (!mayChange) return null
-  const hasSelection = chosen === kind && ids.size > 0
-  const press = (event: MouseEvent): void => toggle(kind, id, event.shiftKey ? order : undefined)
+  const hasSelection = selectedKind === kind && ids.size > 0
+  const onClick = (event: MouseEvent): void => toggle(kind, id, event.shiftKey ? order : undefined)
   return (
     <Checkbox
       className={`select-box${hasSelection ? ' used' : ''}`}
       aria-label={name}
       checked={hasSelection && ids.has(id)}
       onChange={() => {}}
-      onClick={press}
+      onClick={onClick}
       tabIndex={tabIndex}
     />
   )
@@ -43,10 +43,10 @@ type AllProps = {
 
 /** The header checkbox, which selects all listed rows. */
 export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
-  const { kind: chosen, ids: selected } = useSelection()
+  const { kind: selectedKind, ids: selected } = useSelection()
   const mayChange = useMay('update')
   if (!mayChange || ids.length === 0) return null
-  const n = chosen === kind ? selected.size : 0
+  const n = selectedKind === kind ? selected.size : 0
   const isAll = n >= ids.length
   return (
     <Checkbox

@@ -15,7 +15,7 @@ type Row = Values & {
 type Change = { readonly id: string; readonly revision: number; readonly set: Values }
 type Step = { readonly [name: string]: Values }
 
-export type Wanted = {
+export type BulkEdit = {
   readonly set: Values
   readonly addTags: readonly string[]
   readonly removeTags: readonly string[]
@@ -24,7 +24,7 @@ export type Wanted = {
 const paths = { network: 'api/v1/networks', address: 'api/v1/allocations' } as const
 const updates = { network: 'update_network', address: 'update' } as const
 /** Maximum concurrent requests. */
-const AT_ONCE = 6
+const CONCURRENCY = 6
 /** The most steps the node accepts in one transaction. Larger changes are split into several transactions. */
 const STEPS_MAX = 400
 
@@ -32,31 +32,31 @@ const STEPS_MAX = 400
 export async function changeMany(
   kind: Kind,
   ids: readonly string[],
-  { set, addTags, removeTags }: Wanted,
+  { set, addTags, removeTags }: BulkEdit,
 ): Promise<void> {
   const rows = await readAll(kind, ids)
-  const wanted = rows
+  const edits = rows
     .map(row => ({ row, set: changesOf(row, { set, addTags, removeTags }) }))
     .filter(change => Object.keys(change.set).length > 0)
   const update = ({ set: values, ...rest }: Change): Step => ({
     [updates[kind]]: { ...rest, ...values },
   })
-  const steps = wanted.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
+  const steps = edits.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
   await run(steps, changed =>
     showNotice(t('nChanged', { n: changed.length }), async () => {
-      const former = wanted.slice(0, changed.length).map(({ row, set: values }, index) => ({
+      const undoChanges = edits.slice(0, changed.length).map(({ row, set: values }, index) => ({
         id: row.id,
         revision: changed[index]?.revision ?? 0,
         set: Object.fromEntries(Object.keys(values).map(name => [name, row[name] ?? null])),
       }))
-      await run(former.map(update))
+      await run(undoChanges.map(update))
     }),
   )
   clearSelection()
 }
 
 /** Only the fields that differ from the row's current values. */
-function changesOf(row: Row, { set, addTags, removeTags }: Wanted): Values {
+function changesOf(row: Row, { set, addTags, removeTags }: BulkEdit): Values {
   const changed = Object.entries(set).filter(([name, value]) => (row[name] ?? null) !== value)
   const tags = [...new Set([...row.tags, ...addTags])].filter(tag => !removeTags.includes(tag))
   const hasOtherTags = tags.join() !== row.tags.join()
@@ -77,8 +77,8 @@ export async function releaseMany(ids: readonly string[]): Promise<void> {
 async function run(steps: readonly Step[], onDone?: (rows: readonly Row[]) => void): Promise<void> {
   const results: Row[] = []
   try {
-    for (let at = 0; at < steps.length; at += STEPS_MAX) {
-      const body = { steps: steps.slice(at, at + STEPS_MAX) }
+    for (let index = 0; index < steps.length; index += STEPS_MAX) {
+      const body = { steps: steps.slice(index, index + STEPS_MAX) }
       results.push(...(await call<{ results: Row[] }>('POST', 'api/v1/transactions', body)).results)
     }
   } finally {
@@ -93,9 +93,9 @@ async function readAll(kind: Kind, ids: readonly string[]): Promise<readonly Row
   const rows: Row[] = []
   let next = 0
   const worker = async (): Promise<void> => {
-    for (let at = next++; at < ids.length; at = next++)
-      rows[at] = await call<Row>('GET', `${paths[kind]}/${ids[at]}`)
+    for (let index = next++; index < ids.length; index = next++)
+      rows[index] = await call<Row>('GET', `${paths[kind]}/${ids[index]}`)
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, worker))
+  await Promise.all(Array.from({ length: CONCURRENCY }, worker))
   return rows
 }

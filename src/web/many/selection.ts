@@ -8,25 +8,26 @@ export type Selection = {
   readonly ids: ReadonlySet<string>
 }
 
-const nothing: Selection = { kind: 'network', ids: new Set() }
-const selection = makeStore<Selection>(nothing)
+const emptySelection: Selection = { kind: 'network', ids: new Set() }
+const selection = makeStore<Selection>(emptySelection)
 
 export const useSelection = selection.use
-export const clearSelection = (): void => selection.set(nothing)
+export const clearSelection = (): void => selection.set(emptySelection)
 
 /** The last row toggled, which is where a Shift-click range starts. */
-let last: string | undefined
+let lastToggled: string | undefined
 
 /** @param order all row ids, passed only for a Shift-click */
 export function toggle(kind: Kind, id: string, order?: readonly string[]): void {
   const before = selection.get()
   const ids = new Set(before.kind === kind ? before.ids : [])
-  const from = last === undefined ? -1 : (order?.indexOf(last) ?? -1)
+  const from = lastToggled === undefined ? -1 : (order?.indexOf(lastToggled) ?? -1)
   const to = order?.indexOf(id) ?? -1
   if (from >= 0 && to >= 0)
-    for (const each of order?.slice(Math.min(from, to), Math.max(from, to) + 1) ?? []) ids.add(each)
+    for (const rowId of order?.slice(Math.min(from, to), Math.max(from, to) + 1) ?? [])
+      ids.add(rowId)
   else if (!ids.delete(id)) ids.add(id)
-  last = id
+  lastToggled = id
   selection.set({ kind, ids })
 }
 

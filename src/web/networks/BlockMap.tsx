@@ -5,48 +5,48 @@ import { Link } from '../look/Link'
 import { t } from '../look/words'
 import { type Part, planOf } from './plan'
 import { gradientOf } from './strip'
-import { TakeForm } from './TakeForm'
+import { CreateInGapForm } from './TakeForm'
 import type { Branch, Gap, Network } from './tree'
 
 /** The fewest grid columns that fit a full CIDR label. */
-const WIDE = 4
+const WIDE_COLUMNS = 4
 
 /** A clickable map of the child networks and the free blocks between them, drawn to scale. */
 export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
   const parts = useMemo(() => planOf(branch), [branch])
-  const [taking, setTaking] = useState<Gap>()
+  const [selectedGap, setSelectedGap] = useState<Gap>()
   const anchor = useCallback(
-    () => document.querySelector(`[data-block="${taking?.block}"]`),
-    [taking],
+    () => document.querySelector(`[data-block="${selectedGap?.block}"]`),
+    [selectedGap],
   )
   return (
     <section className="plan" aria-label={t('plan')}>
       {parts.map(part => (
-        <PartCell key={part.key} part={part} onTake={setTaking} />
+        <PartCell key={part.key} part={part} onCreate={setSelectedGap} />
       ))}
-      {taking && (
+      {selectedGap && (
         <Floating
           anchor={anchor}
-          label={t('takeThis', { cidr: taking.block })}
-          onClose={() => setTaking(undefined)}
+          label={t('takeThis', { cidr: selectedGap.block })}
+          onClose={() => setSelectedGap(undefined)}
         >
-          <TakeForm gap={taking} onEnd={() => setTaking(undefined)} />
+          <CreateInGapForm gap={selectedGap} onClose={() => setSelectedGap(undefined)} />
         </Floating>
       )}
     </section>
   )
 }
 
-type CellProps = { readonly part: Part; readonly onTake: (gap: Gap) => void }
+type CellProps = { readonly part: Part; readonly onCreate: (gap: Gap) => void }
 
-function PartCell({ part, onTake }: CellProps): ReactNode {
-  const mayTake = useMay('update')
+function PartCell({ part, onCreate }: CellProps): ReactNode {
+  const mayCreate = useMay('update')
   const { row, column, rows, columns } = part
   const style = {
     gridRow: `${row + 1} / span ${rows}`,
     gridColumn: `${column + 1} / span ${columns}`,
   }
-  const isWide = columns >= WIDE
+  const isWide = columns >= WIDE_COLUMNS
   if (part.kind === 'several')
     return (
       <span className="part several" style={style} title={part.branches.map(nameOf).join('\n')}>
@@ -61,11 +61,11 @@ function PartCell({ part, onTake }: CellProps): ReactNode {
         className="part free"
         data-block={gap.block}
         style={style}
-        disabled={!mayTake}
+        disabled={!mayCreate}
         title={t('takeThis', { cidr: gap.block })}
-        onClick={() => onTake(gap)}
+        onClick={() => onCreate(gap)}
       >
-        <Place cidr={gap.block} isWide={isWide} />
+        <CidrLabel cidr={gap.block} isWide={isWide} />
         <span className={isWide ? '' : 'unseen'}>{t('isFree')}</span>
       </button>
     )
@@ -73,7 +73,7 @@ function PartCell({ part, onTake }: CellProps): ReactNode {
   const { network } = part.branch
   return (
     <Link to={`networks/${network.id}`} className="part" style={style} title={nameOf(part.branch)}>
-      <Place cidr={network.cidr} isWide={isWide} />
+      <CidrLabel cidr={network.cidr} isWide={isWide} />
       <span className={isWide ? 'cut' : 'unseen'}>{network.name}</span>
       <i style={{ backgroundImage: gradientOf(part.branch) }} />
     </Link>
@@ -81,7 +81,13 @@ function PartCell({ part, onTake }: CellProps): ReactNode {
 }
 
 /** Screen readers get the full CIDR even when the visible label is shortened. */
-function Place({ cidr, isWide }: { readonly cidr: string; readonly isWide: boolean }): ReactNode {
+function CidrLabel({
+  cidr,
+  isWide,
+}: {
+  readonly cidr: string
+  readonly isWide: boolean
+}): ReactNode {
   if (isWide) return <span className="mono">{cidr}</span>
   return (
     <>

@@ -3,13 +3,13 @@ import { Button, TextInput } from '@mantine/core'
 import { lazy, type ReactNode, Suspense, useCallback, useRef, useState } from 'react'
 import { useMay } from '../api/session'
 import { Floating } from '../look/Floating'
-import { FormButtons, useSending } from '../look/Form'
+import { FormButtons, useSubmit } from '../look/Form'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { changeNetwork, deleteNetwork } from './actions'
-import { changedFacts, isShownAtField, NetworkFields } from './NetworkFields'
+import { changedAttributes, isShownAtField, NetworkFields } from './NetworkFields'
 import { useCustomValues } from './ownValues'
 import type { Network } from './tree'
 
@@ -54,8 +54,8 @@ function Form({ network, onClose }: Props): ReactNode {
   const [before] = useState(network)
   const custom = useCustomValues(id)
   const [isDeleting, setDeleting] = useState(false)
-  const [typed, setTyped] = useState('')
-  const { refusal, isBusy, submit } = useSending(async data => {
+  const [confirmation, setConfirmation] = useState('')
+  const { refusal, isBusy, submit } = useSubmit(async data => {
     if (isDeleting) {
       await deleteNetwork(network)
       go('')
@@ -65,7 +65,7 @@ function Form({ network, onClose }: Props): ReactNode {
   const save = async (data: FormData): Promise<void> => {
     const values = form.current ? changedValues(form.current) : {}
     const changed = {
-      ...changedFacts(data, before),
+      ...changedAttributes(data, before),
       ...(Object.keys(values).length > 0 && { custom_fields: values }),
     }
     if (Object.keys(changed).length > 0) await changeNetwork(network, changed, custom ?? {})
@@ -75,8 +75,8 @@ function Form({ network, onClose }: Props): ReactNode {
       {isDeleting ? (
         <TextInput
           label={t('typeToDelete', { cidr })}
-          value={typed}
-          onChange={event => setTyped(event.currentTarget.value)}
+          value={confirmation}
+          onChange={event => setConfirmation(event.currentTarget.value)}
           autoFocus
           autoComplete="off"
         />
@@ -89,7 +89,7 @@ function Form({ network, onClose }: Props): ReactNode {
       {refusal && !isShownAtField(refusal) && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons
         action={t(isDeleting ? 'deleteIt' : 'save')}
-        isBusy={isBusy || (isDeleting && typed.trim() !== cidr)}
+        isBusy={isBusy || (isDeleting && confirmation.trim() !== cidr)}
         onCancel={onClose}
       >
         {!isDeleting && (

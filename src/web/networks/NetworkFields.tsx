@@ -1,7 +1,7 @@
 import { TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
 import type { Refusal } from '../api/call'
-import { numberOrText, textOf, wordsIn } from '../look/Form'
+import { numberOrText, splitList, textOf } from '../look/Form'
 import { type TextKey, t } from '../look/words'
 import type { Network } from './tree'
 
@@ -15,7 +15,7 @@ const fields = [
   { name: 'tags', label: 'tags', isWide: true },
 ] as const satisfies readonly { name: string; label: TextKey; isWide: boolean }[]
 
-const isNumber: ReadonlySet<string> = new Set(['vlan_id', 'hold_hours'])
+const numericFields: ReadonlySet<string> = new Set(['vlan_id', 'hold_hours'])
 
 type Props = {
   /** The network being edited; undefined when creating one. */
@@ -36,7 +36,7 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
           className={isWide ? 'wide' : ''}
           defaultValue={before?.[name] ?? ''}
           error={refusal?.field === name && refusal.message}
-          inputMode={isNumber.has(name) ? 'numeric' : undefined}
+          inputMode={numericFields.has(name) ? 'numeric' : undefined}
           autoFocus={hasFocus && name === 'description'}
           autoComplete="off"
           spellCheck={false}
@@ -56,7 +56,7 @@ function formValuesOf({ name, gateway, vlan, place, tags, hold }: Network) {
   return { ...texts, ...numbers, tags: tags.join(', ') }
 }
 
-export type NetworkFacts = {
+export type NetworkAttributes = {
   readonly description?: string | null
   readonly tags?: readonly string[]
   readonly gateway?: string | null
@@ -66,15 +66,15 @@ export type NetworkFacts = {
 }
 
 /** Returns only the changed fields, so concurrent edits to other fields are kept. */
-export function changedFacts(data: FormData, network?: Network): NetworkFacts {
+export function changedAttributes(data: FormData, network?: Network): NetworkAttributes {
   const before = network && formValuesOf(network)
   const changed = fields.filter(({ name }) => textOf(data, name) !== (before?.[name] ?? ''))
-  return Object.fromEntries(changed.map(({ name }) => [name, factOf(data, name)]))
+  return Object.fromEntries(changed.map(({ name }) => [name, fieldValue(data, name)]))
 }
 
-function factOf(data: FormData, name: string): unknown {
+function fieldValue(data: FormData, name: string): unknown {
   const text = textOf(data, name)
-  if (name === 'tags') return wordsIn(text)
+  if (name === 'tags') return splitList(text)
   if (name === 'hold_hours' && text === '') return 0
-  return isNumber.has(name) ? numberOrText(text) : text || null
+  return numericFields.has(name) ? numberOrText(text) : text || null
 }

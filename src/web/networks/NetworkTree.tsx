@@ -9,17 +9,17 @@ import {
   useRef,
   useState,
 } from 'react'
-import { go, useTyped } from '../look/route'
+import { go, useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
 import { SelectionBar } from '../many/SelectBox'
 import { parseAddress } from './cidr'
 import { type Column, columns, rememberColumns, rememberedColumns, templateOf } from './columns'
-import { useClosed } from './folding'
-import { Nothing } from './Nothing'
+import { useCollapsed } from './folding'
+import { NoMatches } from './Nothing'
 import { TreeBar } from './TreeBar'
-import { TreeRow, Twist } from './TreeRow'
-import { TreeWay } from './TreeWay'
+import { ExpandToggle, TreeRow } from './TreeRow'
+import { TreeBreadcrumbs } from './TreeWay'
 import { type Forest, foldable, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
@@ -29,25 +29,27 @@ const HEIGHT = { vrf: 36, network: 30, free: 30, phone: 48 }
 type Props = {
   readonly forest: Forest
   /** Compact layout for side-by-side use, without the optional columns. */
-  readonly isBrief?: boolean
+  readonly isCompact?: boolean
 }
 
-export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
+export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   const { roots } = forest
   const isPhone = useScreen('phone')
-  const [closed, setClosed] = useClosed(forest, isBrief)
-  const [filter, setFilter] = useTyped('q')
+  const [collapsed, setCollapsed] = useCollapsed(forest, isCompact)
+  const [filter, setFilter] = useQueryParam('q')
   const [withFree, setWithFree] = useState(true)
   const isNarrow = useScreen('narrow')
-  const [chosen, setChosen] = useState<readonly Column[]>(isBrief ? [] : rememberedColumns)
+  const [chosenColumns, setChosenColumns] = useState<readonly Column[]>(
+    isCompact ? [] : rememberedColumns,
+  )
   const [current, setCurrent] = useState(0)
-  const [taking, setTaking] = useState<string>()
+  const [creatingKey, setCreatingKey] = useState<string>()
   // Deferred, so filtering the list does not delay typing.
-  const wanted = useDeferredValue(filter)
+  const deferredFilter = useDeferredValue(filter)
   const rows = useMemo(() => {
-    const all = rowsOf(roots, { closed, filter: wanted, withFree })
-    return isBrief ? all.filter(({ kind }) => kind !== 'vrf') : all
-  }, [roots, closed, wanted, withFree, isBrief])
+    const all = rowsOf(roots, { collapsed, filter: deferredFilter, withFree })
+    return isCompact ? all.filter(({ kind }) => kind !== 'vrf') : all
+  }, [roots, collapsed, deferredFilter, withFree, isCompact])
   const scroller = useRef<HTMLDivElement>(null)
   const virtual = useVirtualizer({
     count: rows.length,
@@ -57,13 +59,13 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
     overscan: 8,
   })
   const toggle = (key: string): void => {
-    const next = new Set(closed)
+    const next = new Set(collapsed)
     if (!next.delete(key)) next.add(key)
-    setClosed(next)
+    setCollapsed(next)
   }
-  const choose = (next: readonly Column[]): void => {
+  const chooseColumns = (next: readonly Column[]): void => {
     rememberColumns(next)
-    setChosen(next)
+    setChosenColumns(next)
   }
   const moveTo = (to: number): void => {
     const at = Math.min(rows.length - 1, Math.max(0, to))
@@ -74,68 +76,69 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
   const focusRow = (at: number): void =>
     scroller.current?.querySelector<HTMLElement>(`[data-row="${at}"] [data-stop]`)?.focus()
   /** The row index to refocus when the form closes, even if the new network replaces that row a moment later. */
-  const left = useRef({ row: 0, atMs: Number.NEGATIVE_INFINITY })
-  const take = (key: string | undefined, at: number): void => {
-    setTaking(key)
-    left.current = { row: at, atMs: performance.now() }
+  const refocus = useRef({ row: 0, atMs: Number.NEGATIVE_INFINITY })
+  const setCreateForm = (key: string | undefined, at: number): void => {
+    setCreatingKey(key)
+    refocus.current = { row: at, atMs: performance.now() }
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: when the rows have changed
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs again when the rows change
   useEffect(() => {
-    const { row, atMs } = left.current
-    const isLost = document.activeElement === document.body
-    if (taking === undefined && isLost && performance.now() - atMs < REFOCUS_MS) focusRow(row)
-  }, [taking, rows])
-  const walk = (event: KeyboardEvent): void => {
+    const { row, atMs } = refocus.current
+    const isFocusLost = document.activeElement === document.body
+    if (creatingKey === undefined && isFocusLost && performance.now() - atMs < REFOCUS_MS)
+      focusRow(row)
+  }, [creatingKey, rows])
+  const onKeyDown = (event: KeyboardEvent): void => {
     const target = event.target as HTMLElement
     const at = Number(target.closest<HTMLElement>('[data-row]')?.dataset.row)
     const row = rows[at]
     if (!row || target.tagName === 'INPUT' || target.tagName === 'SELECT') return
-    const turns = event.key === 'ArrowRight' || event.key === 'ArrowLeft'
+    const isToggleKey = event.key === 'ArrowRight' || event.key === 'ArrowLeft'
     if (event.key === 'ArrowDown') moveTo(at + 1)
     else if (event.key === 'ArrowUp') moveTo(at - 1)
     else if (event.key === 'Home') moveTo(0)
     else if (event.key === 'End') moveTo(rows.length - 1)
-    else if (turns && closed.has(row.key) === (event.key === 'ArrowRight')) toggle(row.key)
+    else if (isToggleKey && collapsed.has(row.key) === (event.key === 'ArrowRight')) toggle(row.key)
     else return
     event.preventDefault()
   }
-  const shown = isNarrow ? chosen.filter(name => name === 'free') : chosen
-  const template = isPhone ? '1fr auto' : templateOf(shown, isBrief)
-  const allClosed = closed.size > 0
+  const shownColumns = isNarrow ? chosenColumns.filter(name => name === 'free') : chosenColumns
+  const template = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact)
+  const hasCollapsed = collapsed.size > 0
   return (
-    <section className={`tree${isBrief ? ' brief' : ''}`} aria-label={t('networks')}>
+    <section className={`tree${isCompact ? ' brief' : ''}`} aria-label={t('networks')}>
       <TreeBar
         filter={filter}
-        found={wanted ? rows.filter(isHit).length : undefined}
+        found={deferredFilter ? rows.filter(isHit).length : undefined}
         onFilter={setFilter}
-        onEnter={() => openFirst(rowsOf(roots, { closed, filter, withFree }), filter)}
+        onEnter={() => openFirst(rowsOf(roots, { collapsed, filter, withFree }), filter)}
         withFree={withFree}
         onWithFree={setWithFree}
-        columns={chosen}
-        onColumns={isNarrow || isBrief ? undefined : choose}
+        columns={chosenColumns}
+        onColumns={isNarrow || isCompact ? undefined : chooseColumns}
       />
       {!isPhone && (
         <div className="tree-row tree-head" style={{ gridTemplateColumns: template }}>
           <span>
-            <Twist
-              label={t(allClosed ? 'openAll' : 'closeAll')}
-              isOpen={!allClosed}
-              onClick={() => setClosed(allClosed ? new Set() : foldable(roots, 1))}
+            <ExpandToggle
+              label={t(hasCollapsed ? 'openAll' : 'closeAll')}
+              isOpen={!hasCollapsed}
+              onClick={() => setCollapsed(hasCollapsed ? new Set() : foldable(roots, 1))}
             />
             {t('network')}
           </span>
           <span>{t('name')}</span>
-          <span>{t(isBrief ? 'taken' : 'takenFirstToLast')}</span>
-          {shown.map(name => (
+          <span>{t(isCompact ? 'taken' : 'takenFirstToLast')}</span>
+          {shownColumns.map(name => (
             <span key={name} className={columns[name].isNumber ? 'right' : ''}>
               {t(columns[name].title)}
             </span>
           ))}
         </div>
       )}
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: the arrow keys of all rows are heard here */}
-      <div className="tree-scroll" ref={scroller} onKeyDown={walk}>
-        <TreeWay rows={rows} virtual={virtual} />
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: handles the arrow keys for all rows */}
+      <div className="tree-scroll" ref={scroller} onKeyDown={onKeyDown}>
+        <TreeBreadcrumbs rows={rows} virtual={virtual} />
         <div className="tall" style={{ height: virtual.getTotalSize() }}>
           {virtual.getVirtualItems().map(({ key, index, start, size }) => (
             <TreeRow
@@ -145,23 +148,23 @@ export function NetworkTree({ forest, isBrief = false }: Props): ReactNode {
               top={start}
               height={size}
               template={template}
-              columns={shown}
+              columns={shownColumns}
               isPhone={isPhone}
               isCurrent={index === Math.min(current, rows.length - 1)}
               onToggle={toggle}
-              isTaking={taking === key}
-              onTake={take}
+              isCreating={creatingKey === key}
+              onCreate={setCreateForm}
             />
           ))}
         </div>
-        {rows.length === 0 && <Nothing filter={filter} onClear={() => setFilter('')} />}
+        {rows.length === 0 && <NoMatches filter={filter} onClear={() => setFilter('')} />}
       </div>
       <SelectionBar kind="network" />
     </section>
   )
 }
 
-const isHit = (row: Row): boolean => row.kind === 'network' && !row.isWay
+const isHit = (row: Row): boolean => row.kind === 'network' && !row.isAncestorOnly
 
 /** Opens the first match on Enter. If the filter is an address, opens it in the most specific network. */
 function openFirst(rows: readonly Row[], filter: string): void {

@@ -2,10 +2,10 @@ import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { FormButtons, textOf, useSending } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/words'
 import { createNetwork } from './actions'
-import { changedFacts, isShownAtField, NetworkFields } from './NetworkFields'
+import { changedAttributes, isShownAtField, NetworkFields } from './NetworkFields'
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
@@ -14,9 +14,9 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
     queryKey: ['networks', 'vrfs'],
     queryFn: ({ signal }) => call<{ name: string }[]>('GET', 'api/v1/vrfs', undefined, { signal }),
   })
-  const { refusal, isBusy, submit } = useSending(async data => {
+  const { refusal, isBusy, submit } = useSubmit(async data => {
     const vrf = textOf(data, 'vrf') || 'default'
-    await createNetwork({ cidr: textOf(data, 'cidr'), vrf, ...changedFacts(data) })
+    await createNetwork({ cidr: textOf(data, 'cidr'), vrf, ...changedAttributes(data) })
     onDone()
   })
   return (

@@ -5,7 +5,7 @@ import { t } from '../look/words'
 type Props = { readonly filter: string; readonly onClear: () => void }
 
 /** Shown when nothing matches the filter. */
-export function Nothing({ filter, onClear }: Props): ReactNode {
+export function NoMatches({ filter, onClear }: Props): ReactNode {
   return (
     <p className="nothing">
       {t('nothingMatches', { filter })}{' '}

@@ -3,9 +3,9 @@ import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
-import { FormButtons, textOf, useSending } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/words'
-import { type Refitting, refit } from './actions'
+import { type RefitAction, refit } from './actions'
 import { useForest } from './forest'
 import type { Branch, Forest, Network } from './tree'
 
@@ -15,9 +15,9 @@ const HALVINGS_MAX = 6
 type Props = { readonly network: Network; readonly onClose: () => void }
 
 export function Refit({ network, onClose }: Props): ReactNode {
-  const [how, setHow] = useState<Refitting>('resize')
-  const { refusal, isBusy, submit } = useSending(async data => {
-    await refit(network, how, textOf(data, 'into'))
+  const [action, setAction] = useState<RefitAction>('resize')
+  const { refusal, isBusy, submit } = useSubmit(async data => {
+    await refit(network, action, textOf(data, 'into'))
     onClose()
   })
   const choices = useChoices(network)
@@ -27,15 +27,15 @@ export function Refit({ network, onClose }: Props): ReactNode {
       <form className="new-network" onSubmit={submit}>
         <select
           aria-label={t('refit')}
-          value={how}
-          onChange={event => setHow(event.currentTarget.value as Refitting)}
+          value={action}
+          onChange={event => setAction(event.currentTarget.value as RefitAction)}
         >
           <option value="resize">{t('toSize')}</option>
           {choices.split.length > 0 && <option value="split">{t('splitInto')}</option>}
           {choices.merge.length > 0 && <option value="merge">{t('mergeWith')}</option>}
           {choices.move.length > 0 && <option value="move">{t('moveTo')}</option>}
         </select>
-        {how === 'resize' ? (
+        {action === 'resize' ? (
           <TextInput
             name="into"
             aria-label={t('toSize')}
@@ -46,8 +46,8 @@ export function Refit({ network, onClose }: Props): ReactNode {
             classNames={{ input: 'mono' }}
           />
         ) : (
-          <select key={how} name="into" aria-label={t('network')}>
-            {choices[how].map(({ value, label }) => (
+          <select key={action} name="into" aria-label={t('network')}>
+            {choices[action].map(({ value, label }) => (
               <option key={value} value={value}>
                 {label}
               </option>
@@ -63,7 +63,7 @@ export function Refit({ network, onClose }: Props): ReactNode {
 
 type Choice = { readonly value: string; readonly label: string }
 
-function useChoices(network: Network): { readonly [how in Refitting]: readonly Choice[] } {
+function useChoices(network: Network): { readonly [action in RefitAction]: readonly Choice[] } {
   const forest = useForest()
   const { data: vrfs = [] } = useQuery({
     queryKey: ['networks', 'vrfs'],

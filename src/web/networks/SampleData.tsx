@@ -20,8 +20,8 @@ export function SampleData({ forest }: { readonly forest: Forest }): ReactNode {
   if (!mayChange || (!isEmpty && !isBusy && !hasSample(forest))) return null
   const run = async (): Promise<void> => {
     setBusy(true)
-    const { makeSample, removeSample } = await import('./sample')
-    await (isOffer ? makeSample() : removeSample(forest))
+    const { createSample, removeSample } = await import('./sample')
+    await (isOffer ? createSample() : removeSample(forest))
       .catch(error => showError((error as Error).message))
       .finally(() => setBusy(false))
   }

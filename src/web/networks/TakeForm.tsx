@@ -1,23 +1,23 @@
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { FormButtons, textOf, useSending } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
 import { createNetwork } from './actions'
 import { blockIn, lengthsIn } from './lengths'
 import type { Gap } from './tree'
 
-type Props = { readonly gap: Gap; readonly onEnd: () => void }
+type Props = { readonly gap: Gap; readonly onClose: () => void }
 
 /** An inline form that replaces a free row and creates a network there from a size and a name. */
-export function TakeForm({ gap, onEnd }: Props): ReactNode {
+export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   const { parent, start, end } = gap
   const isPhone = useScreen('phone')
   const [length, setLength] = useState(gap.length)
   const cidr = blockIn(parent.version, start, end, length)
-  const { refusal, isBusy, submit } = useSending(async data => {
+  const { refusal, isBusy, submit } = useSubmit(async data => {
     await createNetwork({ cidr, vrf: parent.vrf, description: textOf(data, 'name') || null })
-    onEnd()
+    onClose()
   })
   return (
     <form
@@ -26,7 +26,7 @@ export function TakeForm({ gap, onEnd }: Props): ReactNode {
       onKeyDown={event => {
         if (event.key !== 'Escape') return
         event.stopPropagation()
-        onEnd()
+        onClose()
       }}
     >
       <b className="mono">{cidr.split('/')[0]}</b>
@@ -45,8 +45,8 @@ export function TakeForm({ gap, onEnd }: Props): ReactNode {
       <FormButtons
         action={t('take', { length: String(length) })}
         isBusy={isBusy}
-        onCancel={onEnd}
-        isBrief={isPhone}
+        onCancel={onClose}
+        isCompact={isPhone}
       />
       {refusal && (
         <span className="wrong-word" role="alert">

@@ -5,7 +5,7 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
-import { allColumns, type Column, columns as known } from './columns'
+import { allColumns, type Column, columns as columnSpecs } from './columns'
 import { NewNetworkButton } from './NewNetworkButton'
 
 type Props = {
@@ -63,7 +63,9 @@ export function TreeBar(props: Props): ReactNode {
           <Menu.Dropdown>
             {allColumns.map(name => {
               const isShown = columns.includes(name)
-              const next = allColumns.filter(one => (one === name) !== columns.includes(one))
+              const next = allColumns.filter(
+                column => (column === name) !== columns.includes(column),
+              )
               return (
                 <Menu.CheckboxItem
                   key={name}
@@ -71,7 +73,7 @@ export function TreeBar(props: Props): ReactNode {
                   checkIcon="✓"
                   onChange={() => onColumns(next)}
                 >
-                  {t(known[name].title)}
+                  {t(columnSpecs[name].title)}
                 </Menu.CheckboxItem>
               )
             })}

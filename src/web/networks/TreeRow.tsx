@@ -6,9 +6,9 @@ import { Link } from '../look/Link'
 import { count, t } from '../look/words'
 import { SelectBox } from '../many/SelectBox'
 import { formatAddress, sizeOf } from './cidr'
-import { type Column, columns as known } from './columns'
+import { type Column, columns as columnSpecs } from './columns'
 import { Fullness } from './Fullness'
-import { TakeForm } from './TakeForm'
+import { CreateInGapForm } from './TakeForm'
 import { type Branch, type Gap, gapsOf, type Row } from './tree'
 
 const INDENT = { phone: 12, wide: 18 }
@@ -25,18 +25,18 @@ type Props = {
   readonly isCurrent: boolean
   readonly onToggle: (key: string) => void
   /** Whether this row's form for creating a network is open. */
-  readonly isTaking: boolean
-  readonly onTake: (key: string | undefined, index: number) => void
+  readonly isCreating: boolean
+  readonly onCreate: (key: string | undefined, index: number) => void
 }
 
 export const TreeRow = memo(
   function TreeRow(props: Props): ReactNode {
     const { index, row, top, height, template } = props
-    const way = row.kind === 'network' && row.isWay ? ' way' : ''
+    const ancestorClass = row.kind === 'network' && row.isAncestorOnly ? ' way' : ''
     return (
       <div
         data-row={index}
-        className={`tree-row ${row.kind}${way}`}
+        className={`tree-row ${row.kind}${ancestorClass}`}
         style={{ gridTemplateColumns: template, height, transform: `translateY(${top}px)` }}
       >
         {row.kind === 'vrf' && <VrfCells {...props} row={row} />}
@@ -52,7 +52,7 @@ export const TreeRow = memo(
     before.index === after.index &&
     before.template === after.template &&
     before.isCurrent === after.isCurrent &&
-    before.isTaking === after.isTaking &&
+    before.isCreating === after.isCreating &&
     before.onToggle === after.onToggle,
 )
 
@@ -63,7 +63,7 @@ function isSameRow(before: Row, after: Row): boolean {
     return (
       before.branch === after.branch &&
       before.isOpen === after.isOpen &&
-      before.isWay === after.isWay
+      before.isAncestorOnly === after.isAncestorOnly
     )
   if (before.kind === 'vrf' && after.kind === 'vrf') return before.isOpen === after.isOpen
   return before.kind === 'free' && after.kind === 'free' && before.gap === after.gap
@@ -72,10 +72,10 @@ function isSameRow(before: Row, after: Row): boolean {
 function VrfCells(props: Props & { readonly row: Row & { kind: 'vrf' } }): ReactNode {
   const { row, isCurrent, onToggle } = props
   return (
-    <Twist isOpen={row.isOpen} onClick={() => onToggle(row.key)} isStop={isCurrent}>
+    <ExpandToggle isOpen={row.isOpen} onClick={() => onToggle(row.key)} isTabStop={isCurrent}>
       <b>{row.vrf}</b>
       <span className="quiet">{t('vrf')}</span>
-    </Twist>
+    </ExpandToggle>
   )
 }
 
@@ -94,7 +94,7 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
           tabIndex={isCurrent ? 0 : -1}
         />
         {children.length > 0 ? (
-          <Twist
+          <ExpandToggle
             label={t(isOpen ? 'closeOne' : 'openOne', { name: network.cidr })}
             isOpen={isOpen}
             onClick={() => onToggle(key)}
@@ -122,7 +122,7 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
       <Fullness branch={branch} />
       {!isPhone &&
         columns.map(name => (
-          <span key={name} className={known[name].isNumber ? 'right num' : 'cut'}>
+          <span key={name} className={columnSpecs[name].isNumber ? 'right num' : 'cut'}>
             {cellOf(name, branch)}
           </span>
         ))}
@@ -135,7 +135,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
   switch (column) {
     case 'free':
       if (children.length === 0) return count(network.free)
-      return <span className="quiet">{roomIn(branch)}</span>
+      return <span className="quiet">{remainingCapacity(branch)}</span>
     case 'vlan':
       return network.vlan
     case 'gateway':
@@ -148,7 +148,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
 }
 
 /** How many more networks would fit: "7 × /24". */
-function roomIn(branch: Branch): string {
+function remainingCapacity(branch: Branch): string {
   const gaps = gapsOf(branch)
   const length = Math.min(...gaps.map(gap => gap.length))
   const fitting = gaps.filter(gap => gap.length === length)
@@ -157,17 +157,17 @@ function roomIn(branch: Branch): string {
 }
 
 function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
-  const { gap, isPhone, isCurrent, isTaking, onTake } = props
-  const mayTake = useMay('update')
+  const { gap, isPhone, isCurrent, isCreating, onCreate } = props
+  const mayCreate = useMay('update')
   const { parent, depth, start, end, length, fits } = gap
   const { version } = parent
   const isWhole = end - start === sizeOf(version, length)
   const last = version === 4 ? ` – ${formatAddress(version, end - 1n)}` : ' …'
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide) + 22
-  if (isTaking)
+  if (isCreating)
     return (
       <span className="taking" style={{ paddingLeft: isPhone ? 0 : indent }}>
-        <TakeForm gap={gap} onEnd={() => onTake(undefined, props.index)} />
+        <CreateInGapForm gap={gap} onClose={() => onCreate(undefined, props.index)} />
       </span>
     )
   return (
@@ -184,14 +184,14 @@ function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
           {fits > 1n ? t('freeFits', { n: fits, length: String(length) }) : t('isFree')}
         </span>
       )}
-      {mayTake && (
+      {mayCreate && (
         <span>
           <button
             type="button"
             className="take"
             data-stop
             tabIndex={isCurrent ? 0 : -1}
-            onClick={() => onTake(props.row.key, props.index)}
+            onClick={() => onCreate(props.row.key, props.index)}
           >
             {t('take', { length: String(length) })}
             <span className="unseen"> {gap.block}</span>
@@ -202,24 +202,30 @@ function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
   )
 }
 
-type TwistProps = {
+type ExpandToggleProps = {
   readonly label?: string
   readonly isOpen: boolean
   readonly onClick: () => void
-  readonly isStop?: boolean
+  readonly isTabStop?: boolean
   readonly children?: ReactNode
 }
 
 /** The expand/collapse arrow. Tab skips it in network rows, where arrow keys toggle it, so the tree is one tab stop. */
-export function Twist({ label, isOpen, onClick, isStop, children }: TwistProps): ReactNode {
+export function ExpandToggle({
+  label,
+  isOpen,
+  onClick,
+  isTabStop,
+  children,
+}: ExpandToggleProps): ReactNode {
   return (
     <button
       type="button"
       className="twist"
       aria-expanded={isOpen}
       aria-label={label}
-      data-stop={isStop === undefined ? undefined : true}
-      tabIndex={isStop ? 0 : -1}
+      data-stop={isTabStop === undefined ? undefined : true}
+      tabIndex={isTabStop ? 0 : -1}
       onClick={onClick}
     >
       <Icon name="right" size={14} className={isOpen ? 'turned' : ''} />

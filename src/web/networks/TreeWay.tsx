@@ -11,14 +11,14 @@ type Props = {
 }
 
 /** Sticky breadcrumbs that link to the ancestors of the first visible row. */
-export function TreeWay({ rows, virtual }: Props): ReactNode {
+export function TreeBreadcrumbs({ rows, virtual }: Props): ReactNode {
   const scrolled = virtual.scrollOffset ?? 0
   const first = scrolled <= HEIGHT ? 0 : virtual.getVirtualItemForOffset(scrolled + HEIGHT)?.index
-  const way = useMemo(() => wayTo(rows, first ?? 0), [rows, first])
-  if (way.length === 0) return null
+  const ancestors = useMemo(() => ancestorRows(rows, first ?? 0), [rows, first])
+  if (ancestors.length === 0) return null
   return (
     <div className="tree-way">
-      {way.map(row =>
+      {ancestors.map(row =>
         row.kind === 'network' ? (
           <Link key={row.key} to={`networks/${row.key}`} className="cut">
             <span className="mono">{row.branch.network.cidr}</span> {row.branch.network.name}
@@ -36,15 +36,15 @@ function depthOf(row: Row): number {
   return row.kind === 'free' ? row.gap.depth : row.branch.depth
 }
 
-function wayTo(rows: readonly Row[], first: number): Row[] {
-  const way: Row[] = []
-  const seen = rows[first]
-  let depth = seen && first > 0 ? depthOf(seen) : -1
-  for (let at = first - 1; at >= 0 && depth > -1; at--) {
-    const row = rows[at] as Row
+function ancestorRows(rows: readonly Row[], first: number): Row[] {
+  const ancestors: Row[] = []
+  const firstRow = rows[first]
+  let depth = firstRow && first > 0 ? depthOf(firstRow) : -1
+  for (let index = first - 1; index >= 0 && depth > -1; index--) {
+    const row = rows[index] as Row
     if (depthOf(row) >= depth) continue
-    way.unshift(row)
+    ancestors.unshift(row)
     depth = depthOf(row)
   }
-  return way
+  return ancestors
 }

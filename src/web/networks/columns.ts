@@ -22,8 +22,8 @@ export function rememberColumns(chosen: readonly Column[]): void {
   localStorage.setItem(STORAGE_KEY, chosen.join(' '))
 }
 
-export function templateOf(chosen: readonly Column[], isBrief: boolean): string {
-  const first = isBrief
+export function templateOf(chosen: readonly Column[], isCompact: boolean): string {
+  const first = isCompact
     ? '240px minmax(90px, 1fr) 190px'
     : 'minmax(250px, 310px) minmax(150px, 1fr) minmax(180px, 340px)'
   return `${first} ${chosen.map(name => columns[name].width).join(' ')}`

@@ -3,24 +3,25 @@ import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import type { NetworkInTree } from '../api/types'
-import { type Forest, growForest, readNetwork } from './tree'
+import { buildForest, type Forest, readNetwork } from './tree'
 
 export const forestKey = ['networks']
 
-const ask =
+const forestFetcher =
   (isSignIn: boolean) =>
   async ({ signal }: { readonly signal: AbortSignal }): Promise<Forest> => {
     const options = { signal, isSignIn }
     const rows = await call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options)
-    return growForest(rows.map(readNetwork))
+    return buildForest(rows.map(readNetwork))
   }
 const query = {
   queryKey: forestKey,
   structuralSharing: false, // the data has bigints, so it is not plain JSON
 }
 
-export const useForest = (): Forest | undefined => useQuery({ ...query, queryFn: ask(false) }).data
+export const useForest = (): Forest | undefined =>
+  useQuery({ ...query, queryFn: forestFetcher(false) }).data
 
 /** Prefetches while the session is still loading. If sign-in is required, the tree is fetched again afterwards. */
 export const prefetchForest = (): Promise<void> =>
-  client.prefetchQuery({ ...query, queryFn: ask(true) })
+  client.prefetchQuery({ ...query, queryFn: forestFetcher(true) })

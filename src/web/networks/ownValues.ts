@@ -3,7 +3,7 @@ import { call } from '../api/call'
 import type { CustomValues } from '../api/types'
 import { forestKey } from './forest'
 
-const nothing: CustomValues = {}
+const noValues: CustomValues = {}
 
 /** Fetches a network's custom field values, which the tree response omits; undefined while loading. */
 export function useCustomValues(id: string): CustomValues | undefined {
@@ -12,5 +12,5 @@ export function useCustomValues(id: string): CustomValues | undefined {
     queryFn: ({ signal }) =>
       call<{ custom_fields?: CustomValues }>('GET', `api/v1/networks/${id}`, undefined, { signal }),
   })
-  return data && (data.custom_fields ?? nothing)
+  return data && (data.custom_fields ?? noValues)
 }

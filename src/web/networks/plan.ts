@@ -27,8 +27,9 @@ export function planOf(branch: Branch): Part[] {
   const parts: Part[] = []
   const small = new Map<bigint, Branch[]>()
   const areaOf = (first: bigint, length: bigint): Area => {
-    const [at, many] = [Number((first - start) / unit), Number(length / unit)]
-    const [rows, columns] = many > COLUMNS ? [many / COLUMNS, COLUMNS] : [1, Math.max(1, many)]
+    const [at, cellCount] = [Number((first - start) / unit), Number(length / unit)]
+    const [rows, columns] =
+      cellCount > COLUMNS ? [cellCount / COLUMNS, COLUMNS] : [1, Math.max(1, cellCount)]
     const place = { row: Math.floor(at / COLUMNS), column: at % COLUMNS }
     return { key: `${first} ${length}`, ...place, rows, columns }
   }

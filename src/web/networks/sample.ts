@@ -22,21 +22,25 @@ const parts: readonly Part[] = [
 ]
 const DAY_HOURS = 24
 
-export async function makeSample(): Promise<void> {
+export async function createSample(): Promise<void> {
   await call('POST', 'api/v1/vrfs', { name: VRF, description: 'Sample data' })
-  await makeNetwork('10.0.0.0/8', 'Example Ltd., all sites')
+  await createNetwork('10.0.0.0/8', 'Example Ltd., all sites')
   for (const site of sites) {
-    await makeNetwork(`10.${site.x}.0.0/16`, site.name)
-    for (const [y, part] of parts.entries()) await makePart(site, part, y)
+    await createNetwork(`10.${site.x}.0.0/16`, site.name)
+    for (const [y, part] of parts.entries()) await createPart(site, part, y)
   }
   await client.invalidateQueries()
 }
 
-async function makePart({ code, x }: Site, part: Part, y: number): Promise<void> {
+async function createPart({ code, x }: Site, part: Part, y: number): Promise<void> {
   const start = `10.${x}.${y}`
-  const network_id = await makeNetwork(`${start}.0/24`, part.name)
-  const facts = { gateway: `${start}.1`, vlan_id: 100 * x + 10 * y, location: code.toUpperCase() }
-  await call('PATCH', `api/v1/networks/${network_id}`, facts)
+  const network_id = await createNetwork(`${start}.0/24`, part.name)
+  const attributes = {
+    gateway: `${start}.1`,
+    vlan_id: 100 * x + 10 * y,
+    location: code.toUpperCase(),
+  }
+  await call('PATCH', `api/v1/networks/${network_id}`, attributes)
   const hosts = Array.from({ length: part.used }, (_, n) => ({
     allocate: {
       network_id,
@@ -46,19 +50,19 @@ async function makePart({ code, x }: Site, part: Part, y: number): Promise<void>
       ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
     },
   }))
-  await inSteps(hosts)
+  await applyInBatches(hosts)
   const reserve = [245, 246, 247].map(at => ({
     reserve: { network_id, ip: `${start}.${at}`, reason: 'New load balancer' },
   }))
-  await inSteps(reserve)
+  await applyInBatches(reserve)
 }
 
-async function makeNetwork(cidr: string, description: string): Promise<string> {
+async function createNetwork(cidr: string, description: string): Promise<string> {
   const body = { cidr, description, vrf: VRF, tags: [TAG] }
   return (await call<{ id: string }>('POST', 'api/v1/networks', body)).id
 }
 
-async function inSteps(steps: readonly object[]): Promise<void> {
+async function applyInBatches(steps: readonly object[]): Promise<void> {
   for (let at = 0; at < steps.length; at += STEPS_MAX)
     await call('POST', 'api/v1/allocations/bulk', { steps: steps.slice(at, at + STEPS_MAX) })
 }
@@ -81,9 +85,9 @@ async function clear(network: string): Promise<void> {
     const path = `api/v1/allocations?network_id=${network}&limit=${STEPS_MAX}`
     const { rows } = await callPage<Allocation>(path)
     if (rows.length === 0) break
-    await inSteps(rows.map(({ id }) => ({ release: { id } })))
+    await applyInBatches(rows.map(({ id }) => ({ release: { id } })))
   }
   const { taken } = await call<NetworkAddresses>('GET', `api/v1/networks/${network}/addresses`)
   const reserved = taken.filter(({ state }) => state === 'reserved')
-  await inSteps(reserved.map(({ ip }) => ({ unreserve: { network_id: network, ip } })))
+  await applyInBatches(reserved.map(({ ip }) => ({ unreserve: { network_id: network, ip } })))
 }

@@ -2,14 +2,14 @@
 import type { Branch } from './tree'
 
 /** Colour intensity of a nearly empty segment, in per cent. */
-const PALEST = 14
+const INTENSITY_MIN = 14
 const HEX_MAX = 15
 
 /** A parent network shows where its children are. A leaf shows how full each segment is. */
 export function gradientOf({ network, children }: Branch): string {
   const stops: string[] = []
   const paint = (from: number, to: number, fullness: number): void => {
-    const colour = `color-mix(in srgb, var(--used) ${PALEST + fullness * (100 - PALEST)}%, transparent)`
+    const colour = `color-mix(in srgb, var(--used) ${INTENSITY_MIN + fullness * (100 - INTENSITY_MIN)}%, transparent)`
     stops.push(`transparent ${from}%`, `${colour} ${from}% ${to}%`, `transparent ${to}%`)
   }
   if (children.length > 0) {
@@ -20,10 +20,10 @@ export function gradientOf({ network, children }: Branch): string {
       paint(from, Math.max(percent(child.end), from + 0.6), 1)
     }
   } else {
-    for (const [at, digit] of [...network.strip].entries()) {
-      const much = Number.parseInt(digit, 16) / HEX_MAX
+    for (const [index, digit] of [...network.strip].entries()) {
+      const share = Number.parseInt(digit, 16) / HEX_MAX
       const part = 100 / network.strip.length
-      if (much > 0) paint(at * part, (at + 1) * part, much)
+      if (share > 0) paint(index * part, (index + 1) * part, share)
     }
   }
   return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`

@@ -68,21 +68,21 @@ export function readNetwork(row: NetworkInTree): Network {
 }
 
 /** @param networks sorted by VRF and address, parents before children */
-export function growForest(networks: readonly Network[]): Forest {
+export function buildForest(networks: readonly Network[]): Forest {
   const roots = new Map<string, Branch[]>()
   const byId = new Map<string, Branch>()
-  let above: Branch[] = []
+  let ancestors: Branch[] = []
   for (const network of networks) {
-    const holds = ({ network: { vrf, version, end } }: Branch): boolean =>
+    const containsNetwork = ({ network: { vrf, version, end } }: Branch): boolean =>
       vrf === network.vrf && version === network.version && end > network.start
-    above = above.filter(holds)
-    const parent = above.at(-1) ?? null
-    const branch: Branch = { network, depth: above.length, parent, children: [] }
+    ancestors = ancestors.filter(containsNetwork)
+    const parent = ancestors.at(-1) ?? null
+    const branch: Branch = { network, depth: ancestors.length, parent, children: [] }
     byId.set(network.id, branch)
     const siblings = parent?.children ?? roots.get(network.vrf)
     if (siblings) siblings.push(branch)
     else roots.set(network.vrf, [branch])
-    above.push(branch)
+    ancestors.push(branch)
   }
   return { roots, byId }
 }
@@ -148,18 +148,18 @@ export type Row =
       readonly branch: Branch
       readonly isOpen: boolean
       /** The row does not match the filter, but is an ancestor of one that does. */
-      readonly isWay: boolean
+      readonly isAncestorOnly: boolean
     }
   | { readonly kind: 'free'; readonly key: string; readonly gap: Gap }
 
 export type View = {
-  readonly closed: ReadonlySet<string>
+  readonly collapsed: ReadonlySet<string>
   readonly filter: string
   readonly withFree: boolean
 }
 
 /** The rows to show. With a filter, these are the matches and their ancestors. */
-export function rowsOf(roots: Roots, { closed, filter, withFree }: View): Row[] {
+export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row[] {
   const rows: Row[] = []
   const matches = matcherOf(filter)
   const isFiltered = filter.trim() !== ''
@@ -167,11 +167,11 @@ export function rowsOf(roots: Roots, { closed, filter, withFree }: View): Row[] 
 
   const visit = (branch: Branch): boolean => {
     const { network, children } = branch
-    const at = rows.length
+    const rowIndex = rows.length
     const isHit = matches(network)
-    const isOpen = isFiltered || !closed.has(network.id)
-    rows.push({ kind: 'network', key: network.id, branch, isOpen, isWay: !isHit })
-    let isBelow = false
+    const isOpen = isFiltered || !collapsed.has(network.id)
+    rows.push({ kind: 'network', key: network.id, branch, isOpen, isAncestorOnly: !isHit })
+    let hasMatchBelow = false
     if (isOpen && children.length > 0) {
       const gaps = showsFree ? [...gapsOf(branch)] : []
       const addGapsBefore = (address: bigint): void => {
@@ -179,21 +179,21 @@ export function rowsOf(roots: Roots, { closed, filter, withFree }: View): Row[] 
       }
       for (const child of children) {
         addGapsBefore(child.network.start)
-        isBelow = visit(child) || isBelow
+        hasMatchBelow = visit(child) || hasMatchBelow
       }
       addGapsBefore(network.end)
     }
-    if (!isHit && !isBelow) rows.length = at
-    return isHit || isBelow
+    if (!isHit && !hasMatchBelow) rows.length = rowIndex
+    return isHit || hasMatchBelow
   }
 
   for (const [vrf, branches] of roots) {
-    const at = rows.length
+    const rowIndex = rows.length
     const key = `vrf ${vrf}`
-    const isOpen = isFiltered || !closed.has(key)
+    const isOpen = isFiltered || !collapsed.has(key)
     rows.push({ kind: 'vrf', key, vrf, isOpen })
     if (isOpen) for (const branch of branches) visit(branch)
-    if (isFiltered && rows.length === at + 1) rows.length = at
+    if (isFiltered && rows.length === rowIndex + 1) rows.length = rowIndex
   }
   return rows
 }
@@ -212,16 +212,16 @@ export function matcherOf(filter: string): (network: Network) => boolean {
   return network => words.every(word => network.words.includes(word))
 }
 
-const ROWS_AT_FIRST = 200
+const INITIAL_ROWS_MAX = 200
 
-/** The networks collapsed on a first visit. Levels are expanded as long as they fit in ROWS_AT_FIRST rows. */
-export function closedAtFirst({ roots, byId }: Forest): Set<string> {
+/** The networks collapsed on a first visit. Levels are expanded as long as they fit in INITIAL_ROWS_MAX rows. */
+export function initiallyCollapsed({ roots, byId }: Forest): Set<string> {
   const perDepth: number[] = []
   for (const { depth } of byId.values()) perDepth[depth] = (perDepth[depth] ?? 0) + 1
   let [rows, last] = [0, 0]
   for (const [depth, count] of perDepth.entries()) {
     rows += count
-    if (rows > ROWS_AT_FIRST) break
+    if (rows > INITIAL_ROWS_MAX) break
     last = depth
   }
   return foldable(roots, last)
@@ -240,7 +240,8 @@ export function foldable(roots: Roots, depth: number): Set<string> {
 
 /** The branch's ancestors, from the root to its parent. */
 export function ancestorsOf(branch: Branch): Branch[] {
-  const way: Branch[] = []
-  for (let at = branch.parent; at; at = at.parent) way.unshift(at)
-  return way
+  const ancestors: Branch[] = []
+  for (let ancestor = branch.parent; ancestor; ancestor = ancestor.parent)
+    ancestors.unshift(ancestor)
+  return ancestors
 }

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react'
 import type { Allocation } from '../api/types'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
-import { useShort } from './useShort'
+import { useTruncated } from './useShort'
 
-const SHOWN = 6
+const SHOWN_MAX = 6
 
 export function Conflicts({ found }: { readonly found: readonly Allocation[] }): ReactNode {
-  const [shown, rest] = useShort(found, SHOWN)
+  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
   return (
     <section id="conflicts">
       <h2>{t('inConflict')}</h2>
@@ -22,7 +22,7 @@ export function Conflicts({ found }: { readonly found: readonly Allocation[] }):
           </li>
         ))}
       </ul>
-      {rest}
+      {showAllButton}
     </section>
   )
 }

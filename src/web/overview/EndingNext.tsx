@@ -9,14 +9,14 @@ import type { Allocation } from '../api/types'
 import { Link } from '../look/Link'
 import { exactTime, t, when } from '../look/words'
 import type { Ending } from './figures'
-import { useShort } from './useShort'
+import { useTruncated } from './useShort'
 
-const SHOWN = 9
+const SHOWN_MAX = 9
 
 export type Reserved = Ending & { readonly reason: string | null; readonly cidr: string | null }
 
 export function LeasesEnding({ found }: { readonly found: readonly Allocation[] }): ReactNode {
-  const [shown, rest] = useShort(found, SHOWN)
+  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
   return (
     <section id="leases">
       <h2>{t('leasesNext')}</h2>
@@ -24,32 +24,32 @@ export function LeasesEnding({ found }: { readonly found: readonly Allocation[] 
         {shown.map(lease => (
           <Line
             key={lease.id}
-            what={lease}
+            item={lease}
             name={lease.hostname ?? lease.description}
             action={t('renew')}
             onChoose={hours => renew(lease, hours)}
           />
         ))}
       </ul>
-      {rest}
+      {showAllButton}
     </section>
   )
 }
 
 export function ReservationsEnding({ found }: { readonly found: readonly Reserved[] }): ReactNode {
-  const [shown, rest] = useShort(found, SHOWN)
+  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
   return (
     <section id="reservations">
       <h2>{t('reservationsNext')}</h2>
       <ul>
-        {shown.map(one => {
-          const { id, ip, network_id, reason, cidr, expires_at: until } = one
+        {shown.map(reservation => {
+          const { id, ip, network_id, reason, cidr, expires_at: until } = reservation
           const prolong = (hours: number | null): Promise<void> =>
             extend(network_id, [{ ip, reason, until }], timeIn(hours))
           return (
             <Line
               key={id}
-              what={one}
+              item={reservation}
               name={reason}
               action={t('extend')}
               onChoose={cidr === null ? prolong : undefined}
@@ -57,21 +57,21 @@ export function ReservationsEnding({ found }: { readonly found: readonly Reserve
           )
         })}
       </ul>
-      {rest}
+      {showAllButton}
     </section>
   )
 }
 
 type LineProps = {
-  readonly what: Ending
+  readonly item: Ending
   readonly name: string | null
   readonly action: string
   readonly onChoose: ((hours: number | null) => Promise<void>) | undefined
 }
 
-function Line({ what, name, action, onChoose }: LineProps): ReactNode {
+function Line({ item, name, action, onChoose }: LineProps): ReactNode {
   const mayRenew = useMay('allocate')
-  const { ip, network_id, expires_at: ends } = what
+  const { ip, network_id, expires_at: ends } = item
   return (
     <li>
       <Link to={`networks/${network_id}?a=${ip}`} className="mono">
@@ -83,7 +83,7 @@ function Line({ what, name, action, onChoose }: LineProps): ReactNode {
           {when(ends)}
         </time>
       )}
-      {mayRenew && onChoose && <RenewMenu name={action} isMain={false} onChoose={onChoose} />}
+      {mayRenew && onChoose && <RenewMenu name={action} isPrimary={false} onChoose={onChoose} />}
     </li>
   )
 }

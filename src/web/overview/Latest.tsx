@@ -17,18 +17,19 @@ export function Latest(): ReactNode {
       call<AuditEntry[]>('GET', `api/v1/audit?limit=${CHANGES_MAX}`, undefined, { signal }),
   })
   const today = changes.filter(({ timestamp }) => isToday(timestamp))
-  const deeds = groupChanges(today.length > 0 ? today : changes)
+  const groups = groupChanges(today.length > 0 ? today : changes)
   // The fetch limit may have truncated the oldest group.
-  const isCut = changes.length === CHANGES_MAX && changes.length === deeds.reduce(countAll, 0)
-  const moreOf = ({ count }: ChangeGroup, at: number): string =>
-    `${count - 1}${isCut && at === deeds.length - 1 ? '+' : ''}`
-  if (deeds.length === 0) return null
+  const isTruncated =
+    changes.length === CHANGES_MAX && changes.length === groups.reduce(countAll, 0)
+  const moreOf = ({ count }: ChangeGroup, index: number): string =>
+    `${count - 1}${isTruncated && index === groups.length - 1 ? '+' : ''}`
+  if (groups.length === 0) return null
   return (
     <section>
       <h2>{t(today.length > 0 ? 'today' : 'latest')}</h2>
       <ul>
-        {deeds.slice(0, LINES_MAX).map((deed, at) => {
-          const { last, count } = deed
+        {groups.slice(0, LINES_MAX).map((group, index) => {
+          const { last, count } = group
           return (
             <li key={`${last.revision} ${last.n}`}>
               <time
@@ -41,7 +42,7 @@ export function Latest(): ReactNode {
               <span>
                 <b>{last.user}</b> <WhatWasDone entry={last} />
                 {count > 1 && (
-                  <span className="quiet"> {t('andMore', { n: moreOf(deed, at) })}</span>
+                  <span className="quiet"> {t('andMore', { n: moreOf(group, index) })}</span>
                 )}
               </span>
             </li>

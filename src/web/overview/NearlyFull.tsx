@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
 import type { Filling } from './figures'
-import { useShort } from './useShort'
+import { useTruncated } from './useShort'
 
-const SHOWN = 12
+const SHOWN_MAX = 12
 const WITHIN_DAYS = 7
 
 export function NearlyFull({ filling }: { readonly filling: readonly Filling[] }): ReactNode {
-  const [shown, rest] = useShort(filling, SHOWN)
+  const [shown, showAllButton] = useTruncated(filling, SHOWN_MAX)
   return (
     <section id="full">
       <h2>{t('nearlyFull')}</h2>
@@ -32,7 +32,7 @@ export function NearlyFull({ filling }: { readonly filling: readonly Filling[] }
           </li>
         ))}
       </ul>
-      {rest}
+      {showAllButton}
     </section>
   )
 }

@@ -23,16 +23,16 @@ export function OverviewPage(): ReactNode {
   // Wait for all responses, so the summary does not change while it is being read.
   if (!filling || !conflicts || !leases || !reservations) return <Loading />
   const counts = [
-    { at: 'full', n: filling.length, text: 'nearlyFullOnes' },
-    { at: 'leases', n: countOf(leases), text: 'leasesEnd' },
-    { at: 'conflicts', n: countOf(conflicts), text: 'conflictsAre' },
+    { sectionId: 'full', n: filling.length, text: 'nearlyFullOnes' },
+    { sectionId: 'leases', n: countOf(leases), text: 'leasesEnd' },
+    { sectionId: 'conflicts', n: countOf(conflicts), text: 'conflictsAre' },
   ] as const
   return (
     <div className="overview">
       <title>{`${t('overview')} · ipam`}</title>
       <Troubles
         troubles={counts.filter(({ n }) => n !== 0)}
-        otherwise={hasNetworks ? 'allHaveRoom' : 'noNetworks'}
+        emptyText={hasNetworks ? 'allHaveRoom' : 'noNetworks'}
       />
       <Notifications />
       <div className="columns">

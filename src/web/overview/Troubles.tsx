@@ -3,7 +3,7 @@ import { type TextKey, t } from '../look/words'
 
 export type Trouble = {
   /** Element id of the list to scroll to. */
-  readonly at: string
+  readonly sectionId: string
   /** "100+" if the count exceeds the fetch limit. */
   readonly n: number | string
   /** The part in [brackets] becomes the link to the list. */
@@ -13,21 +13,24 @@ export type Trouble = {
 type Props = {
   readonly troubles: readonly Trouble[]
   /** Shown when there are no problems. */
-  readonly otherwise: TextKey
+  readonly emptyText: TextKey
 }
 
 /** A summary of what needs attention. */
-export function Troubles({ troubles, otherwise }: Props): ReactNode {
-  if (troubles.length === 0) return <h1>{t(otherwise)}</h1>
+export function Troubles({ troubles, emptyText }: Props): ReactNode {
+  if (troubles.length === 0) return <h1>{t(emptyText)}</h1>
   return (
     <h1>
-      {troubles.map(({ at, n, text }) => {
-        const [before, what, after] = t(text, { n }).split(/[[\]]/)
+      {troubles.map(({ sectionId, n, text }) => {
+        const [before, linkText, after] = t(text, { n }).split(/[[\]]/)
         return (
-          <span key={at}>
+          <span key={sectionId}>
             {before}
-            <button type="button" onClick={() => document.getElementById(at)?.scrollIntoView()}>
-              {what}
+            <button
+              type="button"
+              onClick={() => document.getElementById(sectionId)?.scrollIntoView()}
+            >
+              {linkText}
             </button>
             {after}{' '}
           </span>

@@ -36,11 +36,14 @@ export function useFilling(): readonly Filling[] | undefined {
     const days = new Map(forecasts?.map(({ network_id: id, days_left }) => [id, days_left]))
     return full
       ?.map(branch => ({ branch, daysLeft: days.get(branch.network.id) ?? null }))
-      .sort((a, b) => (a.daysLeft ?? Infinity) - (b.daysLeft ?? Infinity) || left(a) - left(b))
+      .sort(
+        (a, b) =>
+          (a.daysLeft ?? Infinity) - (b.daysLeft ?? Infinity) || freeCount(a) - freeCount(b),
+      )
   }, [full, forecasts])
 }
 
-const left = ({ branch }: Filling): number => branch.network.free
+const freeCount = ({ branch }: Filling): number => branch.network.free
 
 function nearlyFull({ byId }: Forest): Branch[] {
   return [...byId.values()].filter(isNearlyFull).sort((a, b) => a.network.free - b.network.free)
@@ -63,17 +66,17 @@ export function useConflicts(): Page<Allocation> | undefined {
 export type Ending = Pick<Allocation, 'id' | 'ip' | 'network_id' | 'expires_at'>
 
 export function useEnding<T extends Ending>(
-  what: 'allocations' | 'reservations',
+  resource: 'allocations' | 'reservations',
 ): Page<T> | undefined {
   return useQuery({
-    queryKey: ['ending', what],
+    queryKey: ['ending', resource],
     queryFn: ({ signal }) => {
       const query = new URLSearchParams({
         sort: 'expires_at',
         expires_before: new Date(now() + SOON_DAYS * DAY_MS).toISOString(),
         limit: String(ROWS_MAX),
       })
-      return callPage<T>(`api/v1/${what}?${query}`, { signal })
+      return callPage<T>(`api/v1/${resource}?${query}`, { signal })
     },
   }).data
 }

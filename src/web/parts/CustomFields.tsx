@@ -6,7 +6,7 @@ import { type CustomKind, type CustomValue, PREFIX } from './customValues'
 import { Choice, Field } from './Form'
 import { useData } from './useData'
 
-type Defined = {
+type Definition = {
   readonly field_name: string
   readonly field_type: CustomKind
   readonly field_options: readonly string[] | null
@@ -18,15 +18,19 @@ type Props = { readonly of: 'ip' | 'subnet'; readonly values: CustomValues | und
 export function CustomFields({ of, values = {} }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
   const path = `api/custom-fields?entity_type=${of}`
-  const defined = useData<{ data: Defined[] }>(['api/custom-fields', of], path, isSignedIn)?.data
-  if (isSignedIn && !defined) return null
-  const names = new Set(defined?.map(({ field_name }) => field_name))
+  const definitions = useData<{ data: Definition[] }>(
+    ['api/custom-fields', of],
+    path,
+    isSignedIn,
+  )?.data
+  if (isSignedIn && !definitions) return null
+  const names = new Set(definitions?.map(({ field_name }) => field_name))
   const others = Object.entries(values).filter(([name]) => !names.has(name))
-  return [...(defined ?? []), ...others.map(asDefined)].map(
+  return [...(definitions ?? []), ...others.map(inferDefinition)].map(
     ({ field_name: name, field_type: kind, field_options: options }) => {
       const value = String(values[name] ?? '')
-      const about = { 'data-kind': kind, 'data-before': value }
-      const field = { name: `${PREFIX}${name}`, label: name, ...about }
+      const dataAttributes = { 'data-kind': kind, 'data-before': value }
+      const field = { name: `${PREFIX}${name}`, label: name, ...dataAttributes }
       if (kind !== 'boolean' && kind !== 'select')
         return (
           <Field
@@ -40,7 +44,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
       // The current value may no longer be one of the options.
       const choices = new Set([value, ...(options ?? [])])
       choices.delete('')
-      const selectOptions = [...choices].map(each => [each, each] as const)
+      const selectOptions = [...choices].map(option => [option, option] as const)
       const yesOrNo = [
         ['true', t('yes')],
         ['false', t('no')],
@@ -57,7 +61,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
   )
 }
 
-function asDefined([name, value]: readonly [string, CustomValue]): Defined {
+function inferDefinition([name, value]: readonly [string, CustomValue]): Definition {
   const kinds = { string: 'text', number: 'number', boolean: 'boolean' } as const
   const type = typeof value as keyof typeof kinds
   return { field_name: name, field_type: kinds[type], field_options: null }

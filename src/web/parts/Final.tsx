@@ -3,28 +3,28 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
 import { t } from '../look/words'
-import { Field, Form, type Typed } from './Form'
+import { Field, type FieldReader, Form } from './Form'
 
 type Props = {
   /** The text that the user must type. */
   readonly name: string
   /** The button's label. */
   readonly button: string
-  readonly send: (typed: Typed) => Promise<unknown>
+  readonly send: (typed: FieldReader) => Promise<unknown>
   /** Extra form fields. */
   readonly children?: ReactNode
 }
 
 export function ConfirmByName({ name, button, send, children }: Props): ReactNode {
-  const [isAsked, setAsked] = useState<boolean>()
-  if (!isAsked)
+  const [isConfirming, setConfirming] = useState<boolean>()
+  if (!isConfirming)
     return (
       <Button
         variant="subtle"
         className="wrong-word final"
         // Restore focus after the confirmation is cancelled.
-        autoFocus={isAsked === false}
-        onClick={() => setAsked(true)}
+        autoFocus={isConfirming === false}
+        onClick={() => setConfirming(true)}
       >
         {button}
       </Button>
@@ -33,7 +33,7 @@ export function ConfirmByName({ name, button, send, children }: Props): ReactNod
     <Form
       className="edit final"
       button={button}
-      onCancel={() => setAsked(false)}
+      onCancel={() => setConfirming(false)}
       send={async typed => {
         if (typed('typed') !== name) throw new Refusal(400, t('notTyped', { name }), 'typed')
         await send(typed)

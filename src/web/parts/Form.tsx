@@ -1,14 +1,14 @@
 // A form that shows the server's error below the relevant field and keeps the user's input.
 import { Checkbox, TextInput, type TextInputProps } from '@mantine/core'
 import { createContext, type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
-import { FormButtons, textOf, useSending } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
 
 /** Returns the trimmed value of the named field. */
-export type Typed = (name: string) => string
+export type FieldReader = (name: string) => string
 
 type Props = {
   /** @throws Refusal, which is shown */
-  readonly send: (typed: Typed, form: HTMLFormElement) => Promise<unknown>
+  readonly send: (typed: FieldReader, form: HTMLFormElement) => Promise<unknown>
   /** The submit button's label. */
   readonly button: string
   readonly onCancel?: () => void
@@ -18,11 +18,14 @@ type Props = {
   readonly children: ReactNode
 }
 
-const Refused = createContext<{ readonly field: string; readonly message: string } | null>(null)
+const FieldErrorContext = createContext<{
+  readonly field: string
+  readonly message: string
+} | null>(null)
 
 export function Form({ send, button, onCancel, className, others, children }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
-  const { refusal, isBusy, run } = useSending(async () => {})
+  const { refusal, isBusy, run } = useSubmit(async () => {})
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const element = event.currentTarget
@@ -30,15 +33,15 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
     void run(async () => void (await send(name => textOf(data, name), element)))
   }
   // Try the full field name ("custom_fields.rack"), then its first word ("choices" for "choices[2]").
-  const about = refusal?.field ?? ''
-  const field = [about, /^\w*/.exec(about)?.[0] ?? ''].find(
+  const errorField = refusal?.field ?? ''
+  const field = [errorField, /^\w*/.exec(errorField)?.[0] ?? ''].find(
     name => name !== '' && form.current?.elements.namedItem(name),
   )
   return (
     <form ref={form} className={className ?? 'edit'} onSubmit={submit}>
-      <Refused value={refusal && field ? { field, message: refusal.message } : null}>
+      <FieldErrorContext value={refusal && field ? { field, message: refusal.message } : null}>
         {children}
-      </Refused>
+      </FieldErrorContext>
       {refusal && !field && (
         <p className="wrong-word" role="alert">
           {refusal.message}
@@ -54,11 +57,11 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
 type FieldProps = TextInputProps & { readonly name: string }
 
 export function Field({ name, ...rest }: FieldProps): ReactNode {
-  const refused = useContext(Refused)
+  const fieldError = useContext(FieldErrorContext)
   return (
     <TextInput
       name={name}
-      error={refused?.field === name && refused.message}
+      error={fieldError?.field === name && fieldError.message}
       autoComplete="off"
       spellCheck={false}
       withAsterisk={false}
@@ -75,21 +78,21 @@ type ChoiceProps = {
   readonly defaultValue?: string | undefined
   readonly onChange?: (value: string) => void
   /** Passed to the select element, for code that reads the form. */
-  readonly [about: `data-${string}`]: string
+  readonly [dataAttributes: `data-${string}`]: string
 }
 
 export function Choice(props: ChoiceProps): ReactNode {
-  const { name, label, options, value, defaultValue, onChange, ...about } = props
-  const refused = useContext(Refused)
+  const { name, label, options, value, defaultValue, onChange, ...dataAttributes } = props
+  const fieldError = useContext(FieldErrorContext)
   const id = useId()
-  const isWrong = name !== undefined && refused?.field === name
+  const isError = name !== undefined && fieldError?.field === name
   return (
     <div className="choice">
       <label htmlFor={id}>{label}</label>
       <select
         id={id}
         name={name}
-        {...about}
+        {...dataAttributes}
         value={value}
         defaultValue={defaultValue}
         onChange={event => onChange?.(event.currentTarget.value)}
@@ -100,7 +103,7 @@ export function Choice(props: ChoiceProps): ReactNode {
           </option>
         ))}
       </select>
-      {isWrong && <p className="wrong-word">{refused.message}</p>}
+      {isError && <p className="wrong-word">{fieldError.message}</p>}
     </div>
   )
 }

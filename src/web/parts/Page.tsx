@@ -35,16 +35,16 @@ type PanelProps = {
 
 /** Closes on Escape and restores the previous focus. */
 export function Panel({ title, isMono, onClose, children }: PanelProps): ReactNode {
-  const box = useRef<HTMLElement>(null)
+  const panelRef = useRef<HTMLElement>(null)
   // Read during the first render, before a field inside takes focus.
-  const [before] = useState(() => document.activeElement as HTMLElement | null)
+  const [previousFocus] = useState(() => document.activeElement as HTMLElement | null)
   useEffect(() => {
-    if (!box.current?.contains(document.activeElement)) box.current?.focus()
-    return () => before?.focus()
-  }, [before])
+    if (!panelRef.current?.contains(document.activeElement)) panelRef.current?.focus()
+    return () => previousFocus?.focus()
+  }, [previousFocus])
   return (
     <aside
-      ref={box}
+      ref={panelRef}
       className="panel"
       aria-label={title}
       tabIndex={-1}

@@ -4,19 +4,19 @@ import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
 import { t } from '../look/words'
 
-/** A command or value with a copy button. */
 type Props = {
   readonly text: string
   readonly label?: string
   /** Disables line wrapping. */
-  readonly isProgram?: boolean
+  readonly isCode?: boolean
 }
 
-export function Snippet({ text, label, isProgram = false }: Props): ReactNode {
+/** A command or value with a copy button. */
+export function Snippet({ text, label, isCode = false }: Props): ReactNode {
   const [isCopied, setCopied] = useState(false)
   return (
-    <figure className={isProgram ? 'snippet program' : 'snippet'} aria-label={label}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reached by keys, too */}
+    <figure className={isCode ? 'snippet program' : 'snippet'} aria-label={label}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <pre className="mono" tabIndex={0}>
         {text}
       </pre>

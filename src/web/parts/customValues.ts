@@ -31,5 +31,5 @@ function read(kind: string | undefined, text: string): CustomValue | null {
 }
 
 /** The patch that undoes `changed`. */
-export const formerValues = (changed: CustomChanges, before: CustomValues = {}): CustomChanges =>
+export const previousValues = (changed: CustomChanges, before: CustomValues = {}): CustomChanges =>
   Object.fromEntries(Object.keys(changed).map(name => [name, before[name] ?? null]))

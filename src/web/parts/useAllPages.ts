@@ -1,14 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 
-/** The most that a page of /ipam holds. */
+/** The largest page size that the /ipam API allows. */
 const PAGE_SIZE = 100
 
 type Page = { readonly pagination?: { readonly has_next: boolean } }
 
 /**
- * All items of a list of /ipam, page after page; undefined while loading.
- * @param path without a query if the list has no pages @param field the list's name in the response
+ * Fetches every page of an /ipam list; undefined while loading.
+ * @param path must have a query string if, and only if, the list is paginated
+ * @param field the list's name in the response
  */
 export function useAllPages<Item>(
   key: readonly unknown[],

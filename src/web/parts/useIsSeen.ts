@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useState } from 'react'
 
 /** Whether the element is in view, even within nested scroll containers. */
-export function useIsSeen(element: RefObject<Element | null>): boolean {
+export function useIsInView(element: RefObject<Element | null>): boolean {
   const [isSeen, setSeen] = useState(true)
   useEffect(() => {
     if (!element.current) return

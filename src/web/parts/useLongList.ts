@@ -2,32 +2,32 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect } from 'react'
 import { callPage } from '../api/call'
-import { useIsSeen } from './useIsSeen'
+import { useIsInView } from './useIsSeen'
 
-const PAGE = 200
+const PAGE_SIZE = 200
 
 /**
  * @param end a sentinel below the list; the next page loads when it comes into view
  * @returns one response per page; undefined while loading
  */
-export function useLongList<Answer>(
+export function useLongList<PageBody>(
   key: readonly unknown[],
   path: string,
   end: RefObject<Element | null>,
-): readonly Answer[] | undefined {
+): readonly PageBody[] | undefined {
   const list = useInfiniteQuery({
     queryKey: key,
     queryFn: ({ pageParam: page, signal }) => callPage<unknown>(page, { signal }),
-    initialPageParam: `${path}${path.includes('?') ? '&' : '?'}limit=${PAGE}`,
+    initialPageParam: `${path}${path.includes('?') ? '&' : '?'}limit=${PAGE_SIZE}`,
     getNextPageParam: ({ next }) => next,
     // Keep the previous filter's rows while loading, so the layout does not jump.
     placeholderData: before => before,
   })
-  const isAtEnd = useIsSeen(end)
+  const isAtEnd = useIsInView(end)
   const { hasNextPage, isFetching, fetchNextPage } = list
   useEffect(() => {
     if (isAtEnd && hasNextPage && !isFetching) void fetchNextPage()
   }, [isAtEnd, hasNextPage, isFetching, fetchNextPage])
   // Some endpoints wrap their list in an object with other fields.
-  return list.data?.pages.map(({ rows }) => rows as Answer)
+  return list.data?.pages.map(({ rows }) => rows as PageBody)
 }

@@ -3,7 +3,7 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
 import { exactTime, t, when } from '../look/words'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { live, useData } from '../parts/useData'
 
 type Comment = {
@@ -18,7 +18,7 @@ export function Comments({ path }: { readonly path: string }): ReactNode {
   const key = live('comments', path)
   const mayWrite = useMay('update')
   const comments = useData<{ results: Comment[] }>(key, path)?.results ?? []
-  const send = async (typed: Typed, form: HTMLFormElement): Promise<void> => {
+  const send = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
     await call('POST', path, { text: typed('text') })
     form.reset()
     await client.invalidateQueries({ queryKey: key })

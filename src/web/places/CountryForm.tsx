@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { type CountryFacts, changeCountry, deleteCountry, makeCountry } from './countries'
+import { type CountryFields, changeCountry, createCountry, deleteCountry } from './countries'
 import type { Country } from './regions'
 
 type Props = {
@@ -14,18 +14,18 @@ type Props = {
 }
 
 export function CountryForm({ country, onClose }: Props): ReactNode {
-  const before = country && factsOf(country)
-  const save = async (typed: Typed): Promise<void> => {
-    const facts: CountryFacts = {
+  const before = country && fieldsOf(country)
+  const save = async (typed: FieldReader): Promise<void> => {
+    const fields: CountryFields = {
       country_code: before?.country_code ?? typed('country_code').toUpperCase(),
       country: typed('country'),
       continent: typed('continent'),
       x_start: Number(typed('x_start')),
       x_end: Number(typed('x_end')),
     }
-    await (before ? changeCountry(before, facts) : makeCountry(facts))
+    await (before ? changeCountry(before, fields) : createCountry(fields))
     if (before) onClose()
-    else go(`places/${facts.country_code}`)
+    else go(`places/${fields.country_code}`)
   }
   const remove = async (): Promise<void> => {
     if (before) await deleteCountry(before)
@@ -75,7 +75,13 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
   )
 }
 
-const factsOf = ({ country_code, country, continent, x_start, x_end }: Country): CountryFacts => ({
+const fieldsOf = ({
+  country_code,
+  country,
+  continent,
+  x_start,
+  x_end,
+}: Country): CountryFields => ({
   country_code,
   country,
   continent,

@@ -13,7 +13,7 @@ import { ReservedRegions } from './ReservedRegions'
 import {
   type Country,
   countriesKey,
-  makeRegion,
+  createRegion,
   type Next,
   type Regions,
   reserveRegion,
@@ -27,24 +27,24 @@ type Trends = {
 
 /** A country's regions, its reservations and its next free region. */
 export function CountryPanel({ country, onClose }: Props): ReactNode {
-  const { country_code: code, country: name, allocated_regions: made } = country
-  const [mayMake, isAdmin] = [useMay('update'), useMay('admin')]
+  const { country_code: code, country: name, allocated_regions: regionCount } = country
+  const [mayCreate, isAdmin] = [useMay('update'), useMay('admin')]
   const [isEditing, setEditing] = useState(false)
   const key = [...countriesKey, code]
   const regions = useData<Regions>(key, `ipam/regions?country_code=${code}&page_size=100`)
   const month = useData<Trends>(
     [...key, 'month'],
     `ipam/statistics/trends?country_code=${code}&resource_type=host`,
-    made > 0,
+    regionCount > 0,
   )?.summary
   const total = regions?.pagination.total_count ?? 0
   const shown = regions?.results ?? []
   if (isEditing) return <CountryForm country={country} onClose={() => setEditing(false)} />
   return (
     <Panel title={name} onClose={onClose}>
-      {mayMake && country.remaining_capacity > 0 && <NextRegion code={code} />}
+      {mayCreate && country.remaining_capacity > 0 && <NextRegion code={code} />}
       <ReservedRegions country={country} />
-      {made > 0 && <h3>{t('regions')}</h3>}
+      {regionCount > 0 && <h3>{t('regions')}</h3>}
       <ul className="regions">
         {shown.map(({ region_id: id, region_name, cidr, utilization }) => (
           <li key={id}>
@@ -68,7 +68,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
             {t('edit')}
           </Button>
         )}
-        {made > 0 && (
+        {regionCount > 0 && (
           <>
             <TellMe type="country" id={code} name={name} />
             <LinkMaker type="country" id={code} name={name} />
@@ -96,7 +96,7 @@ function NextRegion({ code }: { readonly code: string }): ReactNode {
       button={t('takeValue', { value: next.cidr })}
       others={<ActionButton work={reserve}>{t('reserveIt')}</ActionButton>}
       send={async (typed, form) => {
-        await makeRegion(code, typed('region_name'))
+        await createRegion(code, typed('region_name'))
         form.reset()
       }}
     >

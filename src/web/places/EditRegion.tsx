@@ -3,7 +3,7 @@ import { useMay } from '../api/session'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { ConfirmByName } from '../parts/Final'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { changeRegion, type Region, retireRegion } from './regions'
 
@@ -19,7 +19,7 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
   const mayRetire = useMay('release')
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(region)
-  const save = async (typed: Typed): Promise<void> => {
+  const save = async (typed: FieldReader): Promise<void> => {
     const changed = fields
       .map(({ name }) => [name, typed(name) || null] as const)
       .filter(([name, text]) => text !== before[name])

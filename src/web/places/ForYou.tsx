@@ -2,7 +2,7 @@ import './for-you.css'
 import type { ReactNode } from 'react'
 import { exactTime, t, when } from '../look/words'
 import { ActionButton } from '../parts/Act'
-import { markSeen, useUnreadNotifications } from './notices'
+import { markRead, useUnreadNotifications } from './notices'
 
 /** The user's unread notifications. */
 export function ForYou(): ReactNode {
@@ -11,13 +11,17 @@ export function ForYou(): ReactNode {
   return (
     <section className="for-you" aria-label={t('told')}>
       <ul>
-        {unread.map(each => (
-          <li key={each.notification_id}>
-            <span className="grow">{each.message}</span>
-            <time className="quiet" dateTime={each.created_at} title={exactTime(each.created_at)}>
-              {when(each.created_at)}
+        {unread.map(notification => (
+          <li key={notification.notification_id}>
+            <span className="grow">{notification.message}</span>
+            <time
+              className="quiet"
+              dateTime={notification.created_at}
+              title={exactTime(notification.created_at)}
+            >
+              {when(notification.created_at)}
             </time>
-            <ActionButton work={() => markSeen(each)}>{t('seen')}</ActionButton>
+            <ActionButton work={() => markRead(notification)}>{t('seen')}</ActionButton>
           </li>
         ))}
       </ul>

@@ -28,9 +28,9 @@ export function PlacesPage({ rest }: PageProps): ReactNode {
   )
 }
 
-function Countries({ picked }: { readonly picked: string }): ReactNode {
-  const [code, region] = picked.split('/')
-  const mayMake = useMay('admin')
+function Countries({ picked: selected }: { readonly picked: string }): ReactNode {
+  const [code, region] = selected.split('/')
+  const mayCreate = useMay('admin')
   const countries = useData<Country[]>([...countriesKey, 'all'], 'ipam/countries')
   if (!countries) return <Loading />
   const regions = countries.reduce((sum, { allocated_regions: n }) => sum + n, 0)
@@ -51,7 +51,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
         region ? (
           <RegionPanel key={region} id={region} onClose={() => go(`places/${code}`)} />
         ) : code === 'new' ? (
-          mayMake && <CountryForm onClose={() => go('places')} />
+          mayCreate && <CountryForm onClose={() => go('places')} />
         ) : (
           country && <CountryPanel key={code} country={country} onClose={() => go('places')} />
         )
@@ -61,7 +61,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
         <Link to="pools">{t('pools')}</Link>
       </p>
       <ForYou />
-      {mayMake && (
+      {mayCreate && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => go('places/new')}>
             {t('newCountry')}
@@ -73,7 +73,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
         rows={[...countries].sort((a, b) => b.allocated_regions - a.allocated_regions)}
         columns={columns()}
         keyOf={({ country_code }) => country_code}
-        isPicked={row => row === country}
+        isSelected={row => row === country}
       />
     </SummaryPage>
   )
@@ -90,17 +90,17 @@ const columns = (): Column<Country>[] => [
   },
   {
     title: t('network'),
-    looks: 'mono',
+    cellClass: 'mono',
     cell: ({ x_start: first, x_end: last }) => `10.${first}.0.0–10.${last}.255.255`,
   },
   {
     title: t('regions'),
-    looks: 'right num',
+    cellClass: 'right num',
     cell: ({ allocated_regions: n }) => (n > 0 ? n : <span className="quiet">0</span>),
   },
   {
     title: t('free'),
-    looks: 'right num',
+    cellClass: 'right num',
     cell: ({ remaining_capacity: free, utilization_percentage: used }) => (
       <span className={used >= NEARLY_FULL ? 'soon-word' : ''}>{count(free)}</span>
     ),

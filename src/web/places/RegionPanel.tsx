@@ -31,7 +31,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
     description,
   } = region
   const network = [...(forest?.byId.values() ?? [])].find(
-    each => each.network.cidr === cidr && each.network.vrf === 'default',
+    branch => branch.network.cidr === cidr && branch.network.vrf === 'default',
   )
   return (
     <Panel title={name} onClose={onClose}>

@@ -5,7 +5,13 @@ import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { Field, Form } from '../parts/Form'
 import { useAllPages } from '../parts/useAllPages'
-import { type Country, convertReservation, countriesKey, giveUp, type Reserved } from './regions'
+import {
+  type Country,
+  cancelReservation,
+  convertReservation,
+  countriesKey,
+  type Reserved,
+} from './regions'
 
 /** The user's own reservations; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
@@ -16,32 +22,32 @@ export function ReservedRegions({ country }: { readonly country: Country }): Rea
     `ipam/reservations?${query}`,
     'results',
   )
-  const here = found?.filter(({ x_octet: x }) => x >= country.x_start && x <= country.x_end)
-  if (!here?.length) return null
+  const inCountry = found?.filter(({ x_octet: x }) => x >= country.x_start && x <= country.x_end)
+  if (!inCountry?.length) return null
   return (
     <>
       <h3>{t('reservedRegions')}</h3>
       <ul className="regions">
-        {here.map(each => (
-          <One key={each.reservation_id} reserved={each} />
+        {inCountry.map(reservation => (
+          <ReservationItem key={reservation.reservation_id} reserved={reservation} />
         ))}
       </ul>
     </>
   )
 }
 
-function One({ reserved }: { readonly reserved: Reserved }): ReactNode {
-  const [isMaking, setMaking] = useState(false)
+function ReservationItem({ reserved }: { readonly reserved: Reserved }): ReactNode {
+  const [isConverting, setConverting] = useState(false)
   const { reserved_address: cidr, reason, created_by: holder } = reserved
   return (
     <li>
       <span className="mono">{cidr}</span>
       <span className="cut grow">{reason ?? t('forNobody')}</span>
       <span className="quiet">{holder}</span>
-      {isMaking ? (
+      {isConverting ? (
         <Form
           button={t('makeRegion')}
-          onCancel={() => setMaking(false)}
+          onCancel={() => setConverting(false)}
           send={typed => convertReservation(reserved, typed('region_name'))}
         >
           <Field
@@ -54,10 +60,10 @@ function One({ reserved }: { readonly reserved: Reserved }): ReactNode {
         </Form>
       ) : (
         <div className="whole-line">
-          <Button variant="default" onClick={() => setMaking(true)}>
+          <Button variant="default" onClick={() => setConverting(true)}>
             {t('makeRegion')}
           </Button>{' '}
-          <ActionButton work={() => giveUp(reserved)}>{t('release')}</ActionButton>
+          <ActionButton work={() => cancelReservation(reserved)}>{t('release')}</ActionButton>
         </div>
       )}
     </li>

@@ -6,10 +6,10 @@ import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import {
   createNotificationRule,
+  deleteNotificationRule,
   RULES,
   type Rule,
   rulesKey,
-  stopTelling,
   type Watched,
 } from './notices'
 
@@ -20,21 +20,22 @@ const DEFAULT_PERCENT = '80'
 /** Subscribes the user to utilization notifications, which appear on this page and on the overview. */
 export function TellMe(props: Props): ReactNode {
   const { type, id } = props
-  const [isAsking, setAsking] = useState(false)
+  const [isEditing, setEditing] = useState(false)
   const rules = useData<{ rules: Rule[] }>(rulesKey, RULES)?.rules
   const rule = rules?.find(
-    ({ conditions: { resource_type: of, resource_ids: ids } }) => of === type && ids?.includes(id),
+    ({ conditions: { resource_type: resourceType, resource_ids: ids } }) =>
+      resourceType === type && ids?.includes(id),
   )
   if (rule)
     return (
       <p className="whole-line">
         {t('toldAt', { n: rule.conditions.utilization_threshold })}{' '}
-        <ActionButton work={() => stopTelling(rule)}>{t('stopTelling')}</ActionButton>
+        <ActionButton work={() => deleteNotificationRule(rule)}>{t('stopTelling')}</ActionButton>
       </p>
     )
-  if (!isAsking)
+  if (!isEditing)
     return (
-      <Button variant="default" onClick={() => setAsking(true)}>
+      <Button variant="default" onClick={() => setEditing(true)}>
         {t('tellMe')}
       </Button>
     )
@@ -42,10 +43,10 @@ export function TellMe(props: Props): ReactNode {
     <Form
       className="edit whole-line"
       button={t('tellMe')}
-      onCancel={() => setAsking(false)}
+      onCancel={() => setEditing(false)}
       send={async typed => {
         await createNotificationRule(props, Number(typed('utilization_threshold')))
-        setAsking(false)
+        setEditing(false)
       }}
     >
       <Field

@@ -5,7 +5,7 @@ import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { type Country, countriesKey } from './regions'
 
-export type CountryFacts = Pick<
+export type CountryFields = Pick<
   Country,
   'country_code' | 'country' | 'continent' | 'x_start' | 'x_end'
 >
@@ -18,8 +18,8 @@ const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> =>
 }
 
 /** @throws Refusal */
-export async function makeCountry(facts: CountryFacts): Promise<void> {
-  const { country_code: code, country: name } = await call<Country>('POST', PATH, facts)
+export async function createCountry(fields: CountryFields): Promise<void> {
+  const { country_code: code, country: name } = await call<Country>('POST', PATH, fields)
   showNotice(
     t('isMade', { name }),
     withRefresh(() => call('DELETE', `${PATH}/${code}`)),
@@ -28,23 +28,23 @@ export async function makeCountry(facts: CountryFacts): Promise<void> {
 }
 
 /** @throws Refusal */
-export async function changeCountry(before: CountryFacts, facts: CountryFacts): Promise<void> {
-  const { country_code: code, ...after } = facts
-  const { country_code: _, ...former } = before
+export async function changeCountry(before: CountryFields, fields: CountryFields): Promise<void> {
+  const { country_code: code, ...after } = fields
+  const { country_code: _, ...previous } = before
   await call('PATCH', `${PATH}/${code}`, after)
   showNotice(
-    t('isSaved', { name: facts.country }),
-    withRefresh(() => call('PATCH', `${PATH}/${code}`, former)),
+    t('isSaved', { name: fields.country }),
+    withRefresh(() => call('PATCH', `${PATH}/${code}`, previous)),
   )
   await refresh()
 }
 
 /** Its regions are kept, and belong to it again if it is recreated. */
-export async function deleteCountry(facts: CountryFacts): Promise<void> {
-  await call('DELETE', `${PATH}/${facts.country_code}`)
+export async function deleteCountry(fields: CountryFields): Promise<void> {
+  await call('DELETE', `${PATH}/${fields.country_code}`)
   showNotice(
-    t('isGone', { name: facts.country }),
-    withRefresh(() => call('POST', PATH, facts)),
+    t('isGone', { name: fields.country }),
+    withRefresh(() => call('POST', PATH, fields)),
   )
   await refresh()
 }

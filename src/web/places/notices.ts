@@ -22,11 +22,11 @@ export const RULES = 'ipam/notifications/rules'
 export const rulesKey = ['rules']
 const refreshRules = (): Promise<void> => client.invalidateQueries({ queryKey: rulesKey })
 
-type Wish = { readonly type: Watched; readonly id: string; readonly name: string }
+type WatchedResource = { readonly type: Watched; readonly id: string; readonly name: string }
 
 /** @throws Refusal */
 export async function createNotificationRule(
-  { type, id, name }: Wish,
+  { type, id, name }: WatchedResource,
   percent: number,
 ): Promise<void> {
   const conditions = { utilization_threshold: percent, resource_type: type, resource_ids: [id] }
@@ -34,30 +34,30 @@ export async function createNotificationRule(
   await refreshRules()
 }
 
-export async function stopTelling({ rule_id: id }: Rule): Promise<void> {
+export async function deleteNotificationRule({ rule_id: id }: Rule): Promise<void> {
   await call('DELETE', `${RULES}/${id}`)
   await refreshRules()
 }
 
-const toldKey = ['told']
+const notificationsKey = ['told']
 /** Notifications are polled, because they are not in the change feed. */
-const ASK_EVERY_MS = 15_000
+const POLL_MS = 15_000
 
 /** Unread notifications, newest first. */
-export function useUnreadNotifications(isWanted = true): readonly UserNotification[] {
+export function useUnreadNotifications(isEnabled = true): readonly UserNotification[] {
   const { data } = useQuery({
-    queryKey: toldKey,
+    queryKey: notificationsKey,
     queryFn: ({ signal }) =>
       call<{ recent: UserNotification[] }>('GET', 'ipam/notifications/unread', undefined, {
         signal,
       }),
-    refetchInterval: ASK_EVERY_MS,
-    enabled: isWanted,
+    refetchInterval: POLL_MS,
+    enabled: isEnabled,
   })
   return data?.recent ?? []
 }
 
-export async function markSeen({ notification_id: id }: UserNotification): Promise<void> {
+export async function markRead({ notification_id: id }: UserNotification): Promise<void> {
   await call('PATCH', `ipam/notifications/${id}`, { is_read: true })
-  await client.invalidateQueries({ queryKey: toldKey })
+  await client.invalidateQueries({ queryKey: notificationsKey })
 }

@@ -43,13 +43,13 @@ export const countriesKey = live('countries')
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: countriesKey })
 
 /** Creates the country's next free region. @throws Refusal */
-export async function makeRegion(country: string, name: string): Promise<void> {
+export async function createRegion(country: string, name: string): Promise<void> {
   const body = { country_code: country, region_name: name }
   const { region_id: id, cidr } = await call<Region>('POST', 'ipam/regions', body)
-  await tellMade(id, cidr, name)
+  await announceCreated(id, cidr, name)
 }
 
-async function tellMade(id: string, cidr: string, name: string): Promise<void> {
+async function announceCreated(id: string, cidr: string, name: string): Promise<void> {
   showNotice(t('networkNamed', { cidr, name }), async () => {
     await call('DELETE', `ipam/regions/${id}?${new URLSearchParams({ reason: t('undo') })}`)
     await refresh()
@@ -57,7 +57,7 @@ async function tellMade(id: string, cidr: string, name: string): Promise<void> {
   await refresh()
 }
 
-export type RegionFacts = {
+export type RegionFields = {
   readonly region_name: string
   readonly owner: string | null
   readonly description: string | null
@@ -67,9 +67,9 @@ export type RegionFacts = {
  * @param changed only the fields that changed
  * @throws Refusal
  */
-export async function changeRegion(region: Region, changed: Partial<RegionFacts>): Promise<void> {
+export async function changeRegion(region: Region, changed: Partial<RegionFields>): Promise<void> {
   const path = `ipam/regions/${region.region_id}`
-  const names = Object.keys(changed) as (keyof RegionFacts)[]
+  const names = Object.keys(changed) as (keyof RegionFields)[]
   await call('PATCH', path, changed)
   showNotice(t('isChanged', { ip: region.cidr }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(name => [name, region[name]])))
@@ -91,9 +91,9 @@ const RESERVATIONS = 'ipam/reservations'
 /** @throws Refusal */
 export async function reserveRegion({ x_octet, y_octet }: Next, reason: string): Promise<void> {
   const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null }
-  const made = await call<Reserved>('POST', RESERVATIONS, body)
-  showNotice(t('isReserved', { ip: made.reserved_address }), async () => {
-    await call('DELETE', `${RESERVATIONS}/${made.reservation_id}`)
+  const reservation = await call<Reserved>('POST', RESERVATIONS, body)
+  showNotice(t('isReserved', { ip: reservation.reserved_address }), async () => {
+    await call('DELETE', `${RESERVATIONS}/${reservation.reservation_id}`)
     await refresh()
   })
   await refresh()
@@ -106,10 +106,10 @@ export async function convertReservation(
 ): Promise<void> {
   const path = `${RESERVATIONS}/${id}/convert`
   const { resource_id } = await call<{ resource_id: string }>('POST', path, { region_name: name })
-  await tellMade(resource_id, cidr, name)
+  await announceCreated(resource_id, cidr, name)
 }
 
-export async function giveUp(reserved: Reserved): Promise<void> {
+export async function cancelReservation(reserved: Reserved): Promise<void> {
   const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
   await call('DELETE', `${RESERVATIONS}/${id}`)
   showNotice(t('isReleased', { ip: cidr }), () =>

@@ -4,22 +4,22 @@ import { exactTime, t, when } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { type Column, List } from '../parts/List'
 import { type PoolRef, release } from './pools'
-import { isFree, type Row, type Stretch } from './stretches'
+import { type FreeRange, isFree, type Row } from './stretches'
 
 type Props = {
   readonly pool: PoolRef
   readonly rows: readonly Row[]
   /** Called when the user picks the first number of a free range. */
-  readonly onTake: (free: Stretch) => void
+  readonly onPickFree: (free: FreeRange) => void
 }
 
 /** A pool's allocations and free ranges. */
-export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
-  const [mayTake, mayRelease] = [useMay('allocate'), useMay('release')]
+export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
+  const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
   const columns: (Column<Row> | false)[] = [
     {
       title: pool.family === 'ip' ? t('block') : t('number'),
-      looks: 'mono',
+      cellClass: 'mono',
       cell: row => <span className={isFree(row) ? 'free-word' : ''}>{row.value}</span>,
     },
     rows.some(row => !isFree(row) && row.name) && {
@@ -35,24 +35,24 @@ export function ClaimList({ pool, rows, onTake }: Props): ReactNode {
           row.allocated_to
         ),
     },
-    { title: t('about'), looks: 'quiet', cell: row => !isFree(row) && row.description },
+    { title: t('about'), cellClass: 'quiet', cell: row => !isFree(row) && row.description },
     {
       title: t('since'),
-      looks: 'quiet since',
+      cellClass: 'quiet since',
       cell: row => !isFree(row) && timeOf(row.allocated_at),
     },
     rows.some(row => !isFree(row) && row.expires_at) && {
       title: t('untilHead'),
-      looks: 'quiet titled',
+      cellClass: 'quiet titled',
       cell: row => !isFree(row) && row.expires_at && timeOf(row.expires_at),
     },
     {
       title: t('release'),
-      looks: 'right deed',
+      cellClass: 'right deed',
       cell: row =>
         isFree(row)
-          ? mayTake && (
-              <button type="button" className="take" onClick={() => onTake(row)}>
+          ? mayAllocate && (
+              <button type="button" className="take" onClick={() => onPickFree(row)}>
                 {t('takeValue', { value: row.next })}
               </button>
             )

@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { ConfirmByName } from '../parts/Final'
-import { Choice, Field, Form, type Typed } from '../parts/Form'
+import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import {
   changePool,
   deletePool,
   type IpPool,
   type NumberPool,
-  type PoolFacts,
+  type PoolFields,
   type Strategy,
   strategiesFor,
 } from './pools'
@@ -24,8 +24,8 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
   // Compare with the pool as it was when the form opened, so saving does not revert other users' changes.
   const [{ name, description, ...rest }] = useState(pool)
   const strategy = 'cidr' in rest ? (rest.strategy ?? 'first') : undefined
-  const before: PoolFacts = { description, ...(strategy && { strategy }) }
-  const save = async (typed: Typed): Promise<void> => {
+  const before: PoolFields = { description, ...(strategy && { strategy }) }
+  const save = async (typed: FieldReader): Promise<void> => {
     const text = typed('description') || null
     const order = typed('strategy') as Strategy
     const changed = {

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Choice, Field, Form, type Typed } from '../parts/Form'
+import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { kindNames, makePool, type NumberKind, strategiesFor } from './pools'
+import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
 
 /** Default ranges: the widest for each kind, except route targets and distinguishers, where nobody needs them all. */
 const ranges: { readonly [kind in NumberKind]: readonly [first: string, last: string] } = {
@@ -18,28 +18,28 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
   const [cidr, setCidr] = useState('')
   const type = cidr.includes(':') ? 'ipv6' : 'ipv4'
   const hasAdministrator = kind === 'rt' || kind === 'rd'
-  const make = async (typed: Typed): Promise<void> => {
+  const create = async (typed: FieldReader): Promise<void> => {
     const common = { name: typed('name'), description: typed('description') || null }
     if (kind === 'ip') {
       const strategy = typed('strategy')
-      await makePool('ip', { ...common, cidr: typed('cidr'), pool_type: type, strategy })
+      await createPool('ip', { ...common, cidr: typed('cidr'), pool_type: type, strategy })
     } else {
-      const of = typed('admin_value')
+      const adminValue = typed('admin_value')
       const body = {
         ...common,
         kind,
         range_start: Number(typed('range_start')),
         range_end: Number(typed('range_end')),
-        ...(of && { admin_value: of }),
-        ...(hasAdministrator && { format_type: formatOf(of) }),
+        ...(adminValue && { admin_value: adminValue }),
+        ...(hasAdministrator && { format_type: formatOf(adminValue) }),
       }
-      await makePool('number', body)
+      await createPool('number', body)
     }
     go(`pools/${kind === 'ip' ? 'ip' : 'number'}/${encodeURIComponent(common.name)}`)
   }
   return (
     <Panel title={t('newPool')} onClose={onClose}>
-      <Form button={t('create')} onCancel={onClose} send={make}>
+      <Form button={t('create')} onCancel={onClose} send={create}>
         <Choice
           label={t('givesOut')}
           value={kind}

@@ -30,15 +30,15 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const end = useRef<HTMLDivElement>(null)
   const [isEditing, setEditing] = useState(false)
   /** A specific number to allocate; empty for the next free one. */
-  const [wanted, setWanted] = useState('')
-  const whom = useRef<HTMLInputElement>(null)
+  const [requestedValue, setRequestedValue] = useState('')
+  const ownerInput = useRef<HTMLInputElement>(null)
   const path = `api/v1/${family}-pools/${encodeURIComponent(name)}`
   const key = [...poolsKey, family, name]
-  const mayTake = useMay('allocate')
+  const mayAllocate = useMay('allocate')
   // Fetching a single IP pool would return all its blocks, so look it up in the pool list instead.
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools', family === 'ip')
   const numberPool = useData<NumberPool>(key, path, family === 'number')
-  const pool = ipPools?.find(each => each.name === name) ?? numberPool
+  const pool = ipPools?.find(ipPool => ipPool.name === name) ?? numberPool
   const pages = useLongList<readonly Claim[] | Blocks>(
     [...key, 'claims'],
     `${path}/allocations`,
@@ -59,23 +59,23 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
       }
     >
       {pool && <Facts pool={pool} onEdit={() => setEditing(true)} />}
-      {mayTake && pool && free > 0 && (
+      {mayAllocate && pool && free > 0 && (
         <TakeNext
           family={family}
           pool={pool}
           last={claims?.at(-1)?.value}
-          wanted={wanted}
-          onWant={setWanted}
-          whom={whom}
+          requestedValue={requestedValue}
+          onRequestValue={setRequestedValue}
+          ownerInput={ownerInput}
         />
       )}
       {rows && rows.length > 0 && (
         <ClaimList
           pool={{ family, name }}
           rows={rows}
-          onTake={({ next }) => {
-            setWanted(next)
-            whom.current?.focus()
+          onPickFree={({ next }) => {
+            setRequestedValue(next)
+            ownerInput.current?.focus()
           }}
         />
       )}

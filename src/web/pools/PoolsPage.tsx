@@ -22,16 +22,16 @@ type Row = {
   readonly to: string
   readonly name: string
   readonly kind: string
-  readonly holds: string
-  readonly about: string | null
+  readonly range: string
+  readonly description: string | null
   readonly free: number
-  readonly all: number
+  readonly total: number
 }
 
 const NEARLY_FULL = 0.85
 
 export function PoolsPage({ rest }: PageProps): ReactNode {
-  const mayMake = useMay('update')
+  const mayCreate = useMay('update')
   const ip = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
   const numbers = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
   // Listing regions requires sign-in, so skip the request and hide the link for anonymous users.
@@ -53,7 +53,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
     <SummaryPage
       title={t('pools')}
       sentence={sentence}
-      panel={mayMake && rest === 'new' && <NewPool onClose={() => go('pools')} />}
+      panel={mayCreate && rest === 'new' && <NewPool onClose={() => go('pools')} />}
     >
       {regions && regions.pagination.total_count > 0 && (
         <p className="way">
@@ -61,7 +61,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
         </p>
       )}
       <div className="bar">
-        {mayMake && (
+        {mayCreate && (
           <Button leftSection={<Icon name="plus" />} onClick={() => go('pools/new')}>
             {t('newPool')}
           </Button>
@@ -85,28 +85,39 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
   )
 }
 
-function ipRow({ name, cidr, description, available_count: free, usable_addresses: all }: IpPool) {
+function ipRow({
+  name,
+  cidr,
+  description,
+  available_count: free,
+  usable_addresses: total,
+}: IpPool) {
   const to = `pools/ip/${encodeURIComponent(name)}`
-  return { to, name, kind: t('ipBlocks'), holds: cidr, about: description, free, all }
+  return { to, name, kind: t('ipBlocks'), range: cidr, description, free, total }
 }
 
 function numberRow(pool: NumberPool): Row {
-  const { name, kind, description: about, available_count: free, total_values: all } = pool
+  const { name, kind, description, available_count: free, total_values: total } = pool
   const to = `pools/number/${encodeURIComponent(name)}`
-  return { to, name, kind: t(kindNames[kind]), holds: rangeOf(pool), about, free, all }
+  return { to, name, kind: t(kindNames[kind]), range: rangeOf(pool), description, free, total }
 }
 
 /** "100–899", "64512:1–5000" */
-export function rangeOf({ kind, admin_value: of, range_start, range_end }: NumberPool): string {
+export function rangeOf({
+  kind,
+  admin_value: adminValue,
+  range_start,
+  range_end,
+}: NumberPool): string {
   const range = `${range_start}–${range_end}`
-  return of && (kind === 'rt' || kind === 'rd') ? `${of}:${range}` : range
+  return adminValue && (kind === 'rt' || kind === 'rd') ? `${adminValue}:${range}` : range
 }
 
-const isNearlyFull = ({ free, all }: Row): boolean => free <= all * (1 - NEARLY_FULL)
+const isNearlyFull = ({ free, total }: Row): boolean => free <= total * (1 - NEARLY_FULL)
 
 /** Returns "<1 %" rather than rounding a non-zero share down to 0. */
-function percentOf(part: number, all: number): string {
-  const percent = (100 * part) / all
+function percentOf(part: number, total: number): string {
+  const percent = (100 * part) / total
   return `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`
 }
 
@@ -120,16 +131,16 @@ const columns = (): Column<Row>[] => [
     ),
   },
   { title: t('kind'), cell: ({ kind }) => kind },
-  { title: t('holds'), looks: 'mono', cell: ({ holds }) => holds },
-  { title: t('about'), looks: 'quiet', cell: ({ about }) => about },
+  { title: t('holds'), cellClass: 'mono', cell: ({ range }) => range },
+  { title: t('about'), cellClass: 'quiet', cell: ({ description }) => description },
   {
     title: t('taken'),
-    looks: 'right num',
+    cellClass: 'right num',
     cell: row => (
       <span className={isNearlyFull(row) ? 'soon-word' : ''}>
-        {percentOf(row.all - row.free, row.all)}
+        {percentOf(row.total - row.free, row.total)}
       </span>
     ),
   },
-  { title: t('free'), looks: 'right num', cell: ({ free }) => count(free) },
+  { title: t('free'), cellClass: 'right num', cell: ({ free }) => count(free) },
 ]

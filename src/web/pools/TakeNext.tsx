@@ -1,9 +1,9 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
 import { t } from '../look/words'
-import { Choice, Field, Form, type Typed } from '../parts/Form'
+import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { type IpPool, type NumberPool, poolsKey, take } from './pools'
+import { allocate, type IpPool, type NumberPool, poolsKey } from './pools'
 
 type Props = {
   readonly family: 'ip' | 'number'
@@ -11,17 +11,24 @@ type Props = {
   /** The previous allocation. Its prefix length is the default for the next block. */
   readonly last: string | undefined
   /** A specific number to allocate; empty for the next free one. */
-  readonly wanted: string
-  readonly onWant: (number: string) => void
+  readonly requestedValue: string
+  readonly onRequestValue: (number: string) => void
   /** A ref to the form's first input. */
-  readonly whom: Ref<HTMLInputElement>
+  readonly ownerInput: Ref<HTMLInputElement>
 }
 
-/** What an unused pool proposes, where it is large enough: a LAN, or else a link. */
+/** Default prefix lengths for an empty pool: a LAN if it fits, otherwise a point-to-point link. */
 const USUAL_LENGTHS = { ipv4: [24, 30], ipv6: [64, 127] }
 
 /** The allocation form. Its button shows the value that will be allocated. */
-export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): ReactNode {
+export function TakeNext({
+  family,
+  pool,
+  last,
+  requestedValue,
+  onRequestValue,
+  ownerInput,
+}: Props): ReactNode {
   const { name } = pool
   const lengths = 'cidr' in pool ? lengthsIn(pool.cidr) : []
   const [chosen, setChosen] = useState<string>()
@@ -29,27 +36,27 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
   const length =
     chosen ??
     last?.split('/')[1] ??
-    String(usual.find(each => lengths.includes(each)) ?? lengths.at(-1))
+    String(usual.find(prefixLength => lengths.includes(prefixLength)) ?? lengths.at(-1))
   const block = useData<{ cidr: string | null }>(
     [...poolsKey, 'next', name, length],
     `api/v1/ip-pools/${encodeURIComponent(name)}/next?prefix_length=${length}`,
     family === 'ip',
   )
-  const next = 'cidr' in pool ? block?.cidr : wanted || pool.next_free
-  const send = async (typed: Typed, form: HTMLFormElement): Promise<void> => {
+  const next = 'cidr' in pool ? block?.cidr : requestedValue || pool.next_free
+  const send = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
     const hours = Number(typed('ttl_hours'))
-    await take(
+    await allocate(
       { family, name },
       {
         allocated_to: typed('allocated_to') || null,
         ...(lengths.length > 0 && { prefix_length: Number(length) }),
         ...(hours > 0 && { ttl_hours: hours }),
-        ...(wanted && { value: wanted }),
+        ...(requestedValue && { value: requestedValue }),
         ...(typed('name') && { name: typed('name') }),
       },
     )
     form.reset()
-    onWant('')
+    onRequestValue('')
   }
   return (
     <Form
@@ -57,7 +64,7 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
       button={next ? t('takeValue', { value: next }) : t('takeNext')}
       send={send}
     >
-      <Field name="allocated_to" ref={whom} label={t('forWhom')} autoFocus />
+      <Field name="allocated_to" ref={ownerInput} label={t('forWhom')} autoFocus />
       {'cidr' in pool ? (
         <>
           <Choice
@@ -65,7 +72,7 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
             label={t('size')}
             value={length}
             onChange={setChosen}
-            options={lengths.map(each => [String(each), `/${each}`])}
+            options={lengths.map(prefixLength => [String(prefixLength), `/${prefixLength}`])}
           />
           <Choice
             name="ttl_hours"
@@ -81,8 +88,8 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
             name="value"
             label={t('number')}
             placeholder={pool.next_free ?? ''}
-            value={wanted}
-            onChange={event => onWant(event.currentTarget.value.trim())}
+            value={requestedValue}
+            onChange={event => onRequestValue(event.currentTarget.value.trim())}
             classNames={{ input: 'mono' }}
           />
           {pool.kind === 'vlan' && <Field name="name" label={t('name')} />}
@@ -93,7 +100,7 @@ export function TakeNext({ family, pool, last, wanted, onWant, whom }: Props): R
 }
 
 function lengthsIn(cidr: string): number[] {
-  const own = Number(cidr.split('/')[1])
+  const poolLength = Number(cidr.split('/')[1])
   const longest = cidr.includes(':') ? 128 : 32
-  return Array.from({ length: longest - own }, (_, index) => own + 1 + index)
+  return Array.from({ length: longest - poolLength }, (_, index) => poolLength + 1 + index)
 }

@@ -67,10 +67,10 @@ const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: poolsK
 const urlOf = (family: 'ip' | 'number', name: string): string =>
   `api/v1/${family}-pools/${encodeURIComponent(name)}`
 
-type Given = { readonly value?: string; readonly allocated_cidr?: string }
+type Allocated = { readonly value?: string; readonly allocated_cidr?: string }
 
 export type PoolRef = { readonly family: 'ip' | 'number'; readonly name: string }
-type Wanted = {
+type AllocateRequest = {
   readonly allocated_to: string | null
   readonly name?: string
   /** IP pools only. */
@@ -81,20 +81,20 @@ type Wanted = {
 }
 
 /** Allocates a value and copies it to the clipboard, as for addresses. @throws Refusal */
-export async function take({ family, name }: PoolRef, body: Wanted): Promise<void> {
-  const to = body.allocated_to
-  const made = await call<Given>('POST', `${urlOf(family, name)}/allocate`, body)
-  const value = made.value ?? made.allocated_cidr ?? ''
+export async function allocate({ family, name }: PoolRef, body: AllocateRequest): Promise<void> {
+  const owner = body.allocated_to
+  const allocated = await call<Allocated>('POST', `${urlOf(family, name)}/allocate`, body)
+  const value = allocated.value ?? allocated.allocated_cidr ?? ''
   const isCopied = await copy(value)
-  const message = to ? t('belongsTo', { ip: value, name: to }) : t('isYours', { ip: value })
+  const message = owner ? t('belongsTo', { ip: value, name: owner }) : t('isYours', { ip: value })
   showNotice(isCopied ? `${message} ${t('copied')}` : message, async () => {
-    await giveBack(family, name, value)
+    await releaseValue(family, name, value)
     await refresh()
   })
   await refresh()
 }
 
-const giveBack = (family: 'ip' | 'number', name: string, value: string): Promise<void> =>
+const releaseValue = (family: 'ip' | 'number', name: string, value: string): Promise<void> =>
   call(
     'POST',
     `${urlOf(family, name)}/release`,
@@ -104,14 +104,14 @@ const giveBack = (family: 'ip' | 'number', name: string, value: string): Promise
 export async function release(
   family: 'ip' | 'number',
   name: string,
-  { value, name: called, allocated_to, description }: Claim,
+  { value, name: claimName, allocated_to, description }: Claim,
 ): Promise<void> {
   const block = family === 'ip' ? await allocationOf(value) : undefined
-  await giveBack(family, name, value)
+  await releaseValue(family, name, value)
   showNotice(t('isReleased', { ip: value }), async () => {
     if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
     else {
-      const body = { value, name: called, allocated_to, description }
+      const body = { value, name: claimName, allocated_to, description }
       await call('POST', `${urlOf(family, name)}/allocate`, body)
     }
     await refresh()
@@ -128,15 +128,15 @@ async function allocationOf(cidr: string): Promise<Allocation | undefined> {
   return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
 }
 
-export type PoolFacts = { readonly description: string | null; readonly strategy?: Strategy }
+export type PoolFields = { readonly description: string | null; readonly strategy?: Strategy }
 
 export async function changePool(
   { family, name }: PoolRef,
-  before: PoolFacts,
-  changed: Partial<PoolFacts>,
+  before: PoolFields,
+  changed: Partial<PoolFields>,
 ): Promise<void> {
   const path = urlOf(family, name)
-  const names = Object.keys(changed) as (keyof PoolFacts)[]
+  const names = Object.keys(changed) as (keyof PoolFields)[]
   await call('PATCH', path, changed)
   showNotice(t('isSaved', { name }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(field => [field, before[field]])))
@@ -147,7 +147,7 @@ export async function changePool(
 
 type NewPool = { readonly name: string; readonly [field: string]: unknown }
 
-export async function makePool(family: 'ip' | 'number', body: NewPool): Promise<void> {
+export async function createPool(family: 'ip' | 'number', body: NewPool): Promise<void> {
   await call('POST', `api/v1/${family}-pools`, body)
   showNotice(t('isMade', { name: body.name }), async () => {
     await call('DELETE', urlOf(family, body.name))

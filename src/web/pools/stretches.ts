@@ -2,16 +2,16 @@
 import type { Claim, NumberPool } from './pools'
 
 /** A run of consecutive free numbers. */
-export type Stretch = {
+export type FreeRange = {
   readonly count: number
   /** The first number in the run. */
   readonly next: string
   /** Display text: "704–709", "64512:7". */
   readonly value: string
 }
-export type Row = Claim | Stretch
+export type Row = Claim | FreeRange
 
-export const isFree = (row: Row): row is Stretch => 'next' in row
+export const isFree = (row: Row): row is FreeRange => 'next' in row
 
 const numberIn = ({ value }: Claim): number => Number(value.split(':').at(-1))
 
@@ -20,13 +20,13 @@ const numberIn = ({ value }: Claim): number => Number(value.split(':').at(-1))
  * the range, returns only the claims, in allocation order.
  */
 export function withFree(claims: readonly Claim[], pool: NumberPool): readonly Row[] {
-  const { range_start: start, range_end: end, total_values: all, allocated_count: taken } = pool
-  if (claims.length !== taken || pool.available_count !== all - taken) return claims
-  const of = pool.kind === 'rt' || pool.kind === 'rd' ? `${pool.admin_value}:` : ''
+  const { range_start: start, range_end: end, total_values: total, allocated_count: taken } = pool
+  if (claims.length !== taken || pool.available_count !== total - taken) return claims
+  const prefix = pool.kind === 'rt' || pool.kind === 'rd' ? `${pool.admin_value}:` : ''
   const rows: Row[] = []
   let next = start
   const addFree = (last: number): void => {
-    const first = `${of}${next}`
+    const first = `${prefix}${next}`
     const value = last === next ? first : `${first}–${last}`
     if (last >= next) rows.push({ count: last - next + 1, next: first, value })
   }

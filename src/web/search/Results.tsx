@@ -6,16 +6,16 @@ import type { Result } from './find'
 
 type Props = {
   readonly results: readonly Result[]
-  readonly at: number
-  readonly onAt: (index: number) => void
+  readonly activeIndex: number
+  readonly onActivate: (index: number) => void
   readonly onChoose: (result: Result) => void
 }
 
-export function Results({ results, at, onAt, onChoose }: Props): ReactNode {
+export function Results({ results, activeIndex, onActivate, onChoose }: Props): ReactNode {
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    list.current?.querySelector(`#found-${at}`)?.scrollIntoView({ block: 'nearest' })
-  }, [at])
+    list.current?.querySelector(`#found-${activeIndex}`)?.scrollIntoView({ block: 'nearest' })
+  }, [activeIndex])
   return (
     <div ref={list} id="found" role="listbox" tabIndex={-1} aria-label={t('results')}>
       {results.map((result, index) => (
@@ -25,19 +25,19 @@ export function Results({ results, at, onAt, onChoose }: Props): ReactNode {
               {t(result.group)}
             </p>
           )}
-          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the field above hears the keys */}
+          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the search input handles the keyboard */}
           <div
             id={`found-${index}`}
             role="option"
-            aria-selected={index === at}
+            aria-selected={index === activeIndex}
             tabIndex={-1}
-            onPointerMove={() => onAt(index)}
+            onPointerMove={() => onActivate(index)}
             onClick={() => onChoose(result)}
           >
             {result.state ? <Swatch state={result.state} /> : <i className="strip-mark" />}
-            <span className="mono cut">{result.place}</span>
+            <span className="mono cut">{result.address}</span>
             <b className="cut">{result.name}</b>
-            <span className="quiet cut grow">{result.more}</span>
+            <span className="quiet cut grow">{result.details}</span>
             {result.free !== undefined && (
               <span className="num quiet">{t('nFree', { n: result.free })}</span>
             )}

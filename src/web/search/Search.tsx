@@ -11,7 +11,7 @@ import { t } from '../look/words'
 import { type Result, searchQuery } from './find'
 import { Results } from './Results'
 
-const TYPING_MS = 60
+const DEBOUNCE_MS = 60
 
 /** The dialog stays mounted, because mounting it on open would lose the first keystrokes. */
 export function Search(): ReactNode {
@@ -19,12 +19,12 @@ export function Search(): ReactNode {
   const input = useRef<HTMLInputElement>(null)
   const isPhone = useScreen('phone')
   const [text, setText] = useState('')
-  const [at, setAt] = useState(0)
-  const asked = useDebounced(text.trim(), TYPING_MS)
+  const [activeIndex, setActiveIndex] = useState(0)
+  const debouncedText = useDebounced(text.trim(), DEBOUNCE_MS)
   const isIndexing = indexing.use()
   const { data: results = [], isFetching } = useQuery({
-    ...searchQuery(asked),
-    placeholderData: before => (asked === '' ? [] : before),
+    ...searchQuery(debouncedText),
+    placeholderData: before => (debouncedText === '' ? [] : before),
   })
 
   const open = (): void => {
@@ -33,15 +33,15 @@ export function Search(): ReactNode {
   }
   const close = (): void => dialog.current?.close()
   useEffect(() => {
-    const listen = (event: globalThis.KeyboardEvent): void => {
+    const onGlobalKeyDown = (event: globalThis.KeyboardEvent): void => {
       const isCommand = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
       if (!isCommand && (event.key !== '/' || isField(event.target))) return
       event.preventDefault()
       dialog.current?.showModal()
       input.current?.select()
     }
-    addEventListener('keydown', listen)
-    return () => removeEventListener('keydown', listen)
+    addEventListener('keydown', onGlobalKeyDown)
+    return () => removeEventListener('keydown', onGlobalKeyDown)
   }, [])
 
   const choose = (result: Result | undefined): void => {
@@ -51,16 +51,16 @@ export function Search(): ReactNode {
   }
   /** Opens a result for the current text, waiting for the response if necessary. */
   const enter = async (): Promise<void> => {
-    const isShown = asked === text.trim() && results.length > 0
+    const isShown = debouncedText === text.trim() && results.length > 0
     const found = isShown
       ? results
       : await client.fetchQuery(searchQuery(text.trim())).catch(() => [])
-    choose(found[isShown ? at : 0])
+    choose(found[isShown ? activeIndex : 0])
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
-    if (event.key === 'ArrowDown') setAt(Math.min(results.length - 1, at + 1))
-    else if (event.key === 'ArrowUp') setAt(Math.max(0, at - 1))
+    if (event.key === 'ArrowDown') setActiveIndex(Math.min(results.length - 1, activeIndex + 1))
+    else if (event.key === 'ArrowUp') setActiveIndex(Math.max(0, activeIndex - 1))
     else if (event.key === 'Enter') void enter()
     else return
     event.preventDefault()
@@ -81,22 +81,27 @@ export function Search(): ReactNode {
             role="combobox"
             aria-expanded={results.length > 0}
             aria-controls="found"
-            aria-activedescendant={results[at] && `found-${at}`}
+            aria-activedescendant={results[activeIndex] && `found-${activeIndex}`}
             aria-label={t('searchFor')}
             autoComplete="off"
             spellCheck={false}
             value={text}
             onChange={event => {
               setText(event.currentTarget.value)
-              setAt(0)
+              setActiveIndex(0)
             }}
             onKeyDown={onKeyDown}
           />
         </label>
-        <Results results={results} at={at} onAt={setAt} onChoose={choose} />
-        {asked !== '' && results.length === 0 && (isIndexing || !isFetching) && (
+        <Results
+          results={results}
+          activeIndex={activeIndex}
+          onActivate={setActiveIndex}
+          onChoose={choose}
+        />
+        {debouncedText !== '' && results.length === 0 && (isIndexing || !isFetching) && (
           <p className="nothing" role="status">
-            {isIndexing ? t('indexing') : t('nobodyHas', { text: asked })}
+            {isIndexing ? t('indexing') : t('nobodyHas', { text: debouncedText })}
           </p>
         )}
       </dialog>

@@ -23,15 +23,15 @@ export type Result = {
   readonly group: 'addresses' | 'networks' | 'giveNext'
   /** The path to open when the result is chosen. */
   readonly to: string
-  readonly place: string
+  readonly address: string
   readonly name: string
-  readonly more: string
+  readonly details: string
   readonly state: State | undefined
   readonly free: number | undefined
 }
 
 const LIMIT = 16
-const GIVE_MAX = 3
+const SHORTCUTS_MAX = 3
 /** Limits network results, so the shortcuts below them stay visible. */
 const NETWORKS_MAX = 8
 
@@ -56,7 +56,7 @@ function resultsOf(found: readonly Found[]): readonly Result[] {
     ...networks.slice(0, NETWORKS_MAX).map(network => networkResult(network, 'networks')),
     ...networks
       .filter(({ free = 0 }) => free > 0)
-      .slice(0, GIVE_MAX)
+      .slice(0, SHORTCUTS_MAX)
       .map(network => networkResult(network, 'giveNext')),
   ]
 }
@@ -71,9 +71,9 @@ function addressResult(found: Found): Result {
     key: `${network_id} ${ip}`,
     group: 'addresses',
     to: `networks/${network_id}?a=${ip}`,
-    place: ip,
+    address: ip,
     name: taken?.hostname ?? taken?.description ?? (taken?.state === 'gateway' ? t('gateway') : ''),
-    more: [description ?? cidr, whereOf(found)].filter(Boolean).join(', '),
+    details: [description ?? cidr, whereOf(found)].filter(Boolean).join(', '),
     state: taken?.state ?? 'free',
     free: undefined,
   }
@@ -85,9 +85,9 @@ function networkResult(found: Found, group: 'networks' | 'giveNext'): Result {
     key: `${group} ${network_id}`,
     group,
     to: `networks/${network_id}${group === 'giveNext' ? '?a=next' : ''}`,
-    place: cidr,
+    address: cidr,
     name: description ?? '',
-    more: whereOf(found),
+    details: whereOf(found),
     state: group === 'giveNext' ? 'free' : undefined,
     free: group === 'networks' ? free : undefined,
   }

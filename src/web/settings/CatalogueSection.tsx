@@ -5,7 +5,7 @@ import { Icon } from '../look/Icon'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
-import { Form, type Typed } from '../parts/Form'
+import { type FieldReader, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -16,7 +16,7 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   /** Its URL path under settings/. */
   readonly to: string
   readonly catalogue: Catalogue<Row>
-  readonly words: {
+  readonly labels: {
     readonly title: string
     readonly add: string
     readonly sentence: (n: number) => string
@@ -25,16 +25,16 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   readonly nameOf: (row: Row) => string
   /** Renders the form fields; `row` is undefined for a new entry. */
   readonly fields: (row: Row | undefined) => ReactNode
-  readonly read: (typed: Typed) => Readonly<Record<string, unknown>>
+  readonly read: (typed: FieldReader) => Readonly<Record<string, unknown>>
 }
 
 /** A list with a side panel for creating, editing and deleting entries. */
 export function CatalogueSection<Row extends { readonly id: number | string }>({
-  picked,
+  selectedId,
   sections,
   to,
   catalogue,
-  words,
+  labels,
   columns,
   nameOf,
   fields,
@@ -42,20 +42,20 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
 }: Props<Row>): ReactNode {
   const mayChange = useMay('update')
   // Some API surfaces wrap their lists in `{ data }`.
-  const answer = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
-  const rows = answer && 'data' in answer ? answer.data : answer
-  const row = rows?.find(({ id }) => String(id) === picked)
+  const response = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
+  const rows = response && 'data' in response ? response.data : response
+  const row = rows?.find(({ id }) => String(id) === selectedId)
   const close = (): void => go(`settings/${to}`)
-  const save = async (typed: Typed): Promise<void> => {
-    await (row ? catalogue.change(row, read(typed)) : catalogue.make(read(typed)))
+  const save = async (typed: FieldReader): Promise<void> => {
+    await (row ? catalogue.change(row, read(typed)) : catalogue.create(read(typed)))
     close()
   }
   const remove = async (): Promise<void> => {
     if (row) await catalogue.remove(row)
     close()
   }
-  const panel = mayChange && (row || picked === 'new') && (
-    <Panel key={picked} title={row ? nameOf(row) : words.add} onClose={close}>
+  const panel = mayChange && (row || selectedId === 'new') && (
+    <Panel key={selectedId} title={row ? nameOf(row) : labels.add} onClose={close}>
       <Form
         send={save}
         button={t(row ? 'save' : 'create')}
@@ -67,25 +67,25 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   )
   return (
     <SummaryPage
-      title={words.title}
-      sentence={rows ? words.sentence(rows.length) : words.title}
+      title={labels.title}
+      sentence={rows ? labels.sentence(rows.length) : labels.title}
       panel={panel}
     >
       {sections}
       {mayChange && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => go(`settings/${to}/new`)}>
-            {words.add}
+            {labels.add}
           </Button>
         </div>
       )}
       {rows && rows.length > 0 && (
         <List
-          label={words.title}
+          label={labels.title}
           rows={rows}
           columns={columns}
           keyOf={({ id }) => id}
-          isPicked={each => each === row}
+          isSelected={candidate => candidate === row}
         />
       )}
     </SummaryPage>

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { wordsIn } from '../look/Form'
+import { splitList } from '../look/Form'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
 import { Choice, Field, Tick } from '../parts/Form'
@@ -23,7 +23,7 @@ const types = {
   boolean: 'typeYesNo',
   select: 'typeChoice',
 } as const
-const owners = { ip: 'ofAddresses', subnet: 'ofNetworks' } as const
+const entityLabels = { ip: 'ofAddresses', subnet: 'ofNetworks' } as const
 
 const customFields = new Catalogue<CustomField>(
   'api/custom-fields',
@@ -47,7 +47,7 @@ function Type({ field }: { readonly field: CustomField | undefined }): ReactNode
         label={t('kind')}
         value={type}
         onChange={setType}
-        options={Object.entries(types).map(([each, name]) => [each, t(name)])}
+        options={Object.entries(types).map(([fieldType, name]) => [fieldType, t(name)])}
       />
       {type === 'select' && (
         <Field
@@ -67,7 +67,7 @@ export function Fields(props: SectionProps): ReactNode {
       {...props}
       to="fields"
       catalogue={customFields}
-      words={{
+      labels={{
         title: t('fields'),
         add: t('newField'),
         sentence: n => (n === 0 ? t('noFields') : t('fieldsSentence', { n })),
@@ -82,13 +82,13 @@ export function Fields(props: SectionProps): ReactNode {
             </Link>
           ),
         },
-        { title: t('ofWhat'), cell: ({ entity_type: type }) => t(owners[type]) },
+        { title: t('ofWhat'), cell: ({ entity_type: type }) => t(entityLabels[type]) },
         {
           title: t('kind'),
           cell: ({ field_type: type, field_options: options }) =>
             options ? options.join(', ') : t(types[type]),
         },
-        { title: t('required'), cell: ({ is_required: is }) => is && t('yes') },
+        { title: t('required'), cell: ({ is_required: isRequired }) => isRequired && t('yes') },
       ]}
       fields={field => (
         <>
@@ -103,7 +103,7 @@ export function Fields(props: SectionProps): ReactNode {
             <Choice
               name="entity_type"
               label={t('ofWhat')}
-              options={Object.entries(owners).map(([type, name]) => [type, t(name)])}
+              options={Object.entries(entityLabels).map(([type, name]) => [type, t(name)])}
             />
           )}
           <Type field={field} />
@@ -111,10 +111,10 @@ export function Fields(props: SectionProps): ReactNode {
         </>
       )}
       read={typed => {
-        const options = wordsIn(typed('field_options'))
-        const of = typed('entity_type')
+        const options = splitList(typed('field_options'))
+        const entityType = typed('entity_type')
         return {
-          ...(of && { entity_type: of }),
+          ...(entityType && { entity_type: entityType }),
           field_name: typed('field_name'),
           field_type: typed('field_type'),
           is_required: typed('is_required') !== '',

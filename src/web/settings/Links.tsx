@@ -12,12 +12,12 @@ import { useAllPages } from '../parts/useAllPages'
 import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
 import type { SectionProps } from './SettingsPage'
 
-export function Links({ picked, sections }: SectionProps): ReactNode {
+export function Links({ selectedId, sections }: SectionProps): ReactNode {
   const isAdmin = useMay('admin')
   const path = `ipam/shares${isAdmin ? '?all=true' : ''}`
   const links = useAllPages<PublicLink>(linksKey, path, 'shares')
   const open = links?.filter(({ is_active }) => is_active).length
-  const link = links?.find(({ share_id }) => share_id === picked)
+  const link = links?.find(({ share_id }) => share_id === selectedId)
   const close = (): void => go('settings/links')
   return (
     <SummaryPage
@@ -27,7 +27,7 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
       }
       panel={
         link && (
-          <Panel key={picked} title={nameOf(link)} onClose={close}>
+          <Panel key={selectedId} title={nameOf(link)} onClose={close}>
             <Snippet label={t('link')} text={pageOf(link)} />
             <ActionButton
               work={async () => {
@@ -48,7 +48,7 @@ export function Links({ picked, sections }: SectionProps): ReactNode {
           rows={links}
           columns={columns()}
           keyOf={({ share_id }) => share_id}
-          isPicked={row => row === link}
+          isSelected={row => row === link}
         />
       )}
     </SummaryPage>
@@ -70,12 +70,12 @@ const columns = (): Column<PublicLink>[] => [
   { title: t('madeBy'), cell: ({ created_by }) => created_by },
   {
     title: t('openedHead'),
-    looks: 'quiet titled',
+    cellClass: 'quiet titled',
     cell: ({ view_count: n }) => (n > 0 ? t('nTimes', { n }) : '–'),
   },
   {
     title: t('endsHead'),
-    looks: 'quiet',
+    cellClass: 'quiet',
     cell: ({ expires_at: time, is_active: isOpen }) =>
       isOpen ? (
         <time dateTime={time} title={exactTime(time)}>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { showError, showNotice } from '../look/Notice'
 import { type TextKey, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import type { SectionProps } from './SettingsPage'
 import { changeSettings, type SystemSettings, sendTestMail, useSystemSettings } from './system'
@@ -20,7 +20,7 @@ const fields = [
 export function Mail({ sections }: SectionProps): ReactNode {
   const settings = useSystemSettings()
   const { alert_email: to, smtp_host: host } = settings ?? {}
-  const save = async (typed: Typed): Promise<void> => {
+  const save = async (typed: FieldReader): Promise<void> => {
     if (!settings) return
     const changed = fields
       .map(({ name }) => [name, typed(name)] as const)

@@ -4,14 +4,14 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import { now } from '../api/clock'
 import { type TextKey, t } from '../look/words'
-import { Choice, Field, Form, type Typed } from '../parts/Form'
+import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
 import { type Token, tokensKey } from './Tokens'
 
 const DAY_MS = 86_400_000
-const lengths: readonly (readonly [days: string, name: TextKey])[] = [
+const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
   ['', 'noEnd'],
   ['1', 'oneDay'],
   ['30', 'oneMonth'],
@@ -20,17 +20,17 @@ const lengths: readonly (readonly [days: string, name: TextKey])[] = [
 
 export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [token, setToken] = useState('')
-  const make = async (typed: Typed): Promise<void> => {
+  const create = async (typed: FieldReader): Promise<void> => {
     const days = Number(typed('days'))
     const from = typed('ip_restrictions')
       .split(/[,，\s]+/)
       .filter(Boolean)
-    const made = await call<Token & { token: string }>('POST', 'api/auth/permanent-tokens', {
+    const created = await call<Token & { token: string }>('POST', 'api/auth/permanent-tokens', {
       description: typed('description') || null,
       ip_restrictions: from,
       expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
     })
-    setToken(made.token)
+    setToken(created.token)
     await client.invalidateQueries({ queryKey: tokensKey })
   }
   if (token)
@@ -41,7 +41,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
         <h3>curl</h3>
         <Snippet label="curl" text={curlSnippet(token)} />
         <h3>Python</h3>
-        <Snippet label="Python" isProgram text={pythonSnippet(token)} />
+        <Snippet label="Python" isCode text={pythonSnippet(token)} />
         <h3>Ansible (netbox.netbox)</h3>
         <Snippet label="Ansible" text={ansibleSnippet(token)} />
         <h3>Terraform (e-breuninger/netbox)</h3>
@@ -52,12 +52,12 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
   return (
     <Panel title={t('newToken')} onClose={onClose}>
       <p className="quiet">{t('tokenMay')}</p>
-      <Form button={t('makeToken')} onCancel={onClose} send={make}>
+      <Form button={t('makeToken')} onCancel={onClose} send={create}>
         <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />
         <Choice
           name="days"
           label={t('endsHead')}
-          options={lengths.map(([days, name]) => [days, t(name)])}
+          options={lifetimes.map(([days, name]) => [days, t(name)])}
         />
         <Field
           name="ip_restrictions"

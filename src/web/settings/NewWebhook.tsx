@@ -3,36 +3,36 @@ import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { go } from '../look/route'
 import { t } from '../look/words'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { EventTicks } from './EventTicks'
 import { refreshWebhooks, type Webhook } from './hooks'
 
-type Made = Webhook & { readonly secret_key: string }
+type CreatedWebhook = Webhook & { readonly secret_key: string }
 
 export function NewWebhook({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const [made, setMade] = useState<Made>()
-  const make = async (typed: Typed, form: HTMLFormElement): Promise<void> => {
+  const [created, setCreated] = useState<CreatedWebhook>()
+  const create = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
     const body = {
       webhook_url: typed('webhook_url'),
       events: new FormData(form).getAll('events'),
       description: typed('description') || null,
     }
-    setMade(await call<Made>('POST', 'ipam/webhooks', body))
+    setCreated(await call<CreatedWebhook>('POST', 'ipam/webhooks', body))
     await refreshWebhooks()
   }
-  if (made)
+  if (created)
     return (
       <Panel title={t('newWebhook')} onClose={onClose}>
         <p>{t('secretOnce')}</p>
-        <Snippet label={t('secret')} text={made.secret_key} />
-        <Button onClick={() => go(`settings/webhooks/${made.webhook_id}`)}>{t('done')}</Button>
+        <Snippet label={t('secret')} text={created.secret_key} />
+        <Button onClick={() => go(`settings/webhooks/${created.webhook_id}`)}>{t('done')}</Button>
       </Panel>
     )
   return (
     <Panel title={t('newWebhook')} onClose={onClose}>
-      <Form button={t('create')} onCancel={onClose} send={make}>
+      <Form button={t('create')} onCancel={onClose} send={create}>
         <Field
           name="webhook_url"
           label={t('url')}

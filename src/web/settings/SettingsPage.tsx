@@ -19,7 +19,7 @@ import { You } from './You'
 
 export type SectionProps = {
   /** The selected item: an id, "new" or an empty string. */
-  readonly picked: string
+  readonly selectedId: string
   /** Links to all sections, above the list. */
   readonly sections: ReactNode
 }
@@ -31,7 +31,7 @@ type Section = {
   readonly needs?: Permission
 }
 
-const all: readonly Section[] = [
+const allSections: readonly Section[] = [
   { to: 'users', name: 'users', Section: Users, needs: 'admin' },
   { to: 'tokens', name: 'tokens', Section: Tokens },
   { to: 'tags', name: 'tagsHead', Section: Tags },
@@ -45,13 +45,13 @@ const all: readonly Section[] = [
 
 export function SettingsPage({ rest }: PageProps): ReactNode {
   const session = useSession()
-  const mine = all.filter(({ needs }) => !needs || may(session, needs))
-  const [first, picked = ''] = rest.split('/')
-  const here = mine.find(({ to }) => to === first) ?? (mine[0] as Section)
+  const permitted = allSections.filter(({ needs }) => !needs || may(session, needs))
+  const [first, selectedId = ''] = rest.split('/')
+  const current = permitted.find(({ to }) => to === first) ?? (permitted[0] as Section)
   const sections = (
     <nav className="sections" aria-label={t('settings')}>
-      {mine.map(({ to, name }) => (
-        <Link key={to} to={`settings/${to}`} aria-current={to === here.to ? 'page' : undefined}>
+      {permitted.map(({ to, name }) => (
+        <Link key={to} to={`settings/${to}`} aria-current={to === current.to ? 'page' : undefined}>
           {t(name)}
         </Link>
       ))}
@@ -59,7 +59,7 @@ export function SettingsPage({ rest }: PageProps): ReactNode {
   )
   return (
     <SignedIn title={t('settings')}>
-      <here.Section key={here.to} picked={picked} sections={sections} />
+      <current.Section key={current.to} selectedId={selectedId} sections={sections} />
     </SignedIn>
   )
 }

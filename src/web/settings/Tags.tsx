@@ -28,7 +28,7 @@ export function Tags(props: SectionProps): ReactNode {
       {...props}
       to="tags"
       catalogue={tags}
-      words={{
+      labels={{
         title: t('tagsHead'),
         add: t('newTag'),
         sentence: n => (n === 0 ? t('noTags') : t('tagsSentence', { n })),

@@ -27,15 +27,15 @@ export type Token = {
 export const tokensKey = ['tokens']
 const PATH = 'api/auth/permanent-tokens'
 
-export function Tokens({ picked, sections }: SectionProps): ReactNode {
+export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   const tokens = useData<{ data: Token[] }>(tokensKey, PATH)?.data
   const close = (): void => go('settings/tokens')
-  const token = tokens?.find(({ token_id }) => token_id === picked)
+  const token = tokens?.find(({ token_id }) => token_id === selectedId)
   const panel =
-    picked === 'new' ? (
+    selectedId === 'new' ? (
       <NewToken onClose={close} />
     ) : (
-      token && <TokenPanel key={picked} token={token} onClose={close} />
+      token && <TokenPanel key={selectedId} token={token} onClose={close} />
     )
   return (
     <SummaryPage
@@ -55,7 +55,7 @@ export function Tokens({ picked, sections }: SectionProps): ReactNode {
           rows={tokens}
           columns={columns()}
           keyOf={({ token_id }) => token_id}
-          isPicked={row => row === token}
+          isSelected={row => row === token}
         />
       )}
     </SummaryPage>
@@ -73,10 +73,10 @@ const columns = (): Column<Token>[] => [
       </Link>
     ),
   },
-  { title: t('beginsWith'), looks: 'mono', cell: ({ hint }) => hint },
+  { title: t('beginsWith'), cellClass: 'mono', cell: ({ hint }) => hint },
   {
     title: t('endsHead'),
-    looks: 'quiet',
+    cellClass: 'quiet',
     cell: ({ expires_at: time }) =>
       time ? (
         <time dateTime={time} title={exactTime(time)}>
@@ -86,13 +86,13 @@ const columns = (): Column<Token>[] => [
         t('noEnd')
       ),
   },
-  { title: t('onlyFrom'), looks: 'mono', cell: ({ ip_restrictions: from }) => from.join(', ') },
+  { title: t('onlyFrom'), cellClass: 'mono', cell: ({ ip_restrictions: from }) => from.join(', ') },
 ]
 
 type Props = { readonly token: Token; readonly onClose: () => void }
 
 function TokenPanel({ token, onClose }: Props): ReactNode {
-  const { token_id: id, description, hint, created_at: made } = token
+  const { token_id: id, description, hint, created_at: createdAt } = token
   const name = description || hint
   const revoke = async (): Promise<void> => {
     await call('DELETE', `${PATH}/${encodeURIComponent(id)}`)
@@ -106,7 +106,7 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
         <dt>{t('beginsWith')}</dt>
         <dd className="mono">{hint}</dd>
         <dt>{t('since')}</dt>
-        <dd title={exactTime(made)}>{when(made)}</dd>
+        <dd title={exactTime(createdAt)}>{when(createdAt)}</dd>
       </dl>
       <ConfirmByName name={name} button={t('revokeToken')} send={revoke} />
     </Panel>

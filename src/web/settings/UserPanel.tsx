@@ -61,7 +61,7 @@ type Props = { readonly user: User; readonly isMe: boolean; readonly onClose: ()
 export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
   const [password, setPassword] = useState('')
   const { username: name, is_active: isActive } = user
-  const renew = async (): Promise<void> => {
+  const resetPassword = async (): Promise<void> => {
     const next = newPassword()
     await changeUser(user, { password: next })
     setPassword(next)
@@ -91,7 +91,7 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
       )}
       {!isMe && (
         <section className="more-deeds">
-          <ActionButton work={renew}>{t('makePassword')}</ActionButton>
+          <ActionButton work={resetPassword}>{t('makePassword')}</ActionButton>
           <ActionButton work={() => changeUser(user, { is_active: !isActive })}>
             {t(isActive ? 'lockOut' : 'letIn')}
           </ActionButton>
@@ -116,7 +116,7 @@ function RoleChoice({ chosen }: { readonly chosen: Role }): ReactNode {
       name="role"
       label={t('role')}
       defaultValue={chosen}
-      options={roles.map(each => [each, `${t(roleNames[each])}: ${t(roleMeanings[each])}`])}
+      options={roles.map(role => [role, `${t(roleNames[role])}: ${t(roleMeanings[role])}`])}
     />
   )
 }

@@ -12,11 +12,11 @@ import { roleNames, type User } from './people'
 import type { SectionProps } from './SettingsPage'
 import { Invitation, UserPanel } from './UserPanel'
 
-export function Users({ picked, sections }: SectionProps): ReactNode {
+export function Users({ selectedId, sections }: SectionProps): ReactNode {
   const users = useData<{ data: User[] }>(['users'], 'api/users')?.data
   const me = useSession()?.user?.username
   const close = (): void => go('settings/users')
-  const user = users?.find(({ id }) => String(id) === picked)
+  const user = users?.find(({ id }) => String(id) === selectedId)
   const active = users?.filter(({ is_active }) => is_active) ?? []
   const admins = active.filter(({ role }) => role === 'admin').length
   return (
@@ -24,7 +24,7 @@ export function Users({ picked, sections }: SectionProps): ReactNode {
       title={t('users')}
       sentence={users ? t('usersSentence', { n: active.length, admins }) : t('users')}
       panel={
-        picked === 'new' ? (
+        selectedId === 'new' ? (
           <Invitation onClose={close} />
         ) : (
           user && (
@@ -45,7 +45,7 @@ export function Users({ picked, sections }: SectionProps): ReactNode {
           rows={users}
           columns={columns()}
           keyOf={({ id }) => id}
-          isPicked={row => row === user}
+          isSelected={row => row === user}
         />
       )}
     </SummaryPage>
@@ -65,7 +65,7 @@ const columns = (): Column<User>[] => [
   { title: t('email'), cell: ({ email }) => email },
   {
     title: t('lastSignIn'),
-    looks: 'quiet',
+    cellClass: 'quiet',
     cell: ({ last_login: time, is_active: isActive }) =>
       isActive ? (
         time && (

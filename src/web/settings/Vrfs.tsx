@@ -22,7 +22,7 @@ export function Vrfs(props: SectionProps): ReactNode {
       {...props}
       to="vrfs"
       catalogue={vrfs}
-      words={{
+      labels={{
         title: t('vrfsHead'),
         add: t('newVrf'),
         sentence: n => (n > 1 ? t('vrfsSentence', { n }) : t('oneVrf')),

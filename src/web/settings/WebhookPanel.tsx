@@ -6,7 +6,7 @@ import { go } from '../look/route'
 import { exactTime, t, when } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { ConfirmByName } from '../parts/Final'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { EventTicks } from './EventTicks'
@@ -15,12 +15,12 @@ import { changeWebhook, type Delivery, deleteWebhook, type Webhook, webhooksKey 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
 type Tested = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_message'>
 
-export function WebhookPanel({ hook, onClose }: Props): ReactNode {
+export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const mayChange = useMay('update')
-  const { webhook_id: id, webhook_url: url, is_active: isOn } = hook
-  const save = async (typed: Typed, form: HTMLFormElement): Promise<void> => {
+  const { webhook_id: id, webhook_url: url, is_active: isOn } = webhook
+  const save = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
     const events = new FormData(form).getAll('events') as string[]
-    await changeWebhook(hook, { webhook_url: typed('webhook_url'), events })
+    await changeWebhook(webhook, { webhook_url: typed('webhook_url'), events })
   }
   const test = async (): Promise<void> => {
     const tested = await call<Tested>('POST', `ipam/webhooks/${id}/test`)
@@ -36,13 +36,13 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
         <>
           <div className="buttons">
             <ActionButton work={test}>{t('sendTest')}</ActionButton>
-            <ActionButton work={() => changeWebhook(hook, { is_active: !isOn })}>
+            <ActionButton work={() => changeWebhook(webhook, { is_active: !isOn })}>
               {t(isOn ? 'switchOff' : 'switchOn')}
             </ActionButton>
           </div>
-          <Form key={`${url} ${hook.events}`} button={t('save')} send={save}>
+          <Form key={`${url} ${webhook.events}`} button={t('save')} send={save}>
             <Field name="webhook_url" label={t('url')} defaultValue={url} required />
-            <EventTicks chosen={hook.events} />
+            <EventTicks chosen={webhook.events} />
           </Form>
         </>
       )}
@@ -52,7 +52,7 @@ export function WebhookPanel({ hook, onClose }: Props): ReactNode {
           name={url}
           button={t('deleteWebhook')}
           send={async () => {
-            await deleteWebhook(hook)
+            await deleteWebhook(webhook)
             go('settings/webhooks')
           }}
         />

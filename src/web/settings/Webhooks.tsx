@@ -14,43 +14,45 @@ import { NewWebhook } from './NewWebhook'
 import type { SectionProps } from './SettingsPage'
 import { WebhookPanel } from './WebhookPanel'
 
-export function Webhooks({ picked, sections }: SectionProps): ReactNode {
-  const [isAdmin, mayMake] = [useMay('admin'), useMay('update')]
+export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
+  const [isAdmin, mayCreate] = [useMay('admin'), useMay('update')]
   const path = `ipam/webhooks${isAdmin ? '?all=true' : ''}`
-  const hooks = useAllPages<Webhook>(webhooksKey, path, 'webhooks')
+  const webhooks = useAllPages<Webhook>(webhooksKey, path, 'webhooks')
   const close = (): void => go('settings/webhooks')
-  const hook = hooks?.find(({ webhook_id }) => webhook_id === picked)
-  const broken = hooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
-  const active = hooks?.filter(({ is_active }) => is_active).length ?? 0
-  const all =
-    active > 0 ? t('webhooksSentence', { n: active }) : t(hooks ? 'noWebhooks' : 'webhooks')
+  const webhook = webhooks?.find(({ webhook_id }) => webhook_id === selectedId)
+  const failingCount = webhooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
+  const active = webhooks?.filter(({ is_active }) => is_active).length ?? 0
+  const summary =
+    active > 0 ? t('webhooksSentence', { n: active }) : t(webhooks ? 'noWebhooks' : 'webhooks')
   const panel =
-    picked === 'new' && mayMake ? (
+    selectedId === 'new' && mayCreate ? (
       <NewWebhook onClose={close} />
     ) : (
-      hook && <WebhookPanel key={picked} hook={hook} onClose={close} />
+      webhook && <WebhookPanel key={selectedId} hook={webhook} onClose={close} />
     )
   return (
     <SummaryPage
       title={t('webhooks')}
-      sentence={broken > 0 ? `${all} ${t('webhooksBroken', { n: broken })}` : all}
+      sentence={
+        failingCount > 0 ? `${summary} ${t('webhooksBroken', { n: failingCount })}` : summary
+      }
       panel={panel}
     >
       {sections}
-      {mayMake && (
+      {mayCreate && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/webhooks/new')}>
             {t('newWebhook')}
           </Button>
         </div>
       )}
-      {hooks && hooks.length > 0 && (
+      {webhooks && webhooks.length > 0 && (
         <List
           label={t('webhooks')}
-          rows={hooks}
+          rows={webhooks}
           columns={columns()}
           keyOf={({ webhook_id }) => webhook_id}
-          isPicked={row => row === hook}
+          isSelected={row => row === webhook}
         />
       )}
     </SummaryPage>
@@ -69,7 +71,7 @@ const columns = (): Column<Webhook>[] => [
   { title: t('events'), cell: ({ events }) => events.join(', ') },
   {
     title: t('lastSent'),
-    looks: 'quiet',
+    cellClass: 'quiet',
     cell: ({ last_delivery: time }) =>
       time && (
         <time dateTime={time} title={exactTime(time)}>

@@ -4,7 +4,7 @@ import { client } from '../api/client'
 import { signIn } from '../api/session'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
-import { Field, Form, type Typed } from '../parts/Form'
+import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { type Role, roleMeanings } from './people'
@@ -20,14 +20,14 @@ export function You({ sections }: SectionProps): ReactNode {
     await call('PUT', PATH, { email })
     await client.invalidateQueries({ queryKey: key })
   }
-  const save = async (typed: Typed): Promise<void> => {
+  const save = async (typed: FieldReader): Promise<void> => {
     if (!me) return
     await setEmail(typed('email'))
     showNotice(t('isSaved', { name: me.username }), () => setEmail(me.email))
   }
-  const change = async (_trimmed: Typed, form: HTMLFormElement): Promise<void> => {
-    // Spaces around a password belong to it.
-    const typed: Typed = name => String(new FormData(form).get(name))
+  const change = async (_trimmed: FieldReader, form: HTMLFormElement): Promise<void> => {
+    // Passwords are not trimmed, as spaces may be part of them.
+    const typed: FieldReader = name => String(new FormData(form).get(name))
     const next = typed('new_password')
     if (next !== typed('again')) throw new Refusal(400, t('notTheSame'), 'again')
     await call('PUT', 'api/auth/password', {

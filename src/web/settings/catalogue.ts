@@ -34,22 +34,22 @@ export class Catalogue<Row extends { readonly id: number | string }> {
     this.#bodyOf = bodyOf
   }
 
-  async make(body: Body): Promise<void> {
-    const made = await call<Row>('POST', this.path, body)
-    await this.#tell(t('isMade', { name: this.#nameOf(made) }), () => this.#delete(made))
+  async create(body: Body): Promise<void> {
+    const created = await call<Row>('POST', this.path, body)
+    await this.#announce(t('isMade', { name: this.#nameOf(created) }), () => this.#delete(created))
   }
 
   async change(row: Row, changes: Body): Promise<void> {
     const path = `${this.path}/${row.id}`
     const changed = await call<Row>(this.#method, path, changes)
-    await this.#tell(t('isSaved', { name: this.#nameOf(changed) }), () =>
+    await this.#announce(t('isSaved', { name: this.#nameOf(changed) }), () =>
       call(this.#method, path, this.#bodyOf(row)),
     )
   }
 
   async remove(row: Row): Promise<void> {
     await this.#delete(row)
-    await this.#tell(t('isGone', { name: this.#nameOf(row) }), () =>
+    await this.#announce(t('isGone', { name: this.#nameOf(row) }), () =>
       call('POST', this.path, this.#bodyOf(row)),
     )
   }
@@ -58,7 +58,7 @@ export class Catalogue<Row extends { readonly id: number | string }> {
     return call('DELETE', `${this.path}/${id}`)
   }
 
-  async #tell(text: string, undo: () => Promise<unknown>): Promise<void> {
+  async #announce(text: string, undo: () => Promise<unknown>): Promise<void> {
     const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: this.key })
     showNotice(text, async () => {
       await undo()

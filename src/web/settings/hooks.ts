@@ -38,12 +38,12 @@ export const webhooksKey = ['webhooks']
 export const refreshWebhooks = (): Promise<void> =>
   client.invalidateQueries({ queryKey: webhooksKey })
 
-export async function changeWebhook(hook: Webhook, changes: Partial<Webhook>): Promise<void> {
-  const path = `ipam/webhooks/${hook.webhook_id}`
+export async function changeWebhook(webhook: Webhook, changes: Partial<Webhook>): Promise<void> {
+  const path = `ipam/webhooks/${webhook.webhook_id}`
   await call('PATCH', path, changes)
   const names = Object.keys(changes) as (keyof Webhook)[]
-  showNotice(t('isSaved', { name: hook.webhook_url }), async () => {
-    await call('PATCH', path, Object.fromEntries(names.map(name => [name, hook[name]])))
+  showNotice(t('isSaved', { name: webhook.webhook_url }), async () => {
+    await call('PATCH', path, Object.fromEntries(names.map(name => [name, webhook[name]])))
     await refreshWebhooks()
   })
   await refreshWebhooks()

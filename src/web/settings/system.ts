@@ -5,8 +5,8 @@ import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 import { useData } from '../parts/useData'
 
-type Texts = 'smtp_host' | 'smtp_user' | 'smtp_password' | 'smtp_from' | 'alert_email'
-export type SystemSettings = Readonly<Record<Texts, string | null>> & {
+type TextSetting = 'smtp_host' | 'smtp_user' | 'smtp_password' | 'smtp_from' | 'alert_email'
+export type SystemSettings = Readonly<Record<TextSetting, string | null>> & {
   readonly smtp_port: number
   readonly backup_retention_days: number
 }
@@ -14,9 +14,9 @@ export type SystemSettings = Readonly<Record<Texts, string | null>> & {
 const PATH = 'api/system/config'
 const key = ['settings']
 
-/** @param isWanted pass false for non-admins, who may not read the settings */
-export const useSystemSettings = (isWanted = true): SystemSettings | undefined =>
-  useData<SystemSettings>(key, PATH, isWanted)
+/** @param isEnabled pass false for non-admins, who may not read the settings */
+export const useSystemSettings = (isEnabled = true): SystemSettings | undefined =>
+  useData<SystemSettings>(key, PATH, isEnabled)
 
 type Changes = { readonly [Name in keyof SystemSettings]?: string | number | null }
 
@@ -36,6 +36,6 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
 
 /** @returns the error message, or null if the mail was sent */
 export async function sendTestMail(): Promise<string | null> {
-  const tried = await call<{ error_message: string | null }>('POST', `${PATH}/test`)
-  return tried.error_message
+  const result = await call<{ error_message: string | null }>('POST', `${PATH}/test`)
+  return result.error_message
 }

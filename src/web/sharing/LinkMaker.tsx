@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { t, when } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { Snippet } from '../parts/Snippet'
-import { makeLink, type PublicLink, pageOf, type Shared } from './links'
+import { createLink, type PublicLink, pageOf, type Shared } from './links'
 
 type Props = { readonly type: Shared; readonly id: string; readonly name: string }
 
@@ -11,7 +11,7 @@ export function LinkMaker({ type, id, name }: Props): ReactNode {
   const [link, setLink] = useState<PublicLink>()
   if (link === undefined)
     return (
-      <ActionButton work={async () => setLink(await makeLink(type, id, name))}>
+      <ActionButton work={async () => setLink(await createLink(type, id, name))}>
         {t('makeLink')}
       </ActionButton>
     )

@@ -8,7 +8,7 @@ import { Trouble } from '../frame/Trouble'
 import { Loading } from '../look/Loading'
 import { t } from '../look/words'
 
-type Seen = {
+type SharedResource = {
   readonly shared_by: string
   readonly resource_data: {
     readonly country_name?: string
@@ -27,7 +27,9 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const { data, isError } = useQuery({
     queryKey: ['shared', token],
     queryFn: ({ signal }) =>
-      call<Seen>('GET', `ipam/shares/${encodeURIComponent(token)}`, undefined, { signal }),
+      call<SharedResource>('GET', `ipam/shares/${encodeURIComponent(token)}`, undefined, {
+        signal,
+      }),
   })
   if (isError) return <Sheet title={t('linkIsOver')} />
   if (!data)
@@ -37,18 +39,26 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
         <Loading />
       </>
     )
-  const { shared_by: name, resource_data: seen } = data
-  const tags = Object.entries(seen.tags ?? {}).map(([key, value]) => value || key)
+  const { shared_by: name, resource_data: resource } = data
+  const tags = Object.entries(resource.tags ?? {}).map(([key, value]) => value || key)
   const facts: readonly (readonly [name: string, value: ReactNode])[] = [
-    [t('network'), seen.cidr && <span className="mono">{seen.cidr}</span>],
-    [t('address'), seen.hostname && <span className="mono">{seen.ip_address}</span>],
-    [t('regions'), seen.region_count],
-    [t('hosts'), seen.host_count],
-    [t('taken'), seen.utilization !== undefined && `${seen.utilization} %`],
+    [t('network'), resource.cidr && <span className="mono">{resource.cidr}</span>],
+    [t('address'), resource.hostname && <span className="mono">{resource.ip_address}</span>],
+    [t('regions'), resource.region_count],
+    [t('hosts'), resource.host_count],
+    [t('taken'), resource.utilization !== undefined && `${resource.utilization} %`],
     [t('tags'), tags.join(', ')],
   ]
   return (
-    <Sheet title={seen.country_name ?? seen.region_name ?? seen.hostname ?? seen.ip_address ?? ''}>
+    <Sheet
+      title={
+        resource.country_name ??
+        resource.region_name ??
+        resource.hostname ??
+        resource.ip_address ??
+        ''
+      }
+    >
       <dl>
         {facts
           .filter(([, value]) => value !== undefined && value !== false && value !== '')

@@ -27,11 +27,11 @@ export const pageOf = ({ share_url: url }: PublicLink): string =>
   url.replace(/\/ipam\/shares\/(?=[^/]+$)/, '/ui/shared/')
 
 /** @param name shown in the list of links */
-export async function makeLink(type: Shared, id: string, name: string): Promise<PublicLink> {
+export async function createLink(type: Shared, id: string, name: string): Promise<PublicLink> {
   const body = { resource_type: type, resource_id: id, description: name }
-  const made = await call<PublicLink>('POST', PATH, body)
+  const link = await call<PublicLink>('POST', PATH, body)
   await refresh()
-  return made
+  return link
 }
 
 export async function revokeLink({ share_id: id, description }: PublicLink): Promise<void> {
