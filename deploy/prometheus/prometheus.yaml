@@ -9,6 +9,6 @@ scrape_configs:
     # authorization: { credentials_file: /etc/prometheus/ipam.token }
     # Nodes with TLS:
     # scheme: https
-    # tls_config: { ca_file: /etc/ipam/ca.pem }
+    # tls_config: { ca_file: /etc/prometheus/ca.pem }
     static_configs:
       - targets: ["127.0.0.1:8081", "127.0.0.1:8082", "127.0.0.1:8083"]
