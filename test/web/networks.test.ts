@@ -38,3 +38,11 @@ t.test('networks are found however their letters are composed', async t => {
   ] as const)
     t.ok(matcherOf(filter)(readNetwork({ ...network, description: name })), name)
 })
+
+t.test('a mistyped IPv6 address is not taken for another one', async t => {
+  type Cidr = { parseAddress(text: string): { value: bigint } | undefined }
+  const { parseAddress } = await webModule<Cidr>('networks/cidr.ts')
+  t.equal(parseAddress('2001:db8::1')?.value, 0x2001_0db8_0000_0000_0000_0000_0000_0001n)
+  for (const text of ['2001:db8::1::2', '2001:db8::12345', '2001:db8:::1'])
+    t.equal(parseAddress(text), undefined, text)
+})

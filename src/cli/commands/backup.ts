@@ -7,6 +7,7 @@ import { type BackupHeader, BackupReader } from '../../backup/index.js'
 import { type Stream, UnreachableError } from '../client.js'
 import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'
+import { openTemporaryFile } from '../temporary-file.js'
 
 type Download = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
 type BackupOptions = { readonly force?: boolean; readonly level: string }
@@ -49,7 +50,7 @@ async function save(
   // Check first, so that the server does not make its copy for nothing.
   if (!force) await refuseExisting(path)
   const temporaryPath = `${path}.part`
-  const file = await open(temporaryPath, 'w', 0o600)
+  const file = await openTemporaryFile(temporaryPath, 0o600)
   try {
     const download = await receive(await request(), io, bytes => writeAll(file, bytes))
     await file.sync()

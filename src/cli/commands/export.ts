@@ -1,7 +1,7 @@
 // ipam export: writes the server's data to a file, once or after every change.
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { access, mkdir, open, rename, rm } from 'node:fs/promises'
+import { access, mkdir, rename, rm } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command, Option } from 'commander'
@@ -17,6 +17,7 @@ import {
 import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
 import { resolveNetworkOption } from '../names.js'
+import { openTemporaryFile } from '../temporary-file.js'
 
 /** Minimum pause between exports with --watch. */
 const PAUSE_MS = 200
@@ -123,7 +124,7 @@ async function writeAtomic(
 ): Promise<WrittenFile> {
   // Servers that load a whole directory skip dotfiles.
   const temporaryPath = join(dirname(path), `.${basename(path)}.part`)
-  const file = await open(temporaryPath, 'w')
+  const file = await openTemporaryFile(temporaryPath)
   try {
     const { header, body } = await download(client, request)
     const hash = createHash('sha256')

@@ -10,8 +10,15 @@ import { show } from '../output.js'
 export function versionCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('version'))
   return command.action(async () => {
-    const { client, output } = contextOf(command, io)
-    const answer = await askServer(client)
+    const { client, output, servers } = contextOf(command, io)
+    const answer = await client
+      .call<VersionAnswer>({ method: 'GET', path: '/version' })
+      .catch(error => {
+        if (!(error instanceof UnreachableError)) throw error
+        // With HTTPS the server may well be running, and only its certificate is not trusted.
+        if (servers.some(url => url.startsWith('https:'))) io.stderr(`${error.message}\n`)
+        return null
+      })
     const server = answer?.version ?? null
     const commits = { program_commit: programCommit, server_commit: answer?.commit ?? null }
     await show(output, { program: programVersion, server, ...commits }, () =>
@@ -23,15 +30,4 @@ export function versionCommand(io: ProcessIo): Command {
       ].join('\n'),
     )
   })
-}
-
-async function askServer(client: {
-  call<T>(request: object): Promise<T>
-}): Promise<VersionAnswer | null> {
-  try {
-    return await client.call<VersionAnswer>({ method: 'GET', path: '/version' })
-  } catch (error) {
-    if (error instanceof UnreachableError) return null
-    throw error
-  }
 }

@@ -5,7 +5,13 @@ import { Choice } from '../parts/Form'
 import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
-const leaseFiles = new Set(['netsh', 'windows-dhcp', 'dhcpd-leases', 'kea-leases'])
+const leaseFiles = new Set([
+  'netsh',
+  'windows-dhcp',
+  'dhcpd-leases',
+  'kea-leases',
+  'dnsmasq-leases',
+])
 
 type Props = { readonly importJob: Import; readonly choices: Choices }
 

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react'
+import { numberOrText } from '../look/Form'
 import { go } from '../look/route'
 import { t } from '../look/words'
 import { Choice, Field, type FieldReader, Form } from '../parts/Form'
@@ -28,8 +29,8 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
       const body = {
         ...common,
         kind,
-        range_start: Number(typed('range_start')),
-        range_end: Number(typed('range_end')),
+        range_start: numberOrText(typed('range_start')),
+        range_end: numberOrText(typed('range_end')),
         ...(adminValue && { admin_value: adminValue }),
         ...(hasAdministrator && { format_type: formatOf(adminValue) }),
       }

@@ -1,5 +1,6 @@
 // Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
+import { numberOrText } from '../look/Form'
 import { showError, showNotice } from '../look/Notice'
 import { type TextKey, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
@@ -25,7 +26,7 @@ export function Mail({ sections }: SectionProps): ReactNode {
     const changed = fields
       .map(({ name }) => [name, typed(name)] as const)
       .filter(([name, text]) => text !== String(settings[name] ?? ''))
-      .map(([name, text]) => [name, name === 'smtp_port' && text ? Number(text) : text || null])
+      .map(([name, text]) => [name, name === 'smtp_port' ? numberOrText(text) : text || null])
     await changeSettings(settings, Object.fromEntries(changed))
   }
   const test = async (): Promise<void> => {
