@@ -113,8 +113,10 @@ export type ClusterStatusAnswer = {
     readonly active: boolean | null
     readonly leaving: boolean
     readonly replaces: number | null
+    /** Its software version. */
     readonly program?: string | null
     readonly command_version?: number | null
+    /** `forgot`: its disk was rolled back. `another-history`: it has entries that this cluster lacks. */
     readonly history_conflict?: 'forgot' | 'another-history' | null
     /** Why the member's removal is on hold. */
     readonly held?: string | null
@@ -123,11 +125,13 @@ export type ClusterStatusAnswer = {
 
 export type ClockAnswer = {
   readonly time: string
+  /** How far the nodes' clocks are ahead of the cluster's time. */
   readonly clocks_ahead_seconds: number | null
   /** How long the whole cluster was down. */
   readonly standstill_seconds: number
   /** Number of leases and reservations that expired while all nodes were down. */
   readonly waiting: number
+  /** When those will be released. */
   readonly released_at: string | null
   /** Lease expiry times are still being shifted after a clock correction. */
   readonly ends_moving: boolean

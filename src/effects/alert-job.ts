@@ -22,6 +22,7 @@ export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
     /** Counts only open alerts if `filter.open` is set, otherwise all alerts. */
     alertCount(filter: { readonly open: boolean }): number
   }
+  /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
   readonly clock: { monotonicMs(): number }
 }
@@ -95,7 +96,7 @@ export class AlertJob {
     if (isFullScan) schedule.fullScanAtMs = startMs + FULL_SCAN_EVERY_MS
   }
 
-  /** Deletes old alerts once a day, for clusters in which no review finds anything. */
+  /** Every review also deletes old alerts. This sends an empty one daily, in case there is nothing to review. */
   async #deleteOldAlerts(): Promise<void> {
     const { gateway, reads, clock } = this.#dependencies
     const schedule = this.#schedule

@@ -15,8 +15,8 @@ import type {
   HttpClock,
   HttpDependencies,
   HttpLog,
-  HttpSurroundings,
   IdentityTools,
+  ListenDependencies,
   RaftView,
   ReadinessCheck,
   TrialsView,
@@ -44,7 +44,7 @@ export class App {
   readonly authContext: { readonly state: IdentityView; readonly verified: VerifiedTokens }
   readonly version: string
   readonly metrics: HttpMetrics
-  readonly registry: HttpSurroundings['registry']
+  readonly registry: ListenDependencies['registry']
   readonly startedMs: number
   /** Sent with every answer: name, value, name, value … */
   readonly fixedHeaders: readonly string[]
@@ -74,7 +74,7 @@ export class App {
 
   constructor(
     readonly options: HttpOptions,
-    surroundings: HttpSurroundings,
+    listenDependencies: ListenDependencies,
     dependencies: HttpDependencies,
     { metrics, connections, renderChange }: AppParts,
   ) {
@@ -85,13 +85,13 @@ export class App {
     this.cluster = dependencies.cluster
     this.checks = dependencies.checks
     this.trials = dependencies.trials
-    this.log = surroundings.log
-    this.clock = surroundings.clock
+    this.log = listenDependencies.log
+    this.clock = listenDependencies.clock
     this.identity = dependencies.identity
     const { verified, keys } = dependencies.identity
     this.authContext = { state: identityView(this.store, keys), verified }
-    this.version = surroundings.version
-    this.registry = surroundings.registry
+    this.version = listenDependencies.version
+    this.registry = listenDependencies.registry
     this.metrics = metrics
     this.#connections = connections
     this.startedMs = this.clock.monotonicMs()

@@ -34,7 +34,7 @@ export class Endpoint {
 
   /**
    * @param gate null if the route has no limits
-   * @param shown how GET shows the resource that this route changes, if it does
+   * @param shown the resource as GET returns it, so that an update may send read-only fields back; null if there is none
    */
   constructor(
     readonly route: Route,
@@ -58,9 +58,11 @@ export class Endpoint {
   async run(call: Call): Promise<void> {
     call.endpoint = this
     try {
-      const signingIn =
-        this.gate === null ? this.#signIn(call) : this.gate.pass(call, () => this.#signIn(call))
-      if (signingIn !== null) await signingIn
+      const authorizing =
+        this.gate === null
+          ? this.#authorize(call)
+          : this.gate.pass(call, () => this.#authorize(call))
+      if (authorizing !== null) await authorizing
       const url = call.request.url ?? ''
       const queryStart = url.indexOf('?')
       const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
@@ -81,7 +83,7 @@ export class Endpoint {
     }
   }
 
-  #signIn(call: Call): Promise<void> | null {
+  #authorize(call: Call): Promise<void> | null {
     takeTimeout(call)
     return authorize(call, this.route)
   }

@@ -8,7 +8,7 @@ import { Server as TlsServer } from 'node:tls'
 import { type Call, RoutedRequest } from './call.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
-import type { HttpSurroundings } from './ports.js'
+import type { ListenDependencies } from './ports.js'
 import { refuseUnparsed } from './unparsed.js'
 import { type ApiServer, createUpgrader } from './upgrade.js'
 
@@ -31,7 +31,7 @@ export type Handler = (
   prepare?: (call: Call) => void,
 ) => void
 
-export type ListenerDependencies = Pick<HttpSurroundings, 'log' | 'clock'> & {
+export type ListenerDependencies = Pick<ListenDependencies, 'log' | 'clock'> & {
   readonly metrics: HttpMetrics
   /** IPAM-* headers for responses to unparsable requests, as a flat name/value list. */
   readonly nodeHeaders: () => readonly string[]

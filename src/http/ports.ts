@@ -95,7 +95,7 @@ export type IdentityTools = {
 }
 
 /** What the server needs to listen. */
-export type HttpSurroundings = {
+export type ListenDependencies = {
   readonly node: Pick<ClusterFacts, 'mode' | 'nodeId'>
   /** Why the node is not serving yet, as a clause. */
   readonly waitsFor: () => string

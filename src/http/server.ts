@@ -7,7 +7,7 @@ import { Listener } from './listener.js'
 import { HttpMetrics } from './metrics.js'
 import { operationsSurface } from './operations/surface.js'
 import type { HttpOptions } from './options.js'
-import type { HttpDependencies, HttpSurroundings } from './ports.js'
+import type { HttpDependencies, ListenDependencies } from './ports.js'
 import { watchEvent } from './surfaces/core/history.js'
 import { coreSurface } from './surfaces/core/surface.js'
 import { ipamSurface } from './surfaces/ipam/surface.js'
@@ -33,8 +33,11 @@ export type HttpServer = {
   close(): Promise<void>
 }
 
-export function createHttpServer(options: HttpOptions, surroundings: HttpSurroundings): HttpServer {
-  const { clock, log, registry, version } = surroundings
+export function createHttpServer(
+  options: HttpOptions,
+  listenDependencies: ListenDependencies,
+): HttpServer {
+  const { clock, log, registry, version } = listenDependencies
   const metrics = new HttpMetrics(registry)
   const documented = [coreSurface, poolsSurface, ipamSurface, officeSurface]
   const limits = new Limits(options.limits, { clock, limited: metrics.rateLimited })
@@ -46,11 +49,11 @@ export function createHttpServer(options: HttpOptions, surroundings: HttpSurroun
   let unsubscribe = () => {}
   let closed: Promise<void> | null = null
   const nodeHeaders = () => {
-    const node = ['IPAM-Node', String(surroundings.node.nodeId)]
+    const node = ['IPAM-Node', String(listenDependencies.node.nodeId)]
     const revision = String(app?.store.appliedIndex() ?? 0)
     return [...node, 'IPAM-Leader', app?.leaderText ?? '0', 'IPAM-Revision', revision]
   }
-  const room = new WaitingRoom(options, surroundings, surfaces, nodeHeaders)
+  const room = new WaitingRoom(options, listenDependencies, surfaces, nodeHeaders)
   const listener = new Listener(options, { clock, log, metrics, nodeHeaders }, room.hold)
 
   async function close(): Promise<void> {
@@ -65,7 +68,7 @@ export function createHttpServer(options: HttpOptions, surroundings: HttpSurroun
     listen: () => listener.listen(),
     serve(dependencies) {
       const parts = { metrics, connections: listener, renderChange: watchEvent }
-      const serving = new App(options, surroundings, dependencies, parts)
+      const serving = new App(options, listenDependencies, dependencies, parts)
       app = serving
       unsubscribe = serving.raft.onStatus(status => {
         serving.leaderText = String(status.leaderId)

@@ -8,7 +8,7 @@ import type { Call, RoutedRequest } from './call.js'
 import { originForm } from './dispatcher.js'
 import type { Handler } from './listener.js'
 import type { HttpOptions } from './options.js'
-import type { HttpSurroundings } from './ports.js'
+import type { ListenDependencies } from './ports.js'
 import { languageOf } from './request/language.js'
 import { requestIdOf, timeoutMsOf } from './request/request-headers.js'
 import type { EarlyAnswer, Starting } from './route.js'
@@ -33,18 +33,18 @@ export class WaitingRoom {
 
   constructor(
     readonly options: HttpOptions,
-    readonly surroundings: HttpSurroundings,
+    readonly listenDependencies: ListenDependencies,
     readonly surfaces: Surfaces,
     /** IPAM-* headers: name, value … */
     readonly nodeHeaders: () => readonly string[],
   ) {
     this.#cors = corsOf(options.corsOrigins)
     this.#fixedHeaders = apiHeaders()
-    this.#startedMs = surroundings.clock.monotonicMs()
+    this.#startedMs = listenDependencies.clock.monotonicMs()
   }
 
   readonly hold: Handler = (request, response, prepare) => {
-    const { clock, waitsFor } = this.surroundings
+    const { clock, waitsFor } = this.listenDependencies
     const earlyAnswer = this.surfaces.whileStarting(request.method ?? '', originForm(request))
     if (earlyAnswer) {
       this.#answer(request, response, earlyAnswer(this.#starting()))
@@ -70,7 +70,7 @@ export class WaitingRoom {
   }
 
   #starting(): Starting {
-    const { clock, node, version, waitsFor } = this.surroundings
+    const { clock, node, version, waitsFor } = this.listenDependencies
     const uptimeMs = clock.monotonicMs() - this.#startedMs
     return { why: waitsFor(), mode: node.mode, version, uptimeMs, timeMs: clock.wallMs() }
   }

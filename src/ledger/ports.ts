@@ -4,7 +4,7 @@ import type { AlertRows } from './alerts/rows.js'
 import type { CatalogueImage } from './catalogue/nouns.js'
 import type { CatalogueRows } from './catalogue/rows.js'
 import type { ClusterTime } from './clock/nouns.js'
-import type { EndRows } from './clock/rows.js'
+import type { ExpiryRows } from './clock/rows.js'
 import type { PastRange } from './commands.js'
 import type { Details } from './details.js'
 import type {
@@ -92,7 +92,7 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   readonly webhooks: WebhookRows
   readonly jobs: JobRows
   readonly imports: ImportRows
-  readonly ends: EndRows
+  readonly ends: ExpiryRows
 
   /** Ids start at 1 and are never reused. */
   nextId(sequence: Sequence): number

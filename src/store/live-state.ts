@@ -90,7 +90,7 @@ export class LiveState {
       while (!loading.next().done) await setImmediate()
       return live
     } catch (error) {
-      await live.close('as-it-is')
+      await live.close('rollback')
       throw error
     }
   }
@@ -169,19 +169,19 @@ export class LiveState {
   /** Closes a state that was replaced, once its scans have ended. */
   async retire(): Promise<void> {
     await this.background?.drain()
-    await this.close('as-it-is')
+    await this.close('rollback')
   }
 
-  /** @param mode `whole` makes everything durable first; `as-it-is` is for a failed or obsolete state */
-  close(mode: 'whole' | 'as-it-is'): Promise<void> {
+  /** @param mode `commit` makes everything durable first; `rollback` is for a failed or obsolete state */
+  close(mode: 'commit' | 'rollback'): Promise<void> {
     this.#closed ??= this.#close(mode)
     return this.#closed
   }
 
-  async #close(mode: 'whole' | 'as-it-is'): Promise<void> {
+  async #close(mode: 'commit' | 'rollback'): Promise<void> {
     try {
       await this.background?.close()
-      if (mode === 'as-it-is') this.#transaction.rollback()
+      if (mode === 'rollback') this.#transaction.rollback()
       else {
         this.#transaction.commit()
         if (this.background !== null) this.#db.pragma('wal_checkpoint(TRUNCATE)')

@@ -31,9 +31,16 @@ export class OpenReservations {
 }
 
 /** `network` is the most specific network at the CIDR's first address, if any. */
-type Site = { readonly vrfId: number; readonly cidr: Cidr; readonly network: Network | null }
+type CidrLocation = {
+  readonly vrfId: number
+  readonly cidr: Cidr
+  readonly network: Network | null
+}
 
-export function isReserved(rows: LedgerRows, { vrfId, cidr, network }: Site): boolean {
+export function hasExactReservation(
+  rows: LedgerRows,
+  { vrfId, cidr, network }: CidrLocation,
+): boolean {
   const { family, first, prefixLength } = cidr
   // At most two reservations cover an address: an enclosing CIDR and the address itself.
   const found =

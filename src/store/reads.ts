@@ -169,7 +169,7 @@ export interface Reads {
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
   reservation(id: number): Reservation | null
   /** Whether exactly this CIDR is reserved, inside a network or not. */
-  isReserved(vrfId: number, cidr: Cidr): boolean
+  hasExactReservation(vrfId: number, cidr: Cidr): boolean
   /** The revision's entry time; null if its changes were pruned. */
   revisionTimeMs(revision: number): number | null
   alert(id: number): Alert | null

@@ -24,7 +24,7 @@ import { SqliteCatalogueRows } from './tables/catalogue-rows.js'
 import { ChangeRows } from './tables/change-rows.js'
 import { ClaimRows } from './tables/claim-rows.js'
 import { DeletionRows } from './tables/deletion-rows.js'
-import { SqliteEndRows } from './tables/end-rows.js'
+import { SqliteExpiryRows } from './tables/expiry-rows.js'
 import { IdempotencyRows } from './tables/idempotency-rows.js'
 import { SqliteImportRows } from './tables/import-rows.js'
 import { SqliteJobRows } from './tables/job-rows.js'
@@ -44,7 +44,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly jobs: SqliteJobRows
   readonly imports: SqliteImportRows
   readonly regions: SqliteRegionRows
-  readonly ends: SqliteEndRows
+  readonly ends: SqliteExpiryRows
   readonly #claims: ClaimRows
   readonly #numbers: NumberRows
   readonly #deletions: DeletionRows
@@ -72,7 +72,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#catalogue = new SqliteCatalogueRows(db)
     this.#reservations = new SqliteReservationRows(db)
     this.#alerts = new SqliteAlertRows(db)
-    this.ends = new SqliteEndRows(db)
+    this.ends = new SqliteExpiryRows(db)
     this.#changes = new ChangeRows(db, this.state)
     this.#past = new PastRows(db)
     this.#sessions = new SessionRows(db)

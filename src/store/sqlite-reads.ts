@@ -29,7 +29,7 @@ import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
 import { occupantsOf } from './occupants.js'
 import type { Database, Statement } from './open.js'
-import { isReserved, OpenReservations } from './open-reservations.js'
+import { hasExactReservation, OpenReservations } from './open-reservations.js'
 import { Pages } from './pages.js'
 import { SqlitePersonalReads } from './personal-reads.js'
 import type {
@@ -220,9 +220,9 @@ export class SqliteReads implements Reads {
     return network === null ? [] : occupantsOf(network, this.#ledger.rows, { first, last, limit })
   }
 
-  isReserved(vrfId: number, cidr: Cidr): boolean {
+  hasExactReservation(vrfId: number, cidr: Cidr): boolean {
     const network = this.networkAt(vrfId, { family: cidr.family, value: cidr.first })
-    return isReserved(this.#ledger.rows, { vrfId, cidr, network })
+    return hasExactReservation(this.#ledger.rows, { vrfId, cidr, network })
   }
 
   reservation(id: number): Reservation | null {

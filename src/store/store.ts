@@ -1,5 +1,5 @@
-// The Raft state machine on SQLite. The ledger applies committed entries, and each transaction holds one or more whole
-// batches plus the applied index. Reads and scans use the same rows. A snapshot replaces everything atomically.
+// The Raft state machine on SQLite. The ledger applies committed entries, and each SQLite transaction holds one or more
+// whole batches plus the applied index. Reads and scans use the same rows. A snapshot replaces everything atomically.
 import { existsSync } from 'node:fs'
 import { assert } from '../lib/index.js'
 import {
@@ -96,7 +96,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   /**
-   * Notifies listeners immediately. Other connections see the entries after the next commit, which comes soon and
+   * Notifies listeners immediately. Other connections see the entries after the next SQLite commit, which comes soon and
    * before any scan or checkpoint. Anything lost in a crash before then is still in the Raft log.
    * @throws if an entry cannot be applied or the disk fails; the batch is rolled back and the store becomes unusable
    */
@@ -201,7 +201,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       await state.background?.close()
       await retired
     }
-    await this.#live.close(this.#failure === null ? 'whole' : 'as-it-is')
+    await this.#live.close(this.#failure === null ? 'commit' : 'rollback')
   }
 
   /** Handles a disk failure outside `apply`. Ignored for a replaced state, which nothing depends on. */

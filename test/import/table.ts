@@ -12,7 +12,7 @@ import { isAsExpected, samples, samplesFolder } from './samples.js'
 const emptyState: State = {
   hasVrf: name => name === 'default',
   hasIpPool: () => false,
-  isReserved: () => false,
+  hasExactReservation: () => false,
   network: () => null,
   networkAt: () => null,
   holders: () => [],

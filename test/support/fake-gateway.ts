@@ -196,7 +196,7 @@ export class FakeGateway implements GatewayView {
       freeAddresses: (id, skip, limit) => addressReads.freeAddresses(id, skip, limit),
       freeRanges: (id, from, limit) => ledger.freeRanges(id, from, limit),
       occupants: (id, first, last, limit) => addressReads.occupants(id, first, last, limit),
-      isReserved: (vrfId, { first, prefixLength }) =>
+      hasExactReservation: (vrfId, { first, prefixLength }) =>
         addressReads
           .activeReservations()
           .some(

@@ -17,7 +17,7 @@ import type {
   Sequence,
   SessionState,
 } from '../../src/ledger/index.js'
-import { MemoryEndRows } from './memory-end-rows.js'
+import { MemoryExpiryRows } from './memory-expiry-rows.js'
 import { MemoryImportRows } from './memory-import-rows.js'
 import { MemoryJobRows } from './memory-job-rows.js'
 import { MemoryPersonalRows } from './memory-personal-rows.js'
@@ -58,7 +58,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     networkId => this.claimsOf(networkId),
     () => this.comments.all(),
   )
-  readonly ends = new MemoryEndRows({
+  readonly ends = new MemoryExpiryRows({
     allocations: () => this.allocations(),
     reservations: () => this.reservations(),
     shares: () => this.personal.shares.all(),

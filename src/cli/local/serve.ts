@@ -11,7 +11,7 @@ import {
 } from '../../config/index.js'
 import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
-import { exposedSecretWarnings } from './open-secrets.js'
+import { exposedSecretWarnings } from './exposed-secrets.js'
 import { explainStart } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
 

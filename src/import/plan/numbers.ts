@@ -54,11 +54,12 @@ export class NumberPlan {
     this.#seen.set(key, wanted.row)
     const number = Number(value.slice(value.lastIndexOf(':') + 1))
     const pool = this.#poolOf(item, number)
-    if (pool?.has(number)) return [plannedRow(wanted, same(`pool ${pool.pool} has given it out`))]
+    if (pool?.isAllocated(number))
+      return [plannedRow(wanted, same(`pool ${pool.pool} has given it out`))]
     if (isReservedNumber({ kind }, number))
       return [plannedRow(wanted, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
-    const isGiven = (one: Numbers) => one.has(number) && one.text(number) === value
+    const isGiven = (one: Numbers) => one.isAllocated(number) && one.text(number) === value
     const other = this.#state.numbers(kind).find(isGiven)
     if (other !== undefined && !isPerPool)
       return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
@@ -79,8 +80,8 @@ export class NumberPlan {
     const row = plannedRow(wanted, add(step))
     if (pool !== undefined || this.#pools.has(name)) return [row]
     if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
-      return [plannedRow(wanted, refused(`no pool has the number ${value}`))]
-    // The ledger keeps VLAN ids unique per domain, so a group needs its own.
+      return [plannedRow(wanted, refused(`no pool covers the number ${value}`))]
+    // VLAN ids are unique per domain, which is the pool's `administrator`. So each VLAN group gets its own.
     const isGroup = isPerPool && name !== defaultPool.name
     const newPool = { ...defaultPool, name, administrator: isGroup ? name : null }
     const made = this.pool(newPool)
@@ -96,6 +97,6 @@ export class NumberPlan {
       one => one.first <= number && number <= one.last && one.text(number) === value,
     )
     const defaultName = defaultPools[kind]?.name
-    return fitting.find(one => one.pool === defaultName && one.has(number)) ?? fitting[0]
+    return fitting.find(one => one.pool === defaultName && one.isAllocated(number)) ?? fitting[0]
   }
 }

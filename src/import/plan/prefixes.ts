@@ -74,7 +74,7 @@ export class Prefixes {
   /** A reserved CIDR needs no enclosing network, and may contain addresses that are already reserved. */
   reservation(vrf: string, item: ReservedCidrItem): Verdict {
     const cidr = cidrFrom(item.cidr)
-    if (this.state.isReserved(vrf, cidr)) return same()
+    if (this.state.hasExactReservation(vrf, cidr)) return same()
     const range = networkRange(cidr)
     const home = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
     if (home !== null && home.cidr.prefixLength >= cidr.prefixLength)

@@ -50,7 +50,7 @@ export type Numbers = {
   readonly pool: string
   readonly first: number
   readonly last: number
-  has(value: number): boolean
+  isAllocated(value: number): boolean
   /** Formats a number, e.g. `65000:100`. */
   text(value: number): string
 }
@@ -60,7 +60,7 @@ export interface State {
   hasVrf(name: string): boolean
   hasIpPool(name: string): boolean
   /** Whether exactly that CIDR is reserved. */
-  isReserved(vrf: string, cidr: Cidr): boolean
+  hasExactReservation(vrf: string, cidr: Cidr): boolean
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
   /** The most specific network containing the address. */

@@ -28,7 +28,7 @@ export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number |
 }
 
 /** Identifies an entity that has an expiry time (its "end"). A claim may be live or on hold. */
-export type End = {
+export type Expiry = {
   readonly kind: 'claim' | 'reservation' | 'api-token' | 'share'
   readonly id: number
 }

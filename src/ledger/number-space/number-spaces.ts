@@ -2,9 +2,9 @@
 import { assert } from '../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../entities.js'
 import type { UndoList } from '../undo-list.js'
-import { AlikeNumbers } from './alike-numbers.js'
 import { type NumberFormat, reservedIn } from './number-format.js'
 import { NumberSpace } from './number-space.js'
+import { SameTextNumbers } from './same-text-numbers.js'
 
 type PoolNode = { pool: NumberPool; readonly space: NumberSpace; allocated: number }
 
@@ -12,7 +12,7 @@ export class NumberSpaces {
   private readonly spaces = new Map<string, NumberSpace>()
   private readonly byId = new Map<number, PoolNode>()
   private readonly byName = new Map<string, PoolNode>()
-  private readonly alike = new AlikeNumbers()
+  private readonly sameText = new SameTextNumbers()
 
   /** @param undo each change pushes its inverse onto this list */
   constructor(private readonly undo: UndoList) {}
@@ -42,7 +42,7 @@ export class NumberSpaces {
     if (!conflictsByText(version))
       return { total: rangeSize, allocated, available: rangeSize - space.takenIn(pool) }
     const total = rangeSize - this.reservedIn(pool).length
-    return { total, allocated, available: total - this.alike.takenIn(pool, space) }
+    return { total, allocated, available: total - this.sameText.takenIn(pool, space) }
   }
 
   /** The pool's lowest number that no pool of its space has handed out; null when there is none. */
@@ -50,7 +50,7 @@ export class NumberSpaces {
     const space = this.spaceOf(pool)
     if (!conflictsByText(version)) return space.lowestFree(pool)
     const reserved = this.reservedIn(pool)
-    let number = this.alike.lowestFree(pool, space)
+    let number = this.sameText.lowestFree(pool, space)
     while (number !== null && reserved.includes(number))
       number = space.lowestFree({ rangeStart: number + 1, rangeEnd: pool.rangeEnd })
     return number
@@ -59,7 +59,9 @@ export class NumberSpaces {
   /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
   holder(format: NumberFormat, number: number, version: number): number | null {
     const holder = this.spaceOf(format).holder(number)
-    return holder === null && conflictsByText(version) ? this.alike.holder(format, number) : holder
+    return holder === null && conflictsByText(version)
+      ? this.sameText.holder(format, number)
+      : holder
   }
 
   /** The pool's reserved AS numbers, except those that an older version allocated and are still in use. */
@@ -105,7 +107,7 @@ export class NumberSpaces {
 
   private take(pool: NumberPool, number: number): void {
     this.spaceOf(pool).take(number, pool.id)
-    this.alike.take(pool, number)
+    this.sameText.take(pool, number)
     const node = this.byId.get(pool.id)
     if (node !== undefined) node.allocated += 1
   }
@@ -113,7 +115,7 @@ export class NumberSpaces {
   private free(pool: NumberPool, number: number): void {
     const space = this.spaceOf(pool)
     space.release(number)
-    this.alike.release(pool, number)
+    this.sameText.release(pool, number)
     const node = this.byId.get(pool.id)
     if (node !== undefined) node.allocated -= 1
     this.dropIfEmpty(pool, space)

@@ -57,7 +57,7 @@ function reduceDowntime(
   const movingMs = -Math.min(backMs, time.standstillMs)
   const waitingMs = time.waitingMs - backMs
   const standstillMs = time.standstillMs + movingMs
-  context.rows.ends.moveClaims('recent')
+  context.rows.ends.queueClaimsAndReservations('recent')
   if (waitingMs === 0) context.rows.ends.clear('recent')
   setTime(context, cluster, { ...time, waitingMs, standstillMs, movingMs }, -backMs)
 }
@@ -70,7 +70,7 @@ function followClocks(
   byMs: number,
 ): void {
   const { stampMs } = context
-  context.rows.ends.moveClaims('all')
+  context.rows.ends.queueClaimsAndReservations('all')
   const setBackMs = byMs < 0 ? stampMs : time.setBackMs
   setTime(context, cluster, { ...time, movedMs: stampMs, setBackMs, movingMs: byMs }, byMs)
 }
@@ -85,7 +85,7 @@ function setTime(
   const newMs = timeMs + byMs
   // Tokens and shares keep their date, unless it came from a clock that was wrong.
   const validRange = { beforeMs: Math.min(CLOCK_IS_SET_MS, newMs), afterMs: newMs }
-  rows.ends.moveShares(validRange)
+  rows.ends.queueShares(validRange)
   for (const { id, createdMs } of context.identities.apiTokens())
     if (createdMs < validRange.beforeMs || createdMs > validRange.afterMs)
       rows.ends.add('moving', { kind: 'api-token', id })
@@ -144,7 +144,7 @@ export function settleClock(context: CommandContext, { keep }: Command<'clock.se
   const choice = keep ? 'keep' : 'count'
   if (time.movingMs !== 0)
     return invalid('standstill', choice, 'leases are still moving with the time; try again')
-  if (keep) rows.ends.moveClaims('others')
+  if (keep) rows.ends.queueClaimsAndReservations('others')
   rows.ends.clear('recent')
   const isMoving = keep && rows.ends.list('moving', 1).length > 0
   const movingMs = isMoving ? time.waitingMs : 0

@@ -1,7 +1,7 @@
 // Shifts the expiry of leases, holds and shares after a clock correction, recording a Change for each.
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
-import type { End } from '../clock/nouns.js'
+import type { Expiry } from '../clock/nouns.js'
 import type { Allocation } from '../entities.js'
 import { ApiToken } from '../identity/nouns.js'
 import { Share } from '../personal/nouns.js'
@@ -18,7 +18,7 @@ export function endOf({ status, expiresMs, heldUntilMs }: Allocation): number | 
 /** Call whenever an expiry is set. It is already in corrected time and must not be shifted. */
 export function noteEnd(
   { rows, state }: CommandContext,
-  end: End,
+  end: Expiry,
   { before, after }: { readonly before: number | null; readonly after: number | null },
 ): void {
   const time = state.cluster?.time
@@ -30,7 +30,7 @@ export function noteEnd(
 }
 
 /** Does nothing if the entity is gone. */
-export function moveEnd(context: CommandContext, { kind, id }: End, byMs: number): void {
+export function moveEnd(context: CommandContext, { kind, id }: Expiry, byMs: number): void {
   const { rows, identities, revision } = context
   const shift = (endMs: number) => Math.max(0, Math.min(TIME_MS_MAX, endMs + byMs))
   const shiftOrNull = (endMs: number | null) => (endMs === null ? null : shift(endMs))

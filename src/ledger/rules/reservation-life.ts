@@ -14,7 +14,9 @@ import { noteEnd } from './moving-ends.js'
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
 
 /** A reservation's final status and the fields set with it. */
-export type End = Partial<Pick<Reservation, 'allocationId' | 'madeNetworkId' | 'cancelReason'>> & {
+export type Ending = Partial<
+  Pick<Reservation, 'allocationId' | 'madeNetworkId' | 'cancelReason'>
+> & {
   readonly status: Exclude<Reservation['status'], 'active'>
 }
 
@@ -74,7 +76,7 @@ export function freeReserved(context: CommandContext, reservation: Reservation):
 export function endReservation(
   context: CommandContext,
   reservation: Reservation,
-  end: End,
+  end: Ending,
 ): Reservation {
   const { timeMs: endedMs, revision } = context
   const after = { ...reservation, ...end, endedMs, revision }

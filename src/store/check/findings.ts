@@ -3,7 +3,9 @@
 export type CheckArea =
   | 'file'
   | 'columns'
+  // The hashes that link each history entry to the one before it.
   | 'chain'
+  // Whether the rows are what their latest history entries say.
   | 'history'
   | 'overlap'
   | 'placement'

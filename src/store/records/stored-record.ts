@@ -44,8 +44,8 @@ export class StoredRecord<Value, Shown = Value> {
   constructor({ fields }: RecordDescription<Value, Shown>, special?: SpecialForms) {
     this.#fields = fields.map(([name, field]) => storedField(name, field, special))
     this.#publicFields = this.#fields.filter(({ field }) => !field.isSecret)
-    const firstSpecial = this.#publicFields.findIndex(isSpecial)
-    const length = firstSpecial < 0 ? this.#publicFields.length : firstSpecial
+    const firstTailField = this.#publicFields.findIndex(needsTail)
+    const length = firstTailField < 0 ? this.#publicFields.length : firstTailField
     this.#head = headOf(this.#publicFields.slice(0, length))
     this.#tail = this.#publicFields.slice(length)
     const columns = this.#fields.flatMap(columnsOf)
@@ -128,7 +128,7 @@ type Head = {
   readonly forms: readonly (readonly [at: number, form: StoredForm])[]
 }
 
-function isSpecial({ field, packer }: StoredField): boolean {
+function needsTail({ field, packer }: StoredField): boolean {
   return packer !== null || field.isOptional || field.later !== null || field.form === 'constant'
 }
 
@@ -149,6 +149,7 @@ function headOf(fields: readonly StoredField[]): Head {
 function isAbsent(fields: Fields): boolean {
   if (!fields.more()) return true
   if (!fields.skipNull()) return false
+  // Reading past the end throws.
   if (!fields.more()) fields.raw()
   return true
 }
@@ -174,7 +175,7 @@ function storedField(name: string, field: Field<unknown>, special?: SpecialForms
 }
 
 const unsupported = (): never => {
-  throw new Error('It stands as several fields.')
+  throw new Error('This field spans several values and cannot be encoded as one.')
 }
 const noForm = {
   read: unsupported,

@@ -7,7 +7,7 @@ import { stored, storedLinks } from '../records/stored.js'
 import { ALLOCATION_COLUMNS } from '../tables/allocation-row.js'
 import { SETTINGS_COLUMNS } from '../tables/catalogue-rows.js'
 import { DELETION_COLUMNS } from '../tables/deletion-rows.js'
-import { END_COLUMNS } from '../tables/end-rows.js'
+import { EXPIRY_COLUMNS } from '../tables/expiry-rows.js'
 import { NUMBER_COLUMNS } from '../tables/number-rows.js'
 import { PAST_RESERVATION_COLUMNS, RESERVATION_COLUMNS } from '../tables/reservation-rows.js'
 import { readSessions } from '../tables/session-rows.js'
@@ -74,7 +74,7 @@ const orderedTables: readonly Table[] = [
   recordTable('importParts', TEXT_START_KEY),
   recordTable('countries'),
   recordTable('comments'),
-  { name: 'ends', columns: END_COLUMNS, startKey: [-1, -1, -1] },
+  { name: 'ends', columns: EXPIRY_COLUMNS, startKey: [-1, -1, -1] },
   { name: 'changes', columns: 'position, line, hash', startKey: NUMBER_START_KEY },
   {
     name: 'idempotency',

@@ -78,7 +78,7 @@ export class FileSnapshots {
    * @param open opens the state at a path
    * @returns the opened state, once CURRENT durably points to it
    */
-  async install<State extends { close(mode: 'as-it-is'): Promise<void> }>(
+  async install<State extends { close(mode: 'rollback'): Promise<void> }>(
     mark: SnapshotMark,
     open: (path: string) => Promise<State>,
   ): Promise<State> {
@@ -91,7 +91,7 @@ export class FileSnapshots {
       onStep('change-over')
       return state
     } catch (error) {
-      await state.close('as-it-is')
+      await state.close('rollback')
       throw error
     }
   }

@@ -46,7 +46,7 @@ type EndRaw = [
   hidden: number,
 ]
 export type PastRaw = [...ActiveRaw, ...EndRaw]
-type Site = { readonly vrfId: number; readonly family: Family } & AddressRange
+type VrfRange = { readonly vrfId: number; readonly family: Family } & AddressRange
 type Bytes = readonly [first: Uint8Array, last: Uint8Array]
 type Space = readonly [vrfId: number, family: number]
 
@@ -176,8 +176,8 @@ export class SqliteReservationRows implements ReservationRows {
     )
   }
 
-  reservationsOutside(site: Site, limit: number): Reservation[] {
-    const { vrfId, family, first, last } = site
+  reservationsOutside(range: VrfRange, limit: number): Reservation[] {
+    const { vrfId, family, first, last } = range
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
     const before = this.#outsideBefore.get(vrfId, family, from)
     return overlapping(before, { first, last }, limit, rest =>

@@ -54,7 +54,7 @@ export class Refusal extends Error {
 type Options = {
   readonly signal?: AbortSignal
   /** For session requests: a 401 goes to the caller instead of prompting for sign-in. */
-  readonly isSignIn?: boolean
+  readonly isSessionRequest?: boolean
   /** Apply only if the resource is still at this revision. */
   readonly ifMatch?: number
   /** Do not retry on 502, 503 or 504. */
@@ -93,13 +93,13 @@ async function fetchWithRetry(
   method: Method,
   path: string,
   body: object | undefined,
-  { signal, isSignIn = false, ifMatch, skipsRetry = false }: Options,
+  { signal, isSessionRequest = false, ifMatch, skipsRetry = false }: Options,
 ): Promise<Response> {
   const headers: Record<string, string> = { Accept: 'application/json' }
   // The browser sets the Content-Type for FormData.
   const isForm = body instanceof FormData
   if (body !== undefined && !isForm) headers['Content-Type'] = 'application/json'
-  if (method !== 'GET' && !isSignIn) headers['Idempotency-Key'] = newIdempotencyKey()
+  if (method !== 'GET' && !isSessionRequest) headers['Idempotency-Key'] = newIdempotencyKey()
   if (ifMatch !== undefined) headers['If-Match'] = `"${ifMatch}"`
   if (performance.now() - lastInputAt > IDLE_MS) headers['IPAM-Background'] = 'true'
   const request: RequestInit = { method, headers, credentials: 'same-origin' }
@@ -121,7 +121,7 @@ async function fetchWithRetry(
     syncClock(response.headers.get('Date'))
     if (response.ok) recordFirstRevision(response.headers.get('IPAM-Revision'))
     if (isIndexing) indexing.set(false)
-    if (response.status === 401 && !isSignIn && (await askForSignIn())) continue
+    if (response.status === 401 && !isSessionRequest && (await askForSignIn())) continue
     return response
   }
 }

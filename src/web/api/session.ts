@@ -19,7 +19,7 @@ async function readSession(signal: AbortSignal): Promise<Session> {
   const previous = client.getQueryData<Session>(key)
   const current = await call<Session>('GET', 'api/v1/session', undefined, {
     signal,
-    isSignIn: true,
+    isSessionRequest: true,
   })
   const hasEnded = previous?.user && !current.user && !current.open
   if (!hasEnded || !(await askForSignIn())) return current
@@ -29,12 +29,15 @@ async function readSession(signal: AbortSignal): Promise<Session> {
 /** @throws Refusal with the node's error message */
 export async function signIn(username: string, password: string): Promise<void> {
   const body = { username, password }
-  client.setQueryData(key, await call<Session>('POST', 'api/v1/session', body, { isSignIn: true }))
+  client.setQueryData(
+    key,
+    await call<Session>('POST', 'api/v1/session', body, { isSessionRequest: true }),
+  )
   pendingSignIn.get()?.(true)
 }
 
 export async function signOut(): Promise<void> {
-  await call('DELETE', 'api/v1/session', undefined, { isSignIn: true })
+  await call('DELETE', 'api/v1/session', undefined, { isSessionRequest: true })
   // Reload, so none of the user's data stays in this tab.
   location.assign(document.baseURI)
 }

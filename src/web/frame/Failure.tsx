@@ -48,7 +48,7 @@ export class Failure extends Component<Props, State> {
 }
 
 async function reload(): Promise<void> {
-  await call('GET', 'api/v1/session', undefined, { isSignIn: true })
+  await call('GET', 'api/v1/session', undefined, { isSessionRequest: true })
   sessionStorage.setItem(STORAGE_KEY, String(Date.now()))
   location.reload()
 }

@@ -19,7 +19,9 @@ export type Import = {
   readonly summary: { readonly [Name in Result]: number }
   readonly steps: number
   readonly done: number
+  /** Objects created or changed. */
   readonly made: number
+  /** Objects that an undo left in place, because they had changed since. */
   readonly kept: number
   readonly actor: string
   readonly created_at: string
@@ -49,6 +51,7 @@ type Cell = {
 export type Choices = {
   readonly columns: { readonly [title: string]: string }
   readonly cells: readonly Cell[]
+  /** How to treat objects that already exist: `fill`, `overwrite` or `keep`. */
   readonly existing?: string
   readonly encoding?: string
   readonly day_order?: string

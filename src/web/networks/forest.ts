@@ -8,9 +8,9 @@ import { buildForest, type Forest, readNetwork } from './tree'
 export const forestKey = ['networks']
 
 const forestFetcher =
-  (isSignIn: boolean) =>
+  (isSessionRequest: boolean) =>
   async ({ signal }: { readonly signal: AbortSignal }): Promise<Forest> => {
-    const options = { signal, isSignIn }
+    const options = { signal, isSessionRequest }
     const rows = await call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options)
     return buildForest(rows.map(readNetwork))
   }

@@ -274,7 +274,7 @@ export const mutations: readonly Mutation[] = [
     name: 'set-the-time-and-move-no-ends',
     foundAt: 1,
     module: 'src/ledger/rules/clock',
-    edits: [{ find: "context.rows.ends.moveClaims('all')", replace: 'void 0' }],
+    edits: [{ find: "context.rows.ends.queueClaimsAndReservations('all')", replace: 'void 0' }],
   },
   {
     name: 'follow-the-fastest-clock',

@@ -29,10 +29,10 @@ export class ImportState implements State {
     return this.store.reads.pool(name) !== null
   }
 
-  isReserved(vrf: string, cidr: Cidr): boolean {
+  hasExactReservation(vrf: string, cidr: Cidr): boolean {
     const { reads } = this.store
     const found = reads.vrfNamed(vrf)
-    return found !== null && reads.isReserved(found.id, cidr)
+    return found !== null && reads.hasExactReservation(found.id, cidr)
   }
 
   network(vrf: string, text: string): Network | null {
@@ -104,7 +104,7 @@ class TakenNumbers implements Numbers {
     for (const { value } of allPages(page => reads.numberPage(id, page))) this.#taken.add(value)
   }
 
-  has(value: number): boolean {
+  isAllocated(value: number): boolean {
     return this.#taken.has(value)
   }
 

@@ -1,4 +1,4 @@
-// The core surface.
+// The main API, under /api/v1.
 
 import { spell } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'

@@ -88,7 +88,7 @@ function isReservedAgain({ app }: Call, { entity, id, after }: NetChange): boole
   const current = app.store.reads.reservation(id)
   return (
     current === null ||
-    (current.status !== 'active' && app.store.reads.isReserved(current.vrfId, current))
+    (current.status !== 'active' && app.store.reads.hasExactReservation(current.vrfId, current))
   )
 }
 

@@ -7,7 +7,7 @@ import { resultOf, submit } from '../../commands/submit.js'
 import { compileCheck } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import * as schemas from './bulk-schemas.js'
-import { requireOwn, requireOwnId } from './ownership.js'
+import { requireOwn, requirePathId } from './ownership.js'
 import { at, IPAM_PATH } from './paths.js'
 import { tagListOf, tagMap, tagMapOf } from './tag-map.js'
 import { idOf, uuidOf } from './uuids.js'
@@ -55,7 +55,7 @@ const readJob = defineRoute({
   tagged: false,
   answers: { 200: { description: "The job's current state.", schema: schemas.BulkJob.schema } },
   handle: async call => {
-    const id = requireOwnId(call, 'Job')
+    const id = requirePathId(call, 'Job')
     await call.awaitRead()
     const job = requireOwn(call, 'Job', call.app.store.reads.jobs.job(id))
     return { status: 200, body: schemas.BulkJob.text(job, call) }

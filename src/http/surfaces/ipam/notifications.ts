@@ -8,7 +8,7 @@ import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { resourceLink, resourceName, resourceType, shownResourceId } from './named-resources.js'
-import { callerIdOf, notFound, requireOwnId } from './ownership.js'
+import { callerIdOf, notFound, requirePathId } from './ownership.js'
 import { Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
 import { at } from './paths.js'
 import { uuidOf } from './uuids.js'
@@ -124,7 +124,7 @@ const markNotification = defineRoute({
   shown: {
     schema: Notification.schema,
     read: async call => {
-      const id = requireOwnId(call, 'Notification')
+      const id = requirePathId(call, 'Notification')
       await call.awaitNewest()
       const row = call.app.store.reads.personal.notification(id)
       if (row?.userId !== callerIdOf(call)) throw notFound('Notification', call.param('id'))
@@ -141,7 +141,7 @@ const markNotification = defineRoute({
     },
   },
   handle: async (call, { body }) => {
-    const id = requireOwnId(call, 'Notification')
+    const id = requirePathId(call, 'Notification')
     const command = { type: 'notification.read', id, isRead: body.is_read } as const
     const { result, headers } = await submit(call, command, body)
     const { readMs } = resultOf(result, 'notification').notification
@@ -159,7 +159,7 @@ const deleteNotification = defineRoute({
   permission: 'read',
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
-    const id = requireOwnId(call, 'Notification')
+    const id = requirePathId(call, 'Notification')
     const { headers } = await submit(call, { type: 'notification.delete', id }, null)
     return { status: 204, body: null, headers }
   },

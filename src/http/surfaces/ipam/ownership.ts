@@ -16,7 +16,7 @@ export function callerIdOf({ caller }: Call): number {
 type Noun = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | 'Job'
 
 /** Parses the id in the path. @throws ApiError 404 if it is not an id of this kind */
-export function requireOwnId(call: Call, noun: Noun, text = call.param('id')): number {
+export function requirePathId(call: Call, noun: Noun, text = call.param('id')): number {
   const id = idOf(call, noun.toLowerCase() as UuidKind, text)
   if (id === null) throw notFound(noun, text)
   return id

@@ -8,7 +8,7 @@ import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireResourceId } from './named-resources.js'
-import { callerIdOf, requireOwn, requireOwnId } from './ownership.js'
+import { callerIdOf, requireOwn, requirePathId } from './ownership.js'
 import { at } from './paths.js'
 import * as schemas from './rule-schemas.js'
 
@@ -70,7 +70,7 @@ const updateRule = defineRoute({
   shown: {
     schema: schemas.Rule.schema,
     read: async call => {
-      const id = requireOwnId(call, 'Rule')
+      const id = requirePathId(call, 'Rule')
       await call.awaitNewest()
       const rule = requireOwn(call, 'Rule', call.app.store.reads.personal.rule(id))
       return schemas.Rule.show(rule, call)
@@ -78,7 +78,7 @@ const updateRule = defineRoute({
   },
   answers: { 200: { description: 'It is changed.', schema: schemas.RuleChanged } },
   handle: async (call, { body }) => {
-    const id = requireOwnId(call, 'Rule')
+    const id = requirePathId(call, 'Rule')
     await call.awaitNewest()
     const rule = call.app.store.reads.personal.rule(id)
     const set = changeOf(call, body, rule?.userId === callerIdOf(call) ? rule : null)
@@ -98,7 +98,7 @@ const deleteRule = defineRoute({
   permission: 'read',
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
-    const id = requireOwnId(call, 'Rule')
+    const id = requirePathId(call, 'Rule')
     const { headers } = await submit(call, { type: 'rule.delete', id }, null)
     return { status: 204, body: null, headers }
   },

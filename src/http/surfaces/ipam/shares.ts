@@ -9,7 +9,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, ownOrAll } from './admin-lists.js'
 import { ErrorBody } from './envelope.js'
 import { requireResourceId } from './named-resources.js'
-import { noStoreHeaders, notFound, requireOwnId } from './ownership.js'
+import { noStoreHeaders, notFound, requirePathId } from './ownership.js'
 import { at } from './paths.js'
 import * as schemas from './share-schemas.js'
 import { shareViewsOf } from './share-views.js'
@@ -119,7 +119,7 @@ const revokeShare = defineRoute({
   permission: 'read',
   answers: { 204: { description: 'The link no longer works.' } },
   handle: async call => {
-    const id = requireOwnId(call, 'Share', call.param('share'))
+    const id = requirePathId(call, 'Share', call.param('share'))
     const { headers } = await submit(call, { type: 'share.revoke', id }, null)
     return { status: 204, body: null, headers }
   },

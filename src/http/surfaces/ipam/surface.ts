@@ -1,4 +1,4 @@
-// The /ipam surface.
+// The API under /ipam: countries, regions and hosts, with their reservations, shares and webhooks.
 import type { Surface } from '../../surface.js'
 import { bulkRoutes } from './bulk.js'
 import { countryRoutes } from './countries.js'

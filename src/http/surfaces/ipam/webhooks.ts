@@ -9,7 +9,7 @@ import { withSignal } from '../../call-signal.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, ownOrAll } from './admin-lists.js'
-import { noStoreHeaders, requireOwn, requireOwnId } from './ownership.js'
+import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
 import { type PageAsked, pageQuery, paginationOf, windowOf } from './pages.js'
 import { at } from './paths.js'
 import * as schemas from './webhook-schemas.js'
@@ -89,7 +89,7 @@ const updateWebhook = defineRoute({
   shown: {
     schema: schemas.Webhook.schema,
     read: async call => {
-      const id = requireOwnId(call, 'Webhook')
+      const id = requirePathId(call, 'Webhook')
       await call.awaitNewest()
       const webhook = call.app.store.reads.webhooks.webhook(id)
       return schemas.Webhook.show(requireOwn(call, 'Webhook', webhook), call)
@@ -97,7 +97,7 @@ const updateWebhook = defineRoute({
   },
   answers: { 200: { description: 'The updated webhook.', schema: schemas.Webhook.schema } },
   handle: async (call, { body }) => {
-    const id = requireOwnId(call, 'Webhook')
+    const id = requirePathId(call, 'Webhook')
     if (body.webhook_url !== undefined) requireUrl(body.webhook_url)
     const set = omitUndefined({
       url: body.webhook_url,
@@ -122,7 +122,7 @@ const listDeliveries = defineRoute({
   query: Type.Object(pageQuery),
   answers: { 200: { description: 'A page of attempts.', schema: schemas.Deliveries } },
   handle: async (call, { query }) => {
-    const id = requireOwnId(call, 'Webhook')
+    const id = requirePathId(call, 'Webhook')
     await call.awaitRead()
     const { webhooks } = call.app.store.reads
     requireOwn(call, 'Webhook', webhooks.webhook(id))
@@ -141,7 +141,7 @@ const testWebhook = defineRoute({
   permission: 'update',
   answers: { 200: { description: 'The result.', schema: schemas.TriedWebhook.schema } },
   handle: async call => {
-    const id = requireOwnId(call, 'Webhook')
+    const id = requirePathId(call, 'Webhook')
     await call.awaitNewest()
     const webhook = requireOwn(call, 'Webhook', call.app.store.reads.webhooks.webhook(id))
     const result = await withSignal(call, signal => call.app.trials.webhook(webhook, signal))
@@ -159,7 +159,7 @@ const deleteWebhook = defineRoute({
   permission: 'update',
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
-    const id = requireOwnId(call, 'Webhook')
+    const id = requirePathId(call, 'Webhook')
     const { headers } = await submit(call, { type: 'webhook.delete', id }, null)
     return { status: 204, body: null, headers }
   },

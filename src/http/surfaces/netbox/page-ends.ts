@@ -14,8 +14,8 @@ const CACHE_TTL_MS = 15 * 60_000
 /** A longer cursor would not fit in a URL, so paging falls back to the offset. */
 const CURSOR_CHARACTERS_MAX = 1000
 
-type End = { readonly cursor: string; readonly untilMs: number }
-const endsByApp = new WeakMap<App, Map<string, End>>()
+type PageEnd = { readonly cursor: string; readonly untilMs: number }
+const endsByApp = new WeakMap<App, Map<string, PageEnd>>()
 
 /** @returns the previous page's last position, or null to page by offset @throws ApiError 400 */
 export function previousEnd(path: string, query: ListQuery, context: Context): Position | null {
@@ -37,7 +37,7 @@ export function noteEnd(
   context: Context,
 ): string | null {
   const { app } = context.call
-  const ends = endsByApp.get(app) ?? new Map<string, End>()
+  const ends = endsByApp.get(app) ?? new Map<string, PageEnd>()
   endsByApp.set(app, ends)
   const key = keyOf(path, query, context)
   ends.delete(key)

@@ -1,4 +1,4 @@
-// The office surface.
+// The API under /api: subnets, addresses, users and reports.
 import { plainIds } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { alertRoutes } from './alerts.js'

@@ -1,4 +1,4 @@
-// The pools surface.
+// The API for pools of address blocks, route targets and route distinguishers.
 import { spell } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { blockRoutes } from './blocks.js'

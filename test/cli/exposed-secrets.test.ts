@@ -2,7 +2,7 @@
 import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { exposedSecretWarnings } from '../../src/cli/local/open-secrets.js'
+import { exposedSecretWarnings } from '../../src/cli/local/exposed-secrets.js'
 
 t.test('who else can read a secret is said once, with the command that ends it', async t => {
   const folder = t.testdir()

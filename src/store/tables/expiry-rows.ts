@@ -1,12 +1,18 @@
-// Tracks expiry times across clock corrections: `recent` ones were set since the cluster was down, and `moving` ones
+// Tracks expiry times across clock corrections: `recent` ones were set since the last downtime, and `moving` ones
 // still have to be shifted. Almost always empty.
-import { type End, type EndList, type EndRows, NameCodes } from '../../ledger/index.js'
+import {
+  allocationStatuses,
+  type Expiry,
+  type ExpiryList,
+  type ExpiryRows,
+  NameCodes,
+} from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 
-export const END_COLUMNS = 'list, kind, id'
+export const EXPIRY_COLUMNS = 'list, kind, id'
 
-const lists = new NameCodes<EndList>('list of ends', ['recent', 'moving'])
-const kinds = new NameCodes<End['kind']>('kind of end', [
+const lists = new NameCodes<ExpiryList>('list of ends', ['recent', 'moving'])
+const kinds = new NameCodes<Expiry['kind']>('kind of end', [
   'claim',
   'reservation',
   'api-token',
@@ -18,13 +24,13 @@ const [CLAIM, RESERVATION, SHARE] = (['claim', 'reservation', 'share'] as const)
 )
 
 const OPEN_CLAIMS = `SELECT ${MOVING}, ${CLAIM}, id FROM claims
-  WHERE (status = 0 AND expires_ms IS NOT NULL) OR held_until_ms IS NOT NULL`
+  WHERE (status = ${allocationStatuses.codeOf('allocated')} AND expires_ms IS NOT NULL) OR held_until_ms IS NOT NULL`
 const OPEN_RESERVATIONS = `SELECT ${MOVING}, ${RESERVATION}, id FROM reservations
   WHERE expires_ms IS NOT NULL`
 const IS_RECENT = (kind: number | undefined) =>
   `id IN (SELECT id FROM ends WHERE list = ${RECENT} AND kind = ${kind})`
 
-const claimsToMove = {
+const selectsToQueue = {
   all: [OPEN_CLAIMS, OPEN_RESERVATIONS],
   recent: [`SELECT ${MOVING}, kind, id FROM ends WHERE list = ${RECENT}`],
   others: [
@@ -33,7 +39,7 @@ const claimsToMove = {
   ],
 } as const
 
-export class SqliteEndRows implements EndRows {
+export class SqliteExpiryRows implements ExpiryRows {
   readonly #db: Database
   readonly #add: Statement<[number, number, number]>
   readonly #remove: Statement<[number, number, number]>
@@ -48,29 +54,29 @@ export class SqliteEndRows implements EndRows {
       .raw() as Statement<[number, number], [number, number]>
   }
 
-  add(list: EndList, { kind, id }: End): void {
+  add(list: ExpiryList, { kind, id }: Expiry): void {
     this.#add.run(lists.codeOf(list), kinds.codeOf(kind), id)
   }
 
-  remove(list: EndList, { kind, id }: End): void {
+  remove(list: ExpiryList, { kind, id }: Expiry): void {
     this.#remove.run(lists.codeOf(list), kinds.codeOf(kind), id)
   }
 
-  list(list: EndList, limit: number): End[] {
+  list(list: ExpiryList, limit: number): Expiry[] {
     const rows = this.#list.all(lists.codeOf(list), limit)
     return rows.map(([kind, id]) => ({ kind: kinds.nameOf(kind), id }))
   }
 
-  clear(list: EndList): void {
+  clear(list: ExpiryList): void {
     this.#db.prepare('DELETE FROM ends WHERE list = ?').run(lists.codeOf(list))
   }
 
-  moveClaims(selection: keyof typeof claimsToMove): void {
-    for (const select of claimsToMove[selection])
+  queueClaimsAndReservations(selection: keyof typeof selectsToQueue): void {
+    for (const select of selectsToQueue[selection])
       this.#db.prepare(`INSERT OR IGNORE INTO ends ${select}`).run()
   }
 
-  moveShares({ beforeMs, afterMs }: Parameters<EndRows['moveShares']>[0]): void {
+  queueShares({ beforeMs, afterMs }: Parameters<ExpiryRows['queueShares']>[0]): void {
     const select = `SELECT ${MOVING}, ${SHARE}, id FROM shares WHERE created_ms < ? OR created_ms > ?`
     this.#db.prepare(`INSERT OR IGNORE INTO ends ${select}`).run(beforeMs, afterMs)
   }

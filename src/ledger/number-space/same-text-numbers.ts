@@ -5,7 +5,7 @@ import { NumberSpace } from './number-space.js'
 
 type Range = { readonly rangeStart: number; readonly rangeEnd: number }
 
-export class AlikeNumbers {
+export class SameTextNumbers {
   /** Numbers up to `ALIKE_MAX` that are taken in either format, by `alikeKey`. */
   private readonly spaces = new Map<string, NumberSpace>()
   /** Numbers held twice: `key number` → the second pool's id. */
