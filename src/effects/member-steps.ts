@@ -134,7 +134,7 @@ function removalStep(view: MembersView): MemberStep | null {
       leaving === true &&
       !addressBook.some(member => member.replaces === nodeId && !voters.includes(member.nodeId)),
   )
-  // A node can be in Raft but not in the book if a leader added it before applying the cancellation.
+  // A node is in Raft but not in the address book if its join was cancelled while a leader was adding it.
   const stray = [...voters, ...learners].find(
     id => !addressBook.some(({ nodeId }) => nodeId === id),
   )

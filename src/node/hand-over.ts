@@ -8,7 +8,7 @@ export type HandOverDependencies = {
 
 /**
  * Transfers leadership to the most up-to-date voter, trying the next if that fails, so that clients wait for a round
- * trip instead of an election. Resolves once this node no longer leads or all candidates were tried.
+ * trip instead of an election. Resolves once another leader is known or all candidates were tried.
  * @param options.electionMs how long to wait for each candidate
  */
 export async function handOver(
@@ -17,7 +17,7 @@ export async function handOver(
 ): Promise<void> {
   for (const candidate of candidates(raft.status())) {
     raft.transferLeadership(candidate)
-    if (await waitForStepDown(options.electionMs, { raft, clock })) return
+    if (await waitForNewLeader(options.electionMs, { raft, clock })) return
   }
 }
 
@@ -32,8 +32,8 @@ function candidates({ role, nodeId, progress, membership }: RaftStatus): NodeId[
     .map(peer => peer.nodeId)
 }
 
-/** Resolves to whether this node stopped leading within `withinMs`. */
-function waitForStepDown(
+/** Waits up to `withinMs` for another leader to be known. Resolves to whether this node has stopped leading. */
+function waitForNewLeader(
   withinMs: number,
   { raft, clock }: HandOverDependencies,
 ): Promise<boolean> {

@@ -1,4 +1,5 @@
-// A new network adopts its parent's claims, reservations and gateway within its range, unless it is inside a block.
+// A new network adopts its parent's claims and reservations within its range, unless it is inside a block. If the
+// parent's gateway is in that range, the new network must name the same one, and the parent loses it.
 // Without a parent, it adopts the reservations that were outside all networks.
 
 import { formatAddress } from '../address/address-text.js'

@@ -186,7 +186,8 @@ export async function ifMatchNetwork(call: Call): Promise<number | null> {
   if (!tags.some(tag => tag.includes('-'))) return revision
   await call.awaitNewest()
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
-  // An earlier attempt at this request may have changed the network. Let the ledger replay or refuse it.
+  // The network is gone or has another revision, perhaps because this is a retry. The ledger returns the stored result
+  // for a known idempotency key, and refuses otherwise.
   if (network === null || !revisionsOf(tags).includes(network.revision)) return revision
   const [tag, plain] = [etagOf(call, network), String(network.revision)]
   if (tags.includes(`"${tag}"`) || tags.includes(`"${plain}"`)) return network.revision

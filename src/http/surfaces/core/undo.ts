@@ -75,7 +75,7 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const context = { userId, nowMs, isFresh }
   const steps = netChangesOf(changes).flatMap(change => {
     // The undo step cancels by address, so it could hit a newer reservation of the same address.
-    if (isReservedAgain(call, change)) throw changedError(change.revision)
+    if (isGoneOrReplaced(call, change)) throw changedError(change.revision)
     const planned = undoStepsOf(change, context)
     if (typeof planned !== 'string') return planned
     throw new ApiError(409, 'not-undoable', `This cannot be undone: ${planned}.`)
@@ -83,7 +83,7 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
-function isReservedAgain({ app }: Call, { entity, id, after }: NetChange): boolean {
+function isGoneOrReplaced({ app }: Call, { entity, id, after }: NetChange): boolean {
   if (entity !== 'reservation' || after?.status !== 'active') return false
   const current = app.store.reads.reservation(id)
   return (

@@ -74,7 +74,7 @@ function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant
   }
 }
 
-/** Uses the counters only. Zero counts are not conclusive for a network with children or a pool. */
+/** Uses the counters only. Zero counts are not conclusive if the network is a pool or has children. */
 function isEmpty(reads: Reads, network: Network): boolean {
   const figures = reads.figures(network.id)
   if (figures === null) return true
