@@ -109,7 +109,7 @@ export function decodeHeader(line: Buffer): BackupHeader {
 function headerDamaged(line: Buffer): BackupDamagedError {
   return new BackupDamagedError(
     'damaged',
-    `The backup is damaged between bytes 0 and ${line.length}: its first line is not as it was written.`,
+    `The backup is damaged between bytes 0 and ${line.length}: its first line has been altered.`,
   )
 }
 

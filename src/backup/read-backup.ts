@@ -111,13 +111,13 @@ export class BackupReader {
       const end = stateEnd + line.length - 1
       throw new BackupDamagedError(
         'damaged',
-        `The backup is damaged between bytes ${stateEnd} and ${end}: its checksums are not as they were written.`,
+        `The backup is damaged between bytes ${stateEnd} and ${end}: its checksums have been altered.`,
       )
     }
     if (trailer.head !== this.#headerDigest) {
       throw new BackupDamagedError(
         'damaged',
-        `The backup is damaged between bytes 0 and ${header.headerBytes - 1}: its first line is not as it was written.`,
+        `The backup is damaged between bytes 0 and ${header.headerBytes - 1}: its first line has been altered.`,
       )
     }
     const damagedChunk = this.#chunkDigests.findIndex(

@@ -61,7 +61,7 @@ export async function awaitMemberChange(
     if (leftMs <= 0) {
       const seconds = (timeoutMs ?? 0) / 1000
       const advice = watch.isAccepted
-        ? 'it goes on all the same: ipam cluster status'
+        ? 'it continues in the background: ipam cluster status'
         : 'nobody took it'
       throw new UnfinishedError(`not done after ${seconds} s (${message}); ${advice}`)
     }

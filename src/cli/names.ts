@@ -19,7 +19,10 @@ export async function networkId(client: Client, name: string, vrf?: string): Pro
   }
   if (others.length === 0) return network.id
   const matches = found.map(({ id, vrf: name }) => `${id} in VRF ${name}`).join(', ')
-  throw new RefusedError(409, `there are several networks ${text}: ${matches}; say its id or --vrf`)
+  throw new RefusedError(
+    409,
+    `there are several networks ${text}: ${matches}; give the id or --vrf`,
+  )
 }
 
 /** @returns the options with a network id replaced by that network's CIDR and VRF */
@@ -103,5 +106,5 @@ async function ambiguousMessage(
       return `${id}${hostname ? ` (${hostname})` : ''} in ${cidr} of VRF ${vrf}`
     }),
   )
-  return `${text} is live in several VRFs: ${matches.join(', ')}; say its id or --vrf`
+  return `${text} is live in several VRFs: ${matches.join(', ')}; give the id or --vrf`
 }

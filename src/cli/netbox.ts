@@ -95,7 +95,7 @@ async function fetchPage(
   const { status, text } = await fetchText(address, request)
   if (status === 404 && endpoint === REQUIRED_ENDPOINT)
     throw new CommandError(
-      `${url} is no NetBox: ${address.pathname} is not there (404)`,
+      `${url} is not a NetBox: ${address.pathname} was not found (404)`,
       exitCodes.refused,
     )
   if (status === 404 && offset === 0) return { count: 0, results: [] }
@@ -110,7 +110,7 @@ async function fetchPage(
   } catch {
     // Not JSON: probably another application's HTML page.
   }
-  throw new CommandError(`${url} is no NetBox: /${path} is no list`, exitCodes.refused)
+  throw new CommandError(`${url} is not a NetBox: /${path} is not a list`, exitCodes.refused)
 }
 
 function errorDetail(text: string): string {

@@ -45,7 +45,7 @@ export function readProfiles(environment: Environment, warn: (text: string) => v
   try {
     return validateProfiles(JSON.parse(text))
   } catch {
-    const advice = 'mend it, or delete it and sign in again'
+    const advice = 'fix it, or delete it and sign in again'
     throw new CommandError(`${path} is damaged: ${advice}`, exitCodes.refused)
   }
 }

@@ -70,7 +70,7 @@ export function causeOf(error: unknown, server = ''): string {
   if (name === 'AbortError' || name === 'TimeoutError') return 'no answer in time'
   if (code === 'EPROTO' && message.includes('wrong version number'))
     return 'it does not speak TLS: try http://'
-  if (code.startsWith('HPE_')) return 'what answers is not HTTP: try https://'
+  if (code.startsWith('HPE_')) return 'the response is not HTTP: try https://'
   if (code === 'ECONNRESET' && server.startsWith('http:'))
     return 'it closed the connection; if it speaks TLS, try https://'
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')

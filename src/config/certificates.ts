@@ -44,7 +44,7 @@ function parseCertificate(pem: string, path: string): X509Certificate {
   try {
     return new X509Certificate(pem)
   } catch {
-    throw new ConfigError(`${path} holds no certificate in PEM (-----BEGIN CERTIFICATE-----)`)
+    throw new ConfigError(`${path} contains no PEM certificate (-----BEGIN CERTIFICATE-----)`)
   }
 }
 

@@ -136,7 +136,7 @@ function parseNode(entry: unknown, where: string): NodeSpec {
   }
   if (!Number.isSafeInteger(nodeId) || (nodeId as number) < 1) {
     throw new ConfigError(
-      `${where}.node_id must be a whole number from 1 on, not ${JSON.stringify(nodeId)}`,
+      `${where}.node_id must be a whole number of 1 or more, not ${JSON.stringify(nodeId)}`,
     )
   }
   return {

@@ -96,7 +96,7 @@ function noRouteError(url: string, method: string, allowed: readonly string[]): 
     return new ApiError(
       404,
       'no-such-path',
-      `There is nothing at ${path}; /docs lists what there is.`,
+      `There is nothing at ${path}; /docs lists the endpoints.`,
     )
   return new ApiError(
     405,

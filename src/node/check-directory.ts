@@ -56,7 +56,7 @@ function findingsOf(identity: Identity | null, log: LogReport, state: CheckRepor
     return [`The state was found to differ from that of the majority at entry ${index}.`]
   }
   if (identity?.recovering === undefined) return inconsistencies(identity, log, state)
-  return ['A recovery was begun here and not finished: ipam cluster recover goes on with it.']
+  return ['A recovery was started here and not finished: ipam cluster recover resumes it.']
 }
 
 /** Finds parts that are each valid but inconsistent, such as a truncated log or files from different directories. */

@@ -79,7 +79,7 @@ export async function loadRecoverableNode(
   const { cluster, membership } = offlineState
   const { nodeId, recovering } = identity
   if (cluster === null || membership === null)
-    throw new Error(`Node ${nodeId} never was in a cluster: there is nothing to recover.`)
+    throw new Error(`Node ${nodeId} was never in a cluster: there is nothing to recover.`)
   if (recovering !== undefined) return { identity, offlineState }
   if (cluster.removed?.includes(nodeId))
     throw new Error(

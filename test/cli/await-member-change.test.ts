@@ -116,7 +116,7 @@ t.test('a node whose state is older than the change is not believed', async t =>
 t.test('--timeout ends the watching and not the change; --no-wait only asks', async t => {
   const harness = await begun(t)
   const late = await cluster(harness.url, 'remove', '3', '--timeout', '0.5')
-  t.match(late, { code: 4, err: /not done after 0.5 s \(node 3 is still leaving\); it goes on/ })
+  t.match(late, { code: 4, err: /not done after 0.5 s \(node 3 is still leaving\); it continues/ })
   t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
   t.match(await cluster(harness.url, 'remove', '3', '--no-wait'), { code: 0, out: /under way/ })
   forget(harness, 3)

@@ -70,7 +70,7 @@ t.test('a directory that is missing is named', async t => {
 t.test('a file that is there stays', async t => {
   const { harness, file, directory } = await begun(t)
   writeFileSync(file, 'yesterday')
-  t.match(await ipam(harness, ['backup', file]), { code: 1, err: /is there already; --force/ })
+  t.match(await ipam(harness, ['backup', file]), { code: 1, err: /already exists; --force/ })
   t.equal(readFileSync(file, 'utf8'), 'yesterday')
   t.same(harness.gateway.readsAsked, [], 'no copy was made for nothing')
   harness.gateway.failure = new Error('broken')

@@ -23,7 +23,7 @@ t.test('an admin adds a user, changes him and lets him go', async t => {
   t.equal((await office.login('anna', 'another password')).status, 401)
   t.match(await user('activate', 'anna'), { code: 0 })
   t.match(await user('delete', 'anna'), { code: 0, out: 'User anna deleted.\n' })
-  t.match(await user('delete', 'anna'), { code: 1, err: /no user is called anna/ })
+  t.match(await user('delete', 'anna'), { code: 1, err: /there is no user named anna/ })
 })
 
 t.test('refusals are told in words, and without the password', async t => {

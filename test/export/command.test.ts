@@ -27,7 +27,7 @@ t.test('the name of the file says the format, and a file that is there stays', a
   t.match(JSON.parse(readFileSync(json, 'utf8')).entries, [{}, { network: '10.0.0.0/24' }, {}])
   const again = await on('export', json)
   t.equal(again.code, 2)
-  t.match(again.err, /is there already; --force replaces it/)
+  t.match(again.err, /already exists; --force replaces it/)
   t.equal((await on('export', json, '--force')).code, 0)
   t.equal((await on('export', xlsx)).code, 0)
   t.equal(readFileSync(xlsx).subarray(0, 2).toString(), 'PK')

@@ -203,7 +203,7 @@ t.test('many hosts are released at once, all or none', async t => {
   t.equal(refusal(await ipam.as('manager', 'POST', path, twice)), '400 validation_error')
   const spelled = { host_ids: [a, a?.toUpperCase()], reason: 'old' }
   const same = await ipam.as('manager', 'POST', path, spelled)
-  t.strictSame(same.json.details, { host_ids: 'Must be there only once' })
+  t.strictSame(same.json.details, { host_ids: 'Must be listed only once' })
   await ipam.as('manager', 'POST', path, { host_ids: [c], reason: 'old' })
   const late = await ipam.as('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
   t.equal(refusal(late), '404 not_found')

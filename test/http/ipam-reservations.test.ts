@@ -157,7 +157,7 @@ t.test('a host is made where a region is: without one it is a conflict', async t
   await ipam.as('manager', 'POST', '/api/v1/networks', { cidr: '10.5.23.0/24' })
   const again = await ipam.as('manager', 'POST', `${PATH}/${id}/convert`, { hostname: 'a' })
   t.equal(refusal(again), '409 conflict', 'a network alone is no region')
-  t.match(again.json.message, /10\.5\.23\.100 lies in no region/)
+  t.match(again.json.message, /10\.5\.23\.100 is not in any region/)
   const region = { x_octet: 5, y_octet: 23, region_name: 'Production' }
   await ipam.as('manager', 'POST', '/ipam/regions', region)
   const made = await ipam.as('manager', 'POST', `${PATH}/${id}/convert`, { hostname: 'a' })

@@ -285,5 +285,5 @@ t.test('an admin sees the shares of everybody, by pages', async t => {
   const own = (await ipam.as('admin', 'GET', '/ipam/shares?all=false')).json
   t.strictSame(own, { shares: [] }, 'one’s own list is whole')
   const paged = await ipam.as('reader', 'GET', '/ipam/shares?page=1')
-  t.strictSame(paged.json.details, { page: 'It goes with all=true only' })
+  t.strictSame(paged.json.details, { page: 'It can only be used with all=true' })
 })

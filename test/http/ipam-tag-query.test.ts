@@ -31,9 +31,9 @@ const refused = {
   '{"tags":["a"]}': /tags must be an object/,
   '{"logic":"XOR","tags":{}}': /logic must be AND or OR/,
   '{"tag":{"a":"b"}}': /logic and tags, and nothing else/,
-  '{"tags":{"a":null}}': /must be a text/,
-  '{"tags":{"a":{"b":"c"}}}': /must be a text/,
-  '{"tags":{"a":["b",["c"]]}}': /must be a text/,
+  '{"tags":{"a":null}}': /must be a string/,
+  '{"tags":{"a":{"b":"c"}}}': /must be a string/,
+  '{"tags":{"a":["b",["c"]]}}': /must be a string/,
 }
 
 t.test('invalid conditions are refused, with the reason', async t => {

@@ -162,7 +162,7 @@ t.test('an admin sees the webhooks of everybody, by pages and without their secr
   )
   t.equal(refusal(await ipam.as('manager', 'GET', path)), '403 forbidden')
   const paged = await ipam.as('manager', 'GET', `${PATH}?page_size=10`)
-  t.strictSame(paged.json.details, { page_size: 'It goes with all=true only' })
+  t.strictSame(paged.json.details, { page_size: 'It can only be used with all=true' })
 })
 
 t.test('a webhook is tried by who may change it, also while it is off', async t => {

@@ -35,7 +35,7 @@ t.test('an open server answers to its own names only', async t => {
   for (const host of ['evil.example.net:8080', 'example.com', '127.0.0.1.example.net']) {
     const { status, text } = await ask(h, host)
     t.equal(status, 403, host)
-    t.match(JSON.parse(text), { reason: 'unknown-host', error: /name it in http\.hosts/ })
+    t.match(JSON.parse(text), { reason: 'unknown-host', error: /add it to http\.hosts/ })
   }
   const foreign = 'ipam.other.example.com'
   t.equal((await ask(h, foreign, '/readyz')).status, 200, 'probes come by any name')

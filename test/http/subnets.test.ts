@@ -145,7 +145,7 @@ t.test('validate says what could be made and what lies around it', async t => {
   })
   t.match(await verdict('10.0.0.1/8'), {
     is_valid: false,
-    message: 'This subnet exists already.',
+    message: 'This subnet already exists.',
     overlapping_subnets: [
       { id: 1, relation: 'same' },
       { id: 2, relation: 'inside' },

@@ -54,7 +54,7 @@ t.test('what NetBox has arrives, and is the same the next time', async t => {
     '--server',
     harness.url,
   ])
-  t.match(wrong, { code: 1, err: /refused ipam\/vrfs: .*no token of this server/ })
+  t.match(wrong, { code: 1, err: /refused ipam\/vrfs: .*not contain a token from this server/ })
 })
 
 t.test('sites, devices and VLANs of NetBox', t => {
@@ -110,5 +110,5 @@ t.test('no row is lost while others are deleted, and a wrong path is no empty Ne
     netbox['ipam/prefixes'],
     all.map(({ prefix }) => ({ prefix })),
   )
-  await t.rejects(read(`${origin}/wrong`), /is no NetBox/)
+  await t.rejects(read(`${origin}/wrong`), /is not a NetBox/)
 })

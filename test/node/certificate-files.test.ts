@@ -49,7 +49,7 @@ t.test('what cannot be used changes nothing, and the log says why, once', async 
   const other = issue()
   for (const [name, spoil, reason] of [
     ['key of another certificate', p => writeFileSync(p.key, other.key), /is not the key of/],
-    ['no certificate', p => writeFileSync(p.cert, 'hello'), /holds no certificate in PEM/],
+    ['no certificate', p => writeFileSync(p.cert, 'hello'), /contains no PEM certificate/],
     [
       'a link to itself',
       p => {

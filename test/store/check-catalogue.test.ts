@@ -76,7 +76,7 @@ t.test('an edited row that history tells of is found and named', async t => {
     [
       "INSERT INTO tags (id, name, created_ms, updated_ms, revision) VALUES (3, 'x', 1, 1, 1)",
       'history',
-      /^tag 3 is there, and Change 6\.0 deleted it/,
+      /^tag 3 exists, but Change 6\.0 deleted it/,
     ],
     [
       "INSERT INTO tags (id, name, created_ms, updated_ms, revision) VALUES (4, 'x', 1, 1, 1)",

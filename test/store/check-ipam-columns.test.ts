@@ -80,9 +80,15 @@ t.test('a row that cannot be read, or says what cannot be, is found', async t =>
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
   for (const [sql, found] of [
-    ['UPDATE preferences SET document = \'{"a":1]\'', /User 1 has preferences that are no object/],
-    ['UPDATE saved_filters SET criteria = \'["b",]\'', /Filter 1 has criteria that are no object/],
-    ["UPDATE webhooks SET events = 'x'", /Webhook 1 has events that are no list/],
+    [
+      'UPDATE preferences SET document = \'{"a":1]\'',
+      /User 1 has preferences that are not an object/,
+    ],
+    [
+      'UPDATE saved_filters SET criteria = \'["b",]\'',
+      /Filter 1 has criteria that are not an object/,
+    ],
+    ["UPDATE webhooks SET events = 'x'", /Webhook 1 has events that are not a list/],
     ['UPDATE webhooks SET seen_revision = 999', /Webhook 1 has seen what is still to come/],
     ['UPDATE pending_deliveries SET attempts = 3', /A delivery of webhook 1 waits for nothing/],
     ['UPDATE pending_deliveries SET webhook_id = 9', /A delivery of webhook 9 waits for nothing/],
@@ -94,11 +100,14 @@ t.test('a row that cannot be read, or says what cannot be, is found', async t =>
     ["UPDATE notification_rules SET resource_ids = '[1'", /Rule 1 has lists or codes/],
     ['UPDATE notification_rules SET resource_type = 2', /Rule 1 has lists or codes/],
     ['UPDATE notifications SET severity = 7', /Notification 1 has an unknown code/],
-    ['UPDATE crossings SET resource_type = 2', /A crossing of rule 1 is of no country/],
+    ['UPDATE crossings SET resource_type = 2', /A crossing of rule 1 is for neither a country/],
     ['UPDATE shares SET resource_type = 3', /Share 1 is of an unknown type of resource/],
-    ['UPDATE comments SET resource_type = 0', /Comment 1 is about no region and no host/],
-    ['UPDATE reservations SET prefix_length = 32', /Reservation 1 is of no address and no CIDR/],
-    ["UPDATE reservations SET first = x'00'", /Reservation 1 is of no address and no CIDR/],
+    ['UPDATE comments SET resource_type = 0', /Comment 1 is about neither a region nor a host/],
+    [
+      'UPDATE reservations SET prefix_length = 32',
+      /Reservation 1 is for neither an address nor a CIDR/,
+    ],
+    ["UPDATE reservations SET first = x'00'", /Reservation 1 is for neither an address nor a CIDR/],
     ['UPDATE past_reservations SET status = 0', /Reservation 2 is over and has an unknown status/],
     ['UPDATE countries SET x_last = 256 WHERE id = 1', /Country 1 has no range of X of its own/],
     ['UPDATE countries SET x_first = 31 WHERE id = 2', /Country 1 has no range of X of its own/],

@@ -102,17 +102,17 @@ t.test('an edited row is found and named', async t => {
     [
       "UPDATE networks SET subnet_custom_fields = '[' WHERE id = 1",
       'columns',
-      /^Network 1 has custom fields that are no object/,
+      /^Network 1 has custom fields that are not an object/,
     ],
     [
       "UPDATE networks SET subnet_gateway = X'00' WHERE id = 1",
       'columns',
-      /^Network 1 has a gateway that is no address/,
+      /^Network 1 has a gateway that is not an address/,
     ],
     [
       'UPDATE networks SET subnet_vlan_id = 4095 WHERE id = 1',
       'columns',
-      /^Network 1 has a VLAN id that there is not/,
+      /^Network 1 has an invalid VLAN id/,
     ],
     [
       "UPDATE claims SET mac = 'aa:bb:cc:00:00:09' WHERE id = 1",
@@ -127,7 +127,7 @@ t.test('an edited row is found and named', async t => {
     [
       "UPDATE claims SET former_macs = '{}' WHERE id = 1",
       'columns',
-      /^Allocation 1 has former MACs that are no list/,
+      /^Allocation 1 has former MACs that are not a list/,
     ],
     [
       "UPDATE claims SET details = '[null,null,{}]' WHERE id = 1",

@@ -138,7 +138,7 @@ const damages: readonly Damage[] = [
   {
     sql: 'UPDATE claims SET block_id = 9 WHERE id = 4',
     area: 'pools',
-    message: /^Allocation 4 has the number of a block and is none/,
+    message: /^Allocation 4 has the number of a block but is not a block/,
   },
   {
     sql: `UPDATE claims SET owner = 'mallory' WHERE id = 1`,
@@ -163,12 +163,12 @@ const damages: readonly Damage[] = [
   {
     sql: 'INSERT INTO deletions VALUES (0, 2, 17, 5, NULL)',
     area: 'pools',
-    message: /^Network 2 is there, and its deletion is under way/,
+    message: /^Network 2 exists, but its deletion is under way/,
   },
   {
     sql: `INSERT INTO deletions VALUES (1, 3, 17, 5, '[3,"b",null,0,1,"192.0.2.1",1,9,5,5,17]')`,
     area: 'pools',
-    message: /^Number pool 3 is there, and its deletion is under way/,
+    message: /^Number pool 3 exists, but its deletion is under way/,
   },
   {
     sql: `UPDATE number_pools SET name = 'asns' WHERE id = 3`,

@@ -116,7 +116,7 @@ t.test('a row that somebody changed is found', async t => {
     ['UPDATE networks SET region_status = 0 WHERE id = 2', 'history', /region_status/],
     ['UPDATE networks SET region_status = 2 WHERE id = 2', 'columns', /cannot be read/],
     ['UPDATE networks SET region_name = NULL WHERE id = 1', 'columns', /no facet/],
-    ['UPDATE networks SET prefix_length = 25 WHERE id = 1', 'columns', /no 10\.X\.Y\.0\/24/],
+    ['UPDATE networks SET prefix_length = 25 WHERE id = 1', 'columns', /not a 10\.X\.Y\.0\/24/],
     ["UPDATE countries SET name = 'India' WHERE id = 11", 'history', /Bharat/],
     ['UPDATE countries SET x_last = 30 WHERE id = 1', 'history', /x_last/],
     ['DELETE FROM countries WHERE id = 1', 'history', /country 1 is missing/],

@@ -117,7 +117,7 @@ const damages: readonly Damage[] = [
   {
     sql: 'UPDATE changes SET position = 6 * 4096 + 9 WHERE position = 6 * 4096',
     area: 'chain',
-    message: /^Change 6\.9 says that it is another one/,
+    message: /^Change 6\.9 identifies itself as a different change/,
   },
   {
     sql: `UPDATE changes SET line = 'x' WHERE position = 6 * 4096`,

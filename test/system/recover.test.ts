@@ -44,7 +44,7 @@ t.test('the last node of three goes on alone, and others join it', async t => {
   const [kept, lost, returning] = plans as [Kept, Kept, Kept]
   rmSync(lost.place, { recursive: true })
   const refused = await runIpam('cluster', 'recover', '--data-dir', kept.place)
-  t.match(refused, { code: 2, text: /others: +nodes \d, \d are refused[\s\S]*say --yes/ })
+  t.match(refused, { code: 2, text: /others: +nodes \d, \d are refused[\s\S]*pass --yes/ })
   await interrupted(kept)
 
   const done = await runIpam('cluster', 'recover', '--data-dir', kept.place, '--yes')

@@ -25,8 +25,8 @@ t.test('one node and its people', { skip: noBrowser }, async t => {
     )
     await page.keyboard.press('/')
     await page.keyboard.type('10.89.0.9')
-    await page.getByText('The index of names is being made.').waitFor()
-    t.equal(await page.getByText('This node does not answer.').count(), 0)
+    await page.getByText('The name index is being built.').waitFor()
+    t.equal(await page.getByText('This node is not responding.').count(), 0)
     isMaking = false
     await page.getByRole('option', { name: '10.89.0.9' }).waitFor()
   })

@@ -111,10 +111,10 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
       await page.getByLabel('Host name').fill('patient')
       await world.daemon.end('SIGKILL')
       await page.keyboard.press('Enter')
-      await page.getByText('This node does not answer.').waitFor()
+      await page.getByText('This node is not responding.').waitFor()
       world.daemon.start()
       await page.getByRole('button', { name: '10.88.0.100 used, patient' }).waitFor()
-      await page.getByText('This node does not answer.').waitFor({ state: 'detached' })
+      await page.getByText('This node is not responding.').waitFor({ state: 'detached' })
       t.match(await world.get('api/v1/allocations?ip=10.88.0.100'), [{ hostname: 'patient' }])
     },
   )

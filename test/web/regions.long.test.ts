@@ -78,7 +78,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     await page.getByRole('button', { name: 'Revoke it' }).click()
     await page.getByText('There are no public links.').waitFor()
     await guest.reload()
-    await guest.getByText('This link is over, or was revoked.').waitFor()
+    await guest.getByText('This link has expired or was revoked.').waitFor()
   })
 
   await t.test('a region gets another name, and is retired only with that name typed', async t => {

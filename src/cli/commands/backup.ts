@@ -72,7 +72,7 @@ async function refuseExisting(path: string): Promise<void> {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return
     throw error
   }
-  throw new Error(`${path} is there already; --force replaces it`)
+  throw new Error(`${path} already exists; --force replaces it`)
 }
 
 /** @param write resolves when it can accept more data @throws if the backup is truncated or corrupt */

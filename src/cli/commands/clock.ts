@@ -35,7 +35,7 @@ export function describeClock(clock: ClockAnswer): string {
 
 function describeSkew({ clocks_ahead_seconds: ahead }: ClockAnswer): string {
   if (ahead === null) return "The nodes' clocks are not known."
-  if (Math.abs(ahead) < 2) return "The nodes' clocks say the same."
+  if (Math.abs(ahead) < 2) return "The nodes' clocks agree."
   return `The nodes' clocks are ${roughDuration(ahead * 1000)} ${ahead > 0 ? 'ahead' : 'behind'}.`
 }
 

@@ -66,7 +66,7 @@ export function exportCommand(io: ProcessIo): Command {
     const options = await resolveNetworkOption(client, flags)
     const { watch } = options
     if (watch !== undefined) {
-      if (file !== undefined) throw new UsageError('with --watch, the file gets a name by itself')
+      if (file !== undefined) throw new UsageError('with --watch, the file is named automatically')
       await keepUpdated(client, io, { ...options, watch })
       return
     }
@@ -79,7 +79,7 @@ export function exportCommand(io: ProcessIo): Command {
       return
     }
     if (options.force !== true && (await exists(file)))
-      throw new UsageError(`${file} is there already; --force replaces it`)
+      throw new UsageError(`${file} already exists; --force replaces it`)
     await writeAtomic(client, request, file)
   })
 }

@@ -277,7 +277,7 @@ function showStatus({ isTerminal, stderr }: ProcessIo, text: string): void {
 function throwIfIncomplete({ id, state, summary, done, steps }: Import): void {
   if (state === 'stopped')
     throw new CommandError(
-      `import ${id} stopped after ${done} of ${steps} changes, as its user may not go on; import the file again`,
+      `import ${id} stopped after ${done} of ${steps} changes, because its user no longer has permission; import the file again`,
       exitCodes.unfinished,
     )
   if (summary.refused > 0)

@@ -131,6 +131,6 @@ async function findUser(client: Client, name: string): Promise<UserAnswer> {
   const { data } = await client.call<{ data: UserAnswer[] }>({ method: 'GET', path: PATH })
   const found = data.find(user => user.username === name)
   if (found === undefined)
-    throw new RefusedError(404, `no user is called ${name}; see ipam user list`)
+    throw new RefusedError(404, `there is no user named ${name}; see ipam user list`)
   return found
 }

@@ -24,7 +24,7 @@ export function checkCommand({ stdout }: ProcessIo): Command {
         if (!report.ok) throw new CommandError(`${subject} is damaged`, exitCodes.refused)
       }
       if (file !== undefined && options.dataDir !== undefined)
-        throw new CommandError('either a backup or --data-dir is checked', exitCodes.usage)
+        throw new CommandError('give either a backup or --data-dir, not both', exitCodes.usage)
       const { checkBackup, checkDirectory } = await import('../../node/index.js')
       if (file !== undefined) {
         requireExists(file, 'file')

@@ -27,7 +27,7 @@ export function recoverCommand({ stdout }: ProcessIo): Command {
       stdout(`${options.json ? JSON.stringify(plan, null, 2) : describe(plan)}\n`)
       if (options.dryRun) return
       if (!options.yes)
-        throw new CommandError('nothing was changed; to do it, say --yes', exitCodes.usage)
+        throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
       const { nodeId, clusterUuid, index } = await recoverDirectory(dataDir)
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as ever; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
       if (!options.json) stdout(`${text}\n`)
@@ -43,7 +43,7 @@ function describe(plan: RecoveryPlan): string {
       : `${uncommitted} ${uncommitted === 1 ? 'entry' : 'entries'} up to ${lastIndex}, of which this node was never told that a majority had ${uncommitted === 1 ? 'it' : 'them'}, will count as committed`
   return [
     ...(plan.unfinished
-      ? ['A recovery was begun here and not finished: only a recovery goes on from here.']
+      ? ['A recovery was started here and not finished: run the recovery again to continue.']
       : []),
     `node:    ${nodeId} of cluster ${clusterId}, ${clusterUuid}`,
     `has:     all up to entry ${lastIndex} of term ${lastTerm}; applied up to ${plan.appliedIndex}, ${new Date(plan.appliedTimeMs).toISOString()}`,

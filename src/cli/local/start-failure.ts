@@ -37,12 +37,12 @@ export function explainStart(
             ? port - SUGGESTED_PORT_OFFSET
             : port + SUGGESTED_PORT_OFFSET,
       })
-      return `${hostPort} is taken by another program. Choose another port: ${command} ${option} ${suggestion}`
+      return `${hostPort} is in use by another program. Choose another port: ${command} ${option} ${suggestion}`
     }
     case 'EACCES':
       return `this user may not listen on ${hostPort}: ports below 1024 are for root. Choose a higher one with ${option}.`
     case 'EADDRNOTAVAIL':
-      return `this machine has no address ${address}. Say with ${option} on which of its addresses to listen.`
+      return `this machine has no address ${address}. Use ${option} to choose one of its addresses to listen on.`
     default:
       return error.message
   }

@@ -20,7 +20,7 @@ export function refuseCrossSite(call: Call): void {
   throw new ApiError(
     403,
     'foreign-page',
-    `A page of another site${origin === undefined ? '' : ` (${origin.slice(0, 200)})`} may not send this request.`,
+    `A page from another site${origin === undefined ? '' : ` (${origin.slice(0, 200)})`} may not send this request.`,
   )
 }
 

@@ -19,7 +19,7 @@ export function requireKnownHost({ request, app }: Call): void {
   throw new ApiError(
     403,
     'unknown-host',
-    `This server does not know itself as ${name.slice(0, 253)}: name it in http.hosts or http.public_url, or send a token.`,
+    `This server does not recognize the host name ${name.slice(0, 253)}: add it to http.hosts or http.public_url, or send a token.`,
   )
 }
 

@@ -10,11 +10,11 @@ export const tokenErrors: {
   }
 } = {
   'token-malformed': {
-    english: 'What the Authorization header carries is no token of this server.',
+    english: 'The Authorization header does not contain a token from this server.',
     chinese: 'Token格式不正确',
   },
   'token-invalid': { english: 'The token is not valid.', chinese: 'Token无效' },
-  'token-expired': { english: 'The token is over; sign in again.', chinese: 'Token已过期' },
+  'token-expired': { english: 'The token has expired; sign in again.', chinese: 'Token已过期' },
   'token-revoked': {
     english: 'The token was revoked, or the password has changed since; sign in again.',
     chinese: 'Token已失效，请重新登录',
@@ -38,7 +38,7 @@ export function unauthorized(permission: Permission): ApiError {
   return new ApiError(
     401,
     'unauthorized',
-    'Authentication required: this is answered only with a valid token (Authorization: Bearer …).',
+    'Authentication required: this request needs a valid token (Authorization: Bearer …).',
     { permission },
   )
 }

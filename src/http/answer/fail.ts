@@ -107,7 +107,7 @@ function toApiError(call: Call, error: unknown): ApiError {
   return new ApiError(
     500,
     'internal',
-    `Something is wrong inside the server. The log has more under request id ${call.requestId}.`,
+    `Something went wrong in the server. The log has details under request id ${call.requestId}.`,
     { outcome: 'unknown' },
   )
 }

@@ -30,7 +30,7 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
       maxProperties: CUSTOM_FIELDS_PER_OBJECT_MAX,
       additionalProperties: Type.Union(
         [Type.String(), Type.Number(), Type.Boolean(), Type.Null()],
-        { [ERROR_CLAUSE]: 'it must be a text, a number, true or false' },
+        { [ERROR_CLAUSE]: 'it must be a string, a number, true or false' },
       ),
       description:
         'Values by field name; fields need not be defined. An update keeps omitted fields; null deletes one.',

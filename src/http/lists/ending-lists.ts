@@ -57,6 +57,6 @@ function parseCursor(cursor: string): ExpiryCursor {
   const text = Buffer.from(cursor, 'base64url').toString('latin1')
   const [, expiresMs, id] = /^ends:(\d{1,15}):(\d{1,15})$/.exec(text) ?? []
   if (expiresMs === undefined || id === undefined)
-    throw invalid('cursor', cursor, 'it must be one that a Link header of this server gave')
+    throw invalid('cursor', cursor, 'it must come from a Link header sent by this server')
   return { expiresMs: Number(expiresMs), id: Number(id) }
 }

@@ -118,7 +118,7 @@ function writeCursor(afterId: number): string {
 function readCursor(cursor: string): number {
   const digits = /^after:(\d{1,15})$/.exec(Buffer.from(cursor, 'base64url').toString('latin1'))?.[1]
   if (digits === undefined)
-    throw invalid('cursor', cursor, 'it must be one that a Link header of this server gave')
+    throw invalid('cursor', cursor, 'it must come from a Link header sent by this server')
   return Number(digits)
 }
 
@@ -187,7 +187,7 @@ export async function stream(
     throw new ApiError(
       503,
       'overloaded',
-      `${app.lists} long lists are being sent already; try again, or ask for pages with limit.`,
+      `${app.lists} long lists are already being sent; try again, or ask for pages with limit.`,
       { outcome: 'known' },
       ['Retry-After', '1'],
     )

@@ -23,20 +23,20 @@ export const allocationRefusals = {
   'hold-due': {
     status: 409,
     english: ({ id, hours }, spell) =>
-      `Allocation ${spell.allocation(id)} is released with a hold of ${counted(hours, 'hour')}: only who made it can do without, within ten minutes and before anything else happens to it.`,
+      `Allocation ${spell.allocation(id)} is released with a hold of ${counted(hours, 'hour')}: only its creator can skip the hold, within ten minutes and before anything else happens to it.`,
     chinese: '只有刚刚分配该地址的用户才能立即释放，请按常规释放',
   },
   'lease-over': {
     status: 409,
     english: ({ id, until }, spell) =>
-      `The lease of allocation ${spell.allocation(id)} ended at ${wholeSeconds(until)}; say with ttl_hours how long it is to last from now on.`,
+      `The lease of allocation ${spell.allocation(id)} ended at ${wholeSeconds(until)}; set ttl_hours to how long it should last from now.`,
     chinese: '租期已过，请指定新的期限',
     fields: ({ until }) => ({ expired_at: wholeSeconds(until) }),
   },
   'allocation-rests': {
     status: 409,
     english: ({ id, pool }, spell) =>
-      `Allocation ${spell.allocation(id)} cannot be given back: pool '${pool}' counts how long each address has rested; allocate it anew.`,
+      `Allocation ${spell.allocation(id)} cannot be restored: pool '${pool}' tracks how long each address has been free; allocate it again.`,
     chinese: '该地址池按释放时间分配，无法撤销释放',
   },
   'block-in-use': {

@@ -9,20 +9,20 @@ export const catalogueRefusals = {
   },
   'tag-exists': {
     status: 409,
-    english: ({ name, id }) => `The catalogue has a tag named ${name} already: ${id}.`,
+    english: ({ name, id }) => `The catalogue already has a tag named ${name}: ${id}.`,
     chinese: '标签名称已存在',
     fields: ({ id }, spell) => ({ existing_id: spell.other('tag', id) }),
   },
   'tag-in-use': {
     status: 409,
     english: ({ name, uses }) =>
-      `${uses} ${uses === 1 ? 'thing has' : 'things have'} the tag ${name}, which has a title: take it from them first.`,
+      `${uses} ${uses === 1 ? 'thing has' : 'things have'} the tag ${name}, which has a title: remove it from them first.`,
     chinese: '标签仍在使用',
     fields: ({ uses }) => ({ uses }),
   },
   'too-many-tags': {
     status: 409,
-    english: ({ max }) => `The catalogue has ${max} tags already; delete one first.`,
+    english: ({ max }) => `The catalogue already has ${max} tags; delete one first.`,
     chinese: '标签数量已达上限，请先删除一个',
   },
   'custom-field-not-found': {
@@ -33,13 +33,13 @@ export const catalogueRefusals = {
   'custom-field-exists': {
     status: 409,
     english: ({ fieldName, entityType, id }) =>
-      `The custom field ${fieldName} of ${entityType} is defined already: ${id}.`,
+      `The custom field ${fieldName} of ${entityType} is already defined: ${id}.`,
     chinese: '自定义字段已存在',
     fields: ({ id }, spell) => ({ existing_id: spell.other('custom-field', id) }),
   },
   'too-many-custom-fields': {
     status: 409,
-    english: ({ max }) => `${max} custom fields are defined already; delete one first.`,
+    english: ({ max }) => `${max} custom fields are already defined; delete one first.`,
     chinese: '自定义字段数量已达上限，请先删除一个',
   },
 } satisfies Refusals

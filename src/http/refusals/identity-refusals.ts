@@ -20,7 +20,7 @@ export const identityRefusals = {
   },
   'too-many-users': {
     status: 409,
-    english: ({ max }) => `There are ${max} users already; no more can be added.`,
+    english: ({ max }) => `There are already ${max} users; no more can be added.`,
     chinese: '用户数量已达上限',
   },
   'api-token-not-found': {
@@ -30,13 +30,13 @@ export const identityRefusals = {
   },
   'too-many-api-tokens': {
     status: 409,
-    english: ({ userId, max }) => `User ${userId} has ${max} tokens already; revoke one first.`,
+    english: ({ userId, max }) => `User ${userId} already has ${max} tokens; revoke one first.`,
     chinese: '令牌数量已达上限，请先撤销一个',
   },
   'too-many-revocations': {
     status: 503,
     english: ({ max }) =>
-      `${max} sign-ins were ended early and are remembered until their time is over; try again later.`,
+      `${max} sign-ins were ended early and are remembered until they expire; try again later.`,
     chinese: '已撤销的令牌过多，请稍后再试',
   },
   'not-signed-in': {

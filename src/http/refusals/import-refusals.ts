@@ -4,9 +4,9 @@ import type { Refusals } from './refusal-table.js'
 
 const states: { readonly [State in ImportState]: string } = {
   filling: 'is still being read',
-  planned: 'was not applied yet',
+  planned: 'has not been applied yet',
   applying: 'is being applied',
-  applied: 'was applied already',
+  applied: 'has already been applied',
   stopped: 'has stopped',
   undoing: 'is being taken back',
   undone: 'was taken back',

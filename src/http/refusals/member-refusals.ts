@@ -4,12 +4,12 @@ import type { Refusals } from './refusal-table.js'
 export const memberRefusals = {
   'member-exists': {
     status: 409,
-    english: ({ nodeId, raftAddress }) => `Node ${nodeId} is a member already, at ${raftAddress}.`,
+    english: ({ nodeId, raftAddress }) => `Node ${nodeId} is already a member, at ${raftAddress}.`,
     chinese: '节点已是集群成员',
   },
   'member-not-found': {
     status: 404,
-    english: ({ nodeId }) => `Node ${nodeId} is no member of the cluster.`,
+    english: ({ nodeId }) => `Node ${nodeId} is not a member of the cluster.`,
     chinese: '节点不是集群成员',
   },
   'member-id-used': {
@@ -20,7 +20,7 @@ export const memberRefusals = {
   },
   'member-address-taken': {
     status: 409,
-    english: ({ raftAddress, nodeId }) => `The address ${raftAddress} is that of node ${nodeId}.`,
+    english: ({ raftAddress, nodeId }) => `The address ${raftAddress} belongs to node ${nodeId}.`,
     chinese: '节点地址已被占用',
   },
   'member-change-under-way': {
@@ -36,7 +36,7 @@ export const memberRefusals = {
   },
   'member-other-data': {
     status: 409,
-    english: ({ nodeId }) => `Node ${nodeId} is known with another data directory.`,
+    english: ({ nodeId }) => `Node ${nodeId} is registered with a different data directory.`,
     chinese: '该节点的数据目录不同',
   },
   'last-member': {
@@ -50,7 +50,7 @@ export const memberRefusals = {
     english: ({ what, max }) =>
       what === 'members'
         ? `A cluster has at most ${max} nodes.`
-        : `${max} nodes were removed from this cluster already, and their ids are kept; no more can be.`,
+        : `${max} nodes have already been removed from this cluster, and their ids are kept; no more can be removed.`,
     chinese: '集群成员数量已达上限',
   },
 } satisfies Refusals

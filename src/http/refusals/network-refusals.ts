@@ -28,7 +28,7 @@ export const networkRefusals = {
   },
   'too-many-vrfs': {
     status: 409,
-    english: ({ max }) => `There are ${max} VRFs, and there may be no more; delete one first.`,
+    english: ({ max }) => `There are ${max} VRFs, which is the limit; delete one first.`,
     chinese: 'VRF 数量已达上限，请先删除一个',
   },
   'network-not-found': {
@@ -88,7 +88,7 @@ export const networkRefusals = {
   'left-outside': {
     status: 409,
     english: ({ cidr, what, holder }, spell) =>
-      `${what} is ${holderText(holder, spell)}, and would have no place in ${cidr}.`,
+      `${what} is ${holderText(holder, spell)}, and would not fit in ${cidr}.`,
     chinese: '更改后该地址将不属于任何网段',
     fields: ({ what, holder }, spell) => ({ address: what, holder: holderFields(holder, spell) }),
   },

@@ -26,7 +26,7 @@ export const personalRefusals = {
   },
   'too-many-personal': {
     status: 409,
-    english: ({ max, noun }) => `You have ${max} ${noun} already; delete one first.`,
+    english: ({ max, noun }) => `You already have ${max} ${noun}; delete one first.`,
     chinese: '数量已达上限，请先删除一个',
   },
 } satisfies Refusals

@@ -55,7 +55,7 @@ export const refusals: RefusalTable = {
   'stale-request': {
     status: 503,
     english: () =>
-      'The request was overtaken by a restart of the node that took it and had no effect; send it again.',
+      'The request had no effect because the node that received it restarted; send it again.',
     chinese: '请求已过时，请重新发送',
     fields: () => ({ outcome: 'known' }),
   },

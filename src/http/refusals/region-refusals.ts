@@ -9,7 +9,7 @@ export const regionRefusals = {
   },
   'country-exists': {
     status: 409,
-    english: ({ country }) => `There is a country ${country} already.`,
+    english: ({ country }) => `Country ${country} already exists.`,
     chinese: '国家已存在',
   },
   'country-range-taken': {
@@ -21,7 +21,7 @@ export const regionRefusals = {
   },
   'too-many-countries': {
     status: 409,
-    english: ({ max }) => `There are ${max} countries already; delete one first.`,
+    english: ({ max }) => `There are already ${max} countries; delete one first.`,
     chinese: '国家数量已达上限',
   },
   'region-not-found': {
@@ -31,14 +31,14 @@ export const regionRefusals = {
   },
   'region-exists': {
     status: 409,
-    english: ({ cidr, id }, spell) => `There is a region at ${cidr} already: ${spell.network(id)}.`,
+    english: ({ cidr, id }, spell) => `There is already a region at ${cidr}: ${spell.network(id)}.`,
     chinese: '区域已存在',
     fields: ({ id }, spell) => ({ existing_id: spell.network(id) }),
   },
   'region-name-taken': {
     status: 409,
     english: ({ country, name, id }, spell) =>
-      `${country === null ? 'Outside all countries' : `In ${country}`} there is a region named ${name} already: ${spell.network(id)}.`,
+      `${country === null ? 'Outside all countries' : `In ${country}`} there is already a region named ${name}: ${spell.network(id)}.`,
     chinese: '区域名称已存在',
     fields: ({ id }, spell) => ({ existing_id: spell.network(id) }),
   },
@@ -64,13 +64,13 @@ export const regionRefusals = {
   'hostname-taken': {
     status: 409,
     english: ({ hostname, allocationId }, spell) =>
-      `In the region there is a host named ${hostname} already: ${spell.allocation(allocationId)}.`,
+      `The region already has a host named ${hostname}: ${spell.allocation(allocationId)}.`,
     chinese: '主机名在该区域中已存在',
     fields: ({ allocationId }, spell) => ({ existing_id: spell.allocation(allocationId) }),
   },
   'too-many-comments': {
     status: 409,
-    english: ({ max }) => `There are ${max} comments on it already; no more can be added.`,
+    english: ({ max }) => `It already has ${max} comments; no more can be added.`,
     chinese: '评论数量已达上限',
   },
 } satisfies Refusals

@@ -16,7 +16,7 @@ export const reservationRefusals = {
   'reservation-not-yours': {
     status: 403,
     english: ({ id, holder }, spell) =>
-      `Reservation ${spell.other('reservation', id)} is ${holder}'s; only that user or an admin may end it.`,
+      `Reservation ${spell.other('reservation', id)} belongs to ${holder}; only that user or an admin may end it.`,
     chinese: '该IP地址由其他用户保留，不能释放',
   },
   'address-not-reserved': {
@@ -26,7 +26,7 @@ export const reservationRefusals = {
   },
   'address-in-no-network': {
     status: 404,
-    english: ({ ip }) => `Address ${ip} lies in no network.`,
+    english: ({ ip }) => `Address ${ip} is not in any network.`,
     chinese: 'IP地址不属于任何网段',
   },
   'reservation-in-the-way': {

@@ -44,7 +44,7 @@ export function parseFutureTime(field: string, text: string, nowMs: number): num
   midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), END_CLAUSE)
   const timeMs = Date.parse(text)
   if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, END_CLAUSE)
-  if (timeMs <= nowMs) throw invalid(field, text, 'it must be a time to come')
+  if (timeMs <= nowMs) throw invalid(field, text, 'it must be in the future')
   return timeMs
 }
 

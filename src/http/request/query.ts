@@ -90,7 +90,7 @@ export function readContextOf(query: Query, timeoutMs: number): ReadContext {
   const level = (query.level ?? 'linearizable') as ReadLevel
   const freshness = query.freshness as string | undefined
   if (freshness !== undefined && level !== 'none')
-    throw invalid('freshness', freshness, 'it goes with level=none only')
+    throw invalid('freshness', freshness, 'it can only be used with level=none')
   return {
     level,
     freshnessMs: freshness === undefined ? null : durationMs(freshness),

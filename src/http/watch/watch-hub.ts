@@ -50,7 +50,7 @@ export class WatchHub {
     throw new ApiError(
       503,
       'overloaded',
-      `There are ${this.app.watchers} watchers already, which is the most this node serves; try another node.`,
+      `There are already ${this.app.watchers} watchers, which is the most this node serves; try another node.`,
       { outcome: 'known' },
       ['Retry-After', '5'],
     )

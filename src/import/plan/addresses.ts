@@ -51,8 +51,7 @@ export class Addresses {
   /** @param at the row's index */
   plan(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
     const { first, network, planned } = this.#place(wanted, vrf, item)
-    if (network === null)
-      return [plannedRow(wanted, leftOut('it lies in no network that is known'))]
+    if (network === null) return [plannedRow(wanted, leftOut('it is not in any known network'))]
     if (item.type === 'range') return [...planned, ...this.#range(wanted, vrf, item, network)]
     const unusable = notUsable(first, network.cidr)
     if (unusable !== null) return [...planned, plannedRow(wanted, refused(unusable))]
@@ -151,7 +150,7 @@ export class Addresses {
       description: [description, named].filter(Boolean).join('\n') || null,
       subnet: { ...subnet, gateway: item.ip },
     }
-    return same(`it becomes the gateway of ${cidr()}, and no host`)
+    return same(`it becomes the gateway of ${cidr()}, not a host`)
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
@@ -229,7 +228,7 @@ function filling(allocation: Allocation, item: AddressItem, mergeMode: MergeMode
     const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const
     return change({ phase: 'address', command }, changes, kept)
   }
-  return kept.length === 0 ? same() : leftOut(`it is there already: ${kept.join('; ')}`)
+  return kept.length === 0 ? same() : leftOut(`it already exists: ${kept.join('; ')}`)
 }
 
 /** An exact duplicate counts as unchanged; a conflicting one is refused. */

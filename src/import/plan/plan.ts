@@ -163,6 +163,6 @@ class Planner {
       const command = { type: 'subnet.update', id: known.id, ifRevision: null, set } as const
       return change({ phase: 'network', command }, changes, kept)
     }
-    return kept.length === 0 ? same(note) : leftOut(`it is there already: ${kept.join('; ')}`)
+    return kept.length === 0 ? same(note) : leftOut(`it already exists: ${kept.join('; ')}`)
   }
 }

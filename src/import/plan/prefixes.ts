@@ -36,7 +36,7 @@ export class Prefixes {
     if (seen !== undefined) return refused(`row ${seen} has a pool of the same name`)
     const made = this.networks.made(vrf, network)
     if (made === null)
-      return leftOut(`the network is there already; ipam pool create gives it the pool ${name}`)
+      return leftOut(`the network already exists; ipam pool create gives it the pool ${name}`)
     if (made.command.pool !== undefined) return refused(`it has the pool ${made.command.pool.name}`)
     this.#pools.set(name, row)
     made.command = { ...made.command, pool: { name, strategy, description } }

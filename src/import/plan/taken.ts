@@ -20,10 +20,10 @@ export function checkAgainstAllocations(state: State, vrf: string, cidr: Cidr): 
     const [holder] = state.holders(around, { first: value, last: value }, 1)
     if (holder?.kind !== 'allocation') continue
     const { allocation } = holder
-    if (isSame(allocation, cidr)) return same('it is given out already, as a block')
+    if (isSame(allocation, cidr)) return same('it is already allocated as a block')
     const isInBlock = allocation.prefixLength !== null && rangeContains(allocation, range)
     if (isInBlock || rangeContains(range, allocation)) continue
-    return refused(`it would cut through ${rangeText(allocation)}, which somebody has`)
+    return refused(`it would cut through ${rangeText(allocation)}, which is in use`)
   }
   return null
 }
@@ -46,7 +46,7 @@ export function overlapVerdict(holder: Holder, family: Family, range: AddressRan
   const { allocation } = holder
   return allocation.first === range.first && allocation.last === range.last
     ? same()
-    : refused(`${rangeText(allocation)} is in it already`)
+    : refused(`${rangeText(allocation)} is already in it`)
 }
 
 export function nameOf({ hostname }: Allocation): string {

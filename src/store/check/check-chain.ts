@@ -50,7 +50,10 @@ export function formatPosition(position: number): string {
 function checkLine(row: ChangeRaw, findings: Findings): void {
   try {
     if (positionOf(changeOf(row.line)) === row.position) return
-    findings.add('chain', `Change ${formatPosition(row.position)} says that it is another one.`)
+    findings.add(
+      'chain',
+      `Change ${formatPosition(row.position)} identifies itself as a different change.`,
+    )
   } catch (error) {
     findings.add(
       'chain',

@@ -18,7 +18,7 @@ const subnetRules: readonly ColumnRule[] = [
   {
     table: 'networks',
     violation: notJson('subnet_custom_fields', 'object'),
-    message: 'has custom fields that are no object',
+    message: 'has custom fields that are not an object',
   },
   {
     table: 'networks',
@@ -29,12 +29,12 @@ const subnetRules: readonly ColumnRule[] = [
   {
     table: 'networks',
     violation: `length(subnet_gateway) <> ${GATEWAY_BYTES}`,
-    message: 'has a gateway that is no address',
+    message: 'has a gateway that is not an address',
   },
   {
     table: 'networks',
     violation: 'subnet_vlan_id NOT BETWEEN 1 AND 4094',
-    message: 'has a VLAN id that there is not',
+    message: 'has an invalid VLAN id',
   },
 ]
 
@@ -55,7 +55,7 @@ const regionRules: readonly ColumnRule[] = [
     table: 'networks',
     violation: `region_name IS NOT NULL AND (vrf_id <> 1 OR family <> 4 OR prefix_length <> 24
       OR hex(substr(first, 13, 1)) <> '0A')`,
-    message: 'is a region and no 10.X.Y.0/24 of the default VRF',
+    message: 'is a region but not a 10.X.Y.0/24 of the default VRF',
   },
 ]
 
@@ -63,7 +63,7 @@ const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatM
   {
     table,
     violation: notJson('former_macs', 'array'),
-    message: 'has former MACs that are no list',
+    message: 'has former MACs that are not a list',
   },
   {
     table,

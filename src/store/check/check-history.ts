@@ -95,7 +95,7 @@ function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Fin
   const change = `Change ${formatPosition(position)}`
   if (after === null) {
     if (row === null) return
-    findings.add('history', `${entity} ${id} is there, and ${change} deleted it.`)
+    findings.add('history', `${entity} ${id} exists, but ${change} deleted it.`)
   } else if (row === null) {
     findings.add('history', `${entity} ${id} is missing; ${change} left it.`)
   } else {

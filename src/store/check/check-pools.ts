@@ -56,7 +56,7 @@ function checkBlocks(db: Database, findings: Findings): void {
      UNION ALL SELECT id FROM past_allocations WHERE kind <> 2 AND block_id IS NOT NULL`,
   )
   for (const id of nonBlocksWithId.pluck().iterate()) {
-    findings.add('pools', `Allocation ${id} has the number of a block and is none.`)
+    findings.add('pools', `Allocation ${id} has the number of a block but is not a block.`)
   }
 }
 
@@ -72,7 +72,7 @@ function checkDeletions(
       deletion.kind === 'network'
         ? ['Network', deletion.networkId, networkIds.has(deletion.networkId)]
         : ['Number pool', deletion.pool.id, poolIds.has(deletion.pool.id)]
-    if (exists) findings.add('pools', `${noun} ${id} is there, and its deletion is under way.`)
+    if (exists) findings.add('pools', `${noun} ${id} exists, but its deletion is under way.`)
   }
 }
 

@@ -22,7 +22,7 @@ const reservationColumns: readonly ColumnRule[] = ['reservations', 'past_reserva
   table => ({
     table,
     noun: 'Reservation',
-    message: 'is of no address and no CIDR',
+    message: 'is for neither an address nor a CIDR',
     violation: `family NOT IN (4, 6) OR length(first) <> ${ADDRESS_BYTES}
       OR prefix_length NOT BETWEEN 0 AND iif(family = 4, 31, 127)`,
   }),
@@ -32,7 +32,7 @@ const personalColumns: readonly ColumnRule[] = [
   {
     table: 'comments',
     noun: 'Comment',
-    message: 'is about no region and no host',
+    message: 'is about neither a region nor a host',
     violation: `resource_type NOT ${REGION_OR_HOST}`,
   },
   {
@@ -46,13 +46,13 @@ const personalColumns: readonly ColumnRule[] = [
     noun: 'User',
     key: 'user_id',
     violation: notJson('document', 'object'),
-    message: 'has preferences that are no object',
+    message: 'has preferences that are not an object',
   },
   {
     table: 'saved_filters',
     noun: 'Filter',
     violation: notJson('criteria', 'object'),
-    message: 'has criteria that are no object',
+    message: 'has criteria that are not an object',
   },
   {
     table: 'notifications',
@@ -73,7 +73,7 @@ const personalColumns: readonly ColumnRule[] = [
     key: 'rule_id',
     noun: 'A crossing of rule',
     violation: `resource_type NOT ${COUNTRY_OR_REGION}`,
-    message: 'is of no country and no region',
+    message: 'is for neither a country nor a region',
   },
 ]
 
@@ -82,7 +82,7 @@ const workColumns: readonly ColumnRule[] = [
     table: 'webhooks',
     noun: 'Webhook',
     violation: notJson('events', 'array'),
-    message: 'has events that are no list',
+    message: 'has events that are not a list',
   },
   {
     table: 'delivery_attempts',

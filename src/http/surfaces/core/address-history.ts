@@ -31,7 +31,7 @@ const addressHistory = defineRoute({
   handle: async (call, { query }) => {
     const text = call.param('ip')
     const address = parseAddress(text)
-    if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is no address')
+    if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is not an address')
     await call.awaitRead()
     const { finder } = call.app.store
     const page = { skip: 0, limit: query.limit ?? LIMIT }

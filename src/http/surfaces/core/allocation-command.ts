@@ -99,22 +99,22 @@ function placeOf(
     throw invalid(
       `${prefix}count`,
       count,
-      `it does not go with ${ip === undefined ? 'prefix_length' : 'ip'}`,
+      `it cannot be combined with ${ip === undefined ? 'prefix_length' : 'ip'}`,
     )
   if (ip === undefined) return { prefixLength: prefixLength as number }
   if (prefixLength !== undefined)
-    throw invalid(`${prefix}prefix_length`, prefixLength, 'it does not go with ip')
+    throw invalid(`${prefix}prefix_length`, prefixLength, 'it cannot be combined with ip')
   const from = addressIn(`${prefix}ip`, ip)
   const first = formatAddress(from.family, from.value)
   if (end === undefined) return { ip: first }
   const to = addressIn(`${prefix}end_ip`, end)
   if (to.family !== from.family || to.value < from.value)
-    throw invalid(`${prefix}end_ip`, end, `it must be ${first} or an address behind it`)
+    throw invalid(`${prefix}end_ip`, end, `it must be ${first} or an address after it`)
   return { first, last: formatAddress(to.family, to.value) }
 }
 
 function addressIn(field: string, text: string): Address {
   const address = parseAddress(text)
-  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is no address')
+  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is not an address')
   return address
 }

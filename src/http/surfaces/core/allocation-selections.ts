@@ -20,7 +20,7 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
   const selector = query.conflict === true ? 'conflict' : 'sort'
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
     if (query[field] !== undefined)
-      throw invalid(field, query[field], `it does not go with ${selector}`)
+      throw invalid(field, query[field], `it cannot be combined with ${selector}`)
   const { reads } = call.app.store
   if (query.conflict !== true)
     return answerByExpiry(
@@ -29,7 +29,8 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
       (untilMs, after, limit) => reads.endingPage(untilMs, after, limit),
       Allocation.text,
     )
-  if (query.sort !== undefined) throw invalid('sort', query.sort, 'it does not go with conflict')
+  if (query.sort !== undefined)
+    throw invalid('sort', query.sort, 'it cannot be combined with conflict')
   return answerPage(call, query, {
     page: page => reads.conflictPage(page),
     idOf: ({ id }) => id,

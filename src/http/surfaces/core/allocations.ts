@@ -192,14 +192,14 @@ const listAllocations = defineRoute({
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
     if (query.ip !== undefined) {
-      if (query.all === true) throw invalid('all', 'true', 'it does not go with ip')
+      if (query.all === true) throw invalid('all', 'true', 'it cannot be combined with ip')
       const found = await allocationsAt(call, query.ip, query.vrf)
       const matching = found.filter(
         allocation => query.network_id === undefined || allocation.networkId === networkId,
       )
       return { status: 200, body: `[${matching.map(views.Allocation.text).join(',')}]` }
     }
-    if (query.vrf !== undefined) throw invalid('vrf', query.vrf, 'it goes with ip only')
+    if (query.vrf !== undefined) throw invalid('vrf', query.vrf, 'it can only be used with ip')
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
     const { reads, scans } = call.app.store

@@ -32,7 +32,7 @@ const backup = defineRoute({
       throw new ApiError(
         429,
         'backup-under-way',
-        'This node is sending a backup already; ask another node, or again when that is done.',
+        'This node is already sending a backup; ask another node, or try again when it is done.',
         {},
         ['Retry-After', '5'],
       )

@@ -135,7 +135,7 @@ const stateHash = defineRoute({
       throw new ApiError(
         503,
         'timeout',
-        `Hashing the state took longer than ${call.timeoutMs / 1000} s; say Request-Timeout to allow more.`,
+        `Hashing the state took longer than ${call.timeoutMs / 1000} s; set Request-Timeout to allow more.`,
         { outcome: 'known' },
         ['Retry-After', '1'],
       )

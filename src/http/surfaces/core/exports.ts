@@ -99,9 +99,9 @@ const exportState = defineRoute({
     const reverseZone =
       cidr === null ? null : reverseZoneOf({ ...cidr, value: cidr.first }, cidr.prefixLength)
     if (name === 'reverse-zone' && reverseZone === null)
-      throw invalid('network', '', 'a reverse zone is that of a network; name its CIDR')
+      throw invalid('network', '', 'a reverse zone needs a network; give its CIDR')
     if (name === 'zone' && domain === null)
-      throw invalid('domain', '', 'a zone file is that of a domain; name it')
+      throw invalid('domain', '', 'a zone file needs a domain; give its name')
     const context: ExportContext = { kinds, domain, revision: call.revision, reverseZone }
     await stream(
       call,

@@ -41,7 +41,7 @@ export async function readUpload(
   const form = await readForm(body, type)
   for (const part of form.keys())
     if (!PARTS.includes(part))
-      throw invalid(part, '', `a form has ${PARTS.join(' and ')}; the rest stands in choices`)
+      throw invalid(part, '', `a form has ${PARTS.join(' and ')}; the rest goes in choices`)
   const file = form.get('file')
   if (file === null || typeof file === 'string')
     throw invalid('file', '', 'the form must have a file of that name')

@@ -46,7 +46,7 @@ export async function allocationsAt(
   vrfName: string | undefined,
 ): Promise<readonly Allocation[]> {
   const address = parseAddress(text)
-  if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is no address')
+  if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is not an address')
   const { reads } = call.app.store
   return inVrfs(call, vrfName, vrf => allocationAt(reads, vrf, address))
 }

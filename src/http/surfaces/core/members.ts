@@ -193,7 +193,7 @@ function needsOtherAddress({ raftAddress, replaces }: AddMemberCommand): ApiErro
   return new ApiError(
     409,
     'member-address-taken',
-    `The address ${raftAddress} is that of node ${replaces}, and can be taken over only once every node is known to run a program that allows it. Give the new node another port, or upgrade the others first.`,
+    `The address ${raftAddress} belongs to node ${replaces}, and can be taken over only once every node is known to run a program that allows it. Give the new node another port, or upgrade the others first.`,
   )
 }
 
@@ -218,7 +218,7 @@ function nodeIdOf(text: string): number {
 function requireMember(call: Call, nodeId: number): void {
   const members = call.app.store.reads.cluster()?.members ?? []
   if (members.some(member => member.nodeId === nodeId)) return
-  throw new ApiError(404, 'member-not-found', `Node ${nodeId} is no member of the cluster.`)
+  throw new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`)
 }
 
 /** @throws ApiError 409 */
@@ -229,7 +229,7 @@ function requireLiveQuorum({ voters, progress }: LeaderView, removedId: number):
   throw new ApiError(
     409,
     'quorum-at-risk',
-    `Without node ${removedId} ${describeRisk(risk)}. With force=true it is removed all the same.`,
+    `Without node ${removedId} ${describeRisk(risk)}. With force=true it is removed anyway.`,
     risk,
   )
 }
@@ -251,7 +251,7 @@ async function pollUntil(call: Call, pendingState: string, isDone: () => boolean
       throw new ApiError(
         503,
         'timeout',
-        `After ${call.timeoutMs / 1000} s ${pendingState}; it may still come about. Look at the status, or ask again.`,
+        `After ${call.timeoutMs / 1000} s ${pendingState}; it may still happen. Check the status, or try again.`,
         { outcome: 'unknown' },
         ['Retry-After', '1'],
       )

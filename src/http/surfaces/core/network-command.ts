@@ -29,9 +29,10 @@ export function networkCommand<Ref extends StepReference>(body: NewNetworkIn<Ref
 
 function placeAt<Ref>(cidr: string | Ref, body: NewNetworkIn<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body
-  if (parent !== undefined) throw invalid(`${prefix}parent`, parent, 'it does not go with cidr')
+  if (parent !== undefined)
+    throw invalid(`${prefix}parent`, parent, 'it cannot be combined with cidr')
   if (prefixLength !== undefined)
-    throw invalid(`${prefix}prefix_length`, prefixLength, 'it does not go with cidr')
+    throw invalid(`${prefix}prefix_length`, prefixLength, 'it cannot be combined with cidr')
   if (typeof cidr !== 'string') return { cidr }
   const parsed = parseCidr(cidr)
   if ('reason' in parsed) throw invalid(`${prefix}cidr`, cidr, parsed.reason)
@@ -44,7 +45,7 @@ function placeInParent<Ref>(body: NewNetworkIn<Ref>, prefix: string) {
     throw invalid(`${prefix}cidr`, null, 'a network needs a cidr, or a parent and a prefix_length')
   if (prefixLength === undefined)
     throw invalid(`${prefix}prefix_length`, null, 'the next free child of a parent needs one')
-  if (body.vrf !== undefined) throw invalid(`${prefix}vrf`, body.vrf, 'it is that of the parent')
+  if (body.vrf !== undefined) throw invalid(`${prefix}vrf`, body.vrf, 'it is taken from the parent')
   return { parentId: idOrStep('Network', parent), prefixLength }
 }
 

@@ -87,7 +87,7 @@ function createPoolStep(body: StepBody<'create_pool'>, prefix: string): Transact
   const { cidr, pool_type: poolType } = body
   if (typeof cidr === 'string') return createPool(body, checkedCidr(cidr, poolType, prefix))
   if (poolType !== undefined)
-    throw invalid(`${prefix}pool_type`, poolType, 'it is that of the step that cidr names')
+    throw invalid(`${prefix}pool_type`, poolType, 'it is taken from the step that cidr names')
   return createPool(body, cidr)
 }
 

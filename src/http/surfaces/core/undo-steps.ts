@@ -102,7 +102,7 @@ function undoReservation(
   const isOwn = holderId === null ? context.userId === null : holderId === context.userId
   if (!isOwn) return `only ${holder} can reserve it again`
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
-  if (expiresMs !== null && expiresMs <= context.nowMs) return 'its time is over'
+  if (expiresMs !== null && expiresMs <= context.nowMs) return 'it has expired'
   const fields = {
     uid: randomUUID(),
     reason: typeof reason === 'string' ? reason : null,

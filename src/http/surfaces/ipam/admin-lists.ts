@@ -46,8 +46,8 @@ export async function listOwnOrAll<Item extends Created>(
 
 /** Pagination is only supported with `all=true`. @throws ApiError 400 */
 function refusePages({ page, page_size: size }: ListQuery): void {
-  if (page !== undefined) throw invalid('page', page, 'it goes with all=true only')
-  if (size !== undefined) throw invalid('page_size', size, 'it goes with all=true only')
+  if (page !== undefined) throw invalid('page', page, 'it can only be used with all=true')
+  if (size !== undefined) throw invalid('page_size', size, 'it can only be used with all=true')
 }
 
 /** Yields null for each user, so that time slicing still works across users who own nothing. */

@@ -94,7 +94,7 @@ function itemsOf(call: Call, body: Body): TagItem[] {
   const seen = new Set<number>()
   return body.resource_ids.map(key => {
     const id = idOf(call, body.resource_type, key) ?? 0
-    if (id > 0 && seen.has(id)) throw invalid('resource_ids', key, 'it is there twice')
+    if (id > 0 && seen.has(id)) throw invalid('resource_ids', key, 'it is listed twice')
     seen.add(id)
     return { key, id }
   })

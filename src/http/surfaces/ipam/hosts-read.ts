@@ -189,7 +189,7 @@ const lookup = defineRoute({
   handle: async (call, { body }) => {
     const { host_ids: ids, ip_addresses: ips } = body
     if ((ids === undefined) === (ips === undefined))
-      throw invalid('host_ids', ids ?? null, 'it or ip_addresses says which hosts, one of them')
+      throw invalid('host_ids', ids ?? null, 'give exactly one of host_ids and ip_addresses')
     const addresses = (ips ?? []).map((ip, index) => addressOf(`ip_addresses[${index}]`, ip))
     await call.awaitRead()
     const found = ids?.map(id => liveHost(call, id)) ?? addresses.map(ip => hostAt(call, ip))
@@ -211,7 +211,7 @@ function liveHost(call: Call, text: string): Allocation | null {
 /** @throws ApiError 400 */
 export function addressOf(field: string, text: string): Address {
   const address = parseAddress(text)
-  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is no address')
+  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is not an address')
   return address
 }
 

@@ -126,7 +126,11 @@ type HostChange = HostInput & { readonly hostname?: string; readonly status?: st
 /** @throws ApiError 400, 404 */
 async function isRelease(call: Call, { status, ...others }: HostChange): Promise<boolean> {
   if (status === 'Reserved')
-    throw invalid('status', status, 'it must be Active or Released: what is reserved is no host')
+    throw invalid(
+      'status',
+      status,
+      'it must be Active or Released: a reserved address is not a host',
+    )
   if (status !== 'Released') return false
   if (Object.keys(others).length === 0) return true
   // A client may send the host back as it read it, with this one field changed.
@@ -223,7 +227,7 @@ const releaseHosts = defineRoute({
 function refuseRepeated(call: Call, texts: readonly string[]): void {
   const keys = texts.map(text => idOf(call, 'host', text) ?? text)
   const duplicate = texts.find((_text, index) => keys.indexOf(keys[index] ?? '') !== index)
-  if (duplicate !== undefined) throw invalid('host_ids', duplicate, 'it must be there only once')
+  if (duplicate !== undefined) throw invalid('host_ids', duplicate, 'it must be listed only once')
 }
 
 /** Reports released hosts as not found. @param missing the error, or a function from step index to error */

@@ -98,7 +98,7 @@ function placeOf(body: PlaceInput): Command<'region.create'>['place'] {
   const octets = x === undefined && y === undefined ? undefined : cidrOfOctets(x, y)
   const places = [country, cidr, octets].filter(place => place !== undefined)
   if (places.length !== 1)
-    throw invalid('country', country ?? null, 'it, cidr or both octets say where, one of them')
+    throw invalid('country', country ?? null, 'give exactly one of country, cidr, or both octets')
   if (country !== undefined) return { country: normalizeCountry(country) }
   return cidr === undefined ? { cidr: octets ?? '' } : { cidr: canonicalCidr(cidr) }
 }
@@ -110,8 +110,8 @@ function normalizeCountry(country: string): string {
 
 /** @throws ApiError 400 */
 function cidrOfOctets(x: number | undefined, y: number | undefined): string {
-  if (x === undefined) throw missing('x_octet', 'y_octet alone is no place')
-  if (y === undefined) throw missing('y_octet', 'x_octet alone is no place')
+  if (x === undefined) throw missing('x_octet', 'y_octet alone is not enough')
+  if (y === undefined) throw missing('y_octet', 'x_octet alone is not enough')
   return `10.${x}.${y}.0/24`
 }
 
@@ -281,7 +281,7 @@ const retireRegion = defineRoute({
 function rethrowWithHint(error: unknown): never {
   if (!(error instanceof Refused) || error.refusal.code !== 'network-in-use') throw error
   const { allocations, reservations = 0 } = error.refusal
-  const message = `The region is in use (allocations: ${allocations}, reservations: ${reservations}); release them first, or say cascade=true.`
+  const message = `The region is in use (allocations: ${allocations}, reservations: ${reservations}); release them first, or set cascade=true.`
   throw new ApiError(409, 'network-in-use', message, { allocations, reservations }, error.headers)
 }
 

@@ -30,12 +30,12 @@ export function targetOf(
       field => field !== 'region_name' && !sharedFields.includes(field),
     )
     if (hostField !== undefined)
-      throw invalid(hostField, Reflect.get(body, hostField), 'it is said of hosts, not of a region')
+      throw invalid(hostField, Reflect.get(body, hostField), 'it applies to hosts, not to a region')
     return { region: factsOf({ ...body, region_name }) }
   }
   if (hostname === undefined) throw missing('hostname', 'a host has one')
   if (region_name !== undefined)
-    throw invalid('region_name', region_name, 'it is said of regions, not of a host')
+    throw invalid('region_name', region_name, 'it applies to regions, not to a host')
   return { host: { hostname, ...newHost(body) } }
 }
 
@@ -44,7 +44,7 @@ export function checkRegionAround(call: Call, reservation: Reservation): void {
   const { status, networkId, family, first: value } = reservation
   if (status !== 'active' || networkId === null) return
   if (call.app.store.reads.regions.regionAt({ family, value }) !== null) return
-  const message = `Address ${formatAddress(family, value)} lies in no region; make one first.`
+  const message = `Address ${formatAddress(family, value)} is not in any region; create one first.`
   throw new ApiError(409, 'address-in-no-region', message)
 }
 

@@ -71,7 +71,7 @@ function wordOf(text: string | undefined): string | null {
 function checkNoOverlapWithQ(params: AskedSearch, isAddress: boolean): void {
   const others = isAddress ? (['ip_address'] as const) : (['hostname', 'region_name'] as const)
   const other = others.find(name => wordOf(params[name]) !== null)
-  if (other !== undefined) throw invalid('q', params.q, `it does not go with ${other}`)
+  if (other !== undefined) throw invalid('q', params.q, `it cannot be combined with ${other}`)
 }
 
 function addressOf(text: string | undefined, field: string): string | null {

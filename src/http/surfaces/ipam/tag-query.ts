@@ -29,7 +29,7 @@ export function readTagQuery(text: string): TagQuery {
   const maps = value.pairs.filter(([name]) => name === 'tags').map(([, map]) => map)
   if (!maps.every(isPairs)) throw refuse('tags must be an object')
   const tags = maps.flatMap(({ pairs }) => pairs.flatMap(([key, item]) => tagsOf(key, item)))
-  if (tags.includes(null)) throw refuse('the value of a tag must be a text, or a list of texts')
+  if (tags.includes(null)) throw refuse('the value of a tag must be a string or a list of strings')
   const unique = new Set(tags.filter(tag => tag !== null))
   if (unique.size > TAGS_MAX) throw refuse(`it must have at most ${TAGS_MAX} tags`)
   return { tags: [...unique], any: logic === 'OR' }

@@ -29,7 +29,7 @@ export function subnetAt(call: Call, address: Address): Network {
 }
 
 export function inNoSubnet(address: Address): ApiError {
-  const message = `Address ${canonicalAddress(address)} lies in no subnet.`
+  const message = `Address ${canonicalAddress(address)} is not in any subnet.`
   return new ApiError(404, 'address-in-no-network', message)
 }
 

@@ -10,7 +10,7 @@ export const ADDRESS_CHARS_MAX = 64
 export function readAddress(field: string, text: string): Address {
   const address = parseAddress(text)
   if (address !== null) return address
-  const why = explainAddress(text) ?? 'it is no address'
+  const why = explainAddress(text) ?? 'it is not an address'
   throw new ApiError(
     422,
     'invalid-ip-format',

@@ -60,7 +60,7 @@ export async function findAddresses(call: Call, request: AskedAddresses): Promis
     throw invalid(
       name,
       request.text ?? request.tags.join(),
-      `it does not go with the status ${status}`,
+      `it cannot be combined with the status ${status}`,
     )
   }
   if (status === 'available') {

@@ -141,7 +141,7 @@ function shownBefore(tokenId: string): ApiError {
   return new ApiError(
     409,
     'token-shown-before',
-    `An earlier try with this Idempotency-Key made ${tokenId}, whose text was in the answer to it alone; revoke it and make another one with a new key.`,
+    `An earlier try with this Idempotency-Key made ${tokenId}, which was shown only in that response; revoke it and make another one with a new key.`,
     { token_id: tokenId },
   )
 }

@@ -40,7 +40,7 @@ export async function* pdfOf(
     throw new ApiError(
       503,
       'overloaded',
-      `${inProgress} PDFs are being made already; try again, or ask for CSV.`,
+      `${inProgress} PDFs are already being generated; try again, or ask for CSV.`,
       { outcome: 'known' },
       ['Retry-After', '2'],
     )

@@ -38,12 +38,12 @@ export const validateSubnet = defineRoute({
 })
 
 const malformedMessage: Wording = {
-  en: 'This is no network; write it as a CIDR, like 192.168.1.0/24.',
+  en: 'This is not a network; write it as a CIDR, like 192.168.1.0/24.',
   zh: '无效的网段格式，请使用CIDR格式如192.168.1.0/24',
 }
-const subnetExistsMessage: Wording = { en: 'This subnet exists already.', zh: '网段已存在' }
+const subnetExistsMessage: Wording = { en: 'This subnet already exists.', zh: '网段已存在' }
 const networkExistsMessage: Wording = {
-  en: 'A network is there already, and can be made a subnet.',
+  en: 'The network already exists and can be made a subnet.',
   zh: '该网络已存在，可以创建为网段',
 }
 const validMessage: Wording = { en: 'A subnet can be made of this network.', zh: '网段验证通过' }

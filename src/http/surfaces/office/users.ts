@@ -204,7 +204,7 @@ async function hashFor(call: Call, id: number, password: string): Promise<string
 /** Admins cannot lock themselves out. @throws ApiError 409 */
 function refuseSelf(call: Call, id: number): void {
   if (id !== callerOf(call).user.id) return
-  throw new ApiError(409, 'own-account', 'Nobody can delete or deactivate himself.')
+  throw new ApiError(409, 'own-account', 'You cannot delete or deactivate yourself.')
 }
 
 /** Converts a name to its JSON field, e.g. 'view IPs' to view_ips. */
