@@ -60,13 +60,6 @@ t.test('it says where the backup stands, and what sha256sum will say', async t =
   t.ok(piped.bytes.equals(bytes))
 })
 
-t.test('a directory that is missing is named', async t => {
-  const { harness, directory } = await begun(t)
-  const missing = join(directory, 'missing')
-  const run = await ipam(harness, ['backup', join(missing, 'today.backup')])
-  t.match(run, { code: 1, err: `there is no directory ${missing}` })
-})
-
 t.test('a file that is there stays', async t => {
   const { harness, file, directory } = await begun(t)
   writeFileSync(file, 'yesterday')
@@ -91,7 +84,7 @@ t.test('nothing is left of a backup that broke off, or came damaged', async t =>
   t.same(readdirSync(directory), [])
   t.match(await ipam(harness, ['backup', join(directory, 'no', 'such')]), {
     code: 1,
-    err: /ENOENT/,
+    err: `there is no directory ${join(directory, 'no')}`,
   })
   t.notOk(existsSync(file))
 })

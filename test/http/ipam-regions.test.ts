@@ -94,7 +94,7 @@ t.test('where a region is to be is said in one way', async t => {
     region_name: 'a',
   })
   t.equal(refusal(again), '409 conflict', 'a name is its country’s once')
-  t.match(again.json.message, /a already: [0-9a-f-]{36}\.$/)
+  t.match(again.json.message, /already a region named a: [0-9a-f-]{36}\.$/)
 })
 
 t.test('every field that is wrong is named, in the words of the documents', async t => {

@@ -1,5 +1,5 @@
 // A state that an older program wrote becomes what this one would have written, whole, and goes on from there.
-import { copyFileSync, rmSync } from 'node:fs'
+import { copyFileSync, cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
@@ -10,12 +10,21 @@ import { createNetwork, EntryMaker, never, openStore, temporaryDirectory } from 
 
 const FILE = join('state', '0-0', 'state.db')
 
-/** A state with a long history in it: of what there was when that schema was written. */
-async function makeState(t: Test, schema: number): Promise<string> {
+/** A state with a long history in it. */
+async function replayed(log: 1 | 2): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
-  store.apply(readGoldenLog(schema < 3 ? 1 : 2).entries)
+  store.apply(readGoldenLog(log).entries)
   await store.close()
+  return directory
+}
+
+const [firstLog, secondLog] = [await replayed(1), await replayed(2)]
+
+/** It holds only what there was when that schema was written. */
+function makeState(t: Test, schema: number): string {
+  const directory = temporaryDirectory(t)
+  cpSync(schema < 3 ? firstLog : secondLog, directory, { recursive: true })
   return directory
 }
 
@@ -49,7 +58,7 @@ function contentOf(path: string): unknown {
 
 for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
   t.test(`a state of schema ${schema} ends with the content of one made afresh`, async t => {
-    const directory = await makeState(t, schema)
+    const directory = makeState(t, schema)
     const fresh = contentOf(join(directory, FILE))
     const store = await openStore(t, directory)
     const hash = await store.scans.stateHash(never)
