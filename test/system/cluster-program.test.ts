@@ -60,7 +60,7 @@ async function firstOfThree(wanted: number): Promise<number> {
 async function secondCluster(t: Test, taken: number): Promise<void> {
   const refused = new NpmProgram(t, ['run', 'cluster', '--', '--port', String(taken)])
   t.equal(await refused.ended(), 1)
-  t.match(refused.printed, `127.0.0.1:${taken} is in use`)
+  t.match(refused.printed, `127.0.0.1:${taken} is taken`)
   t.match(refused.printed, /npm run cluster -- --listen 127\.0\.0\.1:\d+/)
   t.notMatch(refused.printed, /leads/)
 

@@ -70,7 +70,8 @@ const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatM
     violation: `${notJson('details', 'array')} OR (json_valid(details) AND (
       json_array_length(details) NOT BETWEEN ${FIELDS_MIN} AND ${FIELDS_MAX}
       OR json_type(details, '$[2]') <> 'object'
-      OR coalesce(json_array_length(details, '$[5]'), ${HOST_FIELDS}) <> ${HOST_FIELDS}))`,
+      OR (json_type(details, '$[5]') <> 'null'
+        AND json_array_length(details, '$[5]') <> ${HOST_FIELDS})))`,
     message: 'has details that cannot be read',
   },
   {
