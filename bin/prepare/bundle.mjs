@@ -106,7 +106,7 @@ export async function bundle() {
   redirectWorkersOfTests()
 }
 
-/** Tests start hundreds of threads. They get the bundled ones, which users run too and which load ten times faster. */
+/** Tests start hundreds of threads. They get the bundled ones, which users run too and which load faster. */
 function redirectWorkersOfTests() {
   for (const source of threads('src')) {
     const built = join(root, 'dist', source.replace(/\.ts$/, '.js'))

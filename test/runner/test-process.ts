@@ -7,7 +7,7 @@ const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
 /** A test file is given up after 20 minutes (run-files.ts), and says so, unless it is in a loop without end. */
 const SILENT_MS_MAX = 1_500_000
 const STDERR_CHARACTERS_MAX = 4000
-/** A larger young heap saves a tenth of the time that tests take. */
+/** A larger young heap means less garbage collection. */
 const NODE_FLAGS = ['--enable-source-maps', '--min-semi-space-size=32', '--max-semi-space-size=64']
 
 export type Listener = {
