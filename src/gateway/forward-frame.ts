@@ -51,7 +51,7 @@ export function splitIntoFrames<C extends ForwardedCommand>(commands: readonly C
   return frames
 }
 
-/** `start` identifies the forwarding node's session, so that it can ignore replies meant for an earlier run. */
+/** `start` is the forwarding node's start count, which lets it ignore replies meant for an earlier run. */
 export function encodeForwardFrame(frame: ForwardFrame): Uint8Array {
   return frame.type === 'forward'
     ? packr.pack([

@@ -1,7 +1,7 @@
-// Reads the messages between gateways: four fields each, all checked before use.
+// Helpers for the messages (frames) that forward requests between nodes. Each is a MessagePack array of four fields.
 import { Packr } from 'msgpackr'
 
-/** Plain arrays only: a frame never depends on the one before. */
+/** `useRecords: false` turns off msgpackr's shared structures, so each frame can be decoded on its own. */
 export const packr = new Packr({ useRecords: false })
 
 /** Maximum length of a list in a frame. */

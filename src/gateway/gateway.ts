@@ -1,5 +1,5 @@
 // Entry point for commands and reads. A command, identified by (session, sequence), is resent to the current leader
-// until this node applies it; the ledger deduplicates. So clients of this node read their own writes at any level.
+// until this node applies it; duplicates are ignored. So its clients read their own writes at any read level.
 import type { Command, Outcome, Request } from '../ledger/index.js'
 import { COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
 import {
@@ -73,7 +73,7 @@ export class Gateway implements GatewayView {
   readonly memberFacts: GatewayView['memberFacts']
   readonly #memberFacts: MemberFacts
   readonly #unsubscribe: (() => void)[]
-  /** Commands to forward to the leader at the end of this turn, if they are still pending. */
+  /** Commands to forward to the leader at the end of this event loop turn, if they are still pending. */
   readonly #outbox = new Set<PendingCommand>()
   #nextSequence = 1
   #availability: Availability = null
@@ -226,6 +226,7 @@ export class Gateway implements GatewayView {
     }
   }
 
+  /** Detects a rolled-back start count by comparing it with this node's session in the installed snapshot. */
   #checkSession(): void {
     const { nodeId, sessionStart } = this.#options
     const session = this.#dependencies.store.session(nodeId)

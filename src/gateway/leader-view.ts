@@ -16,7 +16,7 @@ const VIEW_REQUEST = 3
 const VIEW_RESPONSE = 4
 /** Limit on pending requests. Only operators trigger them, so there are few. */
 const PENDING_REQUESTS_MAX = 1_000
-/** Older versions accept only this many fields in an answer, and send no field count in their request. */
+/** Older releases accept only this many fields in a response, and send no field count in their request. */
 const LEGACY_FIELDS = 7
 const FIELDS = 8
 const STATES = ['probe', 'replicate', 'snapshot'] as const

@@ -24,7 +24,7 @@ export function riskWithout(
   return quorumRisk(remaining, isActive)
 }
 
-/** `the voters would be 1, 2, and the leader hears only 1 of them: no majority` */
+/** For example: `the voters would be 1, 2, and the leader hears only 1 of them: no majority` */
 export function describeRisk({ voters, live }: QuorumRisk): string {
   if (voters.length === 0) return 'the cluster would have no voter'
   const heard = live.length === 0 ? 'none' : `only ${live.join(', ')}`

@@ -5,7 +5,7 @@ import { type Deferred, deferred } from '../lib/index.js'
 export type PendingCommand = {
   readonly sequence: number
   readonly bytes: Uint8Array
-  /** Version of the command: older programs cannot apply it. */
+  /** The command version that a node must support to apply it. */
   readonly version: number
   /** Monotonic time at which the caller stops waiting, ms. */
   readonly deadlineMs: number

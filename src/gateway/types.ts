@@ -1,6 +1,11 @@
-// What the API sees of the gateway: submit a command, or wait until a read may be answered here.
+// The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
 import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
 
+/**
+ * `linearizable`: the leader confirms its commit index with a quorum first.
+ * `weak`: the leader's commit index is used without that confirmation.
+ * `none`: this node's state is read as it is.
+ */
 export type ReadLevel = 'linearizable' | 'weak' | 'none'
 
 export type SubmitContext = {
@@ -34,9 +39,9 @@ export class GatewayError extends Error {
       | 'no-leader'
       | 'timeout'
       | 'overloaded'
-      /** The leader's program does not know this command. */
+      /** The leader's release does not know this command. */
       | 'not-understood'
-      /** Some member's program may not know this command. */
+      /** Some member's release may not know this command. */
       | 'version-gate'
       /** This node's disk is stalled and it is not the leader. */
       | 'disk-stalled'
@@ -67,7 +72,7 @@ export type LeaderView = {
   readonly progress: readonly {
     readonly nodeId: number
     readonly state: 'probe' | 'replicate' | 'snapshot'
-    /** Highest index known to be on its disk. */
+    /** Highest log index known to be on that node's disk. */
     readonly match: number
     /** Heard from within about an election timeout. */
     readonly active: boolean
@@ -87,7 +92,7 @@ export type MachineFacts = {
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */
 export type NodeFacts = MachineFacts & { readonly clockAheadMs: number }
 
-/** What the API sees of the gateway. */
+/** The part of the gateway that the HTTP API uses. */
 export interface GatewayView {
   /** @throws GatewayError */
   submit(command: Command, context: SubmitContext): Promise<Outcome>

@@ -10,7 +10,7 @@ export const allocationFacts = changes({
   location: maybe(text),
   customFields: customFieldChanges,
   owner: maybe(text),
-  /** Omitted fields are unchanged. */
+  /** The attributes that only the `/ipam` API uses. Omitted fields are unchanged. */
   host: changes(hostFacts),
 })
 export type AllocationFacts = ValueOf<typeof allocationFacts>

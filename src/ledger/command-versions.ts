@@ -1,4 +1,5 @@
-// The command version that each command needs. Older releases cannot apply it, and all newer ones can.
+// Computes the lowest command version that a command needs.
+// A node can apply a command only if its release supports that version.
 import { parseAddress } from './address/address-text.js'
 import { isLinkLocal } from './address/link-local.js'
 import { type AllocationFacts, factsSince } from './allocation-facts.js'
@@ -33,9 +34,9 @@ const introducedIn: {
   prune: 1,
 }
 
-/** Introduced requests with a principal. */
+/** The version that introduced requests with a principal (an authenticated caller). */
 const PRINCIPAL_VERSION = 4
-/** Introduced edit steps in transactions. */
+/** The version that introduced edit steps in transactions. */
 const EDITS_VERSION = 7
 const editTypes: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
   'allocation.update',
@@ -44,11 +45,11 @@ const editTypes: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
   'subnet.update',
 ])
 
-/** Introduced details on VRFs, tags, numbers and number pools. */
+/** The version that introduced `details` (title, tags, custom fields) on VRFs, tags, numbers and number pools. */
 const DETAILS_VERSION = 8
 const detailNames = Object.keys(detailChanges)
 
-/** Introduced link-local gateways outside their network. */
+/** The version that introduced link-local gateways outside their network. */
 export const LINK_LOCAL_VERSION = 8
 
 /** The lowest version that can apply this command. */
@@ -63,7 +64,7 @@ function typeVersionOf(type: Command['type']): number {
     : describedCommands[type as DescribedCommand['type']].since
 }
 
-/** The version that its content needs: fields may be newer than the command. */
+/** The version that the command's fields need, since a field may have been added after the command type. */
 function contentVersionOf(command: Command | TransactionStep): number {
   switch (command.type) {
     case 'allocation.create':

@@ -1,6 +1,7 @@
 // The ledger's commands, as stored in the log. What a (type, version) does never changes: new behaviour needs a new
 // version. Values are JSON-like (numbers, strings, arrays, null). Addresses and CIDRs are canonical text, validated by
 // the API layer and parsed again by the rule.
+// A "claim" is an allocation of addresses or of a number.
 
 import { alertCommands } from './alerts/commands.js'
 import type { AllocationFacts } from './allocation-facts.js'
@@ -29,7 +30,7 @@ import { webhookCommands } from './webhooks/commands.js'
 
 /** The most steps in one bulk or transaction. */
 export const BULK_STEPS_MAX = 400
-/** Rows that one command may write. */
+/** The most database rows that one command may write. */
 export const COMMAND_ROWS_MAX = 1000
 export type ClusterMember = {
   readonly nodeId: number
@@ -97,6 +98,7 @@ export type BulkCommand = {
 
 /** Refers to the result of an earlier step in the same transaction, by zero-based index. */
 export type StepReference = { readonly step: number }
+/** The command `C`, where `Field` may also be a reference to an earlier step. */
 type Referring<C, Field extends keyof C> = Omit<C, Field> & {
   readonly [F in Field]: C[F] | StepReference
 }
@@ -148,7 +150,7 @@ export type PruneCommand = {
   readonly idempotencyBeforeMs: number
   readonly idempotencyMax: number | null
   readonly rowsMax: number
-  /** If absent, ended claims are kept, as before version 7. */
+  /** Which ended claims to delete too. If absent, they are all kept, as before version 7. */
   readonly past?: PastRange
 }
 
@@ -178,11 +180,11 @@ const generalCommands = {
   }),
   /** Proposed by the leader. Ends up to `rowsMax` leases and holds that are due at the entry's time. */
   expire: command(12, 1, { rowsMax: number }),
-  /** Proposed by the leader: ends claims of pools that were deleted, at most `rowsMax`. */
+  /** Proposed by the leader. Releases up to `rowsMax` claims that still belong to deleted pools. */
   sweep: command(33, 3, { rowsMax: number }),
 }
 
-/** Commands defined with `command()`, which gives their fields, code and first version. */
+/** The commands declared with `command(code, firstVersion, fields)`. The others have hand-written types above. */
 export const describedCommands = {
   ...generalCommands,
   ...memberCommands,
@@ -230,18 +232,18 @@ export type Command<Type extends AnyCommand['type'] = AnyCommand['type']> = Extr
 export type IdempotencyKey = { readonly scopeHash: string; readonly requestHash: string }
 
 /**
- * A command as stored in the log, stamped by the gateway that received it. (session, sequence) identifies it
+ * A command as stored in the log, with the session data of the node that received it. (session, sequence) identifies it
  * permanently. `awaitedFrom` is the session's lowest sequence still awaiting a response (Raft thesis, 6.3).
  */
 export type Request = {
   /** At least `commandVersionOf` its command and principal. */
   readonly version: number
-  /** The node's id and its daemon's start count. */
+  /** The node's id, and how many times its process has started. */
   readonly session: { readonly nodeId: number; readonly start: number }
   readonly sequence: number
   readonly awaitedFrom: number
   readonly origin: Origin
-  /** null for anonymous requests and for the cluster's own. */
+  /** null for anonymous requests and for commands that the cluster issues itself. */
   readonly principal: Principal | null
   readonly idempotency: IdempotencyKey | null
   readonly command: Command

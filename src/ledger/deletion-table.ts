@@ -1,4 +1,4 @@
-// Deleted pools whose claims `sweep` has yet to end. There are few, and usually none.
+// Deleted pools whose remaining allocations the `sweep` command has yet to release. There are few, and usually none.
 import type { Deletion } from './entities.js'
 
 export class DeletionTable {

@@ -28,7 +28,7 @@ export const detailChanges = {
   tags: texts,
   customFields: customFieldChanges,
 }
-/** The details in a create command. Since command version 8. */
+/** The `details` field of a create command. Since command version 8. */
 export const givenDetails = changes(detailChanges)
 export type DetailChanges = ValueOf<typeof givenDetails>
 

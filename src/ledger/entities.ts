@@ -1,5 +1,6 @@
 // The ledger's entities as plain data. Addresses are bigints (up to 2^32-1 or 2^128-1) with a separate family, and are
 // text only in input, output and history. Times are milliseconds since 1970.
+// A "claim" is an allocation of addresses or of a number. A "facet" is an optional group of a network's attributes.
 
 import { formatAddress } from './address/address-text.js'
 import { formatCidr } from './address/cidr-text.js'
@@ -49,7 +50,10 @@ export type Vrf = RecordOf<typeof Vrf>
 /** How a pool chooses among its free aligned blocks of the size wanted. */
 export type PlacementStrategy = NameOf<typeof strategies>
 
-/** Makes a network a named pool, which allocates aligned blocks from its whole range, including both edges. */
+/**
+ * Makes a network a named pool, which allocates aligned blocks from its whole range, including the network and
+ * broadcast addresses.
+ */
 export const PoolFacet = record({
   /** Pools have their own id sequence. */
   id: historyAs('pool_id', count),
@@ -57,7 +61,7 @@ export const PoolFacet = record({
   name: historyAs('pool_name', text),
   description: historyAs('pool_description', maybe(text)),
   strategy: historyAs('pool_strategy', oneOf(strategies)),
-  /** Log index at which the strategy was set. The strategy ignores earlier releases. */
+  /** Log index at which the strategy was set. `least_recently_released` ignores blocks released before that. */
   strategyRevision: notInHistory(count),
   createdMs: historyAs('pool_created_at', time),
 })
@@ -72,7 +76,7 @@ export type CustomFieldChanges = { readonly [name: string]: CustomFields[string]
 export const SubnetFacet = record({
   /**
    * A usable address outside any child network, counted as allocated although it has no allocation.
-   * If a live or held claim has the address, that claim counts instead until it ends.
+   * If the address is already allocated or on hold, that allocation counts instead until it ends.
    */
   gateway: historyAs('gateway', maybe(address), (gateway, { family }: Cidr) =>
     gateway === null ? null : formatAddress(family, gateway),
@@ -139,7 +143,7 @@ export type Allocation = {
   readonly family: Family
   readonly first: bigint
   readonly last: bigint
-  /** `address`: one; `run`: contiguous; `block`: aligned, with its prefix length. */
+  /** `address`: a single address. `run`: consecutive addresses. `block`: an aligned CIDR. */
   readonly kind: NameOf<typeof allocationKinds>
   /** Set for blocks only. */
   readonly prefixLength: number | null
@@ -210,7 +214,7 @@ export const NumberClaim = record({
 })
 export type NumberClaim = RecordOf<typeof NumberClaim>
 
-/** A pool deleted with more claims than one command may end. `sweep` ends the rest. */
+/** A deleted pool that had more claims than one command may release. The `sweep` command releases the rest. */
 export type Deletion = {
   /** Entry time and log index of the deletion: its claims count as released then. */
   readonly timeMs: number
@@ -232,7 +236,7 @@ export type Member = {
   readonly leaving?: true
   /** Remove it even if that leaves no reachable majority of voters. */
   readonly forced?: true
-  /** The node it replaces, in the same step that promotes it to voter. */
+  /** The id of the node it replaces. That node is removed in the same step that makes this one a voter. */
   readonly replaces?: number
 }
 
@@ -245,7 +249,7 @@ export type Origin = {
   readonly userAgent: string | null
 }
 
-/** An entity as history keeps it: JSON values only, addresses as text, no secrets. */
+/** A snapshot of an entity as stored in history: JSON values only, addresses as text, no secrets. */
 export type Image = {
   readonly [field: string]: string | number | boolean | null | readonly string[] | CustomFields
 }
@@ -276,13 +280,16 @@ export type NetworkStatistics = {
   /** Reserved, or on hold after release. */
   readonly reserved: bigint
   readonly available: bigint
-  /** Lowest address that `count: 1` would get; null when full. */
+  /** The address that the next single-address allocation would get; null when full. */
   readonly firstAvailable: bigint | null
   /** Highest address of a live claim; null when none. */
   readonly lastAllocated: bigint | null
 }
 
-/** An address pool's counts. They include the edges, and addresses in child networks are not free. */
+/**
+ * An address pool's counts. They include the network and broadcast addresses, and addresses in child networks are not
+ * free.
+ */
 export type PoolFigures = {
   readonly total: bigint
   /** total - available. */

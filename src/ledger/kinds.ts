@@ -36,7 +36,7 @@ export const plainKinds = {
   preferences: Preferences,
 }
 
-/** Adds the kinds that need extra queries: see `rows.ts` beside each. */
+/** The plain kinds, plus those whose storage interface has extra queries. */
 export const kinds = {
   ...plainKinds,
   shares: Share,
@@ -65,7 +65,7 @@ export type PlainRows = {
   readonly [Name in keyof typeof plainKinds]: RowsOf<(typeof plainKinds)[Name]>
 }
 
-/** Results that hold one entity: [stored code, property name, record description]. */
+/** The command results that consist of one entity, by result type: [stored code, property name, record description]. */
 export const answers = {
   vrf: [1, 'vrf', Vrf],
   network: [2, 'network', Network],
@@ -154,7 +154,7 @@ export type ChangeAction =
   /** The whole cluster was down, and its clock has caught up. */
   | 'clock.stood-still'
   | 'clock.set'
-  /** Leases that ran out during the downtime were either expired or extended by it. */
+  /** Leases that ran out while the cluster was down were either expired or extended by the length of the downtime. */
   | 'clock.settled'
   | 'member.added'
   | 'member.changed'
@@ -190,7 +190,7 @@ export type ChangeAction =
   | 'user.logged-in'
   | 'user.login-failed'
   | 'api-token.created'
-  /** Its dates were shifted by a clock correction. */
+  /** The token's dates were shifted by a clock correction. */
   | 'api-token.renewed'
   | 'api-token.revoked'
   | 'signing-key.rotated'

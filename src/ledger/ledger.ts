@@ -1,5 +1,6 @@
 // Entry point of the replicated state machine. Pure and synchronous: no clock, randomness or await.
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
+// A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 import type { Address } from './address/address-text.js'
 import { addressBits } from './address/family.js'
 import type { AddressRange, Cidr } from './address/range.js'
@@ -136,7 +137,7 @@ export class Ledger {
     return this.state.cluster
   }
 
-  /** Highest version of a command that was applied. */
+  /** The highest command version applied so far. It selects which version of the rules is in force. */
   version(): number {
     return this.state.cluster?.commandVersion ?? 1
   }
@@ -167,7 +168,10 @@ export class Ledger {
     return this.state.space.node(id)?.parent?.network ?? null
   }
 
-  /** O(log n), and one row for `lastAllocated`. null when there is no such network. */
+  /**
+   * The network's address counts. O(log n), plus one database read for `lastAllocated`. null when there is no such
+   * network.
+   */
   statistics(networkId: number): NetworkStatistics | null {
     const node = this.state.space.node(networkId)
     return node === null ? null : statisticsOf(node, this.rows)
@@ -178,23 +182,25 @@ export class Ledger {
     return nodeAtAddress(this.state.space, vrfId, address)?.network ?? null
   }
 
+  /** The networks that equal, contain or lie directly inside the CIDR. */
   surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings {
     return surroundingsOf(this.state.space, vrfId, cidr, insideMax)
   }
 
-  /** Counts live single-address or run allocations directly in the network. */
+  /** Counts the live allocations directly in the network: single addresses, or runs of consecutive addresses. */
   claimCount(networkId: number, kind: 'address' | 'run'): number {
     const node = this.state.space.node(networkId)
     if (node === null || kind === 'run') return node?.liveRuns ?? 0
     return node.liveClaims - node.liveBlocks - node.liveRuns
   }
 
+  /** How many ancestors and descendants the network has. */
   nesting(networkId: number): Nesting | null {
     const node = this.state.space.node(networkId)
     return node === null ? null : nestingOf(node)
   }
 
-  /** O(log n). null when there is no such network. */
+  /** The network's address counts, from memory alone. O(log n). null when there is no such network. */
   figures(networkId: number): Figures | null {
     const node = this.state.space.node(networkId)
     return node === null ? null : figuresOf(node)
@@ -205,7 +211,10 @@ export class Ledger {
     return networksInTreeOrder(this.state.space, vrfId)
   }
 
-  /** Hundredths of a percent of the network's own addresses; 0 when it has none, or there is no such network. */
+  /**
+   * The allocated share of the addresses outside child networks, in hundredths of a percent. 0 if there are no such
+   * addresses or no such network.
+   */
   utilization(networkId: number): number {
     const node = this.state.space.node(networkId)
     return node === null ? 0 : utilizationOf(node, this.version())
@@ -291,7 +300,7 @@ export class Ledger {
     return free
   }
 
-  /** The block of that length that the network would hand out now, by the strategy of its pool. */
+  /** The block of that length that the pool's placement strategy would hand out next. */
   nextBlock(networkId: number, prefixLength: number): Cidr | null {
     const node = this.state.space.node(networkId)
     if (node === null || prefixLength < node.network.prefixLength) return null
@@ -300,12 +309,12 @@ export class Ledger {
     return block && { family: node.network.family, first: block.first, prefixLength }
   }
 
-  /** Whether a deleted pool still has claims for `sweep` to end. */
+  /** Whether a deleted pool still has claims for the `sweep` command to release. */
   deletionsWait(): boolean {
     return this.state.deletions.size > 0
   }
 
-  /** Scans up to `limit` ended allocations for one that `prune` may delete. */
+  /** Scans up to `limit` ended allocations for one that the `prune` command may delete. */
   searchPast(range: PastRange, limit: number): PastSearch {
     return searchPast({ rows: this.rows, space: this.state.space }, range, limit)
   }

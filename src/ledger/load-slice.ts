@@ -1,6 +1,6 @@
 // Tells a long-running load when to yield to the event loop.
 
-/** Networks, claims or numbers handled between two yields. */
+/** Networks, allocations or numbers loaded between two yields. */
 const SLICE_ITEMS = 1000
 
 export class LoadSlice {

@@ -3,7 +3,7 @@ import { type AnyCommandOf, command } from './records/command.js'
 import { count, text } from './records/field.js'
 import { changes } from './records/record.js'
 
-/** Nodes in the address book. */
+/** The most nodes that the address book may list. */
 export const MEMBERS_MAX = 64
 /** The most removed node ids to remember. At the limit, further removals are refused. */
 export const REMOVED_MEMBERS_MAX = 1000

@@ -1,4 +1,5 @@
 // Commands for VRFs and networks.
+// `command(code, firstVersion, fields)` declares one. A network's "subnet facet" is its optional LAN attributes.
 import { detailChanges, givenDetails } from './details.js'
 import { command } from './records/command.js'
 import {

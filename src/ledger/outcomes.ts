@@ -1,4 +1,5 @@
 // A command's outcome is a result or a refusal. Both are plain data, the same on every node, and stored for retries.
+// A "claim" is an allocation, live or on hold. A "run" is a range of consecutive addresses.
 import type { CatalogueRefusal } from './catalogue/outcomes.js'
 import type {
   Allocation,
@@ -33,7 +34,7 @@ export type Refusal =
     }
   | { readonly code: 'vrf-not-found'; readonly vrf: string }
   | { readonly code: 'vrf-exists'; readonly name: string; readonly id: number }
-  /** `reservations`: a capped count of active ones, given only if the VRF has some and no networks. */
+  /** `reservations` counts active reservations, up to a cap. It is present only if they alone keep the VRF in use. */
   | {
       readonly code: 'vrf-in-use'
       readonly id: number
@@ -43,7 +44,7 @@ export type Refusal =
   | { readonly code: 'vrf-fixed'; readonly id: number }
   | { readonly code: 'network-not-found'; readonly id: number }
   | { readonly code: 'network-exists'; readonly id: number; readonly cidr: string }
-  /** `reservations`: active ones directly in it; absent = none. */
+  /** `reservations` counts the active reservations directly in the network; absent if there are none. */
   | {
       readonly code: 'network-in-use'
       readonly id: number
@@ -76,14 +77,19 @@ export type Refusal =
       readonly id: number
       readonly status: 'released' | 'expired'
     }
-  /** Only its creator may skip the hold, and only while the allocation is new and unmodified. */
+  /**
+   * The hold period applies. Only an allocation's creator may skip it, and only while the allocation is new and
+   * unmodified.
+   */
   | { readonly code: 'hold-due'; readonly id: number; readonly hours: number }
-  /** It cannot be restored with its old expiry, because `until` has passed. */
+  /** The allocation cannot be restored with its old expiry, because `until` has passed. */
   | { readonly code: 'lease-over'; readonly id: number; readonly until: string }
-  /** It cannot be restored, because its `least_recently_released` pool depends on this release. */
+  /**
+   * The allocation cannot be restored, because its `least_recently_released` pool uses this release to choose blocks.
+   */
   | { readonly code: 'allocation-rests'; readonly id: number; readonly pool: string }
   | { readonly code: 'block-in-use'; readonly id: number; readonly networkIds: readonly number[] }
-  /** Larger than the network could ever hold. */
+  /** The request is larger than the network could ever hold. */
   | { readonly code: 'larger-than-network'; readonly wanted: string; readonly size: string }
   /** No free address, run or block of that size. `free` = free addresses left, as decimal text. */
   | {
@@ -143,7 +149,7 @@ export type Refusal =
   | { readonly code: 'number-not-found'; readonly pool: string; readonly value: string }
   | { readonly code: 'member-exists'; readonly nodeId: number; readonly raftAddress: string }
   | { readonly code: 'member-not-found'; readonly nodeId: number }
-  /** An id is never used again. */
+  /** The id belonged to a removed node, and ids are never reused. */
   | { readonly code: 'member-id-used'; readonly nodeId: number }
   | { readonly code: 'member-address-taken'; readonly raftAddress: string; readonly nodeId: number }
   /** Another node is leaving or being replaced: one change at a time. */
@@ -161,7 +167,7 @@ export type Refusal =
   | { readonly code: 'idempotency-key-reused' }
   /** One step was refused, so none was applied. */
   | { readonly code: 'step-refused'; readonly step: number; readonly refusal: Refusal }
-  /** Its session has ended or no longer awaits this request, so it had no effect. */
+  /** The request's session has ended or no longer waits for it, so the request had no effect. */
   | { readonly code: 'stale-request' }
 
 /** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */
@@ -195,7 +201,7 @@ export type Result =
   /** One for each step, in order; never a transaction or bulk itself. */
   | { readonly type: 'transaction'; readonly results: readonly Result[] }
   | { readonly type: 'bulk'; readonly allocations: readonly Allocation[] }
-  /** `more`: another batch should follow immediately. */
+  /** One batch of background work. `more` means that another batch should follow immediately. */
   | { readonly type: 'slice'; readonly rows: number; readonly more: boolean }
 
 export type Outcome = {

@@ -1,4 +1,5 @@
 // Commands for address pools and number pools.
+// `command(code, firstVersion, fields)` declares one.
 import { detailChanges, givenDetails } from './details.js'
 import { command } from './records/command.js'
 import { maybe, number, oneOf, optional, text } from './records/field.js'

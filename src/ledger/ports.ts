@@ -1,5 +1,6 @@
 // The ledger's storage interface. Synchronous; every read sees every write before it. Implemented by the store on
 // SQLite, and by a plain in-memory version in test/support that passes the same contract suite.
+// A "claim" is an allocation of addresses or of a number. It is "held" from its release until its hold period ends.
 import type { AlertRows } from './alerts/rows.js'
 import type { CatalogueImage } from './catalogue/nouns.js'
 import type { CatalogueRows } from './catalogue/rows.js'
@@ -32,12 +33,12 @@ import type { WebhookRows } from './webhooks/rows.js'
 export type ClusterIdentity = {
   readonly clusterId: number
   readonly clusterUuid: string
-  /** The address book. Sorted by id once it has been changed. */
+  /** The list of members. Sorted by id after its first change. */
   readonly members: readonly Member[]
   /** Ids of nodes that were removed, ascending; absent while there are none. */
   readonly removed?: readonly number[]
   /**
-   * `off`, after a restore: no lease ends, no history is pruned, and no mail or webhook is sent. Absent: on.
+   * Set to `off` after a restore: no lease expires, no history is pruned, and no mail or webhook is sent.
    */
   readonly effects?: 'off'
   /** The highest command version applied; absent = 1. Older releases cannot run on this state. */
@@ -49,7 +50,7 @@ export type ClusterIdentity = {
    * Defaults to clusterUuid.
    */
   readonly idSpace?: string
-  /** Absent if cluster time was never corrected. */
+  /** Corrections to the cluster's clock; absent if there were none. */
   readonly time?: ClusterTime
 }
 
@@ -92,6 +93,7 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   readonly webhooks: WebhookRows
   readonly jobs: JobRows
   readonly imports: ImportRows
+  /** Lists of expiry times that a clock correction may shift. */
   readonly ends: ExpiryRows
 
   /** Ids start at 1 and are never reused. */
@@ -115,7 +117,7 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   /** The live claim on that number of that pool. */
   numberClaim(poolId: number, value: number): NumberClaim | null
   insertNumberClaim(claim: NumberClaim): void
-  /** Replaces the row of that id; a released one becomes history. */
+  /** Replaces the row of that id. A released claim is kept, but no longer counts as live. */
   updateNumberClaim(claim: NumberClaim): void
   /** Live claims of a pool, even a deleted one, in id order, at most `limit`. */
   numberClaims(poolId: number, limit: number): NumberClaim[]
@@ -141,7 +143,10 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   changeCount(): number
   /** How many idempotency records are kept. O(1). */
   idempotencyCount(): number
-  /** Deletes the oldest changes, leaving an anchor for the hash chain. Returns the count. */
+  /**
+   * Deletes the oldest changes, keeping the last deleted hash so that the hash chain can still be verified. Returns the
+   * count.
+   */
   pruneChanges(slice: PruneSlice): number
   /** Deletes idempotency records in (timeMs, scopeHash) order; returns how many. */
   pruneIdempotency(slice: PruneSlice): number

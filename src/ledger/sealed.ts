@@ -19,8 +19,8 @@ export function isSealed(text: string): boolean {
 
 export const sealingCommands = {
   /**
-   * The leader encrypts a value with the cluster's secret if it was plaintext or used one node's own secret. Users see
-   * no change, so it is not recorded in history.
+   * Proposed by the leader to re-encrypt a value with the cluster's secret, if it was plaintext or encrypted with one
+   * node's secret. Users see no change, so it is not recorded in history.
    */
   'secret.seal': command(170, 7, {
     what: oneOf(sealedThings),

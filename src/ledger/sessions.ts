@@ -1,4 +1,5 @@
 // Client sessions (Ongaro's thesis, 6.3). Outcomes are stored for retries, so each (session, sequence) is applied once.
+// `awaitedFrom` is the lowest sequence number for which the session's node still awaits a response.
 import type { Request } from './commands.js'
 import type { Outcome } from './outcomes.js'
 import type { LedgerRows, SessionState } from './ports.js'
@@ -6,7 +7,10 @@ import type { LedgerRows, SessionState } from './ports.js'
 /** `new`: apply it. `stale`: too late, so it has no effect. Otherwise, the stored outcome of a duplicate. */
 export type Admission = 'new' | 'stale' | Outcome
 
-/** One run of a node's daemon. Invariant: `awaitedFrom` only increases, and `outcomes` has no sequence below it. */
+/**
+ * One run of a node's process; `start` counts the runs. Invariant: `awaitedFrom` only increases, and `outcomes` has no
+ * sequence below it.
+ */
 type Session = {
   readonly start: number
   awaitedFrom: number

@@ -3,7 +3,7 @@
 import { assert } from '../lib/index.js'
 
 export class UndoList {
-  /** null outside of an attempt. */
+  /** null unless `attempt` is running. */
   private steps: (() => void)[] | null = null
 
   /** @param undo undoes the change just made; it runs against the state right after that change */

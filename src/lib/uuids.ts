@@ -1,5 +1,5 @@
-// Maps ledger ids to the UUIDs that `/ipam` shows (version 8, RFC 9562, 5.8). Each is derived from the id, entity kind
-// and cluster, so nothing is stored or looked up. Other strings match no entity.
+// Maps numeric entity ids to the UUIDs that the `/ipam` API shows (version 8, RFC 9562, 5.8). Each is derived from the
+// id, entity kind and cluster, so nothing is stored or looked up. Other strings match no entity.
 import { createHash } from 'node:crypto'
 
 const kinds = [
@@ -18,13 +18,13 @@ export type UuidKind = (typeof kinds)[number]
 const UUID = /^([0-9a-f]{8})-([0-9a-f]{4})-(8[0-9a-f]{3})-([89ab][0-9a-f]{3})-([0-9a-f]{12})$/
 const ID_MAX = 2 ** 48 - 1
 
-/** @param id 1 to 2^48 - 1 */
+/** The entity's UUID in this cluster. @param id 1 to 2^48 - 1 */
 export function uuidIn(clusterUuid: string, kind: UuidKind, id: number): string {
   const digits = id.toString(16).padStart(12, '0')
   return `${digits.slice(0, 8)}-${digits.slice(8)}-${suffixOf(clusterUuid, kind)}`
 }
 
-/** @returns null unless the text is a UUID of this kind from this cluster */
+/** The entity id in a UUID. @returns null unless the text is a UUID of this kind from this cluster */
 export function idIn(clusterUuid: string, kind: UuidKind, text: string): number | null {
   const [, high, low, ...suffix] = UUID.exec(text.toLowerCase()) ?? []
   if (high === undefined || low === undefined) return null
@@ -37,6 +37,7 @@ function hashedUuid(clusterUuid: string, ...parts: readonly (string | number)[])
   const hash = createHash('sha256')
     .update([clusterUuid, ...parts].join(' '))
     .digest('hex')
+  // RFC 9562 requires the top two bits of this byte to be 10.
   const variant = ((Number.parseInt(hash.slice(16, 18), 16) & 0x3f) | 0x80).toString(16)
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-${variant}${hash.slice(18, 20)}-${hash.slice(20, 32)}`
 }
@@ -58,7 +59,7 @@ function suffixOf(clusterUuid: string, kind: UuidKind): string {
 }
 
 /**
- * Identifies the delivery of one Change to one webhook, across retries and leader changes.
+ * Identifies the delivery of one history record to one webhook, across retries and leader changes.
  * Used in X-IPAM-Delivery and the delivery history.
  */
 export function deliveryUuid(

@@ -24,7 +24,7 @@ export function createLogger(options: {
       base: { node: options.nodeId },
       timestamp: stdTimeFunctions.isoTime,
       formatters: { level: label => ({ level: label }) },
-      // An Error has no enumerable fields, so without this it would be logged as {}.
+      // Errors are logged under these two keys. They have no enumerable fields, so they would otherwise appear as {}.
       serializers: { error: stdSerializers.err, second: stdSerializers.err },
       redact: { paths: secretPaths, censor: '[secret]' },
     },

@@ -1,4 +1,5 @@
-// Applies committed entries to the state machine, one slice per turn, to avoid blocking the event loop.
+// Applies committed entries to the state machine, one batch ("slice") per event loop turn, to avoid blocking the event
+// loop.
 import { assert } from '../lib/index.js'
 import type { Entry, Index, RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'

@@ -6,6 +6,7 @@ export type CampaignsDependencies = {
   readonly core: RaftNode
   readonly clock: Clock
   readonly random: Random
+  /** Runs work that changes the Raft core, unless the node has stopped; a throw is fatal. */
   readonly guard: (work: () => void) => void
   readonly onCampaign: () => void
 }

@@ -31,7 +31,7 @@ export function compactionCut(facts: CompactionFacts, options: CompactionOptions
   return cut - firstIndex + 1 >= entriesMin ? cut : null
 }
 
-/** Limits a configured number of entries to a third of a heavy log. */
+/** Limits a configured number of entries to a third of the log once the log exceeds LARGE_LOG_BYTES. */
 export function capForLargeLog(
   entries: number,
   { firstIndex, applied, bytes }: Pick<CompactionFacts, 'firstIndex' | 'applied' | 'bytes'>,

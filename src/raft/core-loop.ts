@@ -1,4 +1,4 @@
-// The main loop of a node: takes work from the core, sends, writes and applies it, and reports the result back.
+// A node's main loop: each "turn" takes work from the Raft core, then sends, writes and applies it, and reports back.
 import { assert } from '../lib/index.js'
 import { ApplyLoop } from './apply-loop.js'
 import { Campaigns } from './campaigns.js'
@@ -64,7 +64,7 @@ export type CoreLoopEvents = {
   readonly onFailed: (error: Error) => void
 }
 
-/** Maximum Ready batches per turn; the rest wait for the next turn. */
+/** Maximum batches of work (`Ready`) taken from the core per turn; the rest wait for the next turn. */
 const READY_ROUNDS_MAX = 8
 
 export class CoreLoop {
@@ -322,7 +322,7 @@ export class CoreLoop {
       this.#diskWatch.tick()
       this.#core.tick()
     }
-    // At the start, a committed but unapplied membership may have prevented an election.
+    // At startup, a committed but unapplied membership may have prevented an election.
     this.#campaigns.campaignIfAlone()
     this.ledgerClock.tick()
     this.#events.onTime(this.#dependencies.clock.monotonicMs())

@@ -1,6 +1,6 @@
 // Expires waiting callers. It caches the earliest deadline, so that most checks need no scan.
 
-export type Waiter = { readonly deadlineMs: number; readonly reject: (createError: Error) => void }
+export type Waiter = { readonly deadlineMs: number; readonly reject: (error: Error) => void }
 
 export class Deadlines {
   #earliestMs = Number.POSITIVE_INFINITY

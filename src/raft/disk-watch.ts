@@ -5,7 +5,7 @@ import type { Log } from './ports.js'
 
 export type DiskWatchOptions = {
   readonly tickMs: number
-  /** A longer call counts as a stall. */
+  /** A log store call that takes longer than this counts as a stall. */
   readonly diskStallMs: number
 }
 
@@ -13,6 +13,7 @@ export type DiskWatchDependencies = {
   readonly core: RaftNode
   readonly log: Log
   readonly metrics: RaftMetrics
+  /** Runs work that changes the Raft core, unless the node has stopped; a throw is fatal. */
   readonly guard: (work: () => void) => void
 }
 
@@ -52,7 +53,7 @@ export class DiskWatch {
     log.info({ waitedMs }, 'the log disk is responding again')
   }
 
-  /** Called in each turn, before the core gets the tick. */
+  /** Called on each tick, before the Raft core gets it. */
   tick(): void {
     if (this.#ticks === null) return
     this.#ticks += 1

@@ -6,9 +6,12 @@ export type RaftDriverOptions = {
   readonly nodeId: NodeId
   /** Length of one tick. Ticks are derived from elapsed time, not from counting timer callbacks. */
   readonly tickMs: number
-  /** A longer gap between clock checks is a stall. Queued messages are then handled before any ticks. */
+  /**
+   * A gap of more than this many ticks between clock checks is a stall. Queued messages are then handled before any
+   * ticks.
+   */
   readonly stallTicksMax: number
-  /** Entries applied at once, so that a turn stays below 10 ms. */
+  /** The most entries applied at once, so that the event loop is blocked for less than 10 ms. */
   readonly applyEntriesMax: number
   /** The log is compacted once this many entries can be dropped. */
   readonly compactEntries: number
@@ -16,7 +19,9 @@ export type RaftDriverOptions = {
   readonly tailEntries: number
   /** Above this log size, compaction no longer waits for followers that are receiving a snapshot. */
   readonly logBytesMax: number
-  /** A longer call to the log store counts as a stalled disk, and a leader hands over if others can lead. */
+  /**
+   * A log store call that takes longer than this counts as a stalled disk, and a leader hands over if others can lead.
+   */
   readonly diskStallMs: number
 }
 
@@ -50,7 +55,7 @@ export type RaftStatus = RaftNodeStatus & {
   readonly conflicts?: SeenConflicts | undefined
 }
 
-/** What the gateway sees of Raft. Implemented by RaftDriver. */
+/** The part of Raft that request handling (the gateway) uses. Implemented by RaftDriver. */
 export interface Raft {
   /**
    * Appends the command on the leader. 'accepted' does not mean committed, since a new leader may overwrite it. The
@@ -61,7 +66,7 @@ export interface Raft {
   changeMembership(change: MembershipChange, deadlineMs: number): Promise<void>
   /**
    * The index a read must wait for. With `quorum` it uses ReadIndex (thesis 6.4); otherwise the leader answers without
-   * confirming its leadership. Callers in one turn share a request, which is retried across elections until
+   * confirming its leadership. Callers in one event loop turn share a request, which is retried across elections until
    * `deadlineMs` (monotonic).
    * @throws RaftError
    */
@@ -76,5 +81,6 @@ export interface Raft {
   /** Called after role, term or leader changed. Returns a function that unsubscribes. */
   onStatus(listener: (status: RoleStatus) => void): () => void
   transferLeadership(target: NodeId): void
+  /** Sends a non-Raft message, such as a forwarded command, over the peer link. It may be lost. */
   sendApplication(to: NodeId, frame: Uint8Array): void
 }

@@ -1,4 +1,4 @@
-// The lower median of the voters' clocks, so that no single clock decides.
+// Estimates the time as the lower median of the voters' wall clocks, so that no single wrong clock decides.
 import { type Membership, memberIds, type NodeId } from './core/index.js'
 import type { Clock } from './ports.js'
 
@@ -21,8 +21,8 @@ export class EntryClock {
   }
 
   /**
-   * Drops the clocks of former members, but only once those of a majority of current voters are known. Otherwise the
-   * local clock might be the only one left.
+   * Drops the clocks of former members, but only once the clocks of a majority of current voters are known. Otherwise
+   * the local clock might be the only one left.
    */
   retain(membership: Membership): void {
     if (!this.#knowsMajority(membership)) return

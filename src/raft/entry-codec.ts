@@ -110,7 +110,7 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
-/** Two halves rather than a bigint: exact for every safe integer and several times faster. */
+/** Writes two 32-bit halves rather than a bigint, which is exact for every safe integer and several times faster. */
 export function putUint64(view: DataView, offset: number, value: number): void {
   assert(Number.isSafeInteger(value) && value >= 0, 'What is stored as u64 is a safe integer.')
   view.setUint32(offset, Math.floor(value / 0x1_0000_0000))

@@ -7,7 +7,7 @@ import type { Clock, StateMachine } from './ports.js'
 
 const SECOND_MS = 1_000
 const HOUR_MS = 3_600_000
-/** Differences up to this are slewed; larger ones are stepped by a command (src/ledger/rules/clock.ts). */
+/** Differences up to this are slewed; larger ones are stepped by a replicated `clock.set` command. */
 export const CLOCK_STEP_MS = 600_000
 /** The slew rate is at most 1% of elapsed time. */
 const SLEW_DIVISOR = 100
@@ -15,7 +15,7 @@ const SLEW_DIVISOR = 100
 const IDLE_ENTRY_MS = 60_000
 /** A larger gap at startup is treated as a clock error, past or present, rather than as downtime. */
 const DOWNTIME_MAX_MS = 365 * 24 * HOUR_MS
-/** Within this long of a backward step, clocks that are ahead at startup count as undoing it, not as downtime. */
+/** If time was stepped back less than this long ago, clocks that are ahead at startup are not taken for downtime. */
 const SET_BACK_MS = HOUR_MS
 /** 2020-01-01. A clock earlier than this has not been set since boot. */
 const CLOCK_IS_SET_MS = 1_577_836_800_000
@@ -71,7 +71,10 @@ export class LedgerClock {
     this.#anchor = { stampMs: timeMs, atMs: this.#lastTickMs }
   }
 
-  /** Called once per turn. A follower syncs to the leader's entries; a new leader starts issuing timestamps. */
+  /**
+   * Called once per turn of the Raft loop. A follower syncs to the leader's entries; a new leader starts issuing
+   * timestamps.
+   */
   follow(): void {
     const { core } = this.#dependencies
     const { index, timeMs } = core.lastEntry
@@ -123,7 +126,7 @@ export class LedgerClock {
       this.#advance(Math.max(-slewMsMax, Math.min(slewMsMax, differenceMs)))
     }
     const lastMs = core.lastEntry.timeMs
-    // 0: no entry has a time yet.
+    // `beat` appends an empty entry. `lastMs` is 0 while no entry has a timestamp.
     if (lastMs > 0 && this.#stampMs() - lastMs >= IDLE_ENTRY_MS) core.beat(this.stampMs())
   }
 
@@ -133,12 +136,12 @@ export class LedgerClock {
     return this.#leadership !== null
   }
 
-  /** Stamp of the next entry, in milliseconds; on a follower, an estimate of the leader's. */
+  /** Timestamp for the next entry, in milliseconds; on a follower, an estimate of the leader's. */
   stampMs(): number {
     return Math.floor(this.#stampMs())
   }
 
-  /** The cluster's time: the stamp plus the offset that commands have set. */
+  /** The cluster's time: the timestamp plus the offset set by clock corrections. */
   timeMs(): number {
     const timeMs = this.stampMs() + this.#addedMs
     // The downtime is not known yet, so the wall clock is the best estimate.
@@ -174,7 +177,10 @@ export class LedgerClock {
     this.#leadership = { isStart, standstillMs: standstillMs > CLOCK_STEP_MS ? standstillMs : 0 }
   }
 
-  /** Nodes start one after another, so the first leader often knows two clocks of three. One of them may be wrong. */
+  /**
+   * Whether to wait for another voter's clock. Nodes start one after another, so the first leader often knows only two
+   * clocks of three, and cannot tell which is right if they disagree.
+   */
   #awaitsTieBreak(): boolean {
     if (this.#tieMs() === 0 || this.#dependencies.entryClock.knowsAll(this.#membership))
       return false

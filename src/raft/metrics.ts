@@ -1,6 +1,6 @@
-// What the driver counts and measures. Every callback is optional.
+// Callbacks through which the Raft driver reports its metrics. All are optional.
 
-/** One call is one observation (seconds, entries) or one event (total). */
+/** A call to `…Seconds` or `…Entries` records one observation; a call to `…Total` counts one event. */
 export type RaftMetrics = {
   /** From handing a batch to the log store until it was on disk. */
   readonly logWriteSeconds?: (seconds: number) => void
@@ -10,7 +10,7 @@ export type RaftMetrics = {
   readonly applyEntries?: (entries: number) => void
   /** This node heard of the leader of a new term. */
   readonly electionsTotal?: () => void
-  /** A follower installed a snapshot from this node; the time since it was announced. */
+  /** How long it took to send a snapshot to a follower and have it installed. */
   readonly snapshotSentSeconds?: (seconds: number) => void
   /** A snapshot could not be sent, or was abandoned. */
   readonly snapshotsFailedTotal?: () => void

@@ -1,4 +1,4 @@
-// Batches outgoing messages per peer, and fills in the fields that only the driver knows.
+// Batches outgoing messages per peer, and fills in the fields that the pure Raft core cannot know.
 import type { Index, Message, NodeId } from './core/index.js'
 import type { Transport } from './ports.js'
 

@@ -1,5 +1,5 @@
-// The interfaces the driver depends on. Each has a real implementation and a fake in test/support, and both pass the
-// same tests.
+// The interfaces that the Raft driver depends on. Each has a real implementation and a fake in test/support, and both
+// pass the same tests.
 import type {
   Entry,
   HardState,
@@ -52,11 +52,11 @@ export type PeerAddress = {
 }
 
 export interface Transport {
-  /** The peers to stay connected to. Called at the start and when the address book changes. */
+  /** The peers to stay connected to. Called at startup and whenever the member list changes. */
   setPeers(peers: readonly PeerAddress[]): void
   /** Fire and forget; dropped when the peer is unreachable or its queue is full. Never throws. */
   send(to: NodeId, messages: readonly Message[]): void
-  /** Like `send`, for application frames such as the gateway's. Delivered at most once. */
+  /** Like `send`, for non-Raft messages such as forwarded commands. Delivered at most once. */
   sendApplication(to: NodeId, frame: Uint8Array): void
   /** Set once before start. */
   handlers: TransportHandlers
@@ -91,7 +91,7 @@ export interface StateMachine {
   historyAt(index: Index): Uint8Array | null
   /** Highest applied index that survives a power failure. The log is never compacted past it. */
   durableIndex(): Index
-  /** Offsets of the cluster's time that commands have set; absent where there are none. */
+  /** The corrections that commands have made to cluster time; absent if there are none. */
   readonly time?: StateTime
 }
 
@@ -102,7 +102,10 @@ export type StateTime = {
   readonly setBackMs: number | null
 }
 
-/** Snapshot metadata. The hash covers all of the snapshot's bytes. */
+/**
+ * Snapshot metadata. `mark` is the last entry it includes, with the membership at that point. The hash covers all of
+ * the snapshot's bytes.
+ */
 export type SnapshotHeader = {
   readonly mark: SnapshotMark
   readonly bytes: number

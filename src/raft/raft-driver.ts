@@ -16,14 +16,17 @@ import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 /** The driver sets the transport's handlers; the caller starts the transport, sets its peers and closes it. */
 export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
   readonly metrics?: RaftMetrics
-  /** Enables history reports, which stop a node whose disk was rolled back. If omitted, there is no such check. */
+  /**
+   * Enables history reports, in which nodes exchange their progress. They stop a node whose disk was rolled back. If
+   * omitted, there is no such check.
+   */
   readonly history?: {
     /** Whether that node is known to run a version that supports history reports. */
     readonly reports: (nodeId: NodeId) => boolean
     /** Called once, after this node has permanently stopped participating. */
     readonly onConflict: (conflict: HistoryConflict) => void
   }
-  /** The gateway's frames from other nodes. */
+  /** Receives non-Raft messages from other nodes, such as forwarded commands. */
   readonly onApplication?: (from: NodeId, frame: Uint8Array) => void
   /**
    * The disk, the state machine or an assertion failed: nothing is acknowledged any more, and the process should end.
@@ -122,7 +125,7 @@ export class RaftDriver implements Raft {
     })
   }
 
-  /** Starts to tick, answer and apply. A node that is the only voter leads after its first write. */
+  /** Starts the main loop. A node that is the only voter becomes leader after its first disk write. */
   start(): void {
     assert(this.#state === 'new', 'a driver starts once')
     this.#state = 'started'

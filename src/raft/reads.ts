@@ -1,4 +1,5 @@
-// Batches ReadIndex requests. Callers in one turn share a request, which is retried until their deadlines pass.
+// Batches ReadIndex requests. Callers in one event loop turn share a request, which is retried until their deadlines
+// pass.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Index, NodeId, ReadState } from './core/index.js'
 import { Deadlines } from './deadlines.js'
@@ -6,7 +7,7 @@ import { RaftError } from './driver.js'
 import type { Clock, Random } from './ports.js'
 
 export type ReadsOptions = {
-  /** An unanswered request is retried with a new context after this long. */
+  /** An unanswered request is retried under a new id after this long. */
   readonly retryMs: number
   /** Maximum number of waiting callers. */
   readonly callersMax: number
@@ -36,7 +37,10 @@ type ReadQueue = {
   notBeforeMs: number
 }
 
-/** Contexts start at a random multiple of this, so that a late response from before a restart matches none. */
+/**
+ * Request ids ("contexts") start at a random multiple of this, so that a late response from before a restart matches
+ * none.
+ */
 const CONTEXTS_PER_RUN = 2 ** 32
 const CONTEXT_RANGES = 2 ** 20
 

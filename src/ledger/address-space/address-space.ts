@@ -1,5 +1,7 @@
 // In-memory networks with their nesting, free space and counters.
 // The rules validate first, so an invalid operation here is a bug and throws.
+// A "claim" is an allocation: "live" while in use, then "held" until its hold period ends. A network's "edges" are the
+// addresses that hosts cannot use, such as the network and broadcast addresses.
 import { assert } from '../../lib/index.js'
 import type { AddressRange, Cidr } from '../address/range.js'
 import { hostBits, rangeSize } from '../address/range.js'
@@ -25,7 +27,7 @@ import { freeReservedRange, takeReservedRange } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
 import { type ClaimRange, inAddressOrder, isRun, SpaceFiller } from './space-filler.js'
 
-/** Whether a network is inside one of its parent's blocks, and whether that block is live or on hold. */
+/** Whether a network lies inside a block (CIDR) allocated in its parent, and whether that block is live or on hold. */
 export type Enclosure = 'none' | 'live' | 'held'
 
 /** A live claim directly in the network. */
@@ -100,10 +102,10 @@ export class AddressSpace {
       this.unregister(node)
     })
     if (parent === null) return
-    const ownSize = ownUsable(parent, node.range, inside)
+    const childUsableSize = ownUsable(parent, node.range, inside)
     let movedSize = 0n
     for (const claim of moved) if (claim.state === 'live') movedSize += rangeSize(claim)
-    const blockSize = enclosure === 'live' ? ownSize : 0n
+    const blockSize = enclosure === 'live' ? childUsableSize : 0n
     const taken = enclosure === 'live' ? [] : takeRest(parent, node.range)
     const liveClaims = moved.filter(({ state }) => state === 'live').length
     const liveRuns = moved.filter(isRun).length
@@ -113,7 +115,7 @@ export class AddressSpace {
     )
     for (const range of reservedRanges) dropReserved(parent, range)
     const adjustCounters = (sign: 1n | -1n) => {
-      parent.childUsable += sign * ownSize
+      parent.childUsable += sign * childUsableSize
       parent.allocated -= sign * (blockSize + movedSize)
       parent.liveClaims -= Number(sign) * liveClaims
       parent.liveRuns -= Number(sign) * liveRuns
@@ -139,13 +141,13 @@ export class AddressSpace {
       this.register(node)
     })
     if (parent === null) return
-    const ownSize = ownUsable(parent, node.range, children)
-    const blockSize = enclosure === 'live' ? ownSize : 0n
-    parent.childUsable -= ownSize
+    const childUsableSize = ownUsable(parent, node.range, children)
+    const blockSize = enclosure === 'live' ? childUsableSize : 0n
+    parent.childUsable -= childUsableSize
     parent.allocated += blockSize
     if (enclosure === 'none') releaseRest(parent, node.range)
     this.undo.push(() => {
-      parent.childUsable += ownSize
+      parent.childUsable += childUsableSize
       parent.allocated -= blockSize
       if (enclosure === 'none') takeRest(parent, node.range)
     })
@@ -245,7 +247,7 @@ export class AddressSpace {
   }
 
   /**
-   * Frees a reservation's addresses. In a conversion, the new owner takes them afterwards.
+   * Frees a reservation's addresses. If it is being converted, the new allocation or network takes them afterwards.
    * @param within addresses in the CIDR that stay reserved, in order
    */
   endReservation(node: NetworkNode, range: AddressRange, within: readonly bigint[]): void {

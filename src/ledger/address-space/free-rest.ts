@@ -19,7 +19,10 @@ export function takeRest(node: NetworkNode, range: AddressRange): AddressRange[]
   }
 }
 
-/** Frees the range except for child networks and unusable edges. The part to be freed must contain no claim. */
+/**
+ * Frees the range, except for child networks and addresses that cannot be allocated (such as the broadcast address).
+ * The part to be freed must contain no allocation.
+ */
 export function releaseRest(node: NetworkNode, range: AddressRange): void {
   const releasable = clip(range, grantable(node))
   if (releasable === null) return

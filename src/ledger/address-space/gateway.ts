@@ -1,8 +1,8 @@
-// A gateway takes its address and counts like an allocation, but only while no claim holds that address.
+// A network's gateway (router) address is marked as taken and counts as allocated, unless an allocation already has it.
 import type { UndoList } from '../undo-list.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
 
-/** Takes the address if it is free. If not, call this again when the claim on it ends. */
+/** Takes the address if it is free. If not, call this again when the allocation that has it ends. */
 export function claimGateway(node: NetworkNode, undo: UndoList): void {
   const gateway = gatewayOf(node.network)
   if (gateway === null || node.gatewayHoldsAddress || !node.space.isFree(gateway, gateway)) return

@@ -1,4 +1,5 @@
-// Rebuilds the address space from rows at startup, in batches. O(n log n) in networks and O(n) in claims.
+// Rebuilds the address space from rows at startup, in batches. O(n log n) in networks and O(n) in claims (allocations
+// that are live or on hold).
 import { assert } from '../../lib/index.js'
 import { networkRange } from '../address/range.js'
 import type { Deletion, Network } from '../entities.js'

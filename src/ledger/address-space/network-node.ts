@@ -1,5 +1,6 @@
 // A network in memory: its position in the tree, its free space and its counters.
 // Its "edges" are the addresses that hosts cannot use: the network, broadcast and subnet-router anycast addresses.
+// A "claim" is an allocation: "live" while in use, then "held" until its hold period ends.
 import { isLinkLocalGateway } from '../address/link-local.js'
 import type { AddressRange } from '../address/range.js'
 import { networkRange, rangeSize, usableRange } from '../address/range.js'
@@ -27,7 +28,7 @@ export type NetworkNode = {
    * Without a pool, the edges are excluded too.
    */
   space: FreeSpace
-  /** Which block of `space` its pool hands out next; null without a pool. */
+  /** The placement strategy, which picks the next block from `space`; null if the network is not a pool. */
   choice: BlockChoice | null
   /** Usable addresses that belong to child networks. */
   childUsable: bigint
@@ -170,7 +171,7 @@ export function nodeAt(nodes: readonly NetworkNode[], address: bigint): NetworkN
   return before !== undefined && address <= before.range.last ? before : null
 }
 
-/** Child networks that begin in first..last; for an aligned range that no child straddles, those inside it. */
+/** The child networks that begin in the range. If no child straddles its end, these are the children inside it. */
 export function childrenIn(node: NetworkNode, range: AddressRange): readonly NetworkNode[] {
   const { children } = node
   if (children.length === 0) return children

@@ -1,11 +1,12 @@
-// Usage counts of a region, including its nested networks. Plain numbers suffice, as a region has 256 addresses.
+// Usage counts of a region (a 10.X.Y.0/24 network), including its nested networks.
+// Plain numbers suffice, as a region has 256 addresses.
 import { HOSTS_OF_REGION, OCTET_VALUES } from '../regions/region-cidr.js'
 import type { NetworkNode } from './network-node.js'
 import type { RegionTable } from './region-table.js'
 import { freeUsable } from './usable-space.js'
 
 export type RegionFigures = {
-  /** Live address allocations; a run counts as one. */
+  /** Live address allocations; a range of addresses counts as one. */
   readonly hosts: number
   /** Addresses used by hosts, blocks and gateways. */
   readonly allocated: number

@@ -1,5 +1,5 @@
 // Finds the position ("site") of a country's next region: the lowest free 10.X.Y.0/24 in a range.
-// It walks siblings only, so a full country costs one step per /24, whatever those contain.
+// It never descends into a /24 or smaller network, so a full country costs one step per /24.
 import type { AddressRange } from '../address/range.js'
 import { indexAfter, type NetworkNode, withEdgesFree } from './network-node.js'
 

@@ -3,7 +3,9 @@ import { assert } from '../../lib/index.js'
 import { OCTET_VALUES, REGION_PREFIX_LENGTH } from '../regions/region-cidr.js'
 import type { NetworkNode } from './network-node.js'
 
-/** The regions of one X. Their names are unique, as an X belongs to at most one country. */
+/**
+ * The regions of one X. Names are unique within a country, and an X belongs to at most one, so they are unique here.
+ */
 type Row = {
   /** By Y. */
   readonly nodes: (NetworkNode | null)[]
@@ -63,7 +65,7 @@ export class RegionTable {
     this.regionCount += 1
   }
 
-  /** Removes the node if it is a region. Call it before the node's region facet changes. */
+  /** Removes the node if it is a region. Call it before `node.network.region` changes. */
   delete(node: NetworkNode): void {
     const { region } = node.network
     if (region === null) return

@@ -1,4 +1,5 @@
 // Builds a network's free space and counters from its sorted claims in O(n). Its children must already be attached.
+// A "claim" here is a range that is allocated ("live"), on hold after release ("held") or reserved.
 import type { AddressRange } from '../address/range.js'
 import { FreeSpaceBuilder } from '../free-space/free-space.js'
 import { gatewayOf, type NetworkNode, unusableEdges, usableWithin } from './network-node.js'

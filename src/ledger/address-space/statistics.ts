@@ -1,11 +1,11 @@
-// A network's exact statistics. All come from memory except `lastAllocated`, which needs a row.
+// A network's exact statistics. All come from memory except `lastAllocated`, which needs a database read.
 import type { NetworkStatistics } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import { figuresOf } from './network-figures.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
 import { firstUsable } from './usable-space.js'
 
-/** O(log n), and one row for `lastAllocated`. */
+/** O(log n), plus one database read for `lastAllocated`. */
 export function statisticsOf(
   node: NetworkNode,
   rows: Pick<LedgerRows, 'highestClaim'>,

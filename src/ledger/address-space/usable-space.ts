@@ -1,4 +1,5 @@
-// The free space available to hosts. In a pool this excludes the edges, which only blocks may contain.
+// The free space available to hosts. It excludes the "edges" (the network and broadcast addresses),
+// which a pool keeps free because its blocks may contain them.
 import type { AddressRange } from '../address/range.js'
 import type { PoolFigures } from '../entities.js'
 import { bareEdges, clip, type NetworkNode } from './network-node.js'

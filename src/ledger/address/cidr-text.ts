@@ -8,7 +8,7 @@ import { type Cidr, hostBits } from './range.js'
 export type CidrError = { readonly reason: string }
 
 /**
- * Reads `address/length`; host bits are cleared. Tell the two answers apart by `'reason' in result`.
+ * Reads `address/length`; host bits are cleared. The result is an error if `'reason' in result`.
  * The length is decimal without leading zeros, at most 32 or 128; there is no default.
  */
 export function parseCidr(text: string): Cidr | CidrError {

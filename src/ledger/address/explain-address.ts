@@ -5,7 +5,9 @@ import { parseIpv4 } from './ipv4-text.js'
 /** The most client input to quote in an error. */
 const QUOTED_CHARACTERS_MAX = 45
 
-/** Why `parseAddress` refuses the text, as a clause for a client: 'octet 300 is above 255'. null when it does not. */
+/**
+ * Why `parseAddress` refuses the text, as a clause for a client: 'octet 300 is above 255'. null if the text is valid.
+ */
 export function explainAddress(text: string): string | null {
   if (parseAddress(text) !== null) return null
   if (text === '') return 'the address is empty'

@@ -1,5 +1,6 @@
 // Parses and formats IPv4 addresses. Every command and list row does this, so both take one pass over plain numbers.
 
+/** Character codes of '0' and '.'. */
 const ZERO = 48
 const DOT = 46
 

@@ -2,6 +2,7 @@
 import { formatIpv4, parseIpv4 } from './ipv4-text.js'
 import { joinWords, splitWords } from './words.js'
 
+/** Character codes of ':' and '.'. */
 const COLON = 58
 const DOT = 46
 const GROUPS = 8
@@ -86,11 +87,13 @@ function longestZeroRun(): { at: number; length: number } {
   return at < 0 ? { at: -1, length: 0 } : { at, length }
 }
 
+/** The `i`th 16-bit group of the address in `words`. */
 function wordGroup(i: number): number {
   const word = words[i >> 1] ?? 0
   return i % 2 === 0 ? word >>> 16 : word & 0xffff
 }
 
+/** Expands the `::` at group `gapAt` (-1 if there is none) with zeros and returns the address in `groups`. */
 function joinGroups(count: number, gapAt: number): bigint {
   if (gapAt >= 0) {
     groups.copyWithin(GROUPS - (count - gapAt), gapAt, count)
@@ -99,6 +102,7 @@ function joinGroups(count: number, gapAt: number): bigint {
   return joinWords(groupWord(0), groupWord(1), groupWord(2), groupWord(3))
 }
 
+/** The `i`th 32-bit word of the address in `groups`. */
 function groupWord(i: number): number {
   return ((groups[i * 2] ?? 0) << 16) | (groups[i * 2 + 1] ?? 0)
 }
@@ -106,6 +110,7 @@ function groupWord(i: number): number {
 /** The value of a hexadecimal digit in either case, or -1. */
 function hexDigit(code: number): number {
   if (code >= 48 && code <= 57) return code - 48
+  // Setting bit 5 turns an ASCII letter into lower case; 97 to 102 are 'a' to 'f'.
   const lower = code | 32
   return lower >= 97 && lower <= 102 ? lower - 87 : -1
 }

@@ -5,7 +5,7 @@ import { addressBits } from './family.js'
 /** Addresses first..last, inclusive; first <= last. */
 export type AddressRange = { readonly first: bigint; readonly last: bigint }
 
-/** A prefix with its host bits cleared. A `Network` is one. */
+/** A prefix with its host bits cleared. Every `Network` is also a `Cidr`. */
 export type Cidr = {
   readonly family: Family
   readonly first: bigint
@@ -50,9 +50,8 @@ export function rangesOverlap(a: AddressRange, b: AddressRange): boolean {
 }
 
 /**
- * The addresses that may be handed out as hosts: IPv4 up to /30 without network and
- * broadcast address, /31 both (RFC 3021), /32 one; IPv6 up to /126 without the subnet-router anycast address, the
- * first (RFC 4291, 2.6.1), /127 both (RFC 6164), /128 one. Never empty.
+ * The addresses that hosts may use; never empty. IPv4 excludes the network and broadcast addresses, and IPv6 the first
+ * (subnet-router anycast, RFC 4291, 2.6.1). In a /31 (RFC 3021), /127 (RFC 6164), /32 or /128, all are usable.
  */
 export function usableRange(network: Cidr): AddressRange {
   const last = lastAddress(network)

@@ -1,4 +1,5 @@
-// Alert commands, proposed by the leader. The leader names what to check, and the ledger decides.
+// Alert commands, proposed by the leader. A command only lists what to check; the state machine decides which alerts to
+// raise.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, number, numbers } from '../records/field.js'
 

@@ -16,9 +16,12 @@ export const Alert = record({
   networkId: count,
   /** null for utilization alerts. */
   allocationId: maybe(count),
-  /** The network's CIDR, or the claim's addresses as text. */
+  /** The network's CIDR, or the allocation's addresses as text. */
   subject: text,
-  /** utilization: hundredths of a percent; expiry: when it ends, ms since 1970; conflict: how many MACs. */
+  /**
+   * Depends on `kind`. utilization: hundredths of a percent; expiry: the time in ms since 1970; conflict: the MAC
+   * count.
+   */
   figure: number,
   raisedMs: time,
   /** null while it is open. */

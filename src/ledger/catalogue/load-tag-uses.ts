@@ -1,10 +1,10 @@
-// Counts tag uses at startup. Claims are counted while other code loads them, so no row is read twice.
+// Counts tag uses at startup. Allocations ("claims") are counted while other code loads them, so no row is read twice.
 import type { LedgerImage } from '../ports.js'
 import type { TaggableKind, TagUses } from './tag-uses.js'
 
 const NO_TAGS: readonly string[] = []
 
-/** Wraps the image so that its claims' tags are counted as they are iterated. */
+/** Wraps the startup data (`image`) so that its claims' tags are counted as they are iterated. */
 export function countingTags(uses: TagUses, image: LedgerImage): LedgerImage {
   for (const { tags } of image.networks) uses.load('network', tags)
   const { vrfs, numberPools, catalogue } = image

@@ -7,8 +7,8 @@ import { fieldEntities, fieldTypes } from '../records/names.js'
 import { type RecordOf, record, type ShownOf } from '../records/record.js'
 
 /**
- * An optional definition that gives a tag a colour; deleting it does not untag anything. With a title it represents a
- * tenant (`tenant=acme`), site or role, and cannot be renamed or deleted while in use.
+ * An optional definition that gives a tag a colour; deleting it does not untag anything. If `details` has a title, the
+ * tag represents a tenant (`tenant=acme`), site or role, and cannot be renamed or deleted while in use.
  */
 export const Tag = record({
   id: count,
@@ -30,7 +30,9 @@ export type FieldEntity = NameOf<typeof fieldEntities>
 /** number: a JSON number; date: YYYY-MM-DD; select: one of the options. */
 export type FieldType = NameOf<typeof fieldTypes>
 
-/** Gives a type to a name in custom_fields. Only later writes are checked, and deleting it keeps existing values. */
+/**
+ * Defines the type of one key in `custom_fields`. Only later writes are checked, and deleting it keeps existing values.
+ */
 export const CustomField = record({
   id: count,
   entityType: oneOf(fieldEntities),
@@ -47,7 +49,7 @@ export const CustomField = record({
 })
 export type CustomField = RecordOf<typeof CustomField>
 
-/** One for the whole cluster. */
+/** The cluster-wide settings: a single record. */
 export const Settings = record({
   /** Host name or address of the mail server; null = no mail is sent. */
   smtpHost: maybe(text),

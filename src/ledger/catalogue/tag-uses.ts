@@ -1,4 +1,5 @@
-// In-memory count of each tag's uses. Updated from history's changes, and recounted when a node starts.
+// In-memory count of each tag's uses. Updated whenever a change is written to history, and recounted when a node
+// starts.
 import type { Image } from '../entities.js'
 import type { EntityKind } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'
@@ -8,7 +9,7 @@ export type TaggableKind = (typeof taggableKinds)[number]
 
 /** The read-only view. */
 export interface TagUsesView {
-  /** Uses by one entity kind, or by all. Released claims do not count. */
+  /** Uses by one entity kind, or by all. Released allocations and numbers do not count. */
   count(tag: string, kind?: TaggableKind): number
   /** The distinct tags in use, unordered. There may be as many as there are entities. */
   names(): Iterable<string>
@@ -36,7 +37,7 @@ export class TagUses implements TagUsesView {
         if (!maps.slice(0, index).some(earlier => earlier.has(name))) yield name
   }
 
-  /** Takes history images: `before` is null on creation, `after` on deletion. */
+  /** Updates the counts from the entity's snapshots in history: `before` is null on creation, `after` on deletion. */
   changed(kind: EntityKind, before: Image | null, after: Image | null): void {
     const counts = this.#counts.get(kind)
     if (counts === undefined) return

@@ -1,5 +1,6 @@
-// History images (JSON snapshots with `/api/v1` field names) that cannot be derived from a record description.
-// They are read for years, so fields may be added but never renamed.
+// History images (JSON snapshots with `/api/v1` field names) for the entities whose image is not generated from their
+// field declarations.
+// Stored history is kept for years, so fields may be added but never renamed.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { Details } from '../details.js'
@@ -16,7 +17,7 @@ import type { ClusterIdentity } from '../ports.js'
 import { imageOf } from '../records/record.js'
 import { isoTime, isoTimeOrNull } from './iso-time.js'
 
-/** `end_ip` is null for one address; `allocated_cidr` for all but blocks. */
+/** `end_ip` is null for a single address, and `allocated_cidr` is null except for blocks. */
 export function allocationImage(allocation: Allocation): Image {
   const { blockId, owner, details } = allocation
   const image = {
@@ -87,7 +88,7 @@ export function memberImage(member: Member): Image {
   }
 }
 
-/** A claim as a person would write it: `10.0.0.5`, `10.0.0.5-10.0.0.9` or `10.0.0.64/26`. */
+/** An allocation's addresses as a person would write them: `10.0.0.5`, `10.0.0.5-10.0.0.9` or `10.0.0.64/26`. */
 export function claimText(claim: Allocation): string {
   const first = formatAddress(claim.family, claim.first)
   const block = blockCidr(claim)

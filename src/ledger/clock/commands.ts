@@ -1,12 +1,13 @@
-// Commands that correct cluster time. The leader proposes them; an operator may also request `clock.settle`.
+// Commands that correct cluster time, the replicated clock by which leases expire.
+// The leader proposes them; an operator may also request `clock.settle`.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { flag, number, oneOf } from '../records/field.js'
 import { clockReasons } from '../records/names.js'
 
 export const clockCommands = {
   /**
-   * `standstill`: the cluster was down for `byMs`, and its time has already advanced.
-   * `clocks`: shifts cluster time to match the nodes' clocks.
+   * With `how: 'standstill'`, records that the cluster was down for `byMs`; cluster time has already advanced.
+   * With `how: 'clocks'`, shifts cluster time by `byMs` to match the nodes' clocks.
    */
   'clock.set': command(150, 7, {
     how: oneOf(clockReasons),
@@ -16,7 +17,7 @@ export const clockCommands = {
   }),
   /** Shifts up to `rowsMax` expiry times after a correction. */
   'clock.move': command(151, 7, { rowsMax: number }),
-  /** Expires what ran out during downtime or, with `keep`, extends everything from before by the downtime. */
+  /** Expires the leases that ran out during downtime. With `keep`, extends all older leases by the downtime instead. */
   'clock.settle': command(152, 7, { keep: flag }),
 }
 

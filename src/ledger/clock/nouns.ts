@@ -1,7 +1,10 @@
-// Cluster time state: the corrections applied on top of log entry timestamps.
+// Cluster time is the replicated clock by which leases expire: a log entry's timestamp plus the corrections kept here.
 
 export type ClusterTime = {
-  /** The number of `clock.set` commands applied. Each must quote it, so two leaders cannot correct the same error. */
+  /**
+   * The number of `clock.set` commands applied. Each must carry the current number, so two leaders cannot correct the
+   * same error.
+   */
   readonly corrections: number
   /** Cluster time is an entry's timestamp plus this offset. */
   readonly addedMs: number
@@ -15,7 +18,7 @@ export type ClusterTime = {
   readonly movedMs: number | null
   /** Entry timestamp at which cluster time and expiry times were last set back; null if never. */
   readonly setBackMs: number | null
-  /** The shift still to apply to the `moving` list; 0 if it is empty. */
+  /** The shift that queued expiry times (the `moving` list) have yet to receive; 0 if none are queued. */
   readonly movingMs: number
 }
 
@@ -27,7 +30,7 @@ export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number |
   return waitingMs === 0 ? null : setMs + addedMs + DOWNTIME_GRACE_MS
 }
 
-/** Identifies an entity that has an expiry time (its "end"). A claim may be live or on hold. */
+/** Identifies an entity that has an expiry time (its "end"). A `claim` is an allocation, live or on hold. */
 export type Expiry = {
   readonly kind: 'claim' | 'reservation' | 'api-token' | 'share'
   readonly id: number

@@ -11,8 +11,10 @@ export interface ExpiryRows {
   /** Up to `limit` entries in (kind, id) order. */
   list(list: ExpiryList, limit: number): Expiry[]
   clear(list: ExpiryList): void
-  /** Adds expiring claims and reservations to `moving`: all, only the `recent` ones, or only the others. */
+  /**
+   * Adds expiring allocations ("claims") and reservations to `moving`: all, only the `recent` ones, or only the others.
+   */
   queueClaimsAndReservations(which: 'all' | 'recent' | 'others'): void
-  /** Adds shares created before `beforeMs` or after `afterMs` to `moving`. */
+  /** Adds share links created before `beforeMs` or after `afterMs` to `moving`. */
   queueShares(created: { readonly beforeMs: number; readonly afterMs: number }): void
 }

@@ -8,11 +8,12 @@ const ALL_ONES = 0xffffffff
  * @param first, last `width` words each, highest first; first <= last.
  */
 export function largestBlock(first: Uint32Array, last: Uint32Array, width: number): number {
+  // Find the highest word (`top`) and bit in which the two ends differ.
   let top = 0
   while (top < width - 1 && first[top] === last[top]) top++
   const bit = 31 - Math.clz32((first[top] as number) ^ (last[top] as number))
   if (bit < 0) return 0
-  // The midpoint is the one multiple of 2^(bit + lower words) between first and last.
+  // The "midpoint" is the one multiple of 2^halfLog2 in first+1..last.
   // The largest blocks on each side touch it, and form a single block only if both halves are complete.
   const lowBits = (1 << bit) - 1
   const halfLog2 = (width - 1 - top) * 32 + bit
@@ -36,6 +37,7 @@ function blockBeside(
     const word = (((end[i] as number) ^ flip) & (i === top ? lowBits : ALL_ONES)) >>> 0
     if (word === 0) continue
     const bits = (width - 1 - i) * 32 + 32 - Math.clz32(word)
+    // x & (x + 1) is 0 exactly when x has the form 0…01…1, so that adding 1 carries into a new bit.
     let allOnes = (word & (word + 1)) === 0
     for (let j = i + 1; allOnes && j < width; j++) {
       allOnes = ((end[j] as number) ^ flip) >>> 0 === ALL_ONES

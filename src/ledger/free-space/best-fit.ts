@@ -12,7 +12,8 @@ import { IndexTree } from './index-tree.js'
 import { keysOf } from './keys.js'
 
 /**
- * Indexes each free interval by its first address. Its mark is a bitmap of the sizes of its maximal aligned blocks.
+ * Indexes each free interval by its first address. The value stored with it (its "mark") is a bitmap of the sizes of
+ * its maximal aligned blocks.
  * A mark is one word longer than a key, since a 2^128 space has 129 block sizes.
  */
 export class BestFit implements BlockChoice {
@@ -79,7 +80,7 @@ export class BestFit implements BlockChoice {
     return -1
   }
 
-  /** Marks have their highest word first. */
+  /** The index of the 32-bit word of a mark that holds this exponent's bit. The highest word comes first. */
   #wordOf(exponent: number): number {
     return this.#width - (exponent >>> 5)
   }

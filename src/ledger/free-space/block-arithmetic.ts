@@ -4,9 +4,9 @@ import type { Interval } from './entry.js'
 /** Bits of `value` without leading zeros; 0 for 0. */
 export function bitLength(value: bigint): number {
   let bits = 0
-  let rest = value
-  for (; rest >> 32n !== 0n; rest >>= 32n) bits += 32
-  return bits + 32 - Math.clz32(Number(rest))
+  let remainder = value
+  for (; remainder >> 32n !== 0n; remainder >>= 32n) bits += 32
+  return bits + 32 - Math.clz32(Number(remainder))
 }
 
 /** Start of the block of 2^sizeLog2 that contains `at`. */
@@ -23,9 +23,9 @@ export function blockAround(at: bigint, sizeLog2: number): Interval {
 
 /** Start of the lowest block of 2^sizeLog2 in the interval; null when there is none. */
 export function lowestBlockIn({ first, last }: Interval, sizeLog2: number): bigint | null {
-  const rest = (1n << BigInt(sizeLog2)) - 1n
-  const start = blockStart(first + rest, sizeLog2)
-  return start + rest <= last ? start : null
+  const remainder = (1n << BigInt(sizeLog2)) - 1n
+  const start = blockStart(first + remainder, sizeLog2)
+  return start + remainder <= last ? start : null
 }
 
 /** Exponent of the largest block in the interval that contains `at`. `at` must be in the interval. */

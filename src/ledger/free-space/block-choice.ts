@@ -5,7 +5,8 @@ import type { FreeSpace } from './free-space.js'
 
 /**
  * A pool's placement strategy, kept alongside its free space.
- * Its choice depends only on free space and ended claims, so a restarted node chooses the same block as the others.
+ * Its choice depends only on free space and ended claims (released or expired allocations), so a restarted node chooses
+ * the same block as the others.
  */
 export interface BlockChoice {
   readonly strategy: PlacementStrategy

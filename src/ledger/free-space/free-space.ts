@@ -24,7 +24,7 @@ export class FreeSpace {
   #tree: IntervalTree
   /** Invariant: equals the total size of the free intervals. */
   #freeCount: bigint
-  /** More coarsely aligned than any block in the range, so offsets have the same alignment as addresses. */
+  /** The address of offset 0. It is aligned to every block size in the range, so offsets are aligned like addresses. */
   readonly #origin: bigint
   #observer: FreeSpaceObserver | null = null
 
@@ -47,7 +47,7 @@ export class FreeSpace {
     return this.#freeCount
   }
 
-  /** Free intervals, none touching another; 1 when nothing is taken, 0 when full. */
+  /** The number of separate free intervals; 1 when nothing is taken, 0 when full. */
   get intervalCount(): number {
     return this.#tree.count
   }
@@ -72,6 +72,7 @@ export class FreeSpace {
     const interval = this.#tree.lowestWithBlock(sizeLog2)
     if (interval === null) return null
     const bits = BigInt(sizeLog2)
+    // Rounds up to a multiple of the block size: shifting the negated value rounds it down.
     const start = -(-interval.first >> bits) << bits
     return start + this.#origin
   }
@@ -223,7 +224,7 @@ export class FreeSpace {
   }
 }
 
-/** An incremental `FreeSpace.fromTaken`, so loading can yield to the event loop. Add every claim, then finish. */
+/** An incremental `FreeSpace.fromTaken`, so loading can yield to the event loop. Add every taken range, then finish. */
 export class FreeSpaceBuilder {
   readonly #tree: IntervalTreeBuilder
   readonly #origin: bigint
@@ -238,7 +239,7 @@ export class FreeSpaceBuilder {
     this.#next = range.first
   }
 
-  /** @param first after the last one added; asserted. */
+  /** @param first must lie after the previously added range (asserted) */
   addTaken(first: bigint, last: bigint): void {
     if (first < this.#next || last < first || last > this.range.last) {
       throw new AssertionError(

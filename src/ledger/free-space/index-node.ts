@@ -1,4 +1,4 @@
-// An index tree node: up to 64 entries in one flat array, as in interval-node.ts. A leaf entry has a key, a mark (the
+// A B+-tree node with up to 64 entries in one flat array of 32-bit words. A leaf entry has a key, a mark (the
 // value that is aggregated) and a payload ("rest"). A branch entry has a child's lowest key and combined mark.
 import { compareKeys } from './entry.js'
 
@@ -15,6 +15,7 @@ export type Layout = {
   readonly join: Join
 }
 
+/** The number of 32-bit words in one entry. */
 export function strideOf(layout: Layout): number {
   return layout.keyWords + layout.markWords + layout.restWords
 }
@@ -115,7 +116,7 @@ export class IndexNode {
     if (right.children !== null) this.children?.push(...right.children)
   }
 
-  /** The entry that sums this node up in its parent. */
+  /** The entry that represents this node in its parent: its lowest key and combined mark. */
   summary(): Uint32Array {
     const { keyWords } = this.layout
     const stride = strideOf(this.layout)

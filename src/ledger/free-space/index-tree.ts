@@ -1,5 +1,5 @@
-// An ordered map in a B+-tree whose branches aggregate the marks below them, so the first entry with a matching mark is
-// found in O(log n). The caller defines what keys and marks mean.
+// An ordered map in a B+-tree. Each entry has a value called its "mark", and branches aggregate the marks below them,
+// so the first entry with a matching mark is found in O(log n). The caller defines what keys and marks mean.
 import { assert } from '../../lib/index.js'
 import { compareKeys } from './entry.js'
 import { IndexNode, type Layout } from './index-node.js'

@@ -1,5 +1,6 @@
-// A node of the interval tree: up to 64 entries (entry.ts) in one flat array. Leaves and branches hold the same kind of
-// entries, so that one search serves every level.
+// A node of the B+-tree of free intervals, with up to 64 entries in one flat array of 32-bit words.
+// An entry is [first address, longest run - 1, exponent of the largest aligned block]. In a leaf it describes one
+// interval, and in a branch it summarizes one child, so the same search works at every level.
 import { compareKeys, entryWords, type Interval, readKey } from './entry.js'
 
 export const ENTRIES_MAX = 64
@@ -25,7 +26,7 @@ export class IntervalNode {
     this.words = new Uint32Array(capacity(1, entryWords(width)) * entryWords(width))
   }
 
-  /** The last entry whose first <= key, or -1. @param key its `width` first words are compared. */
+  /** The last entry whose first <= key, or -1. Only the first `width` words of `key` are compared. */
   slotAtOrBefore(key: Uint32Array): number {
     const stride = entryWords(this.width)
     let low = 0

@@ -1,5 +1,6 @@
 // The `least_recently_released` strategy delays reusing an address for as long as possible, so caches, firewalls and
 // DNS have time to forget its last user.
+// An address's "age" identifies its last release; "younger" means released more recently. A "claim" is an allocation.
 import { assert } from '../../lib/index.js'
 import type { AddressRange } from '../address/range.js'
 import { splitWords } from '../address/words.js'
@@ -93,7 +94,9 @@ export class LeastRecentlyReleased implements BlockChoice {
     this.#space.observe(null)
   }
 
-  /** Changes ages in the range, treating its free parts as taken meanwhile. A claim that just ended has none. */
+  /**
+   * Changes ages in the range, treating its free parts as taken meanwhile. A claim that just ended has no free parts.
+   */
   #repaint<T>(range: Interval, paint: () => T): T {
     const first = range.first + this.#origin
     const free = freeParts(this.#space, { first, last: range.last + this.#origin })

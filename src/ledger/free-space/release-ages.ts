@@ -1,12 +1,14 @@
-// Tracks when each address was last released, as disjoint segments with the age of an ended claim.
-// The result does not depend on the order in which claims are painted.
+// Tracks when each address was last released, as disjoint segments that each have one "age".
+// To "paint" a range is to record a release on it. The result does not depend on the order of painting.
 import { joinWords, splitWords } from '../address/words.js'
 import { compareKeys, type Interval, readKey } from './entry.js'
 import { strideOf } from './index-node.js'
 import { ANY_MARK, IndexTree } from './index-tree.js'
 import { overlap } from './intervals.js'
 
-/** revision << 64 | claim id, or FRESH. A greater value means a more recent ("younger") release. */
+/**
+ * (log index of the release << 64) | allocation id, or FRESH. A greater value means a more recent ("younger") release.
+ */
 export type Age = bigint
 
 /** The age of addresses that were never released. */
@@ -50,7 +52,7 @@ export class ReleaseAges {
     return () => this.#replace(painted, old)
   }
 
-  /** The segment that `at` is in; a fresh one reaches to its neighbours or to the ends of the number space. */
+  /** The segment that `at` is in; a never-released one extends to its neighbours or to the ends of the key range. */
   segmentAt(at: bigint): Segment {
     const before = this.#tree.atOrBefore(this.#key(at))
     const segment = before === null ? null : this.#read(before)
@@ -126,7 +128,7 @@ export class ReleaseAges {
 /** The segments that result from painting the range over `old`, which must be sorted and overlap it. */
 function paintOver(old: readonly Segment[], range: Interval, age: Age): Segment[] {
   const painted: Segment[] = []
-  let rest: Segment | null = null
+  let tail: Segment | null = null
   let from = range.first
   for (const segment of old) {
     const { first, last } = segment
@@ -137,9 +139,9 @@ function paintOver(old: readonly Segment[], range: Interval, age: Age): Segment[
       continue
     }
     if (first < range.first) painted.push({ ...segment, last: range.first - 1n })
-    if (range.last < last) rest = { ...segment, first: range.last + 1n }
+    if (range.last < last) tail = { ...segment, first: range.last + 1n }
   }
   if (from <= range.last) painted.push({ first: from, last: range.last, age })
-  if (rest !== null) painted.push(rest)
+  if (tail !== null) painted.push(tail)
   return painted
 }

@@ -7,11 +7,11 @@ import { changes } from '../records/record.js'
 
 export const USERS_MAX = 10_000
 export const API_TOKENS_OF_USER_MAX = 50
-/** Logged-out access tokens that have not expired yet. */
+/** The most logged-out access tokens to remember. Each is kept until it expires. */
 export const REVOCATIONS_MAX = 100_000
 /** The most (username, address) pairs tracked for failed logins. Beyond it, the oldest are dropped. */
 export const LOGIN_FAILURES_MAX = 10_000
-/** Signing keys that still verify. */
+/** The most signing keys that may be valid for verification at once. */
 export const SIGNING_KEYS_MAX = 16
 
 const target = { id: count, ifRevision: maybe(number) }
@@ -81,7 +81,7 @@ export const identityCommands = {
     id: text,
     secret: text,
     keepMs: count,
-    /** Only if there is no key yet, as in a new cluster. */
+    /** If true, the key is added only if there is none yet, as in a new cluster. */
     onlyFirst: flag,
   }),
   /** Proposed by the leader. Deletes expired revocations, API tokens, keys and login failures, up to `rowsMax` each. */

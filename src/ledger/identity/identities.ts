@@ -23,11 +23,13 @@ export interface IdentityView {
   apiTokenByHash(hash: string): ApiToken | null
   /** In id order. */
   apiTokensOf(userId: number): readonly ApiToken[]
-  /** Oldest first; the last one signs. */
+  /** Oldest first; the last one signs new tokens. */
   signingKeys(): readonly SigningKey[]
   isRevoked(tokenId: string): boolean
   loginFailures(key: string): LoginFailures | null
-  /** Whether `identity.tidy` would find anything expired at that time. */
+  /**
+   * Whether any key, token, revocation or login failure has expired, so that the `identity.tidy` command can delete it.
+   */
   hasOver(times: { readonly timeMs: number; readonly failuresBeforeMs: number }): boolean
 }
 

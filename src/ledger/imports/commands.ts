@@ -1,16 +1,16 @@
-// Import commands.
+// Commands for importing a file. The planned changes ("steps") are uploaded in parts, then applied by the leader.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, maybe, text } from '../records/field.js'
 
-/** Parts per import, and steps per part. */
+/** The most parts per import, and the most steps per part. */
 export const IMPORT_PARTS_MAX = 10_000
 export const PART_STEPS_MAX = 250
-/** Applies separately to a part's `rows` and `steps`. */
+/** The length limit for a part's `rows` and, separately, for its `steps`. */
 export const PART_CHARACTERS_MAX = 512 * 1024
-/** Imports kept per cluster. At the limit, the oldest one not in progress is deleted. */
+/** The most imports that a cluster keeps. At the limit, the oldest one not in progress is deleted. */
 export const IMPORTS_MAX = 50
 
-const one = { uid: text }
+const target = { uid: text }
 const part = { rows: text, steps: text }
 
 export const importCommands = {
@@ -26,10 +26,10 @@ export const importCommands = {
   /** Adds a part, unless it already exists. */
   'import.fill': command(181, 7, { uid: text, part: count, ...part }),
   /** Starts the import. The leader runs its steps on the caller's behalf. */
-  'import.apply': command(182, 7, one),
+  'import.apply': command(182, 7, target),
   /** Deletes what the import created and reverts what it changed, except for anything modified since. */
-  'import.undo': command(183, 7, one),
-  'import.delete': command(184, 7, one),
+  'import.undo': command(183, 7, target),
+  'import.delete': command(184, 7, target),
   /** Proposed by the leader to run the next steps. Does nothing if the import is no longer at this position. */
   'import.advance': command(185, 7, { uid: text, part: count, step: count }),
 }

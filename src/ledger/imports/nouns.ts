@@ -48,9 +48,9 @@ export const Import = record({
 })
 export type Import = RecordOf<typeof Import>
 
-/** A batch of file rows and a batch of steps, which need not correspond. */
+/** One chunk of an import: some rows of the file and some steps. The steps may belong to rows of another part. */
 export const ImportPart = record({
-  /** `uid/0007` */
+  /** The import's uid and the part number, as in `uid/0007`. */
   id: text,
   /** Packed rows for display; opaque to the ledger. */
   rows: text,
@@ -58,7 +58,7 @@ export const ImportPart = record({
   steps: text,
   /** JSON array of `RowUndoRecord`, in execution order. */
   done: text,
-  /** `ImportExceptions` as JSON. */
+  /** The rows that did not go as planned: `ImportExceptions` as JSON. */
   news: text,
 })
 export type ImportPart = RecordOf<typeof ImportPart>

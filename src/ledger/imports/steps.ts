@@ -12,7 +12,7 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   /** Expiry time in ms since 1970. */
   readonly expiresMs?: number
 }
-/** Allocates the exact block that another cluster had allocated. */
+/** Allocates a block at an exact CIDR, to reproduce one exported from another cluster. */
 export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
   readonly type: 'block.place'
   readonly network: string
@@ -45,7 +45,10 @@ export type ImportCommand =
 export type ImportStep = { readonly row: number; readonly command: ImportCommand }
 
 export type MadeKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
-/** The undo record for one row. It applies only while the entity is still at `revision`. */
+/**
+ * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is
+ * still at `revision`.
+ */
 export type UndoRecord = { readonly revision: number } & (
   | { readonly made: MadeKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }

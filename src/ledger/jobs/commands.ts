@@ -6,7 +6,7 @@ import { TagItem, tagOperationFields } from './nouns.js'
 
 export const TAGGED_AT_ONCE_MAX = 100
 export const TAGGED_BY_JOB_MAX = 500
-/** Unfinished jobs per user. */
+/** The most unfinished jobs per user. */
 export const JOBS_MAX = 20
 
 export const jobCommands = {

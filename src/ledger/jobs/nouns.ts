@@ -42,7 +42,7 @@ export const TagJob = record({
   userId: count,
   ...tagOperationFields,
   items: historyAs('total', listOf(TagItem), items => items.length),
-  /** One per item processed so far. */
+  /** For each item processed so far, its error message, or null on success. */
   outcomes: historyFields(textsOrNulls, {
     successful: outcomes => outcomes.filter(error => error === null).length,
     failed: outcomes => outcomes.filter(error => error !== null).length,

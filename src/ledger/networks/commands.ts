@@ -7,13 +7,15 @@ export const SPLIT_PARTS_MAX = 256
 const target = { id: count, ifRevision: maybe(count) }
 
 export const reshapeCommands = {
-  /** The new CIDR must contain the old one or be inside it. Growing takes over the parent's claims in the range. */
+  /**
+   * The new CIDR must contain the old one or be inside it. Growing takes over the parent's allocations in the range.
+   */
   'network.resize': command(190, 7, { ...target, cidr: text }),
   /** Splits into equal parts that inherit the attributes. The first keeps the id; the gateway keeps its address. */
   'network.split': command(191, 7, { ...target, prefixLength: count }),
   /**
    * Merges networks of one VRF into the smallest CIDR that covers them.
-   * This one keeps its id and attributes; the others are deleted.
+   * The network `id` keeps its id and attributes; the others are deleted.
    */
   'network.merge': command(192, 7, { ...target, others: ids }),
   /** Moves a network and all its contents, including child networks, to another VRF. */

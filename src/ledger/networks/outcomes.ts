@@ -9,7 +9,7 @@ export type ReshapeRefusal =
       readonly cidr: string
       readonly facet: 'pool' | 'region'
     }
-  /** Some of its addresses are already taken in the target VRF. */
+  /** Some of the network's addresses are already taken in the target VRF. */
   | {
       readonly code: 'place-taken'
       readonly cidr: string

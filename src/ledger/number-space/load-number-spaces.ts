@@ -1,4 +1,5 @@
-// Rebuilds the number spaces from rows at startup, in batches. O(n log n) in claims.
+// Rebuilds the in-memory number pools (VLANs, ASNs, RTs, RDs) from the database at startup, in batches.
+// O(n log n) in claims (allocated numbers).
 import { assert } from '../../lib/index.js'
 import type { Deletion, NumberPool } from '../entities.js'
 import { LoadSlice } from '../load-slice.js'

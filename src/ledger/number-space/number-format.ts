@@ -3,7 +3,7 @@
 import { formatAddress, parseAddress } from '../address/address-text.js'
 import type { NumberPool, RouteFormat } from '../entities.js'
 
-/** Pools that agree on these fields share a number space. */
+/** Identifies a number space: pools that agree on these fields draw from the same set of numbers. */
 export type NumberFormat = Pick<NumberPool, 'kind' | 'format' | 'administrator'>
 
 export const ASN_MAX = 4_294_967_295
@@ -28,8 +28,8 @@ export function reservedIn(
 export const ALIKE_MAX = 65_535
 
 /**
- * A key shared by RT or RD formats with the same text form, since a router treats `65000:100` as one value in either.
- * null if no other format has that form.
+ * A key that formats 0 and 2 share for the same ASN, since a router treats `65000:100` as one value in both.
+ * null if no other format can produce the same text.
  */
 export function alikeKey({ kind, format, administrator }: NumberFormat): string | null {
   if (format !== 0 && format !== 2) return null

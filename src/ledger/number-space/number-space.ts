@@ -1,4 +1,5 @@
-// The numbers of one kind, format and administrator. A number taken in one of its pools is taken in all.
+// One number space: the numbers of one kind (VLAN, ASN, RT or RD), format and administrator field.
+// Its pools may overlap, and a number taken in one of them is taken in all.
 import { FreeSpace } from '../free-space/free-space.js'
 import { type NumberFormat, numberLimits } from './number-format.js'
 import { TakenNumbers } from './taken-numbers.js'
@@ -9,7 +10,7 @@ export class NumberSpace {
   /** Invariant: a number is in `free` exactly when it is not in `taken`. */
   private readonly free: FreeSpace
   private readonly taken = new TakenNumbers()
-  /** The pool count. A space with no pools or claims is discarded. */
+  /** How many pools use this space. A space with no pools and no taken numbers is discarded. */
   pools = 0
 
   constructor(format: NumberFormat) {
@@ -27,7 +28,7 @@ export class NumberSpace {
     return free === undefined || free.first > BigInt(rangeEnd) ? null : Number(free.first)
   }
 
-  /** Id of the pool that handed it out; null when it is free. */
+  /** Id of the pool that handed out the number; null when it is free. */
   holder(number: number): number | null {
     return this.taken.holder(number)
   }

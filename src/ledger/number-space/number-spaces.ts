@@ -1,4 +1,5 @@
-// The number pools and their spaces in memory. Nothing is validated here: the rules check before they call.
+// The number pools (VLANs, ASNs, RTs, RDs) in memory. Pools of the same kind, format and administrator share a "space",
+// in which a number can be taken ("claimed") only once. Callers validate first; nothing is checked here.
 import { assert } from '../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../entities.js'
 import type { UndoList } from '../undo-list.js'
@@ -32,7 +33,7 @@ export class NumberSpaces {
 
   /**
    * Usage of an existing pool. The cost does not grow with the number of claims or pools.
-   * @param version the rules version: see `conflictsByText`
+   * @param version the command version in force: see `conflictsByText`
    */
   figures(pool: NumberPool, version: number): NumberFigures {
     const node = this.byId.get(pool.id)

@@ -1,5 +1,5 @@
 // Tracks route targets and distinguishers with the same text in formats 0 and 2, such as `65000:100`, which routers
-// treat as one value. Older releases could allocate both, so two pools may hold one until they release it.
+// treat as one value. Older releases could allocate both, so two pools may hold the same value until one releases it.
 import { ALIKE_MAX, alikeKey, type NumberFormat } from './number-format.js'
 import { NumberSpace } from './number-space.js'
 
@@ -16,8 +16,8 @@ export class SameTextNumbers {
     const space = this.spaceOf(pool)
     if (space === undefined) return ownSpace.lowestFree(pool)
     const { rangeStart, rangeEnd } = pool
-    const alike = { rangeStart, rangeEnd: Math.min(rangeEnd, ALIKE_MAX) }
-    const number = rangeStart > ALIKE_MAX ? null : space.lowestFree(alike)
+    const sharedRange = { rangeStart, rangeEnd: Math.min(rangeEnd, ALIKE_MAX) }
+    const number = rangeStart > ALIKE_MAX ? null : space.lowestFree(sharedRange)
     if (number !== null || rangeEnd <= ALIKE_MAX) return number
     return ownSpace.lowestFree({ rangeStart: Math.max(rangeStart, ALIKE_MAX + 1), rangeEnd })
   }
@@ -26,8 +26,11 @@ export class SameTextNumbers {
   takenIn(pool: NumberFormat & Range, ownSpace: NumberSpace): number {
     const space = this.spaceOf(pool)
     if (space === undefined || pool.rangeStart > ALIKE_MAX) return ownSpace.takenIn(pool)
-    const alike = { rangeStart: pool.rangeStart, rangeEnd: Math.min(pool.rangeEnd, ALIKE_MAX) }
-    return ownSpace.takenIn(pool) - ownSpace.takenIn(alike) + space.takenIn(alike)
+    const sharedRange = {
+      rangeStart: pool.rangeStart,
+      rangeEnd: Math.min(pool.rangeEnd, ALIKE_MAX),
+    }
+    return ownSpace.takenIn(pool) - ownSpace.takenIn(sharedRange) + space.takenIn(sharedRange)
   }
 
   /** Id of the pool that holds a number with the same text form. */

@@ -1,7 +1,7 @@
 // Tracks which pool holds each number, and counts the taken numbers in a range in constant time.
 // It keeps counts for the non-empty aligned groups of 16, 256, 4,096 and so on.
 
-/** The fan-out at each level. */
+/** Each group consists of this many groups of the level below. */
 const FAN_OUT = 16
 /** The number of levels: group sizes 16 to 16^7, as the largest space has 16^8 numbers. */
 const LEVELS = 7
@@ -16,7 +16,7 @@ export class TakenNumbers {
     return this.holders.size
   }
 
-  /** Id of the pool that handed it out; null when it is free. */
+  /** Id of the pool that handed out the number; null when it is free. */
   holder(number: number): number | null {
     return this.holders.get(number) ?? null
   }
@@ -36,7 +36,7 @@ export class TakenNumbers {
     let total = 0
     let from = first
     let end = last + 1
-    for (const takenAt of [this.numbers(), ...this.counts.map(countsOf)]) {
+    for (const takenAt of [this.numbers(), ...this.counts.map(countLookup)]) {
       for (; from < end && from % FAN_OUT !== 0; from += 1) total += takenAt(from)
       for (; from < end && end % FAN_OUT !== 0; end -= 1) total += takenAt(end - 1)
       if (from === end) return total
@@ -47,6 +47,7 @@ export class TakenNumbers {
     return total + this.holders.size
   }
 
+  /** The lookup for the lowest level, where each number counts as 0 or 1. */
   private numbers(): (number: number) => number {
     return number => (this.holders.has(number) ? 1 : 0)
   }
@@ -62,6 +63,6 @@ export class TakenNumbers {
   }
 }
 
-function countsOf(counts: ReadonlyMap<number, number>): (group: number) => number {
+function countLookup(counts: ReadonlyMap<number, number>): (group: number) => number {
   return group => counts.get(group) ?? 0
 }

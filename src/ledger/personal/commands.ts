@@ -1,11 +1,12 @@
-// Commands for per-user items. Other users cannot see them, but admins may revoke and delete them.
+// Commands for per-user items: share links, preferences, saved filters, notifications and notification rules.
+// Other users cannot see them, but admins may revoke and delete them.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, ids, maybe, number, oneOf, someOf, text } from '../records/field.js'
 import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
 import { changes, listOf, record } from '../records/record.js'
 import { Crossing } from './nouns.js'
 
-/** Per user. */
+// The limits on the number of shares, filters, rules and notifications apply per user.
 export const SHARES_MAX = 1000
 export const SAVED_FILTERS_MAX = 50
 export const PREFERENCES_BYTES_MAX = 50 * 1024
@@ -15,7 +16,7 @@ export const RULE_RESOURCES_MAX = 500
 /** At the limit, the oldest is deleted. */
 export const NOTIFICATIONS_MAX = 1000
 export const SHARE_TTL_MS_MAX = 90 * 86_400_000
-/** Items per `rules.review` and per `shares.viewed`. */
+/** The most items in one `rules.review` command and in one `shares.viewed` command. */
 export const CROSSINGS_OF_REVIEW_MAX = 100
 export const VIEWS_OF_COMMAND_MAX = 100
 
@@ -56,8 +57,9 @@ export const personalCommands = {
   'rule.update': command(109, 6, { id: count, set: changes({ ...ruleFields, isActive: flag }) }),
   'rule.delete': command(110, 6, target),
   /**
-   * Proposed by the leader, which names what to check. The ledger compares current utilization with each threshold,
-   * then notifies or clears the crossing. Nothing is written if nothing changed.
+   * Proposed by the leader, which lists the (rule, resource) pairs to check. The ledger compares current utilization
+   * with each threshold, then notifies, or notes that it has dropped below the threshold again. Nothing is written if
+   * nothing changed.
    */
   'rules.review': command(111, 6, { crossings: listOf(Crossing) }),
   /**

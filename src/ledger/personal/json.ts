@@ -40,7 +40,7 @@ export function objectOr(value: Json | undefined, fallback: JsonObject): JsonObj
   return isObject(value) ? value : fallback
 }
 
-/** How many bytes well-formed text has in UTF-8. */
+/** The text's length in UTF-8 bytes. It must contain no lone surrogates. */
 export function utf8Bytes(text: string): number {
   let bytes = 0
   for (const character of text) {

@@ -87,9 +87,9 @@ export const NotificationRule = record({
   name: text,
   /** Hundredths of a percent, 0 to 10000. */
   threshold: number,
-  /** null matches both types. */
+  /** null matches both countries and regions. */
   resourceType: maybe(oneOf(watchedTypes)),
-  /** Empty: all. */
+  /** If empty, the rule watches every resource. */
   resourceIds: ids,
   channels: someOf(channels),
   severity: oneOf(notificationSeverities),

@@ -1,4 +1,4 @@
-// The storage interface for per-user items. Lists in id order.
+// The storage interface for per-user items. Lists are returned in id order.
 import type { RecordRows } from '../records/rows.js'
 import type { Crossing, Notification, NotificationRule, SavedFilter, Share } from './nouns.js'
 
@@ -14,8 +14,9 @@ export interface PersonalRows {
     count(userId: number): number
     oldest(userId: number): Notification | null
   }
-  /** A deleted rule may have many crossings, so `personal.tidy` deletes them later. */
+  /** Deleting a rule leaves its crossings, which may be many; the `personal.tidy` command deletes them later. */
   readonly rules: RecordRows<NotificationRule> & { count(userId: number): number }
+  /** The (rule, resource) pairs that have reached their threshold and were already reported. */
   readonly crossings: {
     has(crossing: Crossing): boolean
     add(crossing: Crossing): void

@@ -1,4 +1,5 @@
-// Field types for records. Field order and form are part of the storage format, so add new fields at the end.
+// Field types for declaring records (entities and commands). A record is stored as a database row, or "packed" as an
+// array in the log and in saved results. Field order and form are part of both formats, so add new fields at the end.
 import { isoTime } from '../changes/iso-time.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import type { NameCodes } from './name-codes.js'
@@ -16,7 +17,7 @@ export type Form =
   /** A list of enum values, stored as codes in packed arrays and as names in rows. */
   | 'codes'
   | 'address'
-  /** A history position, stored as one number. */
+  /** A position in the change history, stored as one number. */
   | 'position'
   | 'custom-fields'
   | 'constant'
@@ -39,30 +40,30 @@ export type Field<Value> = {
   readonly isNullable: boolean
   /** May be omitted, because a later release appended it to the command. */
   readonly isOptional: boolean
-  /** Set by `addedLater`. */
-  readonly later: Later | null
-  /** What a `spread`, `part`, `list` or `changes` consists of. */
+  /** Set if a later release added the field to the record (see `addedLater`); otherwise null. */
+  readonly later: AddedLater | null
+  /** The nested record of a `spread`, `part`, `list` or `changes` field. */
   readonly of: RecordDescription<unknown, unknown> | null
   /** The column name, if it differs from the field name. */
   readonly column: string | null
   /** Stored in rows only, never in results or history. */
   readonly isSecret: boolean
-  /** The properties it adds to a history image: usually one, or none if it is left out of history. */
+  /** The properties that the field adds to the entity's snapshot in history: usually one, or none if it is left out. */
   readonly told: readonly HistoryField[]
-  /** Carries the type. Only constant fields set it at runtime. */
+  /** Lets TypeScript infer the value type. Only constant fields set it at runtime. */
   readonly value?: Value
 }
 
 type HistoryField = {
   /** The name in history, if it differs from the field name. */
   readonly name: string | null
-  /** Converts the value for history; undefined omits it. @param whole the enclosing record */
+  /** Converts the value for history; undefined omits it. `parent` is the enclosing record. */
   readonly as: (value: never, parent: never) => unknown
 }
 
-/** Marks a field that a later release appended to a packed record. It is written only when needed. */
-type Later = {
-  /** Gives the default for a missing field. @param whole the preceding fields */
+/** Marks a field that a later release appended to a packed record. It is left out when possible. */
+type AddedLater = {
+  /** Returns the default for a record packed without this field. `parent` holds the preceding fields. */
   readonly absent: (parent: never) => unknown
 }
 
@@ -103,14 +104,17 @@ export const time: Field<number> = {
   told: [{ name: null, as: isoTime }],
 }
 
+/** One value of an enum. */
 export function oneOf<Name extends string | number>(names: NameCodes<Name>): Field<Name> {
   return field('count', names as unknown as NameCodes<string | number>)
 }
 
+/** A list of enum values, stored as names. */
 export function someOf<Name extends string>(names: NameCodes<Name>): Field<readonly Name[]> {
   return field('texts', names as unknown as NameCodes<string | number>)
 }
 
+/** A list of enum values, packed as numeric codes. */
 export function codesOf<Name extends string>(names: NameCodes<Name>): Field<readonly Name[]> {
   return field('codes', names as unknown as NameCodes<string | number>)
 }
@@ -120,15 +124,16 @@ export function always<Value extends string>(value: Value): Field<Value> {
   return { ...field('constant'), told: [{ name: null, as: () => value }], value }
 }
 
+/** Makes the field nullable. */
 export function maybe<Value>(of: Field<Value>): Field<Value | null> {
-  const { told, value: _, ...rest } = of
+  const { told, value: _, ...unchanged } = of
   // A missing nested record is omitted from history.
-  if (of.form === 'part' || of.form === 'spread') return { ...rest, isNullable: true, told }
+  if (of.form === 'part' || of.form === 'spread') return { ...unchanged, isNullable: true, told }
   const orNull = ({ name, as }: HistoryField): HistoryField => ({
     name,
     as: (value: never, parent: never) => (value === null ? null : as(value, parent)),
   })
-  return { ...rest, isNullable: true, told: told.map(orNull) }
+  return { ...unchanged, isNullable: true, told: told.map(orNull) }
 }
 
 export type OptionalField<Value> = Field<Value> & { readonly isOptional: true }

@@ -101,7 +101,7 @@ export const importStates = new NameCodes('state of an import', [
   'undoing',
   'undone',
 ])
-/** Why the cluster's time was set. */
+/** Why cluster time was corrected: it differed from the nodes' clocks, or the whole cluster had been down. */
 export const clockReasons = new NameCodes('reason to set the time', ['clocks', 'standstill'])
 
 /** Secrets that can be stored encrypted. */

@@ -1,4 +1,5 @@
-// Each entity kind has one record description, which defines its type, history image, row and packed form.
+// Each entity kind is declared once, as a record description. Its TypeScript type, database row, snapshot in history
+// ("image") and packed form (an array, for the log) are all derived from that.
 import type { Image } from '../entities.js'
 import { type Field, field, type OptionalField, type SecretField } from './field.js'
 
@@ -6,13 +7,13 @@ export type FieldsOf = Readonly<Record<string, Field<unknown>>>
 
 /** The type of one field. */
 export type ValueOf<F> = F extends Field<infer Value> ? Value : never
-type OptionalOf<F extends FieldsOf> = {
+type OptionalKeys<F extends FieldsOf> = {
   [K in keyof F]: F[K] extends OptionalField<unknown> ? K : never
 }[keyof F]
 export type ValuesOf<F extends FieldsOf> = {
-  readonly [K in keyof F as K extends OptionalOf<F> ? never : K]: ValueOf<F[K]>
-} & { readonly [K in keyof F as K extends OptionalOf<F> ? K : never]?: ValueOf<F[K]> }
-type SecretsOf<F extends FieldsOf> = {
+  readonly [K in keyof F as K extends OptionalKeys<F> ? never : K]: ValueOf<F[K]>
+} & { readonly [K in keyof F as K extends OptionalKeys<F> ? K : never]?: ValueOf<F[K]> }
+type SecretKeys<F extends FieldsOf> = {
   [K in keyof F]: F[K] extends SecretField<unknown> ? K : never
 }[keyof F]
 
@@ -30,7 +31,7 @@ export type ShownOf<D> = D extends RecordDescription<unknown, infer Shown> ? Sho
 
 export function record<F extends FieldsOf>(
   fields: F,
-): RecordDescription<ValuesOf<F>, Omit<ValuesOf<F>, SecretsOf<F>>> {
+): RecordDescription<ValuesOf<F>, Omit<ValuesOf<F>, SecretKeys<F>>> {
   return { fields: Object.entries(fields) }
 }
 
@@ -58,24 +59,24 @@ export function part<Value>(of: RecordDescription<Value, unknown>): Field<Value>
 /** Flattens a nested record's fields into the history image, or omits them all if it is null. */
 function nestedHistory({ fields }: RecordDescription<unknown, unknown>): Field<unknown>['told'] {
   return fields.flatMap(([name, { told: historyFields }]) =>
-    historyFields.map(({ name: ownName, as }) => ({
-      name: ownName ?? historyName(name),
+    historyFields.map(({ name: customName, as }) => ({
+      name: customName ?? historyName(name),
       as: (value: Record<string, never> | null, parent: never) =>
         value === null ? undefined : as(value[name] as never, parent),
     })),
   )
 }
 
-/** Builds a record's history image. Key order is part of the storage format, since the hash chain covers it. */
+/** Builds a record's history image. Key order is part of the storage format, since history entries are hashed. */
 export function imageOf<Value>(
   { fields }: RecordDescription<Value, unknown>,
   parent: Value,
 ): Image {
   const image: Record<string, unknown> = {}
   for (const [name, { told: historyFields }] of fields) {
-    for (const { name: ownName, as } of historyFields) {
+    for (const { name: customName, as } of historyFields) {
       const converted = as(parent[name as keyof Value] as never, parent as never)
-      if (converted !== undefined) image[ownName ?? historyName(name)] = converted
+      if (converted !== undefined) image[customName ?? historyName(name)] = converted
     }
   }
   return image as Image

@@ -1,4 +1,5 @@
-// Commands for countries, regions and hosts.
+// Commands for the `/ipam` API. A region is a 10.X.Y.0/24 network, a country is a range of X values, and a host is an
+// address allocated in a region.
 import { type AllocationFacts, allocationFacts } from '../allocation-facts.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, field, flag, maybe, number, oneOf, text, texts } from '../records/field.js'
@@ -7,7 +8,7 @@ import { changes, type RecordOf, record, spread } from '../records/record.js'
 
 export const COUNTRIES_MAX = 256
 export const HOSTS_OF_BATCH_MAX = 100
-/** Per region or host. */
+/** The most comments per region or host. */
 export const COMMENTS_MAX = 1000
 
 const target = { id: count, ifRevision: maybe(number) }
@@ -37,8 +38,8 @@ export const regionCommands = {
   /** The country's regions remain, without a country. */
   'country.delete': command(92, 6, country),
   /**
-   * Creates a network with a region facet. If the network exists without one, adds the facet and overwrites its
-   * description and tags where given. Given a country, it picks the lowest 10.X.Y.0/24 with no network, claim or
+   * Creates a network that is a region. If the network already exists, makes it a region and overwrites its
+   * description and tags where given. Given a country, it picks the lowest 10.X.Y.0/24 with no network, allocation or
    * reservation.
    */
   'region.create': command(93, 6, {
@@ -58,7 +59,7 @@ export const regionCommands = {
   }),
   /**
    * Deletes the region's network. `cascade` first releases its hosts, including those in nested networks, and cancels
-   * reservations directly in it. Always refused if it has live blocks.
+   * reservations directly in it. Always refused if blocks (CIDRs) are allocated in it.
    */
   'region.retire': command(95, 6, {
     ...target,

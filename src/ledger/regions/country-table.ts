@@ -1,4 +1,5 @@
-// Countries are kept in memory: there are few, and showing a region looks one up by X.
+// Countries, each a range of X values in 10.X.Y.0/24. They are kept in memory because there are few, and every
+// response that contains a region looks one up.
 import { defaultCountries } from './default-countries.js'
 import type { Country } from './nouns.js'
 import { OCTET_VALUES } from './region-cidr.js'
@@ -7,7 +8,7 @@ export class CountryTable {
   private byId = new Map<number, Country>()
   /** null where an X belongs to no country. */
   private byX: (Country | null)[] = []
-  /** Whether the countries have rows; the default ones have none. */
+  /** Whether the countries are stored in the database. The built-in defaults are not, until the first edit. */
   private edited = false
 
   constructor() {
@@ -50,7 +51,7 @@ export class CountryTable {
     )
   }
 
-  /** Called when the default countries get rows of their own. */
+  /** Called when the default countries are first written to the database. */
   markEdited(): void {
     this.edited = true
   }

@@ -1,5 +1,5 @@
-// The entities of `/ipam`: countries (ranges of X in 10.X.Y.Z), regions (10.X.Y.0/24 networks with a facet) and
-// comments. A region's country is derived from X, never stored.
+// The entities of `/ipam`: countries (ranges of X in 10.X.Y.Z), regions (10.X.Y.0/24 networks with extra attributes)
+// and comments. A region's country is derived from X, never stored.
 
 import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
@@ -55,7 +55,7 @@ export type HostFacts = RecordOf<typeof HostFacts>
 /** The target of a share, tag, comment or notification. Its id is a country, network or allocation id. */
 export type ResourceType = NameOf<typeof resourceTypes>
 
-/** A comment on a region or host. Once that is deleted, the comment is kept only for history. */
+/** A comment on a region or host. Once the resource is deleted, the comment is kept only for history. */
 export const Comment = record({
   id: count,
   resourceType: oneOf(commentedTypes),

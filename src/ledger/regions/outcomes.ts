@@ -23,7 +23,7 @@ export type RegionRefusal =
     }
   /** The country has no free 10.X.Y.0/24. */
   | { readonly code: 'country-exhausted'; readonly country: string; readonly regions: number }
-  /** Its status is Reserved: it allocates nothing. */
+  /** The region's status is Reserved, so nothing can be allocated in it. */
   | { readonly code: 'region-reserved'; readonly id: number; readonly name: string }
   /** Not a live address allocation in a region. */
   | { readonly code: 'host-not-found'; readonly id: number }

@@ -1,4 +1,4 @@
-// Finds a country's next free region. Shared by rules and queries.
+// Finds a country's next free region (a 10.X.Y.0/24 with X in the country's range). Used by both commands and reads.
 import type { Cidr } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
 import { lowestSite } from '../address-space/region-site.js'
@@ -8,7 +8,7 @@ import type { Country } from './nouns.js'
 import { REGION_PREFIX_LENGTH, rangeOfX } from './region-cidr.js'
 import { ReservationCursor } from './reservation-cursor.js'
 
-/** The country's lowest 10.X.Y.0/24 with no network, claim or reservation, or null. */
+/** The country's lowest 10.X.Y.0/24 with no network, allocation or reservation, or null. */
 export function nextRegion(
   { space, rows }: { readonly space: AddressSpace; readonly rows: LedgerRows },
   { xFirst, xLast }: Country,

@@ -1,4 +1,4 @@
-// In-memory queries on countries and regions.
+// In-memory queries on regions (10.X.Y.0/24 networks) and countries (ranges of X values).
 import type { Address } from '../address/address-text.js'
 import type { Cidr } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'

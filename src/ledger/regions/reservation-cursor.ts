@@ -35,7 +35,10 @@ export class ReservationCursor {
     }
   }
 
-  /** Pages grow only while fully used: if a /24 has hundreds of reserved addresses, only the first is needed. */
+  /**
+   * The page size doubles if the last page was fully used, and drops to 1 otherwise: of hundreds of reserved addresses
+   * in one /24, the caller needs only the first.
+   */
   private readNextPage(address: bigint): void {
     this.limit = this.returnedCount < this.page.length ? 1 : Math.min(2 * this.limit, PAGE_ROWS_MAX)
     const found = this.rows.reservationsOutside({ ...this.site, first: address }, this.limit)

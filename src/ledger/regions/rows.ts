@@ -6,6 +6,6 @@ export type HostName = { readonly id: number; readonly hostname: string }
 
 export interface RegionRows {
   commentCount(resourceType: Comment['resourceType'], resourceId: number): number
-  /** Hostnames of the live addresses and runs directly in the network, in address order. */
+  /** Hostnames of the allocated addresses and ranges directly in the network, in address order. */
   hostNames(networkId: number): HostName[]
 }

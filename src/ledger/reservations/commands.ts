@@ -1,4 +1,4 @@
-// Reservation commands.
+// Commands for reservations, which set an address or CIDR aside so that only their holder can allocate it.
 import type { AllocationFacts } from '../allocation-facts.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, field, maybe, number, text } from '../records/field.js'
@@ -59,7 +59,10 @@ export const reservationCommands = {
   'reservation.convert': command(75, 6, { ...target, to: field<Conversion>('conversion') }),
   /** Allowed for the holder and admins. */
   'reservation.cancel': command(73, 5, { ...target, reason: maybe(text) }),
-  /** Hides an expired or converted reservation, without affecting what it became. Idempotent. */
+  /**
+   * Hides an expired or converted reservation, without affecting the allocation or network it was converted to.
+   * Idempotent.
+   */
   'reservation.dismiss': command(76, 6, target),
 }
 

@@ -46,19 +46,19 @@ export const Reservation = record({
   expiresMs: maybe(time),
   /** When it expired, was converted or cancelled; null while active. */
   endedMs: maybe(time),
-  /** What it was converted to. */
+  /** The allocation that the reservation was converted to, if any. */
   allocationId: maybe(number),
   /** Free text given on cancellation. */
   cancelReason: maybe(text),
   revision: count,
-  /** 32 or 128: one address. */
+  /** 32 (IPv4) or 128 (IPv6) for a single address. */
   prefixLength: addedLater(
     historyAs('cidr', count, (_, cidr: Cidr) =>
       isSingleAddress(cidr) ? undefined : formatCidr(cidr),
     ),
     ({ family }: Cidr) => addressBits(family),
   ),
-  /** What a CIDR was converted to. */
+  /** The network that a reserved CIDR was converted to, if any. */
   madeNetworkId: addedLater(
     historyAs('made_network_id', maybe(number), id => id ?? undefined),
     () => null,

@@ -14,7 +14,7 @@ import { type Decision, refuse } from './decision.js'
 
 /**
  * Refuses an address that is outside the network, in a child network, or not usable by a host.
- * @param network has id 0 if not created yet
+ * @param network its id is 0 if it has not been created yet
  */
 export function checkOwnAddress(
   context: CommandContext,

@@ -1,5 +1,6 @@
-// A new network adopts its parent's claims and reservations within its range, unless it is inside a block. If the
-// parent's gateway is in that range, the new network must name the same one, and the parent loses it.
+// A new network adopts its parent's claims (allocations, live or on hold) and reservations within its range, unless it
+// lies inside a block (a CIDR allocated in the parent). If the parent's gateway is in that range, the new network must
+// name the same one, and the parent loses it.
 // Without a parent, it adopts the reservations that were outside all networks.
 
 import { formatAddress } from '../address/address-text.js'
@@ -162,7 +163,7 @@ function clearGateway(context: CommandContext, network: Network): void {
   context.record('network.updated', 'network', network.id, ...images)
 }
 
-/** Its gateway, if it lies in the CIDR. */
+/** The network's gateway, if that lies in the CIDR. */
 function gatewayIn(network: Network, cidr: Cidr): bigint | null {
   const gateway = gatewayOf(network)
   if (gateway === null) return null

@@ -1,4 +1,5 @@
 // Works out which alerts a network or allocation should have at a given time.
+// An allocation is also called a "claim".
 import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { utilizationOf } from '../address-space/utilization.js'
@@ -52,7 +53,7 @@ export function conditionsOfNetwork(
  * Otherwise a network hovering at a threshold would send mail all day.
  * @param utilization utilization in hundredths of a percent
  * @param alert the open utilization alert, if any
- * @param version the rules version
+ * @param version the command version in force; since version 7, point-to-point links raise no alert
  */
 export function utilizationConditions(
   network: Network,
@@ -94,7 +95,7 @@ export function conditionsOfAllocation(
 /** At most one per kind. Empty if the claim has ended. */
 export function conditionsOfClaim(claim: Allocation, timeMs: number): AlertCondition[] {
   if (claim.status !== 'allocated' || claim.vrfId !== DEFAULT_VRF_ID) return []
-  return [...expiryOf(claim, timeMs), ...conflictOf(claim)]
+  return [...expiryConditions(claim, timeMs), ...macConflictConditions(claim)]
 }
 
 /**
@@ -110,7 +111,7 @@ export function isAlertCurrent(alert: Alert, condition: AlertCondition): boolean
   )
 }
 
-function expiryOf(claim: Allocation, timeMs: number): AlertCondition[] {
+function expiryConditions(claim: Allocation, timeMs: number): AlertCondition[] {
   const { expiresMs, allocatedMs } = claim
   if (expiresMs === null || expiresMs - allocatedMs <= SHORT_LEASE_MS) return []
   const leftMs = expiresMs - timeMs
@@ -119,7 +120,7 @@ function expiryOf(claim: Allocation, timeMs: number): AlertCondition[] {
   return [{ kind: 'expiry', severity, ...subjectFieldsOf(claim), figure: expiresMs }]
 }
 
-function conflictOf(claim: Allocation): AlertCondition[] {
+function macConflictConditions(claim: Allocation): AlertCondition[] {
   const formerMacCount = claim.details?.formerMacs.length ?? 0
   if (formerMacCount === 0) return []
   return [

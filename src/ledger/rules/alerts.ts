@@ -1,4 +1,5 @@
-// Raises, updates and resolves alerts for the subjects that the leader names, and marks alerts as mailed.
+// Raises, updates and resolves alerts for the networks and allocations ("subjects") listed in a command, and marks
+// alerts as mailed.
 
 import { REVIEW_SUBJECTS_MAX } from '../alerts/commands.js'
 import { Alert } from '../alerts/nouns.js'
@@ -15,7 +16,7 @@ import {
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 
-/** Old alerts deleted per review. Leaves room for two alerts per subject within a command's row limit. */
+/** The most old alerts deleted per review. Leaves room for two alerts per subject within a command's row limit. */
 const OLD_ALERTS_DELETED_MAX = 100
 
 /** The result's `rows` counts changed alerts. Old alerts that were deleted are not counted. */
@@ -107,7 +108,7 @@ function save(
   context.record(action, 'alert', alert.id, ...images, regionIdOf(context, alert))
 }
 
-/** A utilization alert's region. It is recorded in the Change, because that is all webhooks see. */
+/** A utilization alert's region. It goes into the history record, because webhook events are built from that alone. */
 function regionIdOf({ space }: CommandContext, { kind, networkId }: Alert): number | null {
   if (kind !== 'utilization') return null
   const isRegion = (space.node(networkId)?.network.region ?? null) !== null

@@ -1,4 +1,5 @@
 // Validates and merges allocation details: device, MAC addresses, custom fields and release reason.
+// "Facts" are these attributes as the client supplied them.
 
 import { parseMac } from '../address/mac-text.js'
 import { type AllocationFacts, factLineNames, factLines } from '../allocation-facts.js'
@@ -54,11 +55,11 @@ export type ReadFacts = Omit<AllocationFacts, 'customFields'> & {
  */
 export function readFacts(
   context: CommandContext,
-  given: AllocationFacts,
+  input: AllocationFacts,
   old: CustomFields | null = null,
 ): { readonly facts: ReadFacts } | { readonly refused: Decision } {
-  const { customFields: set, ...others } = given
-  const refused = checkLines(given)
+  const { customFields: set, ...others } = input
+  const refused = checkLines(input)
   if (refused !== null) return { refused }
   const custom = set === undefined ? null : changeCustomFields(context, 'ip', old, set)
   if (custom !== null && 'refused' in custom) return custom
@@ -72,10 +73,10 @@ export function readFacts(
   return { refused: invalid('mac_address', facts.mac, 'must be 12 hexadecimal digits') }
 }
 
-function checkLines(given: AllocationFacts): Decision | null {
+function checkLines(input: AllocationFacts): Decision | null {
   for (const fact of factLineNames) {
     const { name, charactersMax } = factLines[fact]
-    const text = given[fact] ?? null
+    const text = input[fact] ?? null
     const refused = text === null ? null : checkLine(name, text, charactersMax)
     if (refused !== null) return refused
   }
@@ -109,7 +110,10 @@ export function newDetails(context: CommandContext, facts: ReadFacts): Allocatio
   return { ...withFacts(EMPTY_DETAILS, facts), allocatedBy }
 }
 
-/** Stays null until something is set. @param set the output of `readFacts`; omitted fields are unchanged */
+/**
+ * Returns the updated details, which stay null until something is set. @param set the output of `readFacts`; omitted
+ * fields are unchanged
+ */
 export function changedDetails(
   old: AllocationDetails | null,
   set: ReadFacts,

@@ -1,4 +1,5 @@
-// Creates, updates, renews and releases allocations.
+// Creates, updates, renews and releases allocations (also called "claims").
+// An allocation is "live" until it is released or expires; its addresses may then stay on hold for a while.
 
 import { assert } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
@@ -124,8 +125,8 @@ export function updateAllocation(
   context: CommandContext,
   command: UpdateAllocationCommand,
 ): Decision {
-  const found = liveAllocation(context, command)
-  return 'ok' in found ? found : changeAllocation(context, found, command.set)
+  const existing = liveAllocation(context, command)
+  return 'ok' in existing ? existing : changeAllocation(context, existing, command.set)
 }
 
 /** @param old must be live */
@@ -150,18 +151,18 @@ export function changeAllocation(
   return saveIfChanged(context, 'allocation.updated', old, allocation)
 }
 
-/** Also renews an overdue lease that `expire` has not processed yet. */
+/** Also renews an overdue lease that the `expire` command has not processed yet. */
 export function renewAllocation(
   context: CommandContext,
   command: Command<'allocation.renew'>,
 ): Decision {
   const { ttlMs } = command
-  const found = liveAllocation(context, command)
-  if ('ok' in found) return found
+  const existing = liveAllocation(context, command)
+  if ('ok' in existing) return existing
   const refused = checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
-  return saveIfChanged(context, 'allocation.renewed', found, {
-    ...found,
+  return saveIfChanged(context, 'allocation.renewed', existing, {
+    ...existing,
     expiresMs: ttlMs === null ? null : context.timeMs + ttlMs,
     revision: context.revision,
   })
@@ -183,15 +184,16 @@ export function releaseAllocation(
   command: ReleaseAllocationCommand,
 ): Decision {
   const { reason, hold } = command
-  const found = liveAllocation(context, command)
-  if ('ok' in found) return found
-  const { holdHours } = networkOf(context, found).network
+  const existing = liveAllocation(context, command)
+  if ('ok' in existing) return existing
+  const { holdHours } = networkOf(context, existing).network
   const refused =
     (reason === undefined ? null : checkReason(reason)) ??
-    (hold === undefined ? null : checkJustMade(context, found, holdHours))
+    (hold === undefined ? null : checkJustMade(context, existing, holdHours))
   if (refused !== null) return refused
-  const details = reason === undefined ? found.details : releasedDetails(found.details, reason)
-  return releaseClaim(context, found, details, hold === undefined ? holdHours : 0)
+  const details =
+    reason === undefined ? existing.details : releasedDetails(existing.details, reason)
+  return releaseClaim(context, existing, details, hold === undefined ? holdHours : 0)
 }
 
 /** Refuses if the claim is a block that contains networks. @param details the details to store on release */
@@ -242,15 +244,15 @@ function liveAllocation(
   command: { readonly id: number; readonly ifRevision: number | null },
 ): Allocation | Decision {
   const { id, ifRevision } = command
-  const found = context.rows.allocation(id)
-  if (found === null) return refuse({ code: 'allocation-not-found', id })
-  const { status } = found
+  const existing = context.rows.allocation(id)
+  if (existing === null) return refuse({ code: 'allocation-not-found', id })
+  const { status } = existing
   if (status !== 'allocated') return refuse({ code: 'allocation-ended', id, status })
-  // Deleted with its network; `sweep` has not ended its row yet.
-  if (context.space.node(found.networkId) === null) {
+  // The allocation was deleted with its pool, but the background `sweep` command has not updated its row yet.
+  if (context.space.node(existing.networkId) === null) {
     return refuse({ code: 'allocation-ended', id, status: 'released' })
   }
-  return checkRevision(ifRevision, found.revision) ?? found
+  return checkRevision(ifRevision, existing.revision) ?? existing
 }
 
 function networkOf(context: CommandContext, allocation: Allocation): NetworkNode {

@@ -1,4 +1,4 @@
-// Several allocations and releases in one entry.
+// Several allocations and releases applied atomically in one log entry.
 import { unreachable } from '../../lib/index.js'
 import type { BulkCommand } from '../commands.js'
 import { createAllocation, releaseAllocation } from './allocations.js'

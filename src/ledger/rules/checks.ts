@@ -6,7 +6,7 @@ import { type Decision, invalid, refuse } from './decision.js'
 /** Ten years, longer than any realistic hold. */
 export const HOLD_HOURS_MAX = 87_600
 
-/** In code points. */
+/** Length limit in Unicode code points. */
 export const NAME_CHARACTERS_MAX = 100
 
 /** @param ifRevision null skips the check */

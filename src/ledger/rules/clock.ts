@@ -1,4 +1,6 @@
-// Cluster time follows the voters' clocks. Pending expiry times ("ends") shift with it, so leases keep their length.
+// Corrects cluster time, the replicated clock by which leases expire, so that it follows the voters' clocks.
+// Pending expiry times ("ends") shift with it, so leases keep their length. They are queued on the `moving` list and
+// shifted in batches; the `recent` list holds those set since the cluster was last down.
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
 import { type ClusterTime, NO_TIME } from '../clock/nouns.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -83,7 +85,7 @@ function setTime(
 ): void {
   const { rows, timeMs } = context
   const newMs = timeMs + byMs
-  // Tokens and shares keep their date, unless it came from a clock that was wrong.
+  // API tokens and share links keep their dates, unless their creation time shows that the clock was wrong.
   const validRange = { beforeMs: Math.min(CLOCK_IS_SET_MS, newMs), afterMs: newMs }
   rows.ends.queueShares(validRange)
   for (const { id, createdMs } of context.identities.apiTokens())
@@ -98,7 +100,10 @@ function setTime(
   context.record('clock.set', 'cluster', cluster.clusterId, image(timeMs), image(newMs))
 }
 
-/** Shifts signing keys' dates. Access tokens have a fixed expiry, so revocations are only ever extended. */
+/**
+ * Shifts the dates of signing keys and account locks, and resets login failures. Access tokens have a fixed expiry, so
+ * revocations are only ever extended.
+ */
 function shiftAuthTimes(context: CommandContext, byMs: number): void {
   const { identities, timeMs, revision } = context
   for (const key of identities.signingKeys()) {
@@ -117,7 +122,9 @@ function shiftAuthTimes(context: CommandContext, byMs: number): void {
   }
 }
 
-/** Returns `more` until every expiry time is shifted. Nothing expires in the meantime. */
+/**
+ * Shifts one batch of expiry times. The result has `more` set until all are shifted. Nothing expires in the meantime.
+ */
 export function moveEnds(context: CommandContext, { rowsMax }: Command<'clock.move'>): Decision {
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
@@ -136,6 +143,7 @@ export function moveEnds(context: CommandContext, { rowsMax }: Command<'clock.mo
   return answer({ type: 'slice', rows: ends.length, more })
 }
 
+/** Ends the grace period after downtime: overdue leases now expire or, with `keep`, are extended by the downtime. */
 export function settleClock(context: CommandContext, { keep }: Command<'clock.settle'>): Decision {
   const { rows, state, stampMs } = context
   const { cluster } = state

@@ -1,4 +1,4 @@
-// Genesis, which creates the cluster's identity and default VRF, and the switch for its automatic effects.
+// The cluster's first command ("genesis"), and the switch for its automatic effects (expiry, pruning, mail, webhooks).
 
 import { assert } from '../../lib/index.js'
 import { clusterImage } from '../changes/images.js'

@@ -1,4 +1,5 @@
 // The context for applying one command: the state it can read and write, and the history it records.
+// A "claim" is an allocation, and a `Change` is one record in the history.
 import type { AddressSpace } from '../address-space/address-space.js'
 import type { VrfTable } from '../address-space/vrf-table.js'
 import type { Catalogue } from '../catalogue/catalogue.js'
@@ -65,7 +66,10 @@ export class CommandContext {
     this.stampMs = timeMs - (state.cluster?.time?.addedMs ?? 0)
   }
 
-  /** The expiry cutoff for leases and reservations. After cluster downtime, it lags by the downtime for a while. */
+  /**
+   * The expiry cutoff for leases and reservations. After the whole cluster was down, it is earlier by the length of the
+   * downtime until the grace period ends.
+   */
   get expiryCutoffMs(): number {
     return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
   }
@@ -86,7 +90,7 @@ export class CommandContext {
   }
 
   /**
-   * Call for every effect, in order. `before` is null on creation, `after` on deletion.
+   * Writes a history record. Call it for every change, in order. `before` is null on creation, `after` on deletion.
    * @param regionId for an address allocation, its region if any
    */
   record(

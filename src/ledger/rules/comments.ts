@@ -42,7 +42,7 @@ function checkComment(text: string): Decision | null {
   return checkText('text', text, TEXT_CHARACTERS_MAX)
 }
 
-/** @returns a refusal if it does not exist */
+/** @returns a refusal if the region or host does not exist */
 function checkResource(
   context: CommandContext,
   { resourceType, resourceId }: Command<'comment.create'>,

@@ -1,4 +1,4 @@
-// Edits the country table.
+// Edits the country table. A country owns a range of X values in 10.X.Y.0/24.
 // The first edit also stores the default countries, keeping their timestamps at 0 so their ETags do not change.
 
 import { assert } from '../../lib/index.js'

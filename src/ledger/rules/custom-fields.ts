@@ -21,8 +21,8 @@ export function createCustomField(
   command: Command<'custom-field.create'>,
 ): Decision {
   const { catalogue, timeMs, revision } = context
-  const { type: _, details: given, ...definition } = command
-  const merged = changeDetails(context, null, given)
+  const { type: _, details: detailChanges, ...definition } = command
+  const merged = changeDetails(context, null, detailChanges)
   if ('refused' in merged) return merged.refused
   const times = { createdMs: timeMs, updatedMs: timeMs }
   const field = { id: 0, ...definition, ...times, revision, details: merged.details }

@@ -5,9 +5,9 @@ import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid } from './decision.js'
 
-/** Per allocation or network. */
+/** The most custom fields on one allocation or network. */
 const FIELDS_MAX = 50
-/** Code points, as in a definition. */
+/** In code points; the same limit as for a field definition's name. */
 const NAME_CHARACTERS_MAX = 100
 const VALUE_CHARACTERS_MAX = 1000
 /** Many ways of copying a JavaScript object lose a property with this name. */
@@ -62,11 +62,11 @@ export function checkCustomFields(
   customFields: CustomFields,
   old: CustomFields = {},
 ): Decision | null {
-  const given = Object.entries(customFields)
-  if (given.length > FIELDS_MAX)
-    return invalid('custom_fields', given.length, `must be at most ${FIELDS_MAX}`)
+  const entries = Object.entries(customFields)
+  if (entries.length > FIELDS_MAX)
+    return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
   const definitions = definitionsOf(context, entityType)
-  for (const [name, value] of given) {
+  for (const [name, value] of entries) {
     if (Object.hasOwn(old, name) && old[name] === value) continue
     const refused = checkFieldName(name) ?? checkValue(name, value, definitions.get(name) ?? null)
     if (refused !== null) return refused

@@ -1,4 +1,4 @@
-// A rule's return value: a result or a refusal, before the log index is attached.
+// The return value of a rule (the function that applies a command): a result or a refusal.
 import type { Refusal, Result } from '../outcomes.js'
 
 export type Decision =

@@ -1,10 +1,13 @@
-// Pools deleted with more claims than one command may end. `sweep` ends the rest; readers see them as gone at once.
+// Handles a deleted pool that has more allocations ("claims") than one command may release.
+// The background `sweep` command releases the rest, but readers see them as gone at once.
 import { assert } from '../../lib/index.js'
 import type { Allocation, Deletion } from '../entities.js'
 import { replaceAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 
-/** Claims ended by the delete command itself. Leaves room for its own rows within the command's row limit. */
+/**
+ * The most claims that the delete command itself releases. Leaves room for its own rows within the command's row limit.
+ */
 export const ENDED_AT_ONCE_MAX = 900
 
 /** Leaves the deleted pool's remaining claims to `sweep`. */
@@ -13,7 +16,7 @@ export function waitForSweep(context: CommandContext, deletion: Deletion): void 
   context.state.deletions.add(deletion)
 }
 
-/** Updates only the row, as the block is already gone from memory. No hold applies. */
+/** Marks a deleted pool's block as released, with no hold. Only its row changes; it is already gone from memory. */
 export function endDeletedBlock(
   context: CommandContext,
   block: Allocation,

@@ -1,4 +1,5 @@
 // Records webhook delivery attempts. Two leaders may report the same attempts in any order; each counts once.
+// A webhook's `seen` is the position in the change history up to which every event has had a first attempt.
 import type { Command } from '../commands.js'
 import {
   ATTEMPTS_MAX,

@@ -1,4 +1,5 @@
-// Checks a report of delivery attempts.
+// Validates the leader's report of webhook delivery attempts.
+// An event is identified by its position in the change history: (log index, index within that entry).
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'

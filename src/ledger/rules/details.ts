@@ -1,4 +1,4 @@
-// Validates and merges the details of VRFs, tags, custom fields, numbers and number pools.
+// Validates and merges the details (title, tags, custom fields) of VRFs, tags, custom fields, numbers and number pools.
 import { type DetailChanges, type Details, NO_DETAILS } from '../details.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -24,7 +24,7 @@ export function changeDetails(
   return { details: isEmpty(details) ? null : details }
 }
 
-/** The update's other fields, for entities that copy them as given. */
+/** Returns the update without its detail fields, so that the rest can be copied into the entity as is. */
 export function withoutDetails<Set extends DetailChanges>(
   set: Set,
 ): Omit<Set, keyof DetailChanges> {

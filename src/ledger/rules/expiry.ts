@@ -1,4 +1,4 @@
-// Ends due leases, then holds, then reservations, in batches.
+// Ends whatever is due, in batches: leases, then holds on released addresses, then reservations.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { endAllocation, endHold } from './allocations.js'
@@ -35,7 +35,7 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   return answer({ type: 'slice', rows: Math.min(dueCount, rowsMax), more: dueCount > rowsMax })
 }
 
-/** A lease in a deleted pool ended with the pool, and is recorded as `sweep` would record it. */
+/** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */
 function endLease(context: CommandContext, lease: Allocation): void {
   if (context.space.node(lease.networkId) === null) endOverdueBlock(context, lease)
   else endAllocation(context, lease, 'expired')

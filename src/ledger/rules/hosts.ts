@@ -1,4 +1,4 @@
-// Hosts: address allocations in a region, with a name that is unique there.
+// Creates and updates hosts: address allocations in a region (a 10.X.Y.0/24 network), with a name that is unique there.
 
 import type { NetworkNode } from '../address-space/network-node.js'
 import { freeAddresses } from '../address-space/own-addresses.js'
@@ -68,7 +68,7 @@ export function updateHost(context: CommandContext, command: Command<'host.updat
   )
 }
 
-/** Finds a live address or run in a region, whichever API created it. */
+/** Finds an allocated address or address range in a region, whichever API created it. */
 export function findHost({ rows, space }: CommandContext, id: number): HostPlace | Decision {
   const allocation = rows.allocation(id)
   const isLive = allocation?.status === 'allocated' && allocation.kind !== 'block'

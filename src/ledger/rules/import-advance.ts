@@ -1,4 +1,5 @@
 // Applies or undoes the next batch of an import's steps, as proposed by the leader.
+// An import is stored in parts. A part's `done` holds its undo records, and `news` the rows that did not go as planned.
 import type { Command } from '../commands.js'
 import { rolePermissions } from '../identity/nouns.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
@@ -38,10 +39,10 @@ export function advanceImport(
   const { actor, actorId, clientAddress, name, uid } = current
   const file = name === null ? '' : ` of ${name}`
   const userAgent = `${current.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
-  const who = actorId === null ? {} : { userId: actorId }
-  context.actFor({ actor, clientAddress, userAgent, ...who })
-  const at = current.state === 'applying' ? current.part : current.part - 1
-  const part = parts.byKey(partId(uid, at))
+  const userIdField = actorId === null ? {} : { userId: actorId }
+  context.actFor({ actor, clientAddress, userAgent, ...userIdField })
+  const partIndex = current.state === 'applying' ? current.part : current.part - 1
+  const part = parts.byKey(partId(uid, partIndex))
   const after =
     part === null
       ? { ...current, part: current.part + (current.state === 'applying' ? 1 : -1), step: 0 }
@@ -73,8 +74,8 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
     const { row, command } = steps[next] as ImportStep
     const { decision, undoRecord } = runImportStep(context, command)
     if (undoRecord !== null) done.push({ row, ...undoRecord })
-    const isThere = decision.ok || alreadyExists.has(decision.refusal.code)
-    if (undoRecord === null && isThere) same.push([row, command.type])
+    const exists = decision.ok || alreadyExists.has(decision.refusal.code)
+    if (undoRecord === null && exists) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
   }
   const isFinished = next >= steps.length

@@ -1,4 +1,4 @@
-// Import steps that claim addresses: hosts, ranges, blocks and reservations.
+// Import steps that take addresses: hosts, ranges, blocks and reservations.
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -24,7 +24,7 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
   const { family, first: value } = site.cidr
   const node = nodeAtAddress(context.space, site.vrfId, { family, value })
   if (node === null) return refuse({ code: 'address-in-no-network', ip })
-  const command = commandOf(context, step, node.network.id, place)
+  const command = toCreateCommand(context, step, node.network.id, place)
   return checkNotExpired(command, ip) ?? createAllocation(context, command)
 }
 
@@ -35,7 +35,7 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   if (exact === null) return invalid('network', step.network, 'is not there')
   const cidr = parseCidr(step.cidr)
   if ('reason' in cidr) return invalid('block', step.cidr, cidr.reason)
-  const command = commandOf(context, step, exact.network.id, cidr)
+  const command = toCreateCommand(context, step, exact.network.id, cidr)
   return (
     checkNotExpired(command, step.cidr) ??
     allocateAt(context, command, () => chooseNamedBlock(exact, cidr))
@@ -53,7 +53,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const refused = checkFacts(facts)
   if (refused !== null) return refused
   const importer = context.origin
-  const holder = step.holder === undefined ? importer : originNamed(context, step.holder)
+  const holder = step.holder === undefined ? importer : originForUsername(context, step.holder)
   // Check as the holder, since only one holder's reservations may nest. History still names the importer.
   context.actFor(holder)
   const found = findPlace(context, { mayWait: 'cidr' in step, ...site })
@@ -64,7 +64,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
 }
 
 /** For an unknown user only the name is stored; an admin can still cancel the reservation. */
-function originNamed({ identities }: CommandContext, actor: string): Origin {
+function originForUsername({ identities }: CommandContext, actor: string): Origin {
   const user = identities.userNamed(actor)
   const origin = { actor, clientAddress: null, userAgent: null }
   return user === null ? origin : { userId: user.id, ...origin }
@@ -83,7 +83,7 @@ function siteOfAddress(
   return { vrfId: vrf.id, cidr: { family, first, prefixLength: addressBits(family) } }
 }
 
-function commandOf(
+function toCreateCommand(
   { timeMs }: CommandContext,
   { facts, hostname, description, tags = [], expiresMs }: ClaimStep | BlockStep,
   networkId: number,

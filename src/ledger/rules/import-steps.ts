@@ -26,8 +26,8 @@ export function runImportStep(
   const { revision } = context
   const back = undoCommandFor(context, command)
   if (back !== null && command.type === 'subnet.create' && command.pool !== undefined) {
-    const why = `was created after the preview, and did not get the pool ${command.pool.name}`
-    return { decision: invalid('cidr', command.cidr, why), undoRecord: null }
+    const reason = `was created after the preview, and did not get the pool ${command.pool.name}`
+    return { decision: invalid('cidr', command.cidr, reason), undoRecord: null }
   }
   const decision = decideImported(context, command)
   if (!decision.ok) return { decision, undoRecord: null }

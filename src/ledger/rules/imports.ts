@@ -24,7 +24,7 @@ export function createImport(context: CommandContext, command: Command<'import.c
     if (oldest === null) return refuse({ code: 'too-many-imports', max: IMPORTS_MAX })
     remove(context, oldest.uid)
   }
-  rows.imports.parts.save(partOf(uid, 0, command))
+  rows.imports.parts.save(newPart(uid, 0, command))
   rows.imports.imports.save({
     uid,
     userId: origin.userId ?? null,
@@ -58,7 +58,7 @@ export function fillImport(context: CommandContext, command: Command<'import.fil
   const refused = checkPart(command)
   if (refused !== null) return refused
   if (part >= found.partCount || parts.byKey(partId(uid, part)) !== null) return done()
-  parts.save(partOf(uid, part, command))
+  parts.save(newPart(uid, part, command))
   const filled = found.filled + 1
   imports.save({ ...found, filled, state: filled === found.partCount ? 'planned' : 'filling' })
   return done()
@@ -67,10 +67,10 @@ export function fillImport(context: CommandContext, command: Command<'import.fil
 export function applyImport(context: CommandContext, { uid }: Command<'import.apply'>): Decision {
   const found = findImport(context, uid, ['planned', 'stopped', 'applying', 'applied'])
   if ('ok' in found) return found
-  // With no step left it was an undo that stopped, and only that can be continued.
+  // If all steps have run, it was an undo that stopped, and only the undo can be resumed.
   if (found.state === 'stopped' && found.taken === found.stepCount && found.stepCount > 0)
     return refuse({ code: 'import-state', uid, state: found.state })
-  // Idempotent.
+  // If the import is already running or applied, this does nothing.
   if (found.state === 'planned' || found.state === 'stopped') begin(context, found, 'applying')
   return done()
 }
@@ -94,8 +94,8 @@ export function deleteImport(context: CommandContext, { uid }: Command<'import.d
 function begin(context: CommandContext, found: Import, state: ImportState): void {
   const { rows, origin, revision } = context
   const { actor, clientAddress } = origin
-  const who = { actor, actorId: origin.userId ?? null, clientAddress }
-  rows.imports.imports.save({ ...found, ...who, state, endedMs: null, revision })
+  const caller = { actor, actorId: origin.userId ?? null, clientAddress }
+  rows.imports.imports.save({ ...found, ...caller, state, endedMs: null, revision })
 }
 
 function remove({ rows }: CommandContext, uid: string): void {
@@ -125,7 +125,7 @@ function checkPart({ rows, steps }: { readonly rows: string; readonly steps: str
   )
 }
 
-function partOf(
+function newPart(
   uid: string,
   part: number,
   { rows, steps }: { readonly rows: string; readonly steps: string },

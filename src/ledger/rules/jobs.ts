@@ -84,7 +84,7 @@ function saveProgress(context: CommandContext, before: TagJob, after: TagJob, mo
   }
   const completed = { ...after, completedMs, revision }
   rows.jobs.save(completed)
-  // Progress is not recorded in history, so `before` must match the image from `job.created`.
+  // Progress is not recorded in history, so the "before" snapshot must match the one from `job.created`.
   const images = [imageOf(TagJob, { ...before, outcomes: [] }), imageOf(TagJob, completed)] as const
   context.record('job.completed', 'job', completed.id, ...images)
 }

@@ -144,7 +144,7 @@ export function forgetMember(
   return done()
 }
 
-/** @param allowed ids of the nodes that may already have this address */
+/** @param allowed ids of the nodes that are allowed to have the same Raft address */
 function checkAddresses(
   book: AddressBook,
   allowed: readonly (number | null)[],

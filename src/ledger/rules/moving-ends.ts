@@ -1,4 +1,5 @@
-// Shifts the expiry of leases, holds and shares after a clock correction, recording a Change for each.
+// Shifts expiry times ("ends") after a clock correction, recording each shift in history. They belong to leases, holds,
+// reservations, API tokens and share links. A "claim" is an allocation, live or on hold.
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Expiry } from '../clock/nouns.js'
@@ -15,7 +16,10 @@ export function endOf({ status, expiresMs, heldUntilMs }: Allocation): number | 
   return status === 'allocated' ? expiresMs : heldUntilMs
 }
 
-/** Call whenever an expiry is set. It is already in corrected time and must not be shifted. */
+/**
+ * Call whenever an expiry changes. The new one is in corrected time, so it leaves the queue of pending shifts
+ * (`moving`). During the grace period after downtime, it is also listed as `recent`.
+ */
 export function noteEnd(
   { rows, state }: CommandContext,
   end: Expiry,

@@ -1,4 +1,4 @@
-// Works out the target networks for a resize, split, merge or move.
+// Resizes, splits, merges or moves a network: works out the resulting networks, which `refit` then puts in place.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -82,17 +82,14 @@ export function mergeNetworks(
     (supernet, { network }) => commonSupernet(supernet, network),
     network,
   )
-  const gateways = nodes.flatMap(firstNetworkResult => gatewayOf(firstNetworkResult.network) ?? [])
+  const gateways = nodes.flatMap(source => gatewayOf(source.network) ?? [])
+  // The merged network keeps its own gateway and subnet attributes; failing that, it takes another network's.
   const { subnet } = network
-  const configuredGateways = nodes.flatMap(
-    firstNetworkResult => firstNetworkResult.network.subnet?.gateway ?? [],
-  )
+  const configuredGateways = nodes.flatMap(source => source.network.subnet?.gateway ?? [])
   const gateway = subnet?.gateway ?? gateways[0] ?? configuredGateways[0] ?? null
   const facet =
     subnet ??
-    nodes.find(
-      firstNetworkResult => (firstNetworkResult.network.subnet?.gateway ?? null) === gateway,
-    )?.network.subnet ??
+    nodes.find(source => (source.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
     null
   const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
   return firstNetworkResult(refit(context, inTreeOrder(nodes), [merged]))
@@ -109,7 +106,7 @@ export function moveNetwork(context: CommandContext, command: Command<'network.m
   const obstacle = exact ?? inside[0]
   if (obstacle !== undefined) return networkInTheWay(network, obstacle)
   const tree = subtreeOf(node)
-  const targets = tree.map(firstNetworkResult => ({ ...firstNetworkResult.network, vrfId: vrf.id }))
+  const targets = tree.map(source => ({ ...source.network, vrfId: vrf.id }))
   return firstNetworkResult(refit(context, tree, targets))
 }
 
@@ -138,15 +135,15 @@ function subtreeOf(node: NetworkNode): NetworkNode[] {
 }
 
 /** The smallest CIDR that contains both. */
-function commonSupernet(firstNetworkResult: Cidr, b: Cidr): Cidr {
-  const { family } = firstNetworkResult
-  let prefixLength = Math.min(firstNetworkResult.prefixLength, b.prefixLength)
-  const firstOf = ({ first }: Cidr) => {
+function commonSupernet(a: Cidr, b: Cidr): Cidr {
+  const { family } = a
+  let prefixLength = Math.min(a.prefixLength, b.prefixLength)
+  const maskedStart = ({ first }: Cidr) => {
     const bits = BigInt(addressBits(family) - prefixLength)
     return (first >> bits) << bits
   }
-  while (firstOf(firstNetworkResult) !== firstOf(b)) prefixLength--
-  return { family, first: firstOf(firstNetworkResult), prefixLength }
+  while (maskedStart(a) !== maskedStart(b)) prefixLength--
+  return { family, first: maskedStart(a), prefixLength }
 }
 
 function contains(outer: Cidr, inner: Cidr): boolean {

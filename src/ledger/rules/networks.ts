@@ -1,4 +1,5 @@
-// Creates, updates and deletes networks. A new one adopts the claims in its range; deletion requires no live claims.
+// Creates, updates and deletes networks. A new network takes over ("adopts") the claims (allocations) in its range.
+// A network can be deleted only if it has no live claims.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -16,6 +17,7 @@ import { answer, type Decision, done, invalid, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
+/** Where a network is, or will be: a CIDR in a VRF. */
 export type Site = { readonly vrfId: number; readonly cidr: Cidr }
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = Site & { readonly adoption: Adoption }
@@ -112,7 +114,7 @@ export function updateNetwork(
   return answer({ type: 'network', network })
 }
 
-/** The network's holds end with it; `expire` updates their rows later. */
+/** Holds on the network's released addresses end with it; the `expire` command updates their rows later. */
 export function deleteNetwork(
   context: CommandContext,
   command: Command<'network.delete'>,

@@ -1,4 +1,5 @@
-// Creates, updates and deletes notification rules. They are evaluated in rule-review.ts.
+// Creates, updates and deletes notification rules. A rule notifies its user when a country or region reaches a
+// utilization threshold.
 
 import type { Command } from '../commands.js'
 import { RULE_RESOURCES_MAX, RULES_MAX } from '../personal/commands.js'
@@ -84,7 +85,10 @@ function setsResources({ resourceType, resourceIds }: RuleChanges): boolean {
   return resourceType !== undefined || resourceIds !== undefined
 }
 
-/** Whether to forget past crossings, because the rule was re-enabled or its threshold or resources changed. */
+/**
+ * Whether to forget which resources were already reported (the "crossings"), because the rule was re-enabled or its
+ * threshold or resources changed.
+ */
 function resetsCrossings(old: NotificationRule, rule: NotificationRule): boolean {
   return (
     (rule.isActive && !old.isActive) ||

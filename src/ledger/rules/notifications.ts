@@ -1,4 +1,4 @@
-// Rules raise notifications, and recipients read or delete them. At the limit, a user's oldest one is deleted.
+// Creates in-app notifications, marks them as read and deletes them. At the limit, a user's oldest one is deleted.
 
 import type { Command } from '../commands.js'
 import { NOTIFICATIONS_MAX } from '../personal/commands.js'

@@ -1,4 +1,4 @@
-// Ends a number claim when it is released or its pool is deleted.
+// Ends a number's allocation ("claim") when the number is released or its pool is deleted.
 import { numberImage } from '../changes/images.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
 import type { CommandContext } from './command-context.js'

@@ -72,7 +72,7 @@ export function updateNumberPool(
   return poolResult(context, pool)
 }
 
-/** Releases the pool's numbers. Any left for `sweep` stay taken until it reaches them. */
+/** Releases the pool's numbers. If there are too many, the rest stay taken until the `sweep` command releases them. */
 export function deleteNumberPool(
   context: CommandContext,
   command: Command<'number-pool.delete'>,

@@ -1,4 +1,6 @@
-// Allocates, updates and releases numbers. Unless one is specified, the lowest that no pool in the space holds is used.
+// Allocates, updates and releases numbers (VLAN ids, ASNs, route targets and distinguishers). An allocated number is a
+// "claim". Unless the caller names one, it gets the lowest number that is free in the pool and in all overlapping
+// pools.
 
 import { assert } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
@@ -122,7 +124,7 @@ function requestedNumber(
   return refuse({ code: 'number-taken', pool: pool.name, ...taken })
 }
 
-/** `number 7 of pool customers (router-1)`. */
+/** Describes who holds a number, as in `number 7 of pool customers (router-1)`. */
 function holderText(context: CommandContext, poolId: number, value: number): string {
   const claim = context.rows.numberClaim(poolId, value)
   assert(claim !== null, `number ${value} is taken in pool ${poolId} and no claim has it`)

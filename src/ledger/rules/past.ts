@@ -1,4 +1,4 @@
-// Deletes ended allocations, number claims and reservations once history no longer mentions them.
+// Deletes ended claims (allocations of addresses or numbers) and reservations once history no longer mentions them.
 import type { AddressRange } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
 import type { PastRange } from '../commands.js'
@@ -11,7 +11,9 @@ type Stores = { readonly rows: LedgerRows; readonly space: AddressSpace }
 /** An ended claim that overlaps more current claims than this is kept without checking them all. */
 const CLAIMS_SCANNED_MAX = 100
 
-/** `range` is where to resume. `found`: it starts with a deletable claim. `end`: the scan is complete. */
+/**
+ * `range` is where to resume. `state` is `found` if that range starts with a deletable claim, `end` after a full scan.
+ */
 export type PastSearch = {
   readonly range: PastRange
   readonly state: 'found' | 'under-way' | 'end'
@@ -41,8 +43,8 @@ export function searchPast({ rows, space }: Stores, range: PastRange, limit: num
 }
 
 /**
- * A `least_recently_released` pool needs each address's last release. Addresses in live blocks are ignored: they will
- * be released again, and a restored block has lost its last release, so nothing may depend on it.
+ * A `least_recently_released` pool needs each address's last release. Addresses in live blocks are ignored: their next
+ * release supersedes this one, and restoring a block erases its last release anyway.
  */
 function isNeededByPool({ rows, space }: Stores, claim: PastAllocation): boolean {
   const choice = space.node(claim.networkId)?.choice

@@ -44,6 +44,7 @@ export function choosePlace(
   return chooseBlock(node, place.prefixLength)
 }
 
+/** Picks the lowest `count` consecutive free addresses (a "run"). */
 function chooseRun(node: NetworkNode, count: number): Chosen | Decision {
   if (count === 1) {
     const first = firstUsable(node)
@@ -131,6 +132,7 @@ function chooseRange(
   if (last < first) return invalid('last', place.last, 'must not be below first')
   const kind = first === last ? 'address' : 'run'
   if (node.space.isFree(first, last)) return { first, last, kind, prefixLength: null }
+  // Find the lowest taken address, to name it in the refusal.
   const [free] = node.space.intervals(first, 1)
   const value = free?.first === first ? free.last + 1n : first
   const address = { family: from.family, value }

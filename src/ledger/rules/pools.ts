@@ -1,4 +1,5 @@
-// Creates, updates and deletes address pools. A pool is a facet of a new or existing network.
+// Creates, updates and deletes address pools. A pool is a set of extra attributes (a "facet") on a network, which makes
+// it hand out blocks (aligned CIDRs). A "claim" is an allocation.
 
 import { assert } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
@@ -54,7 +55,9 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   return addPool(context, network, command)
 }
 
-/** A new strategy forgets earlier releases; setting the same one again does not. */
+/**
+ * Changing the strategy resets the release history that `least_recently_released` uses; setting the same one does not.
+ */
 export function updatePool(context: CommandContext, command: Command<'pool.update'>): Decision {
   const { set } = command
   const found = findPool(context, command.name)
@@ -104,7 +107,10 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   return done()
 }
 
-/** Removes the pool but keeps the network. All blocks must end now, as `sweep` only handles deleted networks. */
+/**
+ * Removes the pool but keeps the network. All blocks must end now, as the background `sweep` only handles deleted
+ * networks.
+ */
 function removePool(context: CommandContext, node: NetworkNode): Decision {
   const { rows, space, timeMs, revision } = context
   const { network, range } = node

@@ -1,5 +1,5 @@
 // Deletes what is older than its retention or exceeds its limit, in batches: history, then idempotency keys,
-// then ended claims and reservations that history no longer mentions.
+// then ended allocations and reservations that history no longer mentions.
 import { isoTime } from '../changes/iso-time.js'
 import { COMMAND_ROWS_MAX, type PruneCommand } from '../commands.js'
 import { checkRowsKept, checkRowsMax } from './checks.js'
@@ -7,7 +7,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 import { forgetPast } from './past.js'
 
-/** Returns `more` if it hit the row limit; the next command deletes the rest. */
+/** The result has `more` set if the row limit was reached; the next command deletes the rest. */
 export function decidePrune(context: CommandContext, command: PruneCommand): Decision {
   const { rowsMax, changesMax, idempotencyMax } = command
   const refused =

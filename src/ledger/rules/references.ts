@@ -52,7 +52,7 @@ const numberPoolName: Extractor<string> = {
 
 type Resolved<Value> = { readonly value: Value } | { readonly refused: Decision }
 
-/** @param results of the steps before this one, in order. */
+/** @param results the results of the earlier steps, in order */
 export function resolveStep(
   step: TransactionStep,
   results: readonly Result[],
@@ -117,12 +117,14 @@ function resolveNetwork(
 function resolveReference<Value extends string | number>(
   results: readonly Result[],
   field: string,
-  given: Value | StepReference,
+  valueOrReference: Value | StepReference,
   extractor: Extractor<Value>,
 ): Resolved<Value> {
-  if (typeof given !== 'object') return { value: given }
-  const result = results[given.step]
-  const refusal = (reason: string) => ({ refused: invalid(field, `step ${given.step}`, reason) })
+  if (typeof valueOrReference !== 'object') return { value: valueOrReference }
+  const result = results[valueOrReference.step]
+  const refusal = (reason: string) => ({
+    refused: invalid(field, `step ${valueOrReference.step}`, reason),
+  })
   if (result === undefined) return refusal('only an earlier step may be referred to')
   const value = extractor.read(result)
   return value === null ? refusal(`that step does not give ${extractor.description}`) : { value }

@@ -1,4 +1,5 @@
 // Resizes, splits, merges or moves networks that are in use. Their contents move with them, or nothing changes.
+// The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { isSingleAddress, networkRange, rangeContains, usableRange } from '../address/range.js'
@@ -24,6 +25,7 @@ const CLAIMS_MAX = 65_536
 
 /** A network's desired state; `id` is 0 for a new one. */
 export type Target = Network
+/** One target with what it takes over from its parent (`adoption`) and from the sources. */
 type Part = {
   readonly target: Target
   readonly adoption: Adoption
@@ -64,7 +66,9 @@ export function refit(
   return refused ?? applyParts(context, sources, parts)
 }
 
-/** Refuses if a link-local gateway would end up inside its network, where it would take an unchecked address. */
+/**
+ * Refuses if a link-local gateway would end up inside its network, where it would occupy an address that may be in use.
+ */
 function checkLinkLocal(
   sources: readonly NetworkNode[],
   targets: readonly Target[],

@@ -1,4 +1,5 @@
-// Shared region helpers: validating names, checking that allocation is allowed, and recording the region in history.
+// Helpers for regions (10.X.Y.0/24 networks): validating names, checking that allocation is allowed, and recording an
+// allocation's region in history.
 import type { NetworkNode } from '../address-space/network-node.js'
 import { regionOf } from '../address-space/region-table.js'
 import { allocationImage } from '../changes/images.js'
@@ -26,14 +27,14 @@ export function checkPlainName(
   return MARKUP.test(name) ? invalid(field, name, `must not hold < > & " or '`) : null
 }
 
-/** A Reserved region allocates nothing, and nor do networks inside it. */
+/** Nothing can be allocated in a region whose status is Reserved, or in the networks inside it. */
 export function checkMayAllocate(node: NetworkNode): Decision | null {
   const network = regionOf(node)?.network
   if (network?.region?.status !== 'Reserved') return null
   return refuse({ code: 'region-reserved', id: network.id, name: network.region.name })
 }
 
-/** Records an allocation's Change, including its region unless it is a block. */
+/** Writes an allocation's history record, which names its region unless the allocation is a block. */
 export function recordAllocation(
   context: CommandContext,
   action: ChangeAction,

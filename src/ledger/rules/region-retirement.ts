@@ -1,4 +1,4 @@
-// Retires a region by deleting its network. Its contents are released only with `cascade`.
+// Retires a region (a 10.X.Y.0/24 network) by deleting its network. Its contents are released only with `cascade`.
 import type { NetworkNode } from '../address-space/network-node.js'
 import { hostsIn, withNetworksInside } from '../address-space/region-figures.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -38,7 +38,7 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
   return answer({ type: 'region-retired', hosts: hosts.length })
 }
 
-/** Blocks always prevent retirement, since `cascade` does not release them. */
+/** Allocated blocks (CIDRs) always prevent retirement, since `cascade` does not release them. */
 function checkUnused(node: NetworkNode, cascade: boolean): Decision | null {
   const { id } = node.network
   if (cascade) return node.liveBlocks === 0 ? null : networkInUse(id, node.liveBlocks, 0)

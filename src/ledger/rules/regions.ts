@@ -1,4 +1,5 @@
-// Creates and updates regions. A region is a facet of a new or existing 10.X.Y.0/24 network.
+// Creates and updates regions. A region is a 10.X.Y.0/24 network with extra attributes (its "facet"); X determines its
+// country.
 
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { Cidr } from '../address/range.js'
@@ -61,13 +62,13 @@ export function planRegion(
     checkName(context, facts.name, { x: xOf(cidr.first), id: null })
   if (refused !== null) return refused
   const { description } = facts
-  const plan = { region: facetOf(context, facts), description, tags: tagList.tags }
+  const plan = { region: newFacet(context, facts), description, tags: tagList.tags }
   if (exact !== null) return { ...plan, place: { node: exact } }
   const network = planNetwork(context, { vrfId: DEFAULT_VRF_ID, cidr }, null, converting)
   return 'ok' in network ? network : { ...plan, place: { network } }
 }
 
-/** The plan must come from the same command. */
+/** Creates the region. The plan must have been made while applying this same command. */
 export function makeRegion(context: CommandContext, plan: RegionPlan): Network {
   const { place, region, description, tags } = plan
   if ('network' in place) {
@@ -123,7 +124,7 @@ export function findRegion(
   return { node, network: node.network, region }
 }
 
-function facetOf({ origin, timeMs }: CommandContext, { name, owner }: RegionFacts): RegionFacet {
+function newFacet({ origin, timeMs }: CommandContext, { name, owner }: RegionFacts): RegionFacet {
   const { userId, actor } = origin
   const username = userId === undefined ? null : actor
   return {

@@ -1,4 +1,5 @@
-// Converts a reservation into a region, or into a host in the network that contains its address.
+// Converts a reservation into a region (a 10.X.Y.0/24 network), or into a host in the network that contains its
+// address.
 
 import { assert } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
@@ -27,7 +28,7 @@ type ConversionTarget = Command<'reservation.convert'>['to']
 type RegionFacts = Extract<ConversionTarget, { readonly region: unknown }>['region']
 type HostFacts = Extract<ConversionTarget, { readonly host: unknown }>['host']
 
-/** Only the holder may convert it. Everyone else, including admins, gets "not found". */
+/** Only the holder may convert a reservation. Everyone else, including admins, gets "not found". */
 export function convertReservation(
   context: CommandContext,
   { id, ifRevision, to }: Command<'reservation.convert'>,
@@ -55,7 +56,7 @@ function checkKind(reservation: Reservation, to: ConversionTarget): Decision | n
   return invalid('region_name', to.region.name, `is not for ${reserved}, which is no 10.X.Y.0/24`)
 }
 
-/** Addresses that the holder reserved inside it move to the region's network. */
+/** Addresses that the holder reserved inside the CIDR move to the region's network. */
 function toRegion(context: CommandContext, source: Reservation, facts: RegionFacts): Decision {
   const description = facts.description ?? defaultDescription(source)
   const plan = planRegion(context, source, { ...facts, description }, source)

@@ -25,7 +25,7 @@ import { type Decision, refuse } from './decision.js'
 export type ReservationSite = {
   readonly vrfId: number
   readonly cidr: Cidr
-  /** Whether it may be outside all networks. */
+  /** Whether the reservation may lie outside all networks, waiting for one to be created around it. */
   readonly mayWait: boolean
 }
 

@@ -1,4 +1,5 @@
 // Looks up the existence, name and utilization of countries, regions and hosts, for shares and notification rules.
+// A region is a 10.X.Y.0/24 network, a country a range of X values, and a host an address allocated in a region.
 import { formatCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { allocatedIn } from '../address-space/region-figures.js'
@@ -80,7 +81,7 @@ function regionNode({ space }: CommandContext, id: number): NetworkNode | null {
   return node !== null && node.network.region !== null ? node : null
 }
 
-/** A live address or run in a region or one of its nested networks. */
+/** Whether the id is an allocated address or range in a region or one of its nested networks. */
 function isHost({ rows, space }: CommandContext, id: number): boolean {
   const allocation = rows.allocation(id)
   if (allocation === null || allocation.status !== 'allocated') return false

@@ -1,4 +1,4 @@
-// Undoes a release, while the addresses are on hold or still free.
+// Restores a released or expired allocation ("claim"), as long as its addresses are on hold or still free.
 
 import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
@@ -61,7 +61,10 @@ function restoredExpiry(
   return checkTtl(ttlMs, timeMs) ?? { expiresMs: ttlMs === null ? null : timeMs + ttlMs }
 }
 
-/** For a claim not on hold. The refusal names the holder of its lowest taken address. */
+/**
+ * Checks that a claim that is not on hold can get its addresses back. The refusal names the holder of its lowest taken
+ * address.
+ */
 function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Decision | null {
   const { network, space } = node
   if (!space.isFree(claim.first, claim.last)) {
@@ -74,8 +77,9 @@ function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation
       holder === undefined || !isInOwnNetwork ? checkOwnAddress(context, network, address) : null
     return refused ?? addressTaken(context, node, value)
   }
-  // A restored block stays in its network, but an address could move to another.
-  // What a `least_recently_released` pool remembers about it would then depend on when the node started.
+  // A `least_recently_released` pool rebuilds its release history from the network's rows at startup. A restored
+  // address could later move to another network (a block cannot), and restarted nodes would then disagree with the
+  // others.
   const isRememberedByPool = claim.kind !== 'block' && node.choice?.remembers(claim) === true
   if (!isRememberedByPool) return null
   return refuse({ code: 'allocation-rests', id: claim.id, pool: network.pool?.name ?? '' })

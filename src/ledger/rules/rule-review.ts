@@ -1,5 +1,6 @@
-// Evaluates notification rules for the resources that the leader names.
+// Evaluates notification rules for the resources listed in the command.
 // A resource is reported once on reaching the threshold, and again only after dropping below it.
+// A "crossing" is a (rule, resource) pair; it is stored while the resource is at or above the threshold.
 import type { Command } from '../commands.js'
 import { CROSSINGS_OF_REVIEW_MAX } from '../personal/commands.js'
 import type { Crossing, NotificationRule } from '../personal/nouns.js'
@@ -13,7 +14,7 @@ import { resourceName, utilizationOfResource } from './resources.js'
 
 type Resource = Pick<Crossing, 'resourceType' | 'resourceId'>
 
-/** The result's `rows` counts Changes. Clearing a crossing records none. */
+/** The result's `rows` counts the history records written. Clearing a crossing writes none. */
 export function reviewRules(
   context: CommandContext,
   { crossings }: Command<'rules.review'>,
@@ -39,7 +40,7 @@ function memoizedUtilization(context: CommandContext): (resource: Resource) => n
   }
 }
 
-/** A disabled rule keeps its crossings. A deleted user's rule is left for `personal.tidy`. */
+/** A disabled rule keeps its crossings. A deleted user's rule is left for the `personal.tidy` cleanup command. */
 function review(
   context: CommandContext,
   crossing: Crossing,

@@ -39,8 +39,8 @@ export function updateSettings(
   return settingsResult(settings)
 }
 
-function settingsResult({ smtpPassword: _, ...shown }: Settings): Decision {
-  return answer({ type: 'settings', settings: shown })
+function settingsResult({ smtpPassword: _, ...withoutPassword }: Settings): Decision {
+  return answer({ type: 'settings', settings: withoutPassword })
 }
 
 function applyChanges(
@@ -48,11 +48,11 @@ function applyChanges(
   set: Command<'settings.update'>['set'],
   revision: number,
 ): Settings {
-  const given = Object.entries(set).map(([name, value]) => [
+  const updates = Object.entries(set).map(([name, value]) => [
     name,
     value ?? defaultSettings[name as keyof Settings],
   ])
-  const settings: Settings = { ...old, ...Object.fromEntries(given) }
+  const settings: Settings = { ...old, ...Object.fromEntries(updates) }
   if (set.smtpPassword === undefined) return settings
   return { ...settings, smtpPasswordRevision: set.smtpPassword === null ? null : revision }
 }

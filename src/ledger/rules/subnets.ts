@@ -47,7 +47,7 @@ export function createSubnet(
   const site = namedSite(context, command.vrf, command.cidr)
   if ('ok' in site) return site
   const common = { description, tags: tagList.tags }
-  const subnet = facetOf(context, facts, gateway.address)
+  const subnet = newFacet(context, facts, gateway.address)
   const { exact } = context.space.locate(site.vrfId, site.cidr)
   if (exact !== null) {
     return addFacet(context, exact, { ...common, subnet }, gateway.address)
@@ -73,7 +73,7 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
     checkHoldHours(holdHours) ??
     checkFacts(context, plain)
   if (refused !== null) return refused
-  const old = network.subnet ?? facetOf(context, NO_FACTS, null)
+  const old = network.subnet ?? newFacet(context, NO_FACTS, null)
   const custom =
     customFields === undefined
       ? { fields: old.customFields }
@@ -104,7 +104,7 @@ function isEmpty({ gateway, vlanId, location, customFields }: SubnetFacet): bool
   )
 }
 
-function facetOf(
+function newFacet(
   { origin }: CommandContext,
   { vlanId, location, customFields }: PlainFacts,
   gateway: Gateway,

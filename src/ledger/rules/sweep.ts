@@ -1,4 +1,4 @@
-// Ends the remaining claims of deleted pools in batches.
+// Releases, in batches, the blocks and numbers ("claims") that deleted pools still had.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { Deletion } from '../entities.js'
 import { checkRowsMax } from './checks.js'

@@ -7,10 +7,10 @@ export type TagList = { readonly tags: readonly string[] } | { readonly refused:
 const NO_TAGS: TagList = { tags: [] }
 
 /** Keeps the order and drops duplicates. An empty value becomes a bare key (`a=` is `a`). */
-export function readTags(given: readonly string[]): TagList {
-  if (given.length === 0) return NO_TAGS
+export function readTags(input: readonly string[]): TagList {
+  if (input.length === 0) return NO_TAGS
   const values = new Map<string, string>()
-  for (const text of given) {
+  for (const text of input) {
     const equals = text.indexOf('=')
     const key = equals < 0 ? text : text.slice(0, equals)
     const value = equals < 0 ? '' : text.slice(equals + 1)

@@ -4,7 +4,7 @@ import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 
-/** Returns `more` if it hit the row limit; the next command deletes the rest. */
+/** The result has `more` set if the row limit was reached; the next command deletes the rest. */
 export function tidyPersonal(context: CommandContext, command: Command<'personal.tidy'>): Decision {
   const { rowsMax } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)

@@ -111,7 +111,9 @@ export function rotateSigningKey(
   return done()
 }
 
-/** At most `rowsMax` of each kind, in an order that is the same on every node. */
+/**
+ * Deletes expired revocations, API tokens, keys and login failures: at most `rowsMax` of each, the same on every node.
+ */
 export function tidyIdentity(context: CommandContext, command: Command<'identity.tidy'>): Decision {
   const { rowsMax, failuresBeforeMs } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX / TIDIED_KINDS)

@@ -5,17 +5,17 @@ import { webhookEventCodes } from '../records/names.js'
 import { changes, listOf, type RecordOf, record, spread } from '../records/record.js'
 import { HistoryPosition } from './position.js'
 
-/** Per user. */
+/** The most webhooks per user. */
 export const WEBHOOKS_MAX = 50
-/** Across all users, since the leader checks every Change against each webhook. */
+/** The limit across all users, needed because the leader checks every history record against each webhook. */
 export const WEBHOOKS_OF_CLUSTER_MAX = 500
 export const EVENTS_OF_WEBHOOK_MAX = 10
 export const ATTEMPTS_MAX = 3
 /** A webhook is disabled after this many consecutive events fail all their attempts. */
 export const FAILURES_MAX = 10
-/** Pending retries per webhook. At the limit, no new events are attempted. */
+/** The most pending retries per webhook. At the limit, no new events are attempted. */
 export const PENDING_MAX = 200
-/** Attempts in one `deliveries.record`. */
+/** The most attempts in one `deliveries.record` command. */
 export const REPORTED_ATTEMPTS_MAX = 200
 
 const webhookFields = {
@@ -51,9 +51,9 @@ export const webhookCommands = {
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, { id: count }),
   /**
-   * Proposed by the leader to record delivery attempts; a 2xx status means success. Only a first attempt for a Change
-   * after `seen`, or the next attempt of a pending delivery, counts; others are duplicates and are skipped. For a
-   * disabled webhook, first attempts are recorded but not retried.
+   * Proposed by the leader to record delivery attempts; a 2xx status means success. An attempt counts only if it is the
+   * first for an event after the webhook's `seen` position, or the next for a pending delivery; others are duplicates
+   * and are skipped. For a disabled webhook, first attempts are recorded but not retried.
    */
   'deliveries.record': command(123, 6, {
     reports: listOf(

@@ -1,4 +1,5 @@
-// Derives webhook events from Changes. An event depends only on its Change, so every retry has the same payload.
+// Derives webhook events from history records (`Change`), which hold an entity's snapshot ("image") before and after.
+// An event depends only on its Change, so every retry has the same payload.
 import type { Change, Image } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import type { WebhookEvent } from './nouns.js'
@@ -20,7 +21,7 @@ export type HostPayload = {
   /** Id of its region's network. */
   readonly regionId: number
   readonly hostname: string | null
-  /** For a run, its first address. */
+  /** For a range, its first address. */
   readonly ipAddress: string
 }
 export type CapacityPayload = {
@@ -135,6 +136,7 @@ function capacityEventsOf({ action, regionId, before, after }: Change): WebhookP
   const severity = severities.find(name => name === after.severity)
   if (severity === undefined || levelOf(before) >= levelOf(after)) return []
   const cidr = String(after.subject)
+  // `figure` is in hundredths of a percent.
   const utilization = Math.floor((Number(after.figure) + 5) / 10) / 10
   const message = `Region ${cidr} is at ${utilization}% capacity`
   const fields = { regionId, cidr, x: xOf(cidr), utilization, severity, message }

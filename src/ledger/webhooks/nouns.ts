@@ -1,5 +1,5 @@
-// Webhooks: events sent to a URL. History is the queue: each webhook has a position in it. Attempts and pending
-// retries are rows, so that a new leader continues where the last one stopped.
+// Webhooks: events sent to a URL. The change history serves as the queue: each webhook has a position in it. Attempts
+// and pending retries are replicated, so that a new leader continues where the last one stopped.
 
 import {
   codesOf,
@@ -45,7 +45,7 @@ export const Webhook = record({
 export type Webhook = RecordOf<typeof Webhook>
 export type ShownWebhook = ShownOf<typeof Webhook>
 
-/** A Change's position, stored in rows as one number. */
+/** An event's position in history, stored in the database as one number. */
 const position = field<HistoryPosition>('position')
 
 /** An event awaiting a retry. */

@@ -1,8 +1,8 @@
-// A Change's position in history.
+// The position of a record (`Change`) in the change history.
 import { count } from '../records/field.js'
 import { type RecordOf, record } from '../records/record.js'
 
-/** (revision, n) of a Change. */
+/** `revision` is the log index of the entry that made the Change, and `n` the Change's index within that entry. */
 export const HistoryPosition = record({ revision: count, n: count })
 export type HistoryPosition = RecordOf<typeof HistoryPosition>
 

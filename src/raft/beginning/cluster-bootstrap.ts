@@ -1,4 +1,5 @@
 // Bootstraps a node into a cluster: tracks the peers seen, runs `decide`, and records the initial members once.
+// A node's `beginning` is that record of its cluster's initial members.
 import { type Deferred, deferred } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
@@ -29,7 +30,7 @@ export class ClusterBootstrap {
   readonly #knownPeers = new Map<NodeId, KnownPeer>()
   readonly #listeners = new Set<() => void>()
   readonly #begun: Deferred<readonly BootstrapMember[]> = deferred()
-  #own: OwnData
+  #ownData: OwnData
   #state: BootstrapState
   /** The members being persisted. Already advertised, so that peers no longer treat this node as empty. */
   #recording: readonly BootstrapMember[] | null = null
@@ -37,7 +38,7 @@ export class ClusterBootstrap {
 
   constructor(config: BootstrapConfig, own: OwnData, dependencies: ClusterBootstrapDependencies) {
     this.#config = config
-    this.#own = own
+    this.#ownData = own
     this.#dependencies = dependencies
     this.#state = { type: 'gathering', missing: [], problems: [] }
   }
@@ -58,16 +59,16 @@ export class ClusterBootstrap {
 
   /** This node's handshake identity, without the cluster and version fields. */
   own(): Omit<NodeIdentity, 'clusterId' | 'clusterUuid' | 'program' | 'commandVersion'> {
-    const beginning = this.#own.beginning ?? this.#recording
-    return { ...this.#own, beginning, listed: this.#config.listed }
+    const beginning = this.#ownData.beginning ?? this.#recording
+    return { ...this.#ownData, beginning, listed: this.#config.listed }
   }
 
   /**
-   * The peers to dial while there is no address book: the configured ones and those that dialed us. After bootstrap, a
-   * peer's own configured address overrides the recorded one.
+   * The peers to dial until the replicated member list is available: the configured ones and those that dialed us.
+   * After bootstrap, a peer's own configured address overrides the recorded one.
    */
   peers(): readonly PeerAddress[] {
-    const { beginning, nodeId } = this.#own
+    const { beginning, nodeId } = this.#ownData
     const addresses = new Map<NodeId, string>()
     const listed = beginning ?? this.#config.listed
     for (const node of listed) addresses.set(node.nodeId, node.raftAddress)
@@ -138,7 +139,7 @@ export class ClusterBootstrap {
   }
 
   #evaluate(): void {
-    const decision = decide(this.#config, this.#own, this.#knownPeers)
+    const decision = decide(this.#config, this.#ownData, this.#knownPeers)
     if (decision.type === 'record') {
       if (this.#recording === null) void this.#record(decision.members)
       return
@@ -160,7 +161,7 @@ export class ClusterBootstrap {
       this.#begun.reject(error instanceof Error ? error : new Error(String(error)))
       return
     }
-    this.#own = { ...this.#own, beginning: members }
+    this.#ownData = { ...this.#ownData, beginning: members }
     this.#evaluate()
   }
 

@@ -7,11 +7,11 @@ import type { ClusterBootstrap } from './cluster-bootstrap.js'
 import { otherDataReason } from './decide.js'
 import { sameMembers } from './same-members.js'
 
-/** What the state knows about the members. */
+/** The member list in the replicated state. */
 export type AddressBook = {
   /** null until the state has a membership. `dataUuid` is null for a member that has never connected. */
   readonly members: () => readonly { nodeId: NodeId; dataUuid: string | null }[] | null
-  /** Ids are never used again. */
+  /** Whether the node was removed. Its id is never reused. */
   readonly isRemoved: (nodeId: NodeId) => boolean
   /** null until the cluster's first entry was applied here. */
   readonly clusterUuid: () => string | null
@@ -58,7 +58,8 @@ export function judgePeer(
     const isSameData = known.dataUuid === null || known.dataUuid === peer.dataUuid
     return isSameData ? null : refuse('other-data', otherDataReason(nodeId))
   }
-  // Our state may be too far behind to list this member. It has our bootstrap record, so a member has accepted it.
+  // Our state may be too far behind to list this member. It has our bootstrap record (`beginning`), so a member has
+  // accepted it.
   if (peer.beginning !== null && sameMembers(peer.beginning, initialMembers)) return null
   return refuse(
     'unknown-node',

@@ -152,7 +152,7 @@ function decideForNewCluster(
   return { type: 'gathering', missing, problems }
 }
 
-/** One data directory under two ids: it was copied, and must not vote twice. */
+/** Reports a data directory that appears under two node ids. It was copied, and must not vote twice. */
 function copiedDirectoryProblems(
   own: OwnData,
   knownPeers: ReadonlyMap<NodeId, KnownPeer>,

@@ -1,4 +1,5 @@
-// Compares two bootstrap records. Nodes with equal records belong to the same cluster.
+// Compares two bootstrap records (lists of a cluster's initial members). Nodes with equal records belong to the same
+// cluster.
 import type { BootstrapMember } from '../data-directory/identity.js'
 
 export function sameMembers(

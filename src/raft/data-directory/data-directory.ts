@@ -40,7 +40,7 @@ export class DataDirectoryError extends Error {
   }
 }
 
-/** Holds the secret if `secret_file` is not set. To use a backup, put its secret here before the first start. */
+/** Holds the cluster's secret if `secret_file` is not set. To restore a backup, put its secret here before starting. */
 export const OWN_SECRET_FILE = 'secret'
 
 /** Files allowed in an unused directory: the lock, unfinished first writes, a secret and lost+found. */

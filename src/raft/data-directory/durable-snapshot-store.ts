@@ -1,5 +1,5 @@
-// Notes in the identity file that a snapshot is being installed, so that a crash between state and log does not look
-// like a lost log.
+// Notes in the identity file that a snapshot is being installed, so that a crash between replacing the state and
+// compacting the log does not look like a lost log.
 import type { Index, SnapshotMark } from '../core/index.js'
 import type { SnapshotHeader, SnapshotSink, SnapshotSource, SnapshotStore } from '../ports.js'
 import type { DataDirectory } from './data-directory.js'

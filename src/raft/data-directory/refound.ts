@@ -1,4 +1,4 @@
-// Writes the identity and log for a new cluster that starts from an existing state.
+// Writes the identity and log that "refound" a cluster: start a new one from an existing state, as after a restore.
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import type { SnapshotMark } from '../core/index.js'
@@ -18,7 +18,7 @@ export async function refoundLog(
   const { dataUuid } = identity
   const { store } = await LevelLogStore.open(join(directory, 'raft'), { dataUuid })
   try {
-    // The mark is past the end of any existing log, so all old entries are discarded.
+    // The state's last entry is past the end of any existing log, so all old entries are discarded.
     await store.compact({ index, term, timeMs })
     await store.append({ hardState: { term, vote: 0, commit: index }, entries: [], sync: true })
   } finally {

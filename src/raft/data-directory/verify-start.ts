@@ -1,4 +1,4 @@
-// Checks the log against the identity file and the state before the node may vote.
+// Checks the log against the identity file and the state machine before the node may vote.
 import type { Index, NodeId, Term } from '../core/index.js'
 import type { LoadedLog } from '../ports.js'
 import type { Identity } from './identity.js'

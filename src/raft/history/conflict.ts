@@ -6,7 +6,7 @@ export type HistoryConflict =
   | {
       readonly type: 'forgot'
       readonly forgot: Forgotten
-      /** Its current last log index. */
+      /** This node's last log index. */
       readonly lastIndex: Index
       readonly term: Term
     }
@@ -14,6 +14,6 @@ export type HistoryConflict =
       readonly type: 'another-history'
       /** Last entry that this node has committed. */
       readonly applied: Index
-      /** The leader, which has a majority. */
+      /** The leader whose history differs. It is backed by a majority. */
       readonly leaderId: NodeId
     }

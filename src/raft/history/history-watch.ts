@@ -34,9 +34,9 @@ type Peer = {
   /** The highest term and applied entry the peer has reported. */
   term: Term
   applied: EntryId
-  /** The last entry that it is known to have committed. */
+  /** The last entry that the peer is known to have committed. */
   committed: EntryId
-  /** Its history was compared with ours, and differs. */
+  /** We compared the peer's history (a hash of its applied entries) with ours, and it differs. */
   differs: boolean
   /** The histories differ, whichever side found out: neither accepts the other's messages. */
   hasConflict: boolean
@@ -90,7 +90,7 @@ export class HistoryWatch {
 
   /**
    * Accepts messages only from a peer that has reported on this link and shares our history. A missing report is
-   * requested, since it may have gone to an earlier driver.
+   * requested, since it may have arrived before this instance was listening.
    * @returns whether the messages may be processed
    */
   admits(from: NodeId, messages: readonly Message[]): boolean {
@@ -231,7 +231,7 @@ export class HistoryWatch {
     this.#learnCommitted()
   }
 
-  /** Tells the core the latest entry any peer has committed, ignoring peers with a conflicting history. */
+  /** Tells the Raft core the latest entry any peer has committed, ignoring peers with a conflicting history. */
   #learnCommitted(): void {
     const { core, guard } = this.#dependencies
     let latest = NO_ENTRY

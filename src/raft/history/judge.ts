@@ -17,8 +17,9 @@ export type OwnHistory = {
   readonly lastIndex: Index
   /** Highest commit index heard from the sender as leader of the term in its report. */
   readonly leaderCommit: Index
+  /** Whether this node has the entry. */
   holds(entry: EntryId): boolean
-  /** null when unknown. */
+  /** The hash of everything applied up to the index; null if unknown. */
   historyAt(index: Index): Uint8Array | null
 }
 

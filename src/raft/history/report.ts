@@ -28,7 +28,7 @@ export type HistoryReport = {
 
 export const NO_ENTRY: EntryId = { index: 0, term: 0 }
 
-/** Frame type. Lower numbers belong to the gateway and to state comparison. */
+/** Frame type. Lower numbers are used by other messages on the same link. */
 const REPORT = 13
 /** High nibble of a msgpack fixarray header (fewer than 16 elements). */
 const FIXARRAY = 0x90
@@ -36,7 +36,7 @@ const HASH_BYTES = 32
 
 const packr = new Packr({ useRecords: false })
 
-/** Must be cheap: every frame of the gateway passes here. */
+/** Must be cheap, because it is called for every non-Raft frame. */
 export function isReport(frame: Uint8Array): boolean {
   return ((frame[0] ?? 0) & 0xf0) === FIXARRAY && frame[1] === REPORT
 }
@@ -83,6 +83,7 @@ export function decodeReport(frame: Uint8Array): HistoryReport | null {
   }
   const history = fields[4]
   if (!(history instanceof Uint8Array) || history.length !== HASH_BYTES) return null
+  // The positions of the integer fields in the array that `encodeReport` builds.
   const counts = [1, 2, 3, 6, 7, 8, 9, 10, 11].map(position => fields[position])
   if (!counts.every(isCount)) return null
   const [term, index, indexTerm, lastIndex, ...others] = counts

@@ -21,6 +21,7 @@ export type Head = {
 export const headVersion = 1
 
 const uuidBytes = 16
+/** Version, UUID, hard state, last entry, compaction mark, and a CRC over all of these. */
 const headBytes = 1 + uuidBytes + 3 * 8 + (2 * 8 + 4) + (3 * 8 + 4) + 4
 
 /** The head of a log that holds nothing yet: an index and term of 0 mean "none yet". */

@@ -11,7 +11,10 @@ import { LogDamagedError, LogStoreFailedError } from './errors.js'
 
 export type LogDatabase = Level<Uint8Array, Uint8Array>
 
-/** Keys start with a keyspace byte. Group keys append the first index, big-endian, so that they sort by index. */
+/**
+ * Keys start with a keyspace byte. The key of a group (a run of entries) appends its first index, big-endian, so that
+ * they sort by index.
+ */
 const headSpace = 1
 const groupSpace = 2
 

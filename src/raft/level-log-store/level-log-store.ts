@@ -1,4 +1,6 @@
-// The durable log on LevelDB: one atomic, synced batch for each step, and every byte verified when it is read back.
+// The durable Raft log on LevelDB. Each write is one atomic batch, and every byte is verified when it is read back.
+// Entries are stored in "groups" (runs of entries, one per value). A "head" record holds the term, the vote, the last
+// entry and the compaction "mark" (the last compacted entry).
 import { assert } from '../../lib/index.js'
 import type { Entry, Index } from '../core/index.js'
 import { syncDirectory } from '../data-directory/durable-file.js'
@@ -197,8 +199,8 @@ export class LevelLogStore implements LogStore {
   }
 
   #deletions(position: number): Operation[] {
-    const firsts = this.#groups.firstsFrom(position)
-    return firsts.map(first => ({ type: 'del', key: groupKey(first) }))
+    const firstIndexes = this.#groups.firstsFrom(position)
+    return firstIndexes.map(first => ({ type: 'del', key: groupKey(first) }))
   }
 
   /**
@@ -234,10 +236,10 @@ export class LevelLogStore implements LogStore {
       ? this.#groups.count
       : Math.max(this.#groups.positionOf(markIndex + 1), 0)
     while (count > 0) {
-      const firsts = this.#groups.dropLowest(Math.min(count, deletesPerBatch))
-      const operations = firsts.map(first => ({ type: 'del' as const, key: groupKey(first) }))
+      const firstIndexes = this.#groups.dropLowest(Math.min(count, deletesPerBatch))
+      const operations = firstIndexes.map(first => ({ type: 'del' as const, key: groupKey(first) }))
       await writeBatch(this.#database, operations, false)
-      count -= firsts.length
+      count -= firstIndexes.length
     }
   }
 

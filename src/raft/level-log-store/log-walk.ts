@@ -1,4 +1,5 @@
 // Verifies that groups of entries form an unbroken chain, on opening and on every later read.
+// A group is a run of entries stored as one LevelDB value, with CRCs chained to the previous group.
 import type { Entry, Index, Term } from '../core/index.js'
 import { EntryFormatError } from '../entry-codec.js'
 import { LogDamagedError } from './errors.js'
@@ -22,7 +23,9 @@ export type GroupRef = {
 
 export type WalkedGroup = { readonly ref: GroupRef; readonly entries: readonly Entry[] }
 
-/** Verifies forward from a trusted point: the compaction mark or a position held in memory. */
+/**
+ * Verifies forward from a trusted point: the compaction mark (the last compacted entry) or a position held in memory.
+ */
 export class LogWalk {
   #verified: LogPoint
 

@@ -23,7 +23,7 @@ const REFUSED = 6
 const SHA256 = /^[0-9a-f]{64}$/
 const REASON_LENGTH_MAX = 300
 
-/** `message.snapshot` is the mark in the header. */
+/** Announces a snapshot. `message.snapshot` identifies the last entry that it includes. */
 export type Offer = {
   readonly type: 'offer'
   readonly message: SnapshotMessage
@@ -34,13 +34,13 @@ export type Chunk = { readonly type: 'chunk'; readonly offset: number; readonly 
 export type Answer =
   /** The receiver has everything below `bytes`. */
   | { readonly type: 'received'; readonly bytes: number }
-  /** The receiver is verifying or installing it. */
+  /** The receiver is verifying or installing the snapshot. */
   | { readonly type: 'working' }
-  /** It is installed, or was not needed. */
+  /** The snapshot is installed, or was not needed. */
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly reason: string }
 
-/** Plain arrays only, as on the peer link: a frame never depends on the one before. */
+/** `useRecords: false` turns off msgpackr's shared structures, so each frame can be decoded on its own. */
 const packr = new Packr({ useRecords: false })
 
 export function encodeOffer(message: SnapshotMessage, header: SnapshotHeader): Uint8Array {

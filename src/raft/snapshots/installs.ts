@@ -1,5 +1,5 @@
-// Passes a received snapshot through the core: delivered as a message, then installed by the write that the core
-// returns.
+// Installs a received snapshot. It is first passed to the Raft core as a message; the core then returns a `Write`
+// that tells this class to install it.
 import { assert, type Deferred, deferred } from '../../lib/index.js'
 import type { Index, RaftNode, SnapshotMark, SnapshotMessage, Write } from '../core/index.js'
 import type { LogWriter } from '../log-writer.js'

@@ -9,7 +9,7 @@ export type ReceiveDependencies = {
   readonly nodeId: NodeId
   readonly store: SnapshotStore
   readonly clock: Clock
-  /** Whether this node lacks what the snapshot has. */
+  /** Whether the snapshot includes entries that this node lacks. */
   readonly isNeeded: (message: SnapshotMessage) => boolean
   /** Passes the snapshot to the core. Resolves once it is installed or found unnecessary; rejects if it is refused. */
   readonly deliver: (message: SnapshotMessage) => Promise<void>
@@ -69,7 +69,7 @@ async function receiveOffered(
   }
 }
 
-/** @returns a function that stops it */
+/** Calls `work` now and then every KEEPALIVE_MS. @returns a function that stops the calls */
 function startKeepalive(clock: Clock, work: () => void): () => void {
   let cancel = () => {}
   const repeat = () => {

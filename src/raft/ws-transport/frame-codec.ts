@@ -4,7 +4,7 @@ import type { Message } from '../core/index.js'
 import { FRAME_ITEMS_MAX } from './limits.js'
 import { decodeMessage, type Endpoints, MalformedFrame, type WireMessage } from './message-codec.js'
 
-/** An encoded message, or the gateway's own bytes. */
+/** An encoded Raft message, or the raw bytes of an application (non-Raft) frame. */
 export type FrameItem = WireMessage | Uint8Array
 
 /** Part of a decoded frame. Consecutive Raft messages are grouped together. */

@@ -53,7 +53,7 @@ export interface Handshake {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** The dialer's side. `target.expected` is the node that the address book lists at the dialed address. */
+/** The dialer's side. `target.expected` is the node that the member list has at the dialed address. */
 export class DialerHandshake implements Handshake {
   readonly #context: HandshakeContext
   readonly #expected: NodeId

@@ -3,7 +3,7 @@
 export type LinkLimits = {
   /** Largest frame accepted or sent. */
   readonly frameBytesMax: number
-  /** A batch that has grown this far is sent without waiting for the end of the turn. */
+  /** A batch of this size is sent at once, without waiting for the end of the event loop turn. */
   readonly frameBytesTarget: number
   /** Bytes waiting for one peer's socket; above it messages are dropped and counted (Raft retries). */
   readonly queueBytesMax: number
@@ -56,7 +56,7 @@ export const LISTED_NODES_MAX = 100
 export const ADDRESS_LENGTH_MAX = 300
 export const PROGRAM_LENGTH_MAX = 100
 export const REFUSAL_LENGTH_MAX = 600
-/** Members in one snapshot's membership list. */
+/** The most members in one snapshot's membership list. */
 export const MEMBERS_MAX = 1_000
-/** Messages and application frames in one frame. */
+/** The most Raft messages and application frames batched into one WebSocket frame. */
 export const FRAME_ITEMS_MAX = 65_536

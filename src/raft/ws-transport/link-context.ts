@@ -24,6 +24,7 @@ export function secureContextOf({ cert, key, ca }: PeerTls) {
   return { cert, key, ca, minVersion: 'TLSv1.3' as const }
 }
 
+/** A WebSocket close code (RFC 6455, 7.4.1). */
 const GOING_AWAY = 1001
 
 /** Flushes queued data and sends a close frame. Destroys the socket if the other side takes too long. */

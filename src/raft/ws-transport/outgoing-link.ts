@@ -22,6 +22,7 @@ export type OutgoingLinkEvents = {
 
 /** Upper bound on an item's encoded size, excluding binary data and a snapshot's member lists. */
 const ITEM_OVERHEAD_BYTES = 64
+/** The largest MessagePack encoding of a number. */
 const NUMBER_BYTES = 9
 
 export class OutgoingLink {
@@ -109,7 +110,7 @@ export class OutgoingLink {
       const wire = this.#socket === null ? null : encodeMessage(message)
       this.#add(wire, wire === null ? 0 : wireBytes(wire))
     }
-    // Flush now, since the driver's next step may take a while.
+    // Flush now, since the caller's next step may take a while.
     this.#flush()
   }
 
@@ -221,7 +222,7 @@ export class OutgoingLink {
       return
     }
     if (this.#itemBytes + bytes > limits.frameBytesMax - ITEM_OVERHEAD_BYTES) this.#flush()
-    // Gateway frames can wait until the end of the turn, and share a frame with any Raft messages sent by then.
+    // Application frames can wait for a microtask, and share a frame with any Raft messages sent by then.
     if (this.#items.length === 0) queueMicrotask(() => this.#flush())
     this.#items.push(item)
     this.#itemBytes += bytes

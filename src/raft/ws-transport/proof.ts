@@ -33,8 +33,8 @@ export function prove(
 }
 
 /** Compares in constant time. */
-export function proofMatches(expected: string, given: unknown): boolean {
-  if (typeof given !== 'string') return false
-  const [left, right] = [Buffer.from(expected), Buffer.from(given)]
+export function proofMatches(expected: string, received: unknown): boolean {
+  if (typeof received !== 'string') return false
+  const [left, right] = [Buffer.from(expected), Buffer.from(received)]
   return left.length === right.length && timingSafeEqual(left, right)
 }

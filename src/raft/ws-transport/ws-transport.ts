@@ -47,7 +47,7 @@ export type PeerLinkStatus = {
 
 type Peer = { readonly link: OutgoingLink; isReportedConnected: boolean }
 
-/** One peer of the address book, as metrics show it. */
+/** One configured peer's traffic, for metrics. */
 export type PeerLinkTraffic = Readonly<PeerTraffic> & { readonly connected: boolean }
 
 export class WsTransport implements Transport {
@@ -87,8 +87,8 @@ export class WsTransport implements Transport {
   }
 
   /**
-   * Set before `start`, and again when the running transport is handed to the driver after bootstrap. Existing links
-   * then use the new handlers, and connected peers are reported again.
+   * Set before `start`, and again when the running transport is handed to the Raft driver after bootstrap. Existing
+   * links then use the new handlers, and connected peers are reported again.
    */
   set handlers(handlers: TransportHandlers) {
     this.#handlers = handlers
@@ -101,7 +101,7 @@ export class WsTransport implements Transport {
     })
   }
 
-  /** Where it listens, with the ports that the system chose. */
+  /** The listen addresses, with the ports that the system chose. */
   get addresses(): readonly ListenAddress[] {
     return this.#listener.addresses
   }
@@ -119,7 +119,7 @@ export class WsTransport implements Transport {
     }))
   }
 
-  /** Covers only peers in the address book, so removed nodes drop out. */
+  /** Covers only the peers given to `setPeers`, so removed nodes drop out. */
   get traffic(): readonly PeerLinkTraffic[] {
     return [...this.#peers].map(([nodeId, { isReportedConnected }]) => {
       return { ...this.#trafficOf(nodeId), connected: isReportedConnected }
