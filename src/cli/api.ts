@@ -1,4 +1,4 @@
-// Response types of the core, pools and office surfaces, as used by the CLI.
+// Response types of the HTTP API, as used by the CLI.
 
 export type NetworkAnswer = {
   readonly id: string
@@ -50,10 +50,11 @@ export type BlockAnswer = {
 export type NumberPoolAnswer = {
   readonly name: string
   readonly description: string | null
-  /** `rt` or `rd`, at /rtrd-pools. */
+  /** Returned by /rtrd-pools: `rt` (route target) or `rd` (route distinguisher). */
   readonly pool_type?: string
-  /** At /number-pools: `rt`, `rd`, `vlan` or `asn`. */
+  /** Returned by /number-pools: `rt`, `rd`, `vlan` or `asn`. */
   readonly kind?: string
+  /** The pool's range as text, e.g. `65000:{1000-1999}`. */
   readonly format_display: string
   readonly allocated_count: number
   readonly available_count: number
@@ -83,6 +84,7 @@ export type TokenAnswer = {
   readonly token_id: string
   /** Only returned when the token is created. */
   readonly token?: string
+  /** The first characters of the token, by which its owner can recognize it. */
   readonly hint: string
   readonly description: string | null
   readonly ip_restrictions: readonly string[]
@@ -125,13 +127,13 @@ export type ClusterStatusAnswer = {
 
 export type ClockAnswer = {
   readonly time: string
-  /** How far the nodes' clocks are ahead of the cluster's time. */
+  /** How far the nodes' system clocks are ahead of the cluster's replicated time. */
   readonly clocks_ahead_seconds: number | null
   /** How long the whole cluster was down. */
   readonly standstill_seconds: number
   /** Number of leases and reservations that expired while all nodes were down. */
   readonly waiting: number
-  /** When those will be released. */
+  /** When those expired leases and reservations will be released. */
   readonly released_at: string | null
   /** Lease expiry times are still being shifted after a clock correction. */
   readonly ends_moving: boolean

@@ -85,7 +85,7 @@ class ChangeWatch {
     this.#client = client
     this.#change = change
     this.#wait = wait
-    // Retries reuse the key, so the change is applied once and gets the same response.
+    // Retries reuse the idempotency key, so the change is applied once and gets the same response.
     const timeouts = {
       timeoutMs: RESPONSE_TIMEOUT_MS,
       requestTimeoutSeconds: REQUEST_TIMEOUT_SECONDS,
@@ -106,6 +106,7 @@ class ChangeWatch {
     }
   }
 
+  /** @returns null if the change was accepted, otherwise the message of a transient error */
   async #sendRequest(): Promise<string | null> {
     try {
       const { revision } = await this.#client.callWithHeaders(this.#request)

@@ -3,10 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, RefusedError, type Stream, UnreachableError } from './client.js'
 import { escapeControls } from './plain-text.js'
 
-type Snapshot = { readonly [field: string]: unknown }
+type EntityFields = { readonly [field: string]: unknown }
 
 export type WatchEvent = {
   readonly revision: number
+  /** Position of the event among those of the same revision. */
   readonly n: number
   readonly time: string
   readonly action: string
@@ -14,8 +15,8 @@ export type WatchEvent = {
   readonly user: string
   /** `Allocated 10.0.0.5 to web-1`; servers before 1.1 leave it out. */
   readonly details?: string
-  readonly before: Snapshot | null
-  readonly after: Snapshot | null
+  readonly before: EntityFields | null
+  readonly after: EntityFields | null
 }
 
 /** The server's reason for ending the stream. */

@@ -122,8 +122,8 @@ export class Client {
     return { header, body: chunksOf(response) }
   }
 
-  /** @param signalOf called for each server, so that one that hangs does not use up the time of the others */
-  async #send(request: ApiRequest, signalOf: () => AbortSignal): Promise<HttpAnswer> {
+  /** @param newSignal called for each server, so that one that hangs does not use up the time of the others */
+  async #send(request: ApiRequest, newSignal: () => AbortSignal): Promise<HttpAnswer> {
     const { method } = request
     const { ca } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
@@ -131,7 +131,7 @@ export class Client {
     // Every attempt uses the same Idempotency-Key, as a server that did not respond may have applied the write.
     const headers = this.#headers(request)
     for (const server of this.#servers) {
-      const signal = signalOf()
+      const signal = newSignal()
       if (signal.aborted) break
       try {
         return await send(urlOf(server, request), { method, headers, body, signal, ca })
@@ -208,7 +208,7 @@ function refusedError({ path }: ApiRequest, status: number, text: string): Refus
   return new RefusedError(status, `${escapeControls(message) || 'refused'} (${status})`, hint)
 }
 
-/** Each surface has its own error envelope: {error}, {detail}, {message} or {error: {message}}. */
+/** Each endpoint group has its own error envelope: {error}, {detail}, {message} or {error: {message}}. */
 function messageOf(body: {
   readonly error?: unknown
   readonly detail?: unknown

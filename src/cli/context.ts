@@ -105,7 +105,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   return { client, output, servers, ca }
 }
 
-/** Talks to the profile's own servers, whatever flags and variables say. @throws UsageError */
+/** A client for the profile's own servers, ignoring flags and environment variables. @throws UsageError */
 export function clientOf({ servers, token, ca }: Profile): Client {
   return new Client({ servers, token, timeoutMs: TIMEOUT_MS, ca: readCa(ca) })
 }
@@ -117,12 +117,14 @@ function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Pro
   return pickProfile(readProfiles(environment, stderr), profileName)
 }
 
-/** Flags win over variables, and variables over the profile. A profile's token is only sent to its own servers. */
+/**
+ * Flags override environment variables, which override the profile. A profile's token is only sent to its own servers.
+ */
 function connectionOf(flags: ClientFlags, environment: Environment, profile: Profile | null) {
-  // A profile named by a flag wins over variables, too.
+  // A profile named by --profile overrides environment variables, too.
   const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_CA } = flags.profile === undefined ? environment : {}
-  const given = flags.server ?? splitServers(IPAM_SERVER ?? '')
-  const servers = given.length > 0 ? given.map(withScheme) : profile?.servers
+  const explicitServers = flags.server ?? splitServers(IPAM_SERVER ?? '')
+  const servers = explicitServers.length > 0 ? explicitServers.map(withScheme) : profile?.servers
   const matchingProfile = servers !== undefined && coversServers(profile, servers) ? profile : null
   return {
     servers: servers ?? [DEFAULT_SERVER],

@@ -37,6 +37,7 @@ export async function resolveNetworkOption<Options extends Scope>(
   return { ...options, network: cidr, vrf }
 }
 
+/** A parsed `ip`, `ip-end` or `ip/length`. */
 type AddressSpec = {
   readonly ip: string
   readonly end: string | undefined
@@ -53,6 +54,7 @@ export type Scope = { readonly network?: string | undefined; readonly vrf?: stri
 export async function allocationId(client: Client, name: string, scope: Scope): Promise<string> {
   const text = name.trim()
   if (/^alloc-\d+$/.test(text)) return text
+  // `ip`, `ip-end` or `ip/length`
   const [, ip = text, end, length] = /^([^-/]+)(?:-([^-/]+)|\/(\d+))?$/.exec(text) ?? []
   const network = scope.network && (await networkId(client, scope.network, scope.vrf))
   const found = await client.call<AllocationAnswer[]>({

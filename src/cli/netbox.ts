@@ -23,7 +23,7 @@ const PAGE_ROWS = 1000
 const PAGE_TIMEOUT_MS = 60_000
 /** Maximum number of times to back up in one list because rows were deleted. */
 const STEPS_BACK_MAX = 1000
-/** Every NetBox version has this endpoint; older ones lack some of the others. */
+/** Every NetBox version has this endpoint; older versions lack some of the other ENDPOINTS. */
 const REQUIRED_ENDPOINT = 'ipam/prefixes'
 const REASON_CHARS_MAX = 200
 /** Fields that are of no use to the import or to someone reading the file. */

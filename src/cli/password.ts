@@ -44,8 +44,8 @@ async function ask(
   { environment, stderr }: ProcessIo,
   questions: readonly string[],
 ): Promise<string[]> {
-  const given = environment.IPAM_PASSWORD
-  if (given !== undefined && given !== '') return [given]
+  const fromEnvironment = environment.IPAM_PASSWORD
+  if (fromEnvironment !== undefined && fromEnvironment !== '') return [fromEnvironment]
   const answers = process.stdin.isTTY
     ? await readFromTerminal(questions, stderr)
     : [await readFromPipe()]

@@ -149,7 +149,7 @@ function operatorCommands(
 }
 
 /**
- * @param local commands that open a node on this machine (serve, check); injected, as only cli/local may load one
+ * @param local commands that open a node on this machine (serve, check); injected, as only src/cli/local may import the node
  * @param localClusterCommands local subcommands of `cluster`
  */
 export function createProgram(
@@ -234,7 +234,7 @@ function helpCommand(root: Command): Command {
     })
 }
 
-/** In a terminal too narrow for this, lines are wrapped in the middle of words. */
+/** Help text is word-wrapped down to this width; in a narrower terminal, lines break in the middle of words. */
 const HELP_TEXT_CHARS_MIN = 16
 
 /** The command being invoked, or the one `help` was asked about. */
@@ -265,7 +265,7 @@ function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'
   command.exitOverride()
   command.configureHelp({ minWidthToWrap: HELP_TEXT_CHARS_MIN })
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })
-  // Help shows groups in the order of their first options.
+  // List the shared options last: help shows groups in the order of their first options.
   const isShared = ({ helpGroupHeading }: Option) => Number(helpGroupHeading === SHARED_GROUP)
   ;(command.options as Option[]).sort((left, right) => isShared(left) - isShared(right))
   for (const child of command.commands) configure(child, output)

@@ -1,4 +1,4 @@
-// HTTP requests using node:http(s), as loading `fetch` would add half of Node's own startup time.
+// HTTP requests using node:http(s) instead of `fetch`, which would add about 50% to Node's startup time.
 import type { IncomingHttpHeaders, IncomingMessage, RequestOptions } from 'node:http'
 
 export type HttpRequest = {

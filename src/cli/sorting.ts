@@ -9,7 +9,7 @@ export function sortRows<Row extends object>(
   sortSpec: string,
   columns: readonly Column<Row>[],
 ): readonly Row[] {
-  const keys = sortSpec.split(',').map(word => keyOf(word.trim(), rows, columns))
+  const keys = sortSpec.split(',').map(word => parseSortKey(word.trim(), rows, columns))
   return [...rows].sort((left, right) => {
     for (const { read, sign } of keys) {
       const order = compare(read(left), read(right), sign)
@@ -19,7 +19,7 @@ export function sortRows<Row extends object>(
   })
 }
 
-function keyOf<Row extends object>(
+function parseSortKey<Row extends object>(
   word: string,
   rows: readonly Row[],
   columns: readonly Column<Row>[],
@@ -66,5 +66,6 @@ function ipv6Key(text: string): string {
   const after = groups(tail ?? '')
   const zeros = tail === undefined ? 0 : Math.max(0, 8 - before.length - after.length)
   const all = [...before, ...Array(zeros).fill('0'), ...after]
+  // `~` sorts after every digit and letter.
   return `~${all.map(group => group.padStart(4, '0')).join('')}/${length.padStart(3, '0')}`
 }

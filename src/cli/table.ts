@@ -88,7 +88,7 @@ function fitWidths<Row>(
   })
 }
 
-/** @param terminalWidth terminal width; null = unlimited */
+/** @param terminalWidth null = unlimited */
 export async function truncateLine(line: string, terminalWidth: number | null): Promise<string> {
   return terminalWidth === null ? line : (await measureFor([[line]])).truncate(line, terminalWidth)
 }

@@ -23,7 +23,7 @@ export function paintFor(isTerminal: boolean, { NO_COLOR, TERM }: Environment): 
   // Available since Node 20.12.
   const { styleText } = util
   if (!isTerminal || NO_COLOR || TERM === 'dumb' || styleText === undefined) return noPaint
-  // The terminal check was already done above.
+  // Skip Node's own check for a terminal, which was already done above.
   const options = { validateStream: false }
   const colour = (name: Parameters<typeof styleText>[0]) => (text: string) =>
     styleText(name, text, options)

@@ -1,4 +1,4 @@
-// Parses an address cell: a single address, an address with a mask, a range, a list, or a lookalike.
+// Parses an address cell: a single address, an address with a mask, a range, a list, or text that only resembles one.
 import {
   addressBits,
   explainAddress,
@@ -27,16 +27,17 @@ export type ParsedAddressCell =
       readonly prefixLength: number | null
     }
   | Unclear
+/** A cell that cannot be imported. `left-out`: not meant as an address, so skipped. `refused`: reported as an error. */
 export type Unclear = {
   readonly kind: 'unclear'
   readonly result: 'left-out' | 'refused'
   readonly reason: string
 }
 
-const ADDRESSES_OF_CELL_MAX = 256
-const CHANGED =
+const ADDRESSES_PER_CELL_MAX = 256
+const MANGLED_REASON =
   'the spreadsheet program changed this cell; format the column as text and type the address again'
-const NO_RESULT = 'the cell has a formula without a result; put the address itself there'
+const FORMULA_REASON = 'the cell has a formula without a result; put the address itself there'
 /** `10.0.0.10-20`, `10.0.0.10 – 10.0.0.20`, `10.0.0.10 bis .20` */
 const RANGE =
   /^([0-9a-f.:]+)(\/\d{1,3})?\s*(?:-|–|—|\.\.\.?|…|\s(?:bis|to|até|à|a)\s)\s*([0-9a-f.:]+)(\/\d{1,3})?$/i
@@ -50,9 +51,9 @@ const PLAIN_IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/
 /** The numeric keypad of a German keyboard has a comma in place of the dot. */
 const WITH_COMMAS = /^\d{1,3}(?:[.,]\d{1,3}){3}(?:\/\d{1,2})?$/
 /** `10.0.0.0 255.255.255.0`, `10.0.0.0 mask 255.255.255.0`, `10.0.0.0 (/24)` */
-const MASK_BEHIND =
+const TRAILING_MASK =
   /(?<=\d),? \(?(?:\p{L}{1,12}:? )?(255(?:\.\d{1,3}){3})\)?|(?<=\d) ?\(\/(\d{1,3})\)/gu
-/** A slash separates two addresses unless a mask follows it. */
+/** Punctuation, or "and" in several languages. A slash separates two addresses unless a mask follows it. */
 const LIST_SEPARATOR = / (?:und|and|et|y|e) |[ ,;&+|、]|\/(?!255\.)(?=\d{1,3}\.\d|[0-9a-f]{4}:)/i
 
 /** An empty cell gives an empty list. */
@@ -62,10 +63,10 @@ export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
   const text = tidy(textOf(cell))
   if (text === '') return []
   if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
-  if (text.startsWith('=')) return [refusal(NO_RESULT)]
+  if (text.startsWith('=')) return [refusal(FORMULA_REASON)]
   if (typeof cell === 'number' || /^\d{4,12}$/.test(text))
-    return [refusal(numberFault(Number(text)))]
-  if (cell instanceof Date || MANGLED.test(text)) return [refusal(CHANGED)]
+    return [refusal(numericCellReason(Number(text)))]
+  if (cell instanceof Date || MANGLED.test(text)) return [refusal(MANGLED_REASON)]
   if (text.includes(',') && WITH_COMMAS.test(text)) return [readWithCommas(text)]
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
@@ -74,9 +75,9 @@ export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
     .replace(/ ?[-–—] ?| (?:bis|to) /g, '-')
     .split(LIST_SEPARATOR)
     .filter(part => part !== '')
-  if (parts.length === 0 || parts.length > ADDRESSES_OF_CELL_MAX) return [whole]
-  const each = parts.map(readOne)
-  return each.some(one => one.kind === 'unclear') ? [whole] : each
+  if (parts.length === 0 || parts.length > ADDRESSES_PER_CELL_MAX) return [whole]
+  const parsedParts = parts.map(readOne)
+  return parsedParts.some(one => one.kind === 'unclear') ? [whole] : parsedParts
 }
 
 function readWithCommas(text: string): ParsedAddressCell {
@@ -89,8 +90,8 @@ function readWithCommas(text: string): ParsedAddressCell {
 function readOne(text: string): ParsedAddressCell {
   const range = RANGE.exec(text)
   if (range !== null && !/^[0-9a-f]+$/i.test(range[1] ?? '')) return readRange(range, text)
-  const wild = /^(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}|\*)(?:\/24)?$/i.exec(text)
-  if (wild !== null) return readWild(wild[1] ?? '', text)
+  const wildcard = /^(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}|\*)(?:\/24)?$/i.exec(text)
+  if (wildcard !== null) return readWildcard(wildcard[1] ?? '', text)
   const [addressText = '', mask, ...more] = text.split('/')
   const ip = readAddress(addressText)
   if (ip === null || more.length > 0) return notAnAddress(text)
@@ -111,7 +112,9 @@ export function asNetwork(ip: string, prefixLength: number): ParsedAddressCell |
 
 /** @returns the address in canonical form, or null if invalid */
 export function readAddress(text: string): string | null {
+  // Strip enclosing brackets and an IPv6 zone id (`%eth0`).
   const bare = text.replace(/^[[(](.*)[\])]$/, '$1').replace(/%.*$/, '')
+  // Fully padded octets, as in 010.000.000.005, are decimal and not octal.
   const decimal = /^\d{3}(\.\d{3}){3}$/.test(bare)
     ? bare
         .split('.')
@@ -120,6 +123,7 @@ export function readAddress(text: string): string | null {
     : bare
   const address = parseAddress(decimal)
   if (address === null) return null
+  // An IPv4-mapped IPv6 address (::ffff:10.0.0.5) is returned as IPv4.
   const isMapped = address.family === 6 && address.value >> 32n === 0xffffn
   return isMapped
     ? formatAddress(4, address.value & 0xffffffffn)
@@ -141,7 +145,7 @@ export function readMask(text: string, ip: string): number | null {
 function readRange(match: RegExpExecArray, text: string): ParsedAddressCell {
   const first = readAddress(match[1] ?? '')
   if (first === null) return notAnAddress(text)
-  const last = endOf(first, match[3] ?? '')
+  const last = rangeEndOf(first, match[3] ?? '')
   if (last === null) return notAnAddress(text)
   const mask = match[2] ?? match[4]
   return rangeOf(first, last, mask === undefined ? null : readMask(mask, first))
@@ -163,7 +167,7 @@ export function rangeOf(
 }
 
 /** The end of a range may be abbreviated to its last octets: `20`, `.20`, `1.20`. */
-function endOf(first: string, text: string): string | null {
+function rangeEndOf(first: string, text: string): string | null {
   const whole = readAddress(text)
   if (whole !== null) return whole
   const octets = text.replace(/^\./, '').split('.')
@@ -171,7 +175,8 @@ function endOf(first: string, text: string): string | null {
   return readAddress([...first.split('.').slice(0, 4 - octets.length), ...octets].join('.'))
 }
 
-function readWild(octets: string, text: string): ParsedAddressCell {
+/** `10.0.0.x` and `10.0.0.*` mean the whole /24. */
+function readWildcard(octets: string, text: string): ParsedAddressCell {
   const ip = readAddress(`${octets}.0`)
   if (ip === null) return notAnAddress(text)
   return { kind: 'network', cidr: `${ip}/24`, note: `${text} is read as the network ${ip}/24` }
@@ -192,8 +197,9 @@ function notAnAddress(text: string): ParsedAddressCell {
   return { kind: 'unclear', result: isMistyped ? 'refused' : 'left-out', reason }
 }
 
-function numberFault(value: number): string {
-  if (!Number.isInteger(value) || value < 2 ** 24 || value >= 2 ** 32) return CHANGED
+/** A number from 2^24 (1.0.0.0) up to 2^32 may be an IPv4 address written as an integer. */
+function numericCellReason(value: number): string {
+  if (!Number.isInteger(value) || value < 2 ** 24 || value >= 2 ** 32) return MANGLED_REASON
   const dotted = formatAddress(4, BigInt(value))
   return `${value} may stand for ${dotted}; write it with dots if that is meant`
 }
@@ -210,6 +216,6 @@ function tidy(text: string): string {
     .replace(/\p{Cf}/gu, '')
     .replace(/\s+/g, ' ')
     .replace(/ ?\/ ?/g, '/')
-    .replace(MASK_BEHIND, '/$1$2')
+    .replace(TRAILING_MASK, '/$1$2')
     .trim()
 }

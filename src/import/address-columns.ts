@@ -1,4 +1,5 @@
-// Splits a table with several address columns into one view per column, each with the facts that apply to it.
+// Splits a table with several address columns (e.g. "IP" and "iLO IP") into one view per address column. Each view
+// keeps only the other columns that describe that address.
 import type { ColumnUse } from './choices.js'
 import type { Column } from './column-uses.js'
 import { addressLabelOf, macLabelOf } from './header-labels.js'
@@ -8,14 +9,14 @@ import { type SheetRow, textOf } from './sheet.js'
 export type AddressColumn = {
   readonly columns: Columns
   readonly isMain: boolean
-  /** The header, if it tells this address from the row's others, such as "iLO IP". */
+  /** The header, if it distinguishes this address from the row's others, such as "iLO IP". */
   readonly label: string | null
 }
 
-/** These describe the main address's network. */
-const ofMainAddress: ReadonlySet<ColumnUse | null> = new Set(['mask', 'network', 'last'])
-/** These describe the main interface, so they also apply to the other half of a dual-stack pair. */
-const ofMainInterface: ReadonlySet<ColumnUse | null> = new Set([
+/** Columns that describe only the main address's network or range. */
+const mainAddressUses: ReadonlySet<ColumnUse | null> = new Set(['mask', 'network', 'last'])
+/** Columns that describe the main interface, so they also apply to the other half of a dual-stack pair. */
+const mainInterfaceUses: ReadonlySet<ColumnUse | null> = new Set([
   'mac',
   'clientId',
   'vlan',
@@ -30,24 +31,31 @@ export function addressColumnsOf(
   columns: readonly Column[],
   rows: readonly SheetRow[],
 ): AddressColumn[] {
-  const found = columns.flatMap(({ use, title }, at) =>
+  const addressColumns = columns.flatMap(({ use, title }, at) =>
     use === 'address' ? [{ at, title, label: addressLabelOf(title) ?? '' }] : [],
   )
-  const main = found.find(({ label }) => label === '') ?? found[0]
-  if (main === undefined || found.length === 1)
+  const main = addressColumns.find(({ label }) => label === '') ?? addressColumns[0]
+  if (main === undefined || addressColumns.length === 1)
     return [{ columns: new Columns(columns), isMain: true, label: null }]
-  const labels = new Set(found.map(({ label }) => label).filter(label => label !== ''))
+  const labels = new Set(addressColumns.map(({ label }) => label).filter(label => label !== ''))
   const macLabels = columns.map(({ use, title }) => (use === 'mac' ? macLabelOf(title) : null))
-  return [main, ...found.filter(one => one !== main)].map(own => {
-    const isMain = own === main
-    const isPair = own.label === main.label && isIpv6(rows, own.at) !== isIpv6(rows, main.at)
+  return [main, ...addressColumns.filter(one => one !== main)].map(current => {
+    const isMain = current === main
+    const isDualStackPair =
+      current.label === main.label && isIpv6(rows, current.at) !== isIpv6(rows, main.at)
     const applies = ({ use }: Column, at: number) => {
-      if (use === 'address') return at === own.at
-      if (labels.has(macLabels[at] ?? '')) return macLabels[at] === own.label
-      return isMain || !(ofMainAddress.has(use) || (ofMainInterface.has(use) && !isPair))
+      if (use === 'address') return at === current.at
+      if (labels.has(macLabels[at] ?? '')) return macLabels[at] === current.label
+      return (
+        isMain || !(mainAddressUses.has(use) || (mainInterfaceUses.has(use) && !isDualStackPair))
+      )
     }
     const view = columns.map((one, at) => (applies(one, at) ? one : { ...one, use: null }))
-    return { columns: new Columns(view), isMain, label: own.label === '' ? null : own.title }
+    return {
+      columns: new Columns(view),
+      isMain,
+      label: current.label === '' ? null : current.title,
+    }
   })
 }
 

@@ -1,4 +1,4 @@
-// Rows of a table of addresses.
+// Reads the rows of a table that lists addresses, and turns each into an address, range, reservation or lease.
 import { parseAddress } from '../ledger/index.js'
 import {
   asNetwork,
@@ -22,8 +22,8 @@ import { isShortAddress, readShortAddress } from './short-address.js'
 import { placeholderOf, type Status } from './status-words.js'
 import { headingIn, readTitles } from './titles.js'
 
-/** A row with all of these columns empty is taken to be a free address. */
-const facts: readonly Meaning[] = [
+/** Columns that describe a host. A row with all of them empty is taken to be a free address. */
+const hostDetails: readonly Meaning[] = [
   'hostname',
   'mac',
   'description',
@@ -40,7 +40,7 @@ const facts: readonly Meaning[] = [
 type TableContext = {
   /** The network named in the table's title. */
   readonly network: string | null
-  /** The network named in the sheet's name, used only to complete short addresses. */
+  /** The network named in the sheet's name, used only to complete abbreviated addresses such as `.5`. */
   readonly sheetNetwork: string | null
   readonly dayOrder: DayOrder | null
 }
@@ -70,7 +70,7 @@ export function readAddressLines(
     }
     if (seen.length > 0) continue
     const line = new Line(main.columns, source)
-    if (facts.some(meaning => line.text(meaning) !== ''))
+    if (hostDetails.some(meaning => line.text(meaning) !== ''))
       rows.leaveOut(line.row, 'address', '', 'the row has no address')
   }
   for (const reader of readers) reader.end()
@@ -78,7 +78,7 @@ export function readAddressLines(
 
 type AddressCell = Extract<ParsedAddressCell, { kind: 'address' }>
 
-/** A run of consecutive DHCP addresses. */
+/** Consecutive rows marked as DHCP addresses, which are merged into one range. */
 type Run = { row: number; first: string; last: string; rows: number; item: AddressItem }
 
 /** Reads one address column. */
@@ -86,11 +86,11 @@ class AddressLines {
   readonly columns: Columns
   /** The network named in the nearest title or heading. */
   #network: string | null
-  /** The last network that had a row of its own since then; short addresses below it belong to it. */
+  /** The last network listed in a row since that heading; abbreviated addresses below the row belong to it. */
   #networkAbove: string | null = null
   readonly #label: string | null
-  readonly #hasFacts: boolean
-  readonly #isLeases: boolean
+  readonly #hasHostDetails: boolean
+  readonly #isLeaseTable: boolean
   #run: Run | null = null
 
   constructor(
@@ -101,8 +101,8 @@ class AddressLines {
     this.columns = columns
     this.#network = isMain ? context.network : null
     this.#label = label
-    this.#hasFacts = facts.some(meaning => columns.has(meaning))
-    this.#isLeases = columns.has('clientId') && columns.has('expires')
+    this.#hasHostDetails = hostDetails.some(meaning => columns.has(meaning))
+    this.#isLeaseTable = columns.has('clientId') && columns.has('expires')
   }
 
   startNetwork(cidr: string | null): void {
@@ -111,10 +111,10 @@ class AddressLines {
   }
 
   read(line: Line): void {
-    for (const one of withLast(this.#parse(line), line)) {
+    for (const one of withRangeEnd(this.#parse(line), line)) {
       if (one.kind === 'unclear')
         this.rows.skip(line.row, 'address', short(line.text('address')), one)
-      else this.#take(line, one)
+      else this.#addParsed(line, one)
     }
   }
 
@@ -128,6 +128,7 @@ class AddressLines {
     return [readShortAddress(cell, network) ?? []].flat()
   }
 
+  /** Emits the pending run of DHCP addresses, if any. */
   end(): void {
     const run = this.#run
     this.#run = null
@@ -140,7 +141,7 @@ class AddressLines {
     }
   }
 
-  #take(line: Line, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
+  #addParsed(line: Line, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
     const { row } = line
     if (parsed.kind === 'network') {
       addNetwork(line, parsed, this.rows)
@@ -148,11 +149,11 @@ class AddressLines {
       return
     }
     if (parsed.kind === 'address') {
-      const length = parsed.prefixLength ?? this.#lengthBeside(line, parsed.ip)
+      const length = parsed.prefixLength ?? this.#prefixLengthFor(line, parsed.ip)
       const isNetwork = this.columns.has('mask') && length !== null
       const network = isNetwork ? asNetwork(parsed.ip, length) : null
-      if (network?.kind === 'network') this.#take(line, network)
-      else this.#takeAddress(line, length === null ? parsed : { ...parsed, prefixLength: length })
+      if (network?.kind === 'network') this.#addParsed(line, network)
+      else this.#addAddress(line, length === null ? parsed : { ...parsed, prefixLength: length })
       return
     }
     this.end()
@@ -161,7 +162,7 @@ class AddressLines {
       this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
       return
     }
-    const prefixLength = parsed.prefixLength ?? this.#lengthBeside(line, first)
+    const prefixLength = parsed.prefixLength ?? this.#prefixLengthFor(line, first)
     const description = joined(nameAndDescription(line), this.#label)
     const { vrf, customFields } = line
     const fields = {
@@ -174,36 +175,36 @@ class AddressLines {
     this.rows.range(row, { ...fields, first, last, prefixLength })
   }
 
-  #takeAddress(line: Line, address: AddressCell): void {
+  #addAddress(line: Line, address: AddressCell): void {
     const { ip, prefixLength } = address
-    if (this.#isLeases && !isReserved(line)) {
-      this.#takeLease(line, address)
+    if (this.#isLeaseTable && !isReserved(line)) {
+      this.#addLease(line, address)
       return
     }
-    const status = this.#isLeases ? null : statusIn(line)
-    const free = this.#isLeases ? null : this.#whyFree(line, status)
-    if (free !== null) {
+    const status = this.#isLeaseTable ? null : statusIn(line)
+    const freeReason = this.#isLeaseTable ? null : this.#whyFree(line, status)
+    if (freeReason !== null) {
       this.end()
-      this.rows.leaveOut(line.row, 'address', ip, free)
+      this.rows.leaveOut(line.row, 'address', ip, freeReason)
       return
     }
-    const { item, notes } = this.#item(line, address)
+    const { item, notes } = this.#buildItem(line, address)
     const isUnnamed =
       item.hostname === null || (status === 'reserved' && placeholderOf(item.hostname) !== null)
     const isPlain = isUnnamed && item.mac === null && !item.isGateway
     if (status === 'dhcp' && isPlain) {
-      this.#extend(line.row, item)
+      this.#extendRun(line.row, item)
       return
     }
     this.end()
-    if (this.#isLeases) this.rows.add(line.row, item, notes)
+    if (this.#isLeaseTable) this.rows.add(line.row, item, notes)
     else if (status === 'reserved' && isPlain) {
       const { vrf, description } = item
       this.rows.add(line.row, { type: 'reservation', vrf, ip, prefixLength, description }, notes)
-    } else this.#add(line, item, notes)
+    } else this.#addWithExpiry(line, item, notes)
   }
 
-  #takeLease(line: Line, address: AddressCell): void {
+  #addLease(line: Line, address: AddressCell): void {
     const { ip } = address
     const { row } = line
     if (line.status === 'declined') {
@@ -212,7 +213,7 @@ class AddressLines {
       this.rows.leaveOut(row, 'address', ip, reason)
       return
     }
-    const { item, notes } = this.#item(line, address)
+    const { item, notes } = this.#buildItem(line, address)
     const end = readMoment(line.cell('expires'), this.context.dayOrder)
     if ('fault' in end && this.rows.choices.leases) this.rows.refuse(row, 'address', ip, end.fault)
     else {
@@ -222,7 +223,7 @@ class AddressLines {
   }
 
   /** Adds the address with its expiry date, if any. */
-  #add(line: Line, item: AddressItem, notes: readonly string[]): void {
+  #addWithExpiry(line: Line, item: AddressItem, notes: readonly string[]): void {
     const cell = line.cell('expires')
     const end = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.context.dayOrder)
     if ('fault' in end)
@@ -235,7 +236,7 @@ class AddressLines {
     else this.rows.add(line.row, end.ms === null ? item : { ...item, expiresMs: end.ms }, notes)
   }
 
-  #item(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
+  #buildItem(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
     const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
     const device = line.maybe('device')
     // Without a host name, the device name is used instead.
@@ -243,8 +244,8 @@ class AddressLines {
     const customFields: Fields = {
       ...line.customFields,
       ...(device === null || !isNamed ? {} : { device }),
-      ...fieldOf(line, 'interface'),
-      ...fieldOf(line, 'port'),
+      ...customFieldOf(line, 'interface'),
+      ...customFieldOf(line, 'port'),
     }
     const item: AddressItem = {
       type: 'address',
@@ -263,13 +264,14 @@ class AddressLines {
       owner: line.maybe('owner'),
       deviceType: line.maybe('deviceType'),
       location: line.maybe('location'),
-      tags: this.#isLeases ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
+      tags: this.#isLeaseTable ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
       customFields,
     }
     return { item, notes: [addressNote, note].filter(text => text !== undefined) }
   }
 
-  #extend(row: number, item: AddressItem): void {
+  /** Appends a DHCP address to the pending run, or starts a new run. */
+  #extendRun(row: number, item: AddressItem): void {
     const run = this.#run
     if (run !== null && run.item.vrf === item.vrf && follows(run.last, item.ip)) {
       run.last = item.ip
@@ -280,16 +282,17 @@ class AddressLines {
     this.#run = { row, first: item.ip, last: item.ip, rows: 1, item }
   }
 
+  /** @returns why the row counts as a free address, or null if it does not */
   #whyFree(line: Line, status: Status | null): string | null {
     if (status === 'free') return 'the file marks it as free'
-    if (status !== null || !this.#hasFacts || line.text('status') !== '') return null
+    if (status !== null || !this.#hasHostDetails || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
-    const isUsed = line.is('gateway') || facts.some(meaning => line.text(meaning) !== '')
+    const isUsed = line.is('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
     return isUsed ? null : 'the row has only an address, so it counts as free'
   }
 
   /** The prefix length from the mask column, the network column or the title, in that order. */
-  #lengthBeside(line: Line, ip: string): number | null {
+  #prefixLengthFor(line: Line, ip: string): number | null {
     const mask = line.text('mask')
     if (mask !== '') return readMask(mask, ip)
     const network = line.text('network').split('/')
@@ -305,7 +308,7 @@ class AddressLines {
 function statusIn(line: Line): Status | null {
   if (line.text('status') !== '') return line.status
   let status: Status | null = null
-  for (const meaning of facts) {
+  for (const meaning of hostDetails) {
     const text = line.text(meaning)
     if (text === '') continue
     const placeholder = placeholderOf(text)
@@ -326,7 +329,7 @@ function isReserved(line: Line): boolean {
 }
 
 /** Handles tables that give the end of a range in a separate column. */
-function withLast(parsed: ParsedAddressCell[], line: Line): ParsedAddressCell[] {
+function withRangeEnd(parsed: ParsedAddressCell[], line: Line): ParsedAddressCell[] {
   if (line.text('last') === '') return parsed
   const last = readAddress(line.text('last'))
   const [first] = parsed
@@ -335,7 +338,7 @@ function withLast(parsed: ParsedAddressCell[], line: Line): ParsedAddressCell[] 
     : [rangeOf(first.ip, last, first.prefixLength)]
 }
 
-function fieldOf(line: Line, meaning: Meaning): Fields {
+function customFieldOf(line: Line, meaning: Meaning): Fields {
   const text = line.text(meaning)
   return text === '' ? {} : { [meaning]: text }
 }

@@ -8,13 +8,16 @@ const SAMPLE_ROWS = 2000
 /** @returns null if the text is not an aligned table */
 export function readAligned(text: string): SheetRow[] | null {
   const lines = text.split('\n')
-  const head = lines.findIndex(line => headWords(line) >= 2)
-  if (head < 0) return null
-  const starts = startsOf(lines[head] ?? '', lines.slice(head, head + SAMPLE_ROWS))
+  const headerLine = lines.findIndex(line => knownHeaderCount(line) >= 2)
+  if (headerLine < 0) return null
+  const starts = columnStarts(
+    lines[headerLine] ?? '',
+    lines.slice(headerLine, headerLine + SAMPLE_ROWS),
+  )
   if (starts.length < 2) return null
   return lines.map((line, at) => ({
     row: at + 1,
-    cells: at < head ? [line] : starts.map((start, n) => line.slice(start, starts[n + 1])),
+    cells: at < headerLine ? [line] : starts.map((start, n) => line.slice(start, starts[n + 1])),
   }))
 }
 
@@ -32,16 +35,16 @@ export function readSpaced(text: string): SheetRow[] | null {
 }
 
 /** Counts the known headers in a line, splitting at wide gaps. */
-function headWords(line: string): number {
+function knownHeaderCount(line: string): number {
   return line.split(/\s{2,}/).filter(word => meaningOf(word) !== null).length
 }
 
 /** Column starts: offsets where a header word begins and all rows have whitespace just before. */
-function startsOf(head: string, lines: readonly string[]): number[] {
+function columnStarts(headerLine: string, lines: readonly string[]): number[] {
   const starts: number[] = []
-  for (const { index } of head.matchAll(/\S+/g)) {
-    const isFree = index === 0 || lines.every(line => /^\s?$/.test(line.charAt(index - 1)))
-    if (isFree) starts.push(starts.length === 0 ? 0 : index)
+  for (const { index } of headerLine.matchAll(/\S+/g)) {
+    const hasGapBefore = index === 0 || lines.every(line => /^\s?$/.test(line.charAt(index - 1)))
+    if (hasGapBefore) starts.push(starts.length === 0 ? 0 : index)
   }
   return starts
 }

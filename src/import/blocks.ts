@@ -8,9 +8,10 @@ import { isShortAddress } from './short-address.js'
 import { spansOf, titlesBySpan } from './side-by-side.js'
 import { networkIn } from './titles.js'
 
+/** One table of a sheet. */
 export type Block = {
   readonly titles: readonly SheetRow[]
-  /** null if there is no header row. */
+  /** The header row; null if there is none. */
   readonly head: SheetRow | null
   readonly columns: readonly Column[]
   readonly rows: readonly SheetRow[]
@@ -18,39 +19,47 @@ export type Block = {
 
 const TITLES_MAX = 20
 
+/** @param chosen the user's column mappings */
 export function blocksOf({ rows }: Sheet, chosen: ChosenUses): Block[] {
-  const filled = withOctetsJoined(rows.filter(row => !isEmptyRow(row)))
-  const heads = headsOf(filled, chosen)
-  if (heads.length === 0) return filled.length === 0 ? [] : [headless(filled, chosen)]
-  const starts = heads.map((head, n) => (n === 0 ? 0 : titlesFrom(filled, head, heads[n - 1])))
+  const nonEmptyRows = withOctetsJoined(rows.filter(row => !isEmptyRow(row)))
+  const heads = headerRowIndexes(nonEmptyRows, chosen)
+  if (heads.length === 0)
+    return nonEmptyRows.length === 0 ? [] : [blockWithoutHeader(nonEmptyRows, chosen)]
+  const starts = heads.map((head, n) =>
+    n === 0 ? 0 : firstTitleIndex(nonEmptyRows, head, heads[n - 1]),
+  )
   return heads.flatMap((at, n) => {
-    const head = filled[at] as SheetRow
-    const body = filled.slice(at + 1, starts[n + 1])
+    const head = nonEmptyRows[at] as SheetRow
+    const body = nonEmptyRows.slice(at + 1, starts[n + 1])
     const headers = headersOf(head, body)
     const spans = spansOf(head)
-    const titles = titlesBySpan(filled.slice(starts[n], at), spans)
+    const titles = titlesBySpan(nonEmptyRows.slice(starts[n], at), spans)
     return spans.map(({ start, end }, index) => {
-      const own = headers.map((header, at) => (at >= start && at < end ? header : ''))
-      const columns = columnsOf(own, body, chosen, true)
+      const spanHeaders = headers.map((header, at) => (at >= start && at < end ? header : ''))
+      const columns = columnsOf(spanHeaders, body, chosen, true)
       return { titles: titles[index] ?? [], head, columns, rows: body }
     })
   })
 }
 
 /** The indexes of the header rows. */
-function headsOf(filled: readonly SheetRow[], chosen: ChosenUses): number[] {
-  const heads = filled.flatMap((row, at) => (isHead(row, filled[at + 1], chosen) ? [at] : []))
+function headerRowIndexes(nonEmptyRows: readonly SheetRow[], chosen: ChosenUses): number[] {
+  const heads = nonEmptyRows.flatMap((row, at) =>
+    isHeaderRow(row, nonEmptyRows[at + 1], chosen) ? [at] : [],
+  )
   // In a row such as "10, Network, Server", the number shows that the words are not headers.
-  const hasNumber = (at = 0) => filled[at]?.cells.some(cell => isShortAddress(textOf(cell)))
+  const hasNumber = (at = 0) => nonEmptyRows[at]?.cells.some(cell => isShortAddress(textOf(cell)))
   if (heads.length > 0) return hasNumber(heads[0]) ? heads : heads.filter(at => !hasNumber(at))
-  const single = filled
+  const single = nonEmptyRows
     .slice(0, TITLES_MAX)
-    .findIndex((row, at) => isSingleHeader(row, filled[at + 1], chosen))
+    .findIndex((row, at) => isSingleHeader(row, nonEmptyRows[at + 1], chosen))
   return single < 0 ? [] : [single]
 }
 
-/** A header row has at least two known headers, including a key column, and no addresses. */
-function isHead({ cells }: SheetRow, next: SheetRow | undefined, chosen: ChosenUses): boolean {
+/**
+ * A header row has no addresses and at least two known headers, one of them a key column (address, network, VLAN, ...).
+ */
+function isHeaderRow({ cells }: SheetRow, next: SheetRow | undefined, chosen: ChosenUses): boolean {
   if (cells.some(startsAsAddress)) return false
   const uses = cells.map((cell, at) => {
     const title = textOf(cell)
@@ -77,14 +86,21 @@ function isSingleHeader(row: SheetRow, next: SheetRow | undefined, chosen: Chose
   })
 }
 
-/** Where a later table's titles start. */
-function titlesFrom(filled: readonly SheetRow[], head: number, previousHead = 0): number {
-  const tableCount = spansOf(filled[head] as SheetRow).length
-  const hasGapAbove = (at: number) => (filled[at]?.row ?? 0) - (filled[at - 1]?.row ?? 0) > 1
+/** The index of the first title row above the header at `head`, for a table that follows another. */
+function firstTitleIndex(
+  nonEmptyRows: readonly SheetRow[],
+  head: number,
+  previousHead = 0,
+): number {
+  const tableCount = spansOf(nonEmptyRows[head] as SheetRow).length
+  const hasGapAbove = (at: number) =>
+    (nonEmptyRows[at]?.row ?? 0) - (nonEmptyRows[at - 1]?.row ?? 0) > 1
   let start = head
   while (start > previousHead + 1 && head - start < TITLES_MAX) {
     if (start < head && hasGapAbove(start)) break
-    const texts = (filled[start - 1] as SheetRow).cells.map(textOf).filter(text => text !== '')
+    const texts = (nonEmptyRows[start - 1] as SheetRow).cells
+      .map(textOf)
+      .filter(text => text !== '')
     const isData = texts.some(text => isShortAddress(text) || /^[\d.]+$/.test(text))
     const isTitle =
       (texts.length <= tableCount && !isData) ||
@@ -111,13 +127,14 @@ function headersOf({ cells }: SheetRow, rows: readonly SheetRow[]): string[] {
 }
 
 /** Guesses each column's meaning from its cells. The row above the first address may hold unrecognized headers. */
-function headless(filled: readonly SheetRow[], chosen: ChosenUses): Block {
-  const first = filled.slice(0, TITLES_MAX).findIndex(({ cells }) => cells.some(isAddress))
-  const above = filled[first - 1]
-  const isNamed = above !== undefined && above.cells.filter(cell => textOf(cell) !== '').length >= 2
-  const rows = first > 0 ? filled.slice(first) : filled
-  const titles = first > 0 ? filled.slice(0, isNamed ? first - 1 : first) : []
-  const head = isNamed ? above : { row: 0, cells: [] }
+function blockWithoutHeader(nonEmptyRows: readonly SheetRow[], chosen: ChosenUses): Block {
+  const first = nonEmptyRows.slice(0, TITLES_MAX).findIndex(({ cells }) => cells.some(isAddress))
+  const above = nonEmptyRows[first - 1]
+  const hasHeaderRow =
+    above !== undefined && above.cells.filter(cell => textOf(cell) !== '').length >= 2
+  const rows = first > 0 ? nonEmptyRows.slice(first) : nonEmptyRows
+  const titles = first > 0 ? nonEmptyRows.slice(0, hasHeaderRow ? first - 1 : first) : []
+  const head = hasHeaderRow ? above : { row: 0, cells: [] }
   const columns = columnsOf(headersOf(head, rows), rows, chosen, false)
-  return { titles, head: isNamed ? above : null, columns, rows }
+  return { titles, head: hasHeaderRow ? above : null, columns, rows }
 }

@@ -6,7 +6,7 @@ import type { Encoding } from './text.js'
 /** `field`: import as a custom field named after the column; `none`: skip. */
 export type ColumnUse = Meaning | 'field' | 'none'
 
-/** A user's correction to a cell. `column` is its title in `Reading.columns`. */
+/** A user's correction to a cell. `column` is the column's title as shown in the preview. */
 export type CellCorrection = {
   readonly sheet: string | null
   readonly row: number
@@ -17,7 +17,7 @@ export type CellCorrection = {
 export type Choices = {
   /** null = auto-detect. */
   readonly encoding: Encoding | null
-  /** Keyed by the titles in `Reading.columns`. */
+  /** Keyed by column title, as shown in the preview. */
   readonly columns: { readonly [header: string]: ColumnUse }
   readonly cells: readonly CellCorrection[]
   readonly dayOrder: DayOrder | null

@@ -22,7 +22,8 @@ type Candidate = {
 const SAMPLE_VALUES = 100
 const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
 const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
-const ASSIGNMENT = /^(?:static|dynamic|dhcp|reserved|both)$/i
+const ASSIGNMENT_TYPE = /^(?:static|dynamic|dhcp|reserved|both)$/i
+/** "Range" in English, German and French. */
 const RANGE_HEADER = /range|bereich|plage/i
 const NETWORK_NAME_HEADER = /^(?:subnet|network|netz)/i
 const DNS_HEADER = /dns|fqdn|hostname/
@@ -35,7 +36,7 @@ export function isAddress(cell: Cell | undefined): boolean {
   return readAddresses(cell).some(one => one.kind !== 'unclear')
 }
 
-/** @param titles '' for a column to ignore @param hasHeaders if not, every meaning is guessed from the cells */
+/** @param titles '' for a column to ignore @param hasHeaders if false, every meaning is guessed from the cells */
 export function columnsOf(
   titles: readonly string[],
   rows: readonly SheetRow[],
@@ -48,13 +49,13 @@ export function columnsOf(
     isChosen: Object.hasOwn(chosen, title),
     values: title === '' ? [] : sampleOf(rows, at),
   }))
-  const open = columns.filter(({ isChosen, values }) => !isChosen && values.length > 0)
-  for (const column of open) column.use = checkedUse(column, columns)
-  for (const column of open) column.use ??= labelledUse(column, columns)
+  const undecided = columns.filter(({ isChosen, values }) => !isChosen && values.length > 0)
+  for (const column of undecided) column.use = correctedUse(column, columns)
+  for (const column of undecided) column.use ??= useFromLabel(column, columns)
   dropRepeatedUses(columns)
-  for (const column of open) {
+  for (const column of undecided) {
     if (column.use !== null || meaningOf(column.title) !== null) continue
-    const guessed = guess(column, hasHeaders)
+    const guessed = guessFromValues(column, hasHeaders)
     if (!columns.some(({ use }) => use === guessed)) column.use = guessed
   }
   return columns.map(({ use, title }) => ({ use, title }))
@@ -77,7 +78,7 @@ const isIpv6 = (text: string) => text.includes(':') && isAddress(text)
 const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
 
 /** Corrects headers that have several meanings, such as "Subnet" above masks or "DNS" above name servers. */
-function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | null {
+function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | null {
   const { use, title, values } = column
   const hasOther = (...uses: ColumnUse[]) =>
     all.some(
@@ -87,7 +88,8 @@ function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | n
           (uses.includes('address') && isHostAddressHeader(other.title))) &&
         other.values.some(looksLikeAddress),
     )
-  // "IP range" beside a network only spells it out; beside a host, a range or network name is not the host's own.
+  // Beside a network column, "IP range" only repeats that network. Beside a host's address, a range or a network name
+  // describes the network, not the host.
   if (use === 'address' && RANGE_HEADER.test(title) && hasOther('address', 'network')) return null
   if (use === 'first' && /dhcp/i.test(title) && hasOther('address')) return null
   if (use === 'hostname' && NETWORK_NAME_HEADER.test(title) && hasOther('address')) return null
@@ -114,7 +116,8 @@ function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | n
         ? use
         : null
     case 'deviceType':
-      if (!values.every(text => ASSIGNMENT.test(text))) return use
+      // A "Type" of static or dynamic is a status. "Both" is Windows DHCP's reservation type (DHCP and BOOTP).
+      if (!values.every(text => ASSIGNMENT_TYPE.test(text))) return use
       return values.includes('Both') || all.some(other => other.use === 'status') ? null : 'status'
     case 'status':
       // A count of used or free addresses.
@@ -124,11 +127,11 @@ function checkedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | n
   }
 }
 
-/** Recognizes "iLO IP" and "iLO MAC". Repeated addresses belong to something that the rows share. */
-function labelledUse(column: Candidate, all: readonly Candidate[]): Meaning | null {
+/** Recognizes "iLO IP" and "iLO MAC". A column whose addresses repeat names a shared device, and is skipped. */
+function useFromLabel(column: Candidate, all: readonly Candidate[]): Meaning | null {
   const { title, values } = column
   const has = (meaning: Meaning) => all.some(({ use }) => use === meaning)
-  if (macLabelOf(title) !== null) return hasOwnAddress(title, all) ? 'mac' : null
+  if (macLabelOf(title) !== null) return hasMatchingAddressColumn(title, all) ? 'mac' : null
   if (!isHostAddressHeader(title)) return null
   if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
   // A list of networks names the network first, and then addresses such as its firewall's.
@@ -141,13 +144,16 @@ function isHostAddressHeader(title: string): boolean {
   return addressLabelOf(title) !== null && !isAboutOtherHost(title)
 }
 
-function hasOwnAddress(macTitle: string, all: readonly Candidate[]): boolean {
+function hasMatchingAddressColumn(macTitle: string, all: readonly Candidate[]): boolean {
   const label = macLabelOf(macTitle)
   return Boolean(label) && all.some(({ title }) => addressLabelOf(title) === label)
 }
 
-/** Of several columns with one meaning, the first that has values wins. A second name is kept as the device's. */
+/**
+ * Of several columns with one meaning, the first with values wins. A second host name column becomes the device name.
+ */
 function dropRepeatedUses(columns: readonly Candidate[]): void {
+  // Priority: has values, then mapped by the user, then a DNS name over other names.
   const rank = ({ use, title, values, isChosen }: Candidate) =>
     (values.length > 0 ? 4 : 0) +
     (isChosen ? 2 : 0) +
@@ -159,15 +165,15 @@ function dropRepeatedUses(columns: readonly Candidate[]): void {
     const { use, title, values } = column
     if (use === null || use === 'field' || use === 'none') continue
     if (use === 'network' && isNetworkList && values.length > 0 && values.every(isIpv6)) continue
-    if (use === 'mac' && hasOwnAddress(title, columns)) continue
+    if (use === 'mac' && hasMatchingAddressColumn(title, columns)) continue
     if (taken.has(use) && !(use === 'address' && values.length > 0))
       column.use = use === 'hostname' && !hasDevice && !taken.has('device') ? 'device' : null
     if (column.use !== null) taken.add(column.use)
   }
 }
 
-/** Under an unknown header among known ones, only MAC addresses are unmistakable. */
-function guess({ title, values }: Candidate, hasHeaders: boolean): Meaning | null {
+/** If the table has known headers, a column with an unknown one is only recognized when it holds MAC addresses. */
+function guessFromValues({ title, values }: Candidate, hasHeaders: boolean): Meaning | null {
   if (mostly(values, text => MAC.test(text))) return 'mac'
   if (hasHeaders) return null
   if (mostly(values, isDottedMask)) return 'mask'

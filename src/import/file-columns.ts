@@ -5,24 +5,24 @@ import { type SheetRow, textOf } from './sheet.js'
 /** `use` is null if the column is unrecognized or has no matching field; it is then skipped. */
 export type FileColumn = { readonly title: string; use: ColumnUse | null }
 
-/** Columns shown in the preview. Further ones are still listed if they are skipped. */
+/** Maximum number of columns in the preview. Skipped columns beyond it are still named in `leftOut`. */
 const SHOWN_MAX = 40
 const SHOWN_CHARACTERS_MAX = 200
 
 export class FileColumns {
   readonly all: FileColumn[] = []
-  readonly #places = new Map<string, number>()
+  readonly #indexByTitle = new Map<string, number>()
 
   /** @returns its index in `all` */
   add(title: string, use: ColumnUse | null): number {
-    const known = this.#places.get(title)
-    if (known === undefined) {
-      this.#places.set(title, this.all.length)
+    const existingIndex = this.#indexByTitle.get(title)
+    if (existingIndex === undefined) {
+      this.#indexByTitle.set(title, this.all.length)
       return this.all.push({ title, use }) - 1
     }
-    const column = this.all[known] as FileColumn
+    const column = this.all[existingIndex] as FileColumn
     column.use ??= use
-    return known
+    return existingIndex
   }
 
   get shown(): readonly FileColumn[] {
@@ -34,7 +34,7 @@ export class FileColumns {
   }
 }
 
-/** A row's cells in the file's column order. @param places each cell's column index; -1 if it has no header */
+/** A row's cells in the order of `FileColumns.all`. @param places each cell's index there; -1 if it has no header */
 export function shownCells({ cells }: SheetRow, places: readonly number[]): string[] {
   const shown: string[] = []
   for (const [at, place] of places.entries())

@@ -35,13 +35,14 @@ type TextFields = {
   readonly customFields?: Fields
 }
 
-export function fitted<One extends Item>(
-  item: One,
-): { readonly item: One; readonly notes: string[] } {
+/** A copy of the item whose texts fit the stored fields, with a note for each change. */
+export function fitted<ItemType extends Item>(
+  item: ItemType,
+): { readonly item: ItemType; readonly notes: string[] } {
   const notes: string[] = []
   const input = item as TextFields
   const fit: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
-  let description = lines(input.description ?? null)
+  let description = cleanMultiline(input.description ?? null)
   if (typeof input.hostname === 'string') {
     const hostname = input.hostname.trim()
     if (hostname.length <= HOSTNAME_MAX && HOSTNAME.test(hostname)) fit.hostname = hostname
@@ -54,37 +55,42 @@ export function fitted<One extends Item>(
     }
   }
   if (input.description !== undefined || description !== null)
-    fit.description = cut('description', description, DESCRIPTION_MAX, notes)
-  if (input.owner !== undefined) fit.owner = cut('owner', line(input.owner), OWNER_MAX, notes)
+    fit.description = truncate('description', description, DESCRIPTION_MAX, notes)
+  if (input.owner !== undefined)
+    fit.owner = truncate('owner', cleanLine(input.owner), OWNER_MAX, notes)
   if (input.location !== undefined)
-    fit.location = cut('location', line(input.location), LOCATION_MAX, notes)
+    fit.location = truncate('location', cleanLine(input.location), LOCATION_MAX, notes)
   if (input.deviceType !== undefined)
-    fit.deviceType = cut('device type', line(input.deviceType), DEVICE_TYPE_MAX, notes)
+    fit.deviceType = truncate('device type', cleanLine(input.deviceType), DEVICE_TYPE_MAX, notes)
   if (input.tags !== undefined) fit.tags = fitTags(input.tags)
   if (input.customFields !== undefined) fit.customFields = fitFields(input.customFields, notes)
-  if (typeof input.vrf === 'string') fit.vrf = cut('VRF', line(input.vrf), NAME_MAX, notes)
+  if (typeof input.vrf === 'string')
+    fit.vrf = truncate('VRF', cleanLine(input.vrf), NAME_MAX, notes)
   if (typeof input.holder === 'string')
-    fit.holder = cut('owner', line(input.holder), OWNER_MAX, notes)
-  if (typeof input.title === 'string') fit.title = cut('title', line(input.title), NAME_MAX, notes)
+    fit.holder = truncate('owner', cleanLine(input.holder), OWNER_MAX, notes)
+  if (typeof input.title === 'string')
+    fit.title = truncate('title', cleanLine(input.title), NAME_MAX, notes)
   if (typeof input.name === 'string')
-    fit.name = cut('name', line(input.name), NAME_MAX, notes) ?? ''
+    fit.name = truncate('name', cleanLine(input.name), NAME_MAX, notes) ?? ''
   return { item: { ...item, ...fit }, notes }
 }
 
 function fitTags(tags: readonly string[]): string[] {
   if (tags.length === 0) return []
-  const cleaned = tags.map(tag => (line(tag) ?? '').slice(0, TAG_MAX)).filter(tag => tag !== '')
+  const cleaned = tags
+    .map(tag => (cleanLine(tag) ?? '').slice(0, TAG_MAX))
+    .filter(tag => tag !== '')
   return [...new Set(cleaned)].slice(0, TAGS_MAX)
 }
 
 function fitFields(fields: Fields, notes: string[]): Fields {
-  const given = Object.entries(fields)
-  if (given.length === 0) return fields
-  if (given.length > FIELDS_MAX) notes.push(`custom fields beyond ${FIELDS_MAX} are left out`)
-  const fit = given.slice(0, FIELDS_MAX).map(([name, value]) => {
-    const shortName = (line(name) ?? 'field').slice(0, FIELD_NAME_MAX)
+  const entries = Object.entries(fields)
+  if (entries.length === 0) return fields
+  if (entries.length > FIELDS_MAX) notes.push(`custom fields beyond ${FIELDS_MAX} are left out`)
+  const fit = entries.slice(0, FIELDS_MAX).map(([name, value]) => {
+    const shortName = (cleanLine(name) ?? 'field').slice(0, FIELD_NAME_MAX)
     if (typeof value !== 'string') return [shortName, value] as const
-    return [shortName, cut(shortName, line(value), FIELD_VALUE_MAX, notes) ?? ''] as const
+    return [shortName, truncate(shortName, cleanLine(value), FIELD_VALUE_MAX, notes) ?? ''] as const
   })
   return Object.fromEntries(fit.filter(([, value]) => value !== ''))
 }
@@ -95,12 +101,13 @@ export function joined(first: string | null, second: string | null): string | nu
   return `${first}\n${second}`
 }
 
+/** Shortens a text for quoting in a message. */
 export function short(text: string): string {
-  const plain = line(text) ?? ''
+  const plain = cleanLine(text) ?? ''
   return plain.length > 60 ? `${plain.slice(0, 60)}…` : plain
 }
 
-function cut(what: string, text: string | null, max: number, notes: string[]): string | null {
+function truncate(what: string, text: string | null, max: number, notes: string[]): string | null {
   if (text === null || text.length <= max) return text
   notes.push(`the ${what} is cut at ${max} characters`)
   // Do not leave half a surrogate pair.
@@ -108,7 +115,7 @@ function cut(what: string, text: string | null, max: number, notes: string[]): s
 }
 
 /** Collapses text to one line, without control characters or lone surrogates. */
-function line(text: string | null): string | null {
+function cleanLine(text: string | null): string | null {
   if (text !== null && CLEAN.test(text)) return text
   return (
     text
@@ -118,7 +125,8 @@ function line(text: string | null): string | null {
   )
 }
 
-function lines(text: string | null): string | null {
+/** Like `cleanLine`, but keeps line breaks and tabs. */
+function cleanMultiline(text: string | null): string | null {
   if (text !== null && CLEAN.test(text)) return text
   return (
     text

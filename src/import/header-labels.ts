@@ -33,6 +33,8 @@ function labelOf(header: string, keywords: ReadonlySet<string>): string | null {
 /** Splits `mgmt_ip`, `PrivateIpAddress`, `IP2` and `管理IP` into lowercase words. */
 function wordsOf(header: string): string[] {
   if (header.length > HEADER_CHARACTERS_MAX) return []
+  // Insert spaces before and after "IP" and "MAC" in camel case, and before a number (except the 4 and 6 of IP4 and
+  // IP6).
   const spaced = header
     .normalize('NFKC')
     .replace(/(?<=[a-z]|\p{Lo})(?=I[Pp]|M(?:AC|ac))|(?<=I[Pp]|MAC)(?=[A-Z][a-z])/gu, ' ')

@@ -81,10 +81,10 @@ const meanings: ReadonlyMap<string, Meaning> = new Map(
   ),
 )
 
-/** In the order they are offered to the user. */
+/** All meanings, in the order they are offered to the user. */
 export const meaningNames = Object.keys(words) as readonly Meaning[]
 
-/** Key columns: a header row must have at least one. */
+/** Meanings that identify what a table lists; a header row must have at least one. */
 export const keyMeanings: ReadonlySet<Meaning> = new Set([
   'address',
   'first',

@@ -2,9 +2,9 @@
 
 /** Maximum uncompressed size of a workbook. */
 export const UNPACKED_BYTES_MAX = 256 * 1024 * 1024
-/** A million addresses, and their networks. */
+/** Enough for a million addresses and their networks. */
 export const ROWS_MAX = 1_100_000
-/** Limit for rows other than single addresses, which a plan keeps uncompressed in memory. */
+/** Limit for rows other than single addresses, as the planner keeps those uncompressed in memory. */
 export const OTHER_ROWS_MAX = 100_000
 /** Rows per sheet, including trailing empty ones. */
 export const SHEET_ROWS_MAX = 200_000

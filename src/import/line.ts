@@ -9,7 +9,7 @@ import { wordOf } from './words.js'
 
 /** Other programs' names for the default VRF. */
 const defaultVrfNames: ReadonlySet<string> = new Set(['global', 'default'])
-const yes: ReadonlySet<string> = new Set(
+const yesWords: ReadonlySet<string> = new Set(
   'yes y ja j true wahr vrai 1 x ✓ ✔ oui sí si sì sim 是'.split(' '),
 )
 
@@ -17,7 +17,7 @@ const yes: ReadonlySet<string> = new Set(
 const phpipamHeaders: ReadonlySet<string> = new Set(['ipstate', 'tag'])
 
 /** Columns in which a vertically merged cell applies to every row it spans. */
-const shared: ReadonlySet<Meaning> = new Set([
+const mergeableMeanings: ReadonlySet<Meaning> = new Set([
   'network',
   'mask',
   'vlan',
@@ -34,7 +34,7 @@ export function vrfOf(name: string): string | null {
 
 export class Columns {
   readonly all: readonly Column[]
-  readonly #at: ReadonlyMap<string, number>
+  readonly #indexByUse: ReadonlyMap<string, number>
   /** Columns that become custom fields. */
   readonly fields: readonly (readonly [title: string, at: number])[]
   /** phpIPAM exports HTML-escape their text, list only used addresses, and mostly leave the status empty. */
@@ -43,7 +43,8 @@ export class Columns {
   constructor(columns: readonly Column[]) {
     this.all = columns
     const known = columns.map(({ use }, at) => [use ?? 'none', at] as const)
-    this.#at = new Map(known.reverse())
+    // Reversed, so that the first column with each use wins.
+    this.#indexByUse = new Map(known.reverse())
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
     const isPhpipamStatus = ({ use, title }: Column) =>
       use === 'status' && phpipamHeaders.has(simplified(title))
@@ -51,15 +52,16 @@ export class Columns {
   }
 
   has(meaning: Meaning): boolean {
-    return this.#at.has(meaning)
+    return this.#indexByUse.has(meaning)
   }
 
   titleOf(meaning: Meaning): string {
     return this.all[this.at(meaning)]?.title ?? ''
   }
 
+  /** The index of the column with this meaning, or -1. */
   at(meaning: Meaning): number {
-    return this.#at.get(meaning) ?? -1
+    return this.#indexByUse.get(meaning) ?? -1
   }
 }
 
@@ -78,7 +80,9 @@ export class Line {
   cell(meaning: Meaning): Cell {
     const at = this.columns.at(meaning)
     const cell = this.source.cells[at] ?? null
-    return cell === null && shared.has(meaning) ? (this.source.above?.get(at) ?? null) : cell
+    return cell === null && mergeableMeanings.has(meaning)
+      ? (this.source.above?.get(at) ?? null)
+      : cell
   }
 
   get customFields(): Fields {
@@ -101,12 +105,14 @@ export class Line {
     return text
   }
 
+  /** Like `text`, but returns null instead of ''. */
   maybe(meaning: Meaning): string | null {
     return this.text(meaning) || null
   }
 
+  /** Whether the cell says yes, in any known language. */
   is(meaning: Meaning): boolean {
-    return this.columns.has(meaning) && yes.has(wordOf(this.text(meaning)))
+    return this.columns.has(meaning) && yesWords.has(wordOf(this.text(meaning)))
   }
 
   get status(): Status | null {
@@ -138,6 +144,7 @@ const entities: { readonly [name: string]: string } = {
   '#39': "'",
 }
 
+/** Decodes the HTML entities that phpIPAM writes. */
 export function unescaped(text: string): string {
   return text.replace(/&(#?\w+);/g, (whole, name: string) => entities[name] ?? whole)
 }

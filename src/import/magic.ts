@@ -7,6 +7,7 @@ const SHEET_IN_TEXT =
 export function workbookKindOf(bytes: Buffer): 'xlsx' | 'xls' | 'html' | null {
   if (bytes.subarray(0, 4).equals(Buffer.from('PK\x03\x04', 'latin1'))) return 'xlsx'
   if (bytes.subarray(0, 8).equals(Buffer.from('d0cf11e0a1b11ae1', 'hex'))) return 'xls'
+  // The replace strips a byte order mark.
   const start = bytes
     .subarray(0, 1000)
     .toString('latin1')

@@ -3,6 +3,7 @@ import { meaningOf, simplified } from './header-words.js'
 import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
 
 const HEAD_ROWS_MAX = 20
+/** `Octet 1`, `1st octet`, `Oktett1`, `Byte 1` or `IP1`, after normalization. */
 const OCTET_HEADER = /^(?:ip)?(?:\d(?:st|nd|rd|th)?)?(?:o[ck]t(?:ett?o?)?|byte|ip)\d?$/
 
 /** @returns the same rows if there are no such columns */

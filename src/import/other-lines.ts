@@ -17,6 +17,7 @@ import { readShortAddress } from './short-address.js'
 import type { Status } from './status-words.js'
 import { isTotal } from './words.js'
 
+/** The row's description and comment, joined. */
 export function describe(line: Line): string | null {
   return joined(line.maybe('description'), line.maybe('comment'))
 }
@@ -27,12 +28,12 @@ const implied: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 /** Values with no matching field are kept as tags, so that nothing is lost. */
 export function tagsOf(line: Line): string[] {
   const { status } = line
-  const kept = implied.has(status) ? null : (status ?? line.maybe('status'))
+  const statusTag = implied.has(status) ? null : (status ?? line.maybe('status'))
   const role = line.maybe('role')
   const section = line.maybe('section')
   return [
     ...line.tags,
-    ...(kept === null ? [] : [`status=${kept}`]),
+    ...(statusTag === null ? [] : [`status=${statusTag}`]),
     ...(role === null ? [] : [`role=${role}`]),
     ...(section === null ? [] : [`section=${section}`]),
   ]
@@ -136,14 +137,15 @@ export function readRangeLine(line: Line, rows: Rows): void {
   const network = networkOf(line)
   const range = rangeIn(line, network)
   if (network !== null) {
-    const isOnlyNetwork = range.kind === 'range' && isWhole(network, range.first, range.last)
+    const isOnlyNetwork =
+      range.kind === 'range' && spansWholeNetwork(network, range.first, range.last)
     if (isOnlyNetwork || listsNetworks(line))
       addNetwork(line, { kind: 'network', cidr: network }, rows)
     else rows.network(row, { vrf, cidr: network, location: line.maybe('location') })
     if (isOnlyNetwork) return
   }
   const isDhcp = /dhcp/i.test(line.columns.titleOf('first'))
-  const facts = {
+  const common = {
     vrf,
     description: isDhcp && network !== null ? 'DHCP' : nameAndDescription(line),
     owner: line.maybe('owner'),
@@ -153,14 +155,14 @@ export function readRangeLine(line: Line, rows: Rows): void {
   }
   if (range.kind === 'range') {
     const { first, last, prefixLength } = range
-    rows.range(row, { ...facts, first, last, prefixLength })
+    rows.range(row, { ...common, first, last, prefixLength })
   } else if (range.kind === 'address')
-    rows.address(row, { ...facts, ip: range.ip, prefixLength: range.prefixLength })
+    rows.address(row, { ...common, ip: range.ip, prefixLength: range.prefixLength })
   else if (range.kind === 'unclear')
     rows.skip(row, 'range', short(`${line.text('first')}-${line.text('last')}`), range)
 }
 
-/** A list of networks with their DHCP ranges has columns that a list of ranges does not. */
+/** Whether the table lists networks with their DHCP ranges, not just ranges, judging by its columns. */
 function listsNetworks({ columns }: Line): boolean {
   return (
     columns.has('gateway') ||
@@ -182,8 +184,8 @@ function rangeIn(line: Line, network: string | null): ParsedAddressCell {
   return abbreviated?.kind === 'range' ? abbreviated : refusal('one of its ends is not an address')
 }
 
-/** Whether the range spans the whole network; network lists may show the first and last address, or usable address. */
-function isWhole(network: string, from: string, to: string): boolean {
+/** Whether the range covers the whole network, with or without its network and broadcast addresses. */
+function spansWholeNetwork(network: string, from: string, to: string): boolean {
   const cidr = parseCidr(network)
   if ('reason' in cidr) return false
   return [networkRange(cidr), usableRange(cidr)].some(

@@ -33,7 +33,7 @@ export class RowPacker {
   }
 }
 
-/** Rows are numbered from 0 on, in the order in which they were read. */
+/** Rows are indexed from 0, in the order in which they were read. */
 export class PackedRows {
   readonly #batches: readonly RowBatch[]
   #unpacked: { readonly batch: number; readonly lines: readonly string[] } | null = null
@@ -51,10 +51,10 @@ export class PackedRows {
     for (const batch of this.#batches.keys()) yield* this.#rowsOf(batch)
   }
 
-  /** Batches without such a row are not unpacked. */
+  /** The rows with an item of one of these types. Batches that have none are not unpacked. */
   *ofType(...types: Item['type'][]): Generator<readonly [at: number, row: WantedRow]> {
-    for (const [batch, { types: inside }] of this.#batches.entries()) {
-      if (!inside.some(type => types.includes(type))) continue
+    for (const [batch, { types: batchTypes }] of this.#batches.entries()) {
+      if (!batchTypes.some(type => types.includes(type))) continue
       for (const [at, row] of this.#rowsOf(batch))
         if ('item' in row && types.includes(row.item.type)) yield [at, row]
     }

@@ -22,24 +22,24 @@ export type Reading = {
   readonly columns: readonly FileColumn[]
 }
 
-/** @param take gets each row as it is read @throws FileRefused */
-export function readFile(bytes: Buffer, choices: Choices, take: (row: ReadRow) => void): Reading {
+/** @param onRow called with each row as it is read @throws FileRefused */
+export function readFile(bytes: Buffer, choices: Choices, onRow: (row: ReadRow) => void): Reading {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
-  const foreign = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
-  if (foreign !== undefined)
-    throw new FileRefused('file-unknown', `This is ${foreign.name}, whatever its name says.`)
-  const rows = new Rows(choices, take)
+  const unsupported = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
+  if (unsupported !== undefined)
+    throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
+  const rows = new Rows(choices, onRow)
   const workbook = workbookKindOf(bytes)
   if (workbook !== null) {
     const sheets = readWorkbook(bytes)
-    const isOwn = sheets.length > 0 && sheets.every(sheet => isOwnTable(sheet.rows))
-    if (isOwn) readOwnTables(sheets, rows)
+    const isIpamExport = sheets.length > 0 && sheets.every(sheet => isOwnTable(sheet.rows))
+    if (isIpamExport) readOwnTables(sheets, rows)
     else readTables(sheets, rows)
-    return readingOf(isOwn ? ownTable.kind : workbook, null, rows)
+    return readingOf(isIpamExport ? ownTable.kind : workbook, null, rows)
   }
   const text = decode(bytes, choices.encoding)
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
-  noteGuess(text, rows)
+  noteGuessedEncoding(text, rows)
   return readingOf(readText(text.text, rows), text.encoding, rows)
 }
 
@@ -48,12 +48,12 @@ function readingOf(kind: string, encoding: Encoding | null, rows: Rows): Reading
   const { columns, notes } = rows
   if (columns.leftOut.length > 0 && rows.count > 0)
     notes.push(`Columns that are left out: ${columns.leftOut.join(', ')}.`)
-  checkFound(rows)
+  requireRows(rows)
   return { kind, encoding, notes, columns: columns.shown }
 }
 
 /** @throws FileRefused if the file yielded no rows */
-function checkFound({ count, notes }: Rows): void {
+function requireRows({ count, notes }: Rows): void {
   if (count > 0) return
   const why = notes.at(-1) ?? 'There are only headers in it.'
   throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
@@ -66,13 +66,14 @@ function readText(text: string, rows: Rows): string {
     return format.kind
   }
   const sheet = readSeparated(text)
-  const own = tableFormats.find(({ isIt }) => isIt(sheet.rows))
-  if (own === undefined) readTables([sheet], rows)
-  else own.read(sheet.rows, rows)
-  return own?.kind ?? 'table'
+  const tableFormat = tableFormats.find(({ isIt }) => isIt(sheet.rows))
+  if (tableFormat === undefined) readTables([sheet], rows)
+  else tableFormat.read(sheet.rows, rows)
+  return tableFormat?.kind ?? 'table'
 }
 
-function noteGuess({ text, encoding, guessed }: Text, rows: Rows): void {
+/** If the encoding was guessed, quotes some non-ASCII text so that the user can check it. */
+function noteGuessedEncoding({ text, encoding, guessed }: Text, rows: Rows): void {
   const sample = guessed
     ? /[^;,\t|"\n]{0,20}[^\p{ASCII}][^;,\t|"\n]{0,20}/u.exec(text)?.[0].trim()
     : undefined

@@ -18,20 +18,20 @@ export async function readInThread(
   choices: Choices = noChoices,
   msMax = READING_MS_MAX,
 ): Promise<Reading & { readonly rows: PackedRows }> {
-  const order: ReadOrder = { bytes, choices }
-  const worker = startWorker(ENTRY, order, { maxOldGenerationSizeMb: HEAP_MB_MAX })
+  const request: ReadOrder = { bytes, choices }
+  const worker = startWorker(ENTRY, request, { maxOldGenerationSizeMb: HEAP_MB_MAX })
   const failed = new AbortController()
   const endedEarly = new Error('The thread that reads the file ended too early.')
   worker.on('error', error => failed.abort(asRefusal(error)))
   worker.on('exit', () => failed.abort(endedEarly))
   try {
-    const within = async <Answer>(ms: number): Promise<Answer> => {
+    const nextMessageWithin = async <Answer>(ms: number): Promise<Answer> => {
       const timer = setTimeout(() => failed.abort(tooSlow()), ms)
-      return answerOf<Answer>(worker, failed.signal).finally(() => clearTimeout(timer))
+      return nextMessage<Answer>(worker, failed.signal).finally(() => clearTimeout(timer))
     }
     // Wait for startup separately, so that it does not count against the file's time limit.
-    await within(START_MS_MAX)
-    const answer = await within<ReadAnswer>(msMax)
+    await nextMessageWithin(START_MS_MAX)
+    const answer = await nextMessageWithin<ReadAnswer>(msMax)
     if ('reason' in answer) throw new FileRefused(answer.reason, answer.message)
     return { ...answer.reading, rows: new PackedRows(answer.batches) }
   } finally {
@@ -40,7 +40,7 @@ export async function readInThread(
 }
 
 /** Requests the worker's next message. @throws the signal's reason */
-async function answerOf<Answer>(worker: Worker, signal: AbortSignal): Promise<Answer> {
+async function nextMessage<Answer>(worker: Worker, signal: AbortSignal): Promise<Answer> {
   try {
     const answer = once(worker, 'message', { signal })
     worker.postMessage('next')

@@ -18,7 +18,7 @@ export class FileRefused extends Error {
   }
 }
 
-/** @param what such as: has more than 10 rows */
+/** @param what completes "The file …", e.g. `has more than 10 rows` */
 export function tooLarge(what: string): FileRefused {
   return new FileRefused('file-too-large', `The file ${what}; send it in parts.`)
 }

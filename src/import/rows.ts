@@ -116,6 +116,7 @@ export type NumberItem = {
   readonly description: string | null
   readonly owner: string | null
 } & ItemDetails
+/** Something that a row asks to import. */
 export type Item =
   | VrfItem
   | NetworkItem
@@ -130,7 +131,9 @@ export type Item =
 
 /** `row` is 1-based, as shown in a spreadsheet or editor. */
 export type Place = { readonly row: number; readonly sheet: string | null }
+/** A row that asks for an item to be imported, with the parser's notes on it. */
 export type Wanted = Place & { readonly item: Item; readonly notes: readonly string[] }
+/** A row that is not imported: `left-out` if that is harmless, `refused` if it is an error. */
 export type SkippedRow = Place & {
   readonly result: 'left-out' | 'refused'
   readonly type: RowType
@@ -138,9 +141,9 @@ export type SkippedRow = Place & {
   readonly reason: string
 }
 /** The row's original cells; null if it is not from a table. */
-type Shown = { cells: readonly string[] | null }
-export type WantedRow = Wanted & Shown
-export type ReadRow = WantedRow | (SkippedRow & Shown)
+type OriginalCells = { cells: readonly string[] | null }
+export type WantedRow = Wanted & OriginalCells
+export type ReadRow = WantedRow | (SkippedRow & OriginalCells)
 
 export const emptyNetwork = {
   type: 'network',
@@ -186,17 +189,17 @@ const emptyRange = {
 
 const NOTES_MAX = 100
 /** The reason given for skipping a lease when lease import is off. */
-const LEASE = 'a DHCP lease; leases are imported only on request'
+const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
 
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class Rows {
   count = 0
   #otherCount = 0
-  /** About the file as a whole. */
+  /** Notes about the file as a whole. */
   readonly notes: string[] = []
   readonly columns = new FileColumns()
   sheet: string | null = null
-  /** The cells of the file that are shown beside a row. */
+  /** Returns a row's original cells for the preview; set by the table reader. */
   cellsOf: (row: number) => readonly string[] | null = () => null
 
   constructor(
@@ -227,9 +230,9 @@ export class Rows {
     notes?: readonly string[],
   ): void {
     const { leases, nowMs } = this.choices
-    const isOver = fields.expiresMs !== null && fields.expiresMs <= nowMs
-    if (!leases) this.leaveOut(row, 'address', fields.ip, LEASE)
-    else if (isOver) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
+    const isExpired = fields.expiresMs !== null && fields.expiresMs <= nowMs
+    if (!leases) this.leaveOut(row, 'address', fields.ip, LEASES_OFF_REASON)
+    else if (isExpired) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
     else this.address(row, { tags: ['status=dhcp'], ...fields }, notes)
   }
 
@@ -265,12 +268,12 @@ export class Rows {
     this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
   }
 
-  /** Adds a note that a file may give rise to many times; only the first ones are kept. */
+  /** Adds a note of a kind that can repeat many times; dropped once there are NOTES_MAX notes. */
   note(text: string): void {
     if (this.notes.length < NOTES_MAX) this.notes.push(text)
   }
 
-  /** Says that a configuration includes another file. @param row null if unknown */
+  /** Notes that a configuration file includes another file. @param row null if unknown */
   noteInclude(row: number | null, file: string): void {
     const where = row === null ? '' : `Row ${row}: `
     this.note(`${where}${short(file)} is an included file; import it separately.`)

@@ -8,22 +8,22 @@ import type { Sheet, SheetRow } from './sheet.js'
 const separators = [',', ';', '\t', '|'] as const
 /** Sample size for delimiter detection. */
 const SAMPLE_CHARACTERS = 64 * 1024
-/** What Excel and PowerShell write above a table. */
-const ABOVE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
+/** The line that Excel (`sep=;`) or PowerShell (`#TYPE …`) writes above a table. */
+const PREAMBLE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
 
 /** @throws FileRefused */
 export function readSeparated(text: string): Sheet {
   const start = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
-  const above = ABOVE.exec(text.slice(start + 1))
+  const preamble = PREAMBLE.exec(text.slice(start + 1))
   // Leave an empty line in its place to preserve row numbers.
-  const rest = above === null ? text : `\n${text.slice(start + 1 + above[0].length)}`
-  const skipped = above === null ? 0 : text.slice(0, start + 1).split('\n').length - 1
-  const separator = above?.[1] ?? separatorOf(rest)
-  const rows = separator === null ? (readAligned(rest) ?? readSpaced(rest)) : null
-  const read = rows ?? split(rest, separator ?? ',')
+  const body = preamble === null ? text : `\n${text.slice(start + 1 + preamble[0].length)}`
+  const skipped = preamble === null ? 0 : text.slice(0, start + 1).split('\n').length - 1
+  const separator = preamble?.[1] ?? separatorOf(body)
+  const rows = separator === null ? (readAligned(body) ?? readSpaced(body)) : null
+  const parsedRows = rows ?? split(body, separator ?? ',')
   return {
     name: null,
-    rows: skipped === 0 ? read : read.map(one => ({ ...one, row: one.row + skipped })),
+    rows: skipped === 0 ? parsedRows : parsedRows.map(one => ({ ...one, row: one.row + skipped })),
   }
 }
 
@@ -34,14 +34,14 @@ function separatorOf(text: string): string | null {
   let best: string | null = null
   let bestScore = 0
   for (const separator of separators) {
-    const score = agreement(sample, separator)
+    const score = consistencyScore(sample, separator)
     if (score > bestScore) [best, bestScore] = [separator, score]
   }
   return best
 }
 
 /** The number of rows that have the most common cell count, ignoring single-cell rows. */
-function agreement(sample: string, separator: string): number {
+function consistencyScore(sample: string, separator: string): number {
   if (!sample.includes(separator)) return 0
   const counts = new Map<number, number>()
   for (const { cells } of splitSample(sample, separator)) {
@@ -76,7 +76,10 @@ function split(text: string, separator: string): SheetRow[] {
       to: ROWS_MAX + 1,
     })
   } catch (error) {
-    throw new FileRefused('file-not-readable', `The table cannot be read: ${why(error)}.`)
+    throw new FileRefused(
+      'file-not-readable',
+      `The table cannot be read: ${describeParseError(error)}.`,
+    )
   }
   if (records.length > ROWS_MAX) throw tooManyRows()
   return records.map((cells, at) => {
@@ -95,7 +98,7 @@ function lineCount(text: string): number {
 
 const tooManyRows = () => tooLarge(`has more than ${ROWS_MAX} rows`)
 
-function why(error: unknown): string {
+function describeParseError(error: unknown): string {
   const { code, lines } = error as { code?: string; lines?: number }
   if (code === 'CSV_QUOTE_NOT_CLOSED') return `a quote that opens in line ${lines} is never closed`
   return (error as Error).message.replace(/\.$/, '')

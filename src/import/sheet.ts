@@ -17,27 +17,29 @@ export type SheetRow = {
 }
 
 /** Placeholders that mean "empty". */
-const nothing: ReadonlySet<string> = new Set(
+const placeholders: ReadonlySet<string> = new Set(
   ' na n/a n.a #n/a [n/a] [n/s] none null nil undefined <empty> k.a n.v kein keine aucun aucune ninguno ninguna nessuno 无 ?'.split(
     ' ',
   ),
 )
 
-const NOTHING_CHARACTERS_MAX = 12
+const PLACEHOLDER_CHARACTERS_MAX = 12
 
+/** Whether the text is a placeholder for "empty", such as `-` or `n/a`. */
 export function isNothing(text: string): boolean {
-  if (text.length > NOTHING_CHARACTERS_MAX) return false
-  return /^[-–—_=:]*$/.test(text) || nothing.has(wordOf(text))
+  if (text.length > PLACEHOLDER_CHARACTERS_MAX) return false
+  return /^[-–—_=:]*$/.test(text) || placeholders.has(wordOf(text))
 }
 
+/** Non-breaking and zero-width spaces. */
 const BLANKS = /[\u00a0\u202f\u200b\ufeff]/g
-const WRAPPED = /^['=]/
+const ESCAPED = /^['=]/
 
 /** The trimmed text; '' for an empty cell or a placeholder. */
 export function textOf(cell: Cell | undefined): string {
   if (typeof cell === 'string') {
     const text = cell.replace(BLANKS, ' ').trim()
-    const bare = WRAPPED.test(text) ? unwrapped(text) : text
+    const bare = ESCAPED.test(text) ? unwrapped(text) : text
     return isNothing(bare) ? '' : bare
   }
   if (cell === null || cell === undefined) return ''

@@ -1,4 +1,4 @@
-// Finds tables that share their rows because they stand next to each other.
+// Finds tables that are placed side by side in a sheet, and therefore share their rows.
 import { keyMeanings, type Meaning, meaningOf, simplified } from './header-words.js'
 import { type SheetRow, textOf } from './sheet.js'
 
@@ -17,9 +17,9 @@ export function spansOf({ cells }: SheetRow): readonly Span[] {
     titles.slice(start, starts[n + 1]).filter(title => title !== ''),
   )
   const areTables = headers.every(
-    (own, n) =>
-      own.some(title => keyMeanings.has(meaningOf(title) as Meaning)) &&
-      (own.join() === headers[0]?.join() || titles[(starts[n] ?? 0) - 1] === ''),
+    (tableHeaders, n) =>
+      tableHeaders.some(title => keyMeanings.has(meaningOf(title) as Meaning)) &&
+      (tableHeaders.join() === headers[0]?.join() || titles[(starts[n] ?? 0) - 1] === ''),
   )
   if (!areTables) return WHOLE
   return starts.map((start, n) => ({
@@ -28,12 +28,15 @@ export function spansOf({ cells }: SheetRow): readonly Span[] {
   }))
 }
 
-/** A table with nothing above it continues the one to its left, and shares its titles. */
+/**
+ * The title rows of each table. A table without titles continues the table to its left, and shares that one's titles.
+ */
 export function titlesBySpan(titles: readonly SheetRow[], spans: readonly Span[]): SheetRow[][] {
   let previous: SheetRow[] = []
   return spans.map(({ start, end }) => {
-    const own = titles.map(({ row, cells }) => ({ row, cells: cells.slice(start, end) }))
-    if (own.some(({ cells }) => cells.some(cell => textOf(cell) !== ''))) previous = own
+    const spanTitles = titles.map(({ row, cells }) => ({ row, cells: cells.slice(start, end) }))
+    if (spanTitles.some(({ cells }) => cells.some(cell => textOf(cell) !== '')))
+      previous = spanTitles
     return previous
   })
 }

@@ -32,17 +32,18 @@ const statuses: ReadonlyMap<string, Status> = new Map(
   ),
 )
 
-/** These answer a question such as "In use?", and say nothing about an address in other columns. */
-const answers: ReadonlySet<string> = new Set(
+/** Yes/no words. They give a status only under a header such as "In use?", not in other columns. */
+const yesNoWords: ReadonlySet<string> = new Set(
   'yes true wahr x ✓ ✔ ja oui 是 no false falsch nein non 否'.split(' '),
 )
+/** A word, optionally surrounded by dashes, asterisks or brackets. */
 const DECORATED_WORD = /^[-–*<([ ]{0,5}(\p{L}[\p{L} ]{0,14}?)[-–*>)\].! ]{0,5}$/u
 
 /** Recognizes a status written in place of a name: `free`, `(spare)`, `-- reserviert --`. */
 export function placeholderOf(text: string): 'free' | 'reserved' | null {
   const word = DECORATED_WORD.exec(text)?.[1]
   const status =
-    word === undefined || answers.has(wordOf(word)) || wordOf(word) === 'open'
+    word === undefined || yesNoWords.has(wordOf(word)) || wordOf(word) === 'open'
       ? null
       : statusOf(word)
   return status === 'free' || status === 'reserved' ? status : null
@@ -51,7 +52,7 @@ export function placeholderOf(text: string): 'free' | 'reserved' | null {
 /** Under a header such as "Free", yes means free and no means used. */
 export function statusUnder(header: string, text: string): Status | null {
   const status = statusOf(text)
-  if (!answers.has(wordOf(text)) || statusOf(header.replace('?', '')) !== 'free') return status
+  if (!yesNoWords.has(wordOf(text)) || statusOf(header.replace('?', '')) !== 'free') return status
   return status === 'free' ? 'used' : 'free'
 }
 

@@ -19,37 +19,40 @@ import type { Sheet, SheetRow } from './sheet.js'
 import { firstAtOrAfter } from './sorted.js'
 import { networkInSheetName, readTitles } from './titles.js'
 
-type Subject = {
+type TableKind = {
   readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
   /** The columns imported for this kind of table; others are skipped. */
   readonly keeps: ReadonlySet<string>
 }
 
-const always = 'description comment owner vrf tags status role hostname field'
-const subjectOf = (is: Subject['is'], keeps: string): Subject => ({
+const commonColumns = 'description comment owner vrf tags status role hostname field'
+const tableKind = (is: TableKind['is'], keeps: string): TableKind => ({
   is,
   keeps: new Set(keeps.split(' ')),
 })
 /** The first of these columns found in a table determines its kind. */
-const subjects: readonly (readonly [Meaning, Subject])[] = [
+const tableKinds: readonly (readonly [Meaning, TableKind])[] = [
   [
     'first',
-    subjectOf('range', `first last network mask gateway vlan vlanName location section ${always}`),
+    tableKind(
+      'range',
+      `first last network mask gateway vlan vlanName location section ${commonColumns}`,
+    ),
   ],
   [
     'address',
-    subjectOf(
+    tableKind(
       'address',
-      `address last network mask mac clientId gateway isGateway location deviceType device interface port expires vlan ${always}`,
+      `address last network mask mac clientId gateway isGateway location deviceType device interface port expires vlan ${commonColumns}`,
     ),
   ],
   [
     'network',
-    subjectOf('network', `network mask gateway vlan vlanName location section ${always}`),
+    tableKind('network', `network mask gateway vlan vlanName location section ${commonColumns}`),
   ],
-  ['vlan', subjectOf('vlan', 'vlan vlanName domain hostname description comment owner')],
-  ['rd', subjectOf('vrf', 'rd vrf hostname description comment')],
-  ['asn', subjectOf('asn', 'asn hostname description comment owner')],
+  ['vlan', tableKind('vlan', 'vlan vlanName domain hostname description comment owner')],
+  ['rd', tableKind('vrf', 'rd vrf hostname description comment')],
+  ['asn', tableKind('asn', 'asn hostname description comment owner')],
 ]
 
 const lineReaders = {
@@ -65,8 +68,8 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = blocksOf(sheet, rows.choices.columns)
     const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
-    const known = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
-    if (known.length === 0 && blocks.length > 0)
+    const readBlocks = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
+    if (readBlocks.length === 0 && blocks.length > 0)
       rows.notes.push(
         `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
       )
@@ -81,12 +84,11 @@ function readBlock(
   rows: Rows,
 ): boolean {
   const { titles, head } = block
-  const subject = subjects.find(([meaning]) =>
-    block.columns.some(({ use }) => use === meaning),
-  )?.[1]
-  if (subject === undefined) return false
+  const kind = tableKinds.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
+  if (kind === undefined) return false
+  // For each column, its index among all columns of the file; -1 if it has no header.
   const places = block.columns.map(({ title, use }) => {
-    const isKept = use !== null && (use === 'none' || subject.keeps.has(use))
+    const isKept = use !== null && (use === 'none' || kind.keeps.has(use))
     return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
   })
   if (head === null)
@@ -97,7 +99,7 @@ function readBlock(
     return source?.row === row ? shownCells(source, places) : null
   }
   const network = readTitles(titles, rows)
-  if (subject.is === 'address') {
+  if (kind.is === 'address') {
     const expiresAt = block.columns.findIndex(({ use }) => use === 'expires')
     const dayOrder =
       rows.choices.dayOrder ??
@@ -105,10 +107,9 @@ function readBlock(
     const sheetNetwork = networkInSheetName(sheetName ?? '')
     readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
   } else {
-    const views =
-      subject.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
+    const views = kind.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
     for (const line of lines)
-      for (const columns of views) lineReaders[subject.is](new Line(columns, line), rows)
+      for (const columns of views) lineReaders[kind.is](new Line(columns, line), rows)
   }
   return true
 }
@@ -118,9 +119,11 @@ function networkViews(columns: readonly Column[]): Columns[] {
   return columns
     .filter(({ use }) => use === 'network')
     .map(
-      own =>
+      networkColumn =>
         new Columns(
-          columns.map(one => (one.use === 'network' && one !== own ? { ...one, use: null } : one)),
+          columns.map(one =>
+            one.use === 'network' && one !== networkColumn ? { ...one, use: null } : one,
+          ),
         ),
     )
 }
@@ -130,10 +133,10 @@ function corrected({ columns, rows }: Block, corrections: readonly CellCorrectio
   const byRow = new Map<number, CellCorrection[]>()
   for (const one of corrections) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
   return rows.map(line => {
-    const own = byRow.get(line.row)
-    if (own === undefined) return line
+    const rowCorrections = byRow.get(line.row)
+    if (rowCorrections === undefined) return line
     const cells = [...line.cells]
-    for (const { column, text } of own) {
+    for (const { column, text } of rowCorrections) {
       const at = columns.findIndex(({ title }) => title === column)
       if (at >= 0) cells[at] = text
     }

@@ -24,24 +24,24 @@ export type Text = {
 }
 
 /** Maximum fraction of NULs: fixed-width text may be padded with a few, while binary files have many. */
-const ZEROS_MAX = 0.1
+const NUL_FRACTION_MAX = 0.1
 
-/** @param wanted the encoding given by the client; null = auto-detect */
-export function decode(bytes: Uint8Array, wanted: Encoding | null = null): Text {
-  const marked = bomOf(bytes)
-  const encoding = wanted ?? marked ?? guess(bytes)
-  const written =
-    encoding === 'windows-1252' ? fromWindows(bytes) : new TextDecoder(encoding).decode(bytes)
-  const start = written.slice(0, 4096)
-  if (start.split('\0').length - 1 > start.length * ZEROS_MAX)
+/** @param requested the encoding given by the client; null = auto-detect */
+export function decode(bytes: Uint8Array, requested: Encoding | null = null): Text {
+  const bomEncoding = bomOf(bytes)
+  const encoding = requested ?? bomEncoding ?? guess(bytes)
+  const decoded =
+    encoding === 'windows-1252' ? decodeWindows1252(bytes) : new TextDecoder(encoding).decode(bytes)
+  const start = decoded.slice(0, 4096)
+  if (start.split('\0').length - 1 > start.length * NUL_FRACTION_MAX)
     throw new FileRefused('file-unknown', 'This is neither text nor a workbook.')
-  const guessed = wanted === null && marked === null && encoding !== 'utf-8'
-  return { text: tidy(written), encoding, guessed }
+  const guessed = requested === null && bomEncoding === null && encoding !== 'utf-8'
+  return { text: tidy(decoded), encoding, guessed }
 }
 
 /** Strips ANSI colours and Markdown code fences from pasted tables, preserving line numbers. */
-function tidy(written: string): string {
-  return stripVTControlCharacters(written)
+function tidy(decoded: string): string {
+  return stripVTControlCharacters(decoded)
     .replaceAll('\0', '')
     .replace(/\r\n?/g, '\n')
     .replace(/^[ \t]*(?:```|~~~)[ \t]*\w*[ \t]*$/gm, '')
@@ -58,9 +58,9 @@ function bomOf([first, second, third]: Uint8Array): Encoding | null {
 function guess(bytes: Uint8Array): Encoding {
   const start = bytes.subarray(0, 1000)
   const zeros = (offset: number) => start.filter((byte, at) => byte === 0 && at % 2 === offset)
-  const many = start.length / 8
-  if (zeros(1).length > many) return 'utf-16le'
-  if (zeros(0).length > many) return 'utf-16be'
+  const threshold = start.length / 8
+  if (zeros(1).length > threshold) return 'utf-16le'
+  if (zeros(0).length > threshold) return 'utf-16be'
   return isUtf8(bytes) || isMostlyUtf8(bytes) ? 'utf-8' : guessLegacy(bytes)
 }
 
@@ -68,8 +68,8 @@ function guess(bytes: Uint8Array): Encoding {
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   const text = new TextDecoder().decode(bytes)
   const damaged = text.split('\ufffd').length - 1
-  const whole = (text.match(/[^\p{ASCII}\ufffd]/gu) ?? []).length
-  return whole > 3 * damaged
+  const intact = (text.match(/[^\p{ASCII}\ufffd]/gu) ?? []).length
+  return intact > 3 * damaged
 }
 
 /** Non-ASCII bytes appear singly in Latin text, in pairs in Chinese, and as whole words in Cyrillic. */
@@ -84,10 +84,13 @@ function guessLegacy(bytes: Uint8Array): Encoding {
 }
 
 /** Windows-1252 characters 0x80 to 0x9F, which Node's decoder treats as ISO 8859-1 control characters. */
-const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
+const WINDOWS_1252_EXTRAS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
 
-function fromWindows(bytes: Uint8Array): string {
+function decodeWindows1252(bytes: Uint8Array): string {
   return Buffer.from(bytes)
     .toString('latin1')
-    .replace(/[\u0080-\u009f]/g, sign => WINDOWS[sign.charCodeAt(0) - 0x80] ?? sign)
+    .replace(
+      /[\u0080-\u009f]/g,
+      character => WINDOWS_1252_EXTRAS[character.charCodeAt(0) - 0x80] ?? character,
+    )
 }

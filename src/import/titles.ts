@@ -17,7 +17,7 @@ const NETWORK = new RegExp(
 )
 const VLAN = /\bvlan(?:[\s-]?id)?[:\s]*(\d+)/i
 const GATEWAY = new RegExp(`\\b(?:gateway|gw|router|passerelle)\\b\\D{0,20}(${OCTETS})`, 'i')
-/** `Stand: 12.03.2026`, `# Exported` */
+/** Titles that are only remarks: `As of: 12.03.2026`, `# Exported` */
 const REMARK = /^#|^[\p{L}\d ]{1,30}:/u
 /** `192.168.1.x` */
 const WILDCARD = /\b(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}\b|\*)(?:\/24)?/i
@@ -31,18 +31,22 @@ type Title = { readonly row: number; readonly text: string }
 export function readTitles(titles: readonly SheetRow[], rows: Rows): string | null {
   const texts = titles.map(({ row, cells }) => ({ row, text: tidy(cells.map(textOf).join(' ')) }))
   const at = texts.findIndex(({ text }) => networkIn(text) !== null)
-  const named = texts[at]
-  const cidr = named && networkIn(named.text)
-  if (named === undefined || !cidr) return null
+  const networkTitle = texts[at]
+  const cidr = networkTitle && networkIn(networkTitle.text)
+  if (networkTitle === undefined || !cidr) return null
   const find = (pattern: RegExp) =>
     texts.map(({ text }) => pattern.exec(text)?.[1]).find(text => text !== undefined) ?? ''
-  const beside = named.text
-    .slice((NETWORK.exec(named.text)?.index ?? 0) + (NETWORK.exec(named.text)?.[0].length ?? 0))
+  const textAfterNetwork = networkTitle.text
+    .slice(
+      (NETWORK.exec(networkTitle.text)?.index ?? 0) +
+        (NETWORK.exec(networkTitle.text)?.[0].length ?? 0),
+    )
     .replace(/[(,;\s]*\b(?:vlan|gateway|gw|router)\b.*$/i, '')
     .replace(/^[\s:)–-]+/, '')
     .trim()
-  const description = beside || (titleOf(texts.slice(0, at)) ?? nameBefore(named.text))
-  rows.network(named.row, {
+  const description =
+    textAfterNetwork || (nearestTitle(texts.slice(0, at)) ?? nameBefore(networkTitle.text))
+  rows.network(networkTitle.row, {
     cidr,
     description: description?.slice(0, DESCRIPTION_MAX) ?? null,
     gateway: readAddress(find(GATEWAY)),
@@ -57,20 +61,24 @@ export function networkIn(text: string): string | null {
 }
 
 /**
- * Recognizes a row between a table's rows that names the network of those below it: "VLAN 20 (10.0.20.0/24)".
+ * Recognizes a heading inside a table that names the network of the rows below it: "VLAN 20 (10.0.20.0/24)".
  * @returns the row's cells in this table, or null if it is not a heading
  */
 export function headingIn({ row, cells }: SheetRow, columns: Columns): SheetRow | null {
   const address = cells[columns.at('address')]
   if (typeof address === 'string' && /^[\d.]+$/.test(address)) return null
-  const own = cells.filter((_, at) => columns.all[at]?.title !== '').map(textOf)
-  const texts = own.filter(text => text !== '')
+  const tableCells = cells.filter((_, at) => columns.all[at]?.title !== '').map(textOf)
+  const texts = tableCells.filter(text => text !== '')
   const [first = ''] = texts
-  if (first !== own[0] && first !== textOf(address)) return null
+  if (first !== tableCells[0] && first !== textOf(address)) return null
   if (texts.length > 1 && (columns.has('network') || !HEADING_START.test(first))) return null
   const text = tidy(texts.join(' '))
-  const written = NETWORK.exec(text)?.[1]
-  if (written === undefined || !networkIn(text)?.startsWith(`${readAddress(written)}/`)) return null
+  const networkAddress = NETWORK.exec(text)?.[1]
+  if (
+    networkAddress === undefined ||
+    !networkIn(text)?.startsWith(`${readAddress(networkAddress)}/`)
+  )
+    return null
   const isEntry =
     (first === textOf(address) && isAddress(address)) || isShortAddress(textOf(address))
   return isEntry ? null : { row, cells: texts }
@@ -99,6 +107,6 @@ function nameBefore(text: string): string | null {
 }
 
 /** The nearest title above the network that is not a remark. */
-function titleOf(above: readonly Title[]): string | null {
+function nearestTitle(above: readonly Title[]): string | null {
   return above.findLast(({ text }) => text !== '' && !REMARK.test(text))?.text ?? null
 }

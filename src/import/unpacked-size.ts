@@ -2,27 +2,31 @@
 import { inflateRawSync } from 'node:zlib'
 import { FileRefused } from './refusal.js'
 
-const END = 0x06054b50
+// Signatures and sizes from the ZIP specification: the end-of-central-directory record, a central directory entry, and
+// a local file header. The numeric offsets below are fields of those records.
+const END_SIGNATURE = 0x06054b50
 const END_BYTES = 22
 const COMMENT_MAX = 0xffff
-const ENTRY = 0x02014b50
+const ENTRY_SIGNATURE = 0x02014b50
 const ENTRY_BYTES = 46
-const LOCAL_BYTES = 30
+const LOCAL_HEADER_BYTES = 30
 const DEFLATED = 8
 
-/** @returns the names of its files. @throws FileRefused */
+/** @returns the names of the archive's files @throws FileRefused if it is damaged or unpacks to `bytesMax` or more */
 export function checkUnpacked(bytes: Buffer, bytesMax: number): Set<string> {
   const names = new Set<string>()
-  let left = bytesMax
+  let bytesLeft = bytesMax
   try {
-    const end = endOf(bytes)
+    const end = findEndRecord(bytes)
+    // +16: offset of the central directory; +10: number of entries.
     let at = bytes.readUInt32LE(end + 16)
     for (let count = bytes.readUInt16LE(end + 10); count > 0; count--) {
-      if (bytes.readUInt32LE(at) !== ENTRY) throw new RangeError('no entry')
+      if (bytes.readUInt32LE(at) !== ENTRY_SIGNATURE) throw new RangeError('no entry')
       const nameBytes = bytes.readUInt16LE(at + 28)
       names.add(bytes.toString('utf8', at + ENTRY_BYTES, at + ENTRY_BYTES + nameBytes))
-      left -= sizeOf(bytes, at, left)
-      if (left <= 0) throw tooLarge(bytesMax)
+      bytesLeft -= unpackedSizeOf(bytes, at, bytesLeft)
+      if (bytesLeft <= 0) throw tooLarge(bytesMax)
+      // +28, +30, +32: lengths of the name, the extra field and the comment.
       at += ENTRY_BYTES + nameBytes + bytes.readUInt16LE(at + 30) + bytes.readUInt16LE(at + 32)
     }
   } catch (error) {
@@ -33,18 +37,20 @@ export function checkUnpacked(bytes: Buffer, bytesMax: number): Set<string> {
   return names
 }
 
-function endOf(bytes: Buffer): number {
+function findEndRecord(bytes: Buffer): number {
   const first = Math.max(0, bytes.length - END_BYTES - COMMENT_MAX)
   for (let at = bytes.length - END_BYTES; at >= first; at--) {
-    if (bytes.readUInt32LE(at) === END) return at
+    if (bytes.readUInt32LE(at) === END_SIGNATURE) return at
   }
   throw new RangeError('no end')
 }
 
-function sizeOf(bytes: Buffer, entry: number, sizeMax: number): number {
+function unpackedSizeOf(bytes: Buffer, entry: number, sizeMax: number): number {
+  // +20: compressed size; +42: offset of the local header; +10: compression method.
   const packed = bytes.readUInt32LE(entry + 20)
   const local = bytes.readUInt32LE(entry + 42)
-  const from = local + LOCAL_BYTES + bytes.readUInt16LE(local + 26) + bytes.readUInt16LE(local + 28)
+  const from =
+    local + LOCAL_HEADER_BYTES + bytes.readUInt16LE(local + 26) + bytes.readUInt16LE(local + 28)
   const data = bytes.subarray(from, from + packed)
   if (bytes.readUInt16LE(entry + 10) !== DEFLATED) return data.length
   return data.length === 0 ? 0 : inflateRawSync(data, { maxOutputLength: sizeMax }).length

@@ -13,12 +13,12 @@ const NONE: Vlan = { id: null, name: null }
 
 export function readVlan(text: string): Vlan {
   if (text === '' || text === '0') return NONE
-  const behind = /^(.*)\((\d+)\)$/.exec(text)
-  const before = /^(?:vlan)?[\s:#–-]*(\d+)(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(
+  const nameFirst = /^(.*)\((\d+)\)$/.exec(text)
+  const idFirst = /^(?:vlan)?[\s:#–-]*(\d+)(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(
     text.replace(/\s+/g, ' '),
   )
-  const id = Number(behind?.[2] ?? before?.[1] ?? Number.NaN)
+  const id = Number(nameFirst?.[2] ?? idFirst?.[1] ?? Number.NaN)
   if (!(id >= 1 && id <= VLAN_MAX))
     return { ...NONE, note: `VLAN '${short(text)}' is not a number from 1 to ${VLAN_MAX}` }
-  return { id, name: behind?.[1]?.trim() || before?.[2] || before?.[3] || null }
+  return { id, name: nameFirst?.[1]?.trim() || idFirst?.[2] || idFirst?.[3] || null }
 }

@@ -9,9 +9,10 @@ import { checkUnpacked } from './unpacked-size.js'
 /** Loaded lazily, as loading takes as long as parsing a thousand lines of text. */
 const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)('node-xlsx')
 
+/** SheetJS notation: `r` and `c` are the 0-based row and column; `s` and `e` an area's start and end. */
 type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
-/** A SheetJS cell: `f` is the formula, `w` the displayed text. */
+/** A SheetJS cell: `t` is the type (`e` error, `s` string), `v` the value, `f` the formula, `w` the displayed text. */
 type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
 type RawSheet = { readonly [name: string]: unknown }
 /** A sheet's first row and its merged cells. */
@@ -33,7 +34,7 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
     layouts.push(layoutOf(sheet, layouts.length))
     return undefined
   }
-  const sheets = attempt(() =>
+  const sheets = translateErrors(() =>
     library().parse<Cell[]>(bytes, {
       ...{ sheetRows: SHEET_ROWS_MAX + 1, cellDates: true, cellHTML: false, UTC: true },
       ...{ raw: true, blankrows: true, range },
@@ -63,14 +64,14 @@ function layoutOf(sheet: RawSheet, count: number): Layout {
     cell.t = 's'
     cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
   }
-  return { top: s.r, merged: mergedOf(sheet, { s, e }) }
+  return { top: s.r, merged: mergedValuesOf(sheet, { s, e }) }
 }
 
-/** The values that vertically merged cells give to the rows below their first, by row and column index. */
-function mergedOf(sheet: RawSheet, area: Area): Map<number, Map<number, Cell>> {
+/** For each row that a vertical merge covers below its first: the merged value, by row and column index. */
+function mergedValuesOf(sheet: RawSheet, area: Area): Map<number, Map<number, Cell>> {
   const merged = new Map<number, Map<number, Cell>>()
   for (const { s, e } of (sheet['!merges'] ?? []) as readonly Area[]) {
-    const cell = sheet[`${letters(s.c)}${s.r + 1}`] as RawCell | undefined
+    const cell = sheet[`${columnLetters(s.c)}${s.r + 1}`] as RawCell | undefined
     if (cell?.v === undefined) continue
     for (let row = s.r + 1; row <= Math.min(e.r, area.e.r); row++) {
       const cells = merged.get(row) ?? new Map<number, Cell>()
@@ -92,16 +93,16 @@ function cornerOf(text: string): Corner {
   return { r: Number(row) - 1, c }
 }
 
-function letters(column: number): string {
+function columnLetters(column: number): string {
   const last = String.fromCharCode(65 + (column % 26))
-  return column < 26 ? last : `${letters(Math.floor(column / 26) - 1)}${last}`
+  return column < 26 ? last : `${columnLetters(Math.floor(column / 26) - 1)}${last}`
 }
 
 function tooLarge(sheet: number, what: string): FileRefused {
   return new FileRefused('file-too-large', `Sheet ${sheet + 1} has more than ${what}.`)
 }
 
-function attempt<Answer>(read: () => Answer): Answer {
+function translateErrors<Result>(read: () => Result): Result {
   try {
     return read()
   } catch (error) {

@@ -1,5 +1,6 @@
-// The 31 curl commands of the ipam surface in their order, against three nodes behind HAProxy: the status that is printed, every field that
-// is printed, and what the command said comes back as it was said. Address, token and placeholder ids are all that is replaced.
+// Runs the 31 curl examples of the /ipam specification (test/fixtures/document-000.md) in order, against three nodes
+// behind HAProxy. Each response must have the documented status and fields, and echo the values of the request. Only
+// the server address, the token and placeholder ids are replaced.
 import t, { type Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { haproxyFor } from '../system/haproxy.js'
@@ -8,13 +9,13 @@ import { type CurlAnswer, runCurl } from './document-examples.js'
 import { EAGER, IpamWorld, text } from './ipam-world.js'
 import { startRealOffice } from './real-office.js'
 
-const REGION = '770e8400-e29b-41d4-a716-446655440002'
-/** The document's placeholder, and the field of the answer that it stands for from then on. */
-const made: {
+const REGION_PLACEHOLDER = '770e8400-e29b-41d4-a716-446655440002'
+/** Per endpoint: a placeholder id in the specification, and the response field whose value replaces it from then on. */
+const createdIds: {
   readonly [endpoint: string]: readonly (readonly [placeholder: string, field: string])[]
 } = {
   'POST /ipam/reservations': [['550e8400-e29b-41d4-a716-446655440000', 'reservation_id']],
-  'POST /ipam/reservations/{reservation_id}/convert': [[REGION, 'resource_id']],
+  'POST /ipam/reservations/{reservation_id}/convert': [[REGION_PLACEHOLDER, 'resource_id']],
   'POST /ipam/shares': [
     ['abc123def456ghi789', 'share_token'],
     ['880e8400-e29b-41d4-a716-446655440003', 'share_id'],
@@ -24,37 +25,37 @@ const made: {
   'POST /ipam/webhooks': [['cc0e8400-e29b-41d4-a716-446655440007', 'webhook_id']],
 }
 
-t.test('every curl command of the ipam surface is answered as it prints', async t => {
+t.test('every curl example of the /ipam specification gets its documented response', async t => {
   const { urls, admin } = await startRealOffice(t, 3, EAGER)
-  const front = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
-  const world = new IpamWorld(front, admin)
+  const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
+  const world = new IpamWorld(baseUrl, admin)
   const ids = new Map<string, string>()
   const examples = readCurlExamples()
   t.equal(examples.length, 31)
   for (const example of examples) {
     await prepare(world, example, ids)
-    const answer = await run(front, admin, example, ids)
-    judge(t, JSON.parse(filled(JSON.stringify(example), ids)), answer)
-    for (const [placeholder, field] of made[example.endpoint] ?? [])
+    const answer = await run(baseUrl, admin, example, ids)
+    checkResponse(t, JSON.parse(replacePlaceholders(JSON.stringify(example), ids)), answer)
+    for (const [placeholder, field] of createdIds[example.endpoint] ?? [])
       if (!ids.has(placeholder)) ids.set(placeholder, text(JSON.parse(answer.body), field))
   }
 })
 
 async function run(
-  front: string,
+  baseUrl: string,
   token: string,
   { command }: CurlExample,
   ids: ReadonlyMap<string, string>,
 ): Promise<CurlAnswer> {
-  const said = filled(command.replaceAll('<token>', token), ids)
-  return runCurl(said, 'https://api.example.com', front)
+  const script = replacePlaceholders(command.replaceAll('<token>', token), ids)
+  return runCurl(script, 'https://api.example.com', baseUrl)
 }
 
-function filled(text: string, ids: ReadonlyMap<string, string>): string {
-  return [...ids].reduce((so, [placeholder, id]) => so.replaceAll(placeholder, id), text)
+function replacePlaceholders(text: string, ids: ReadonlyMap<string, string>): string {
+  return [...ids].reduce((result, [placeholder, id]) => result.replaceAll(placeholder, id), text)
 }
 
-/** What the document takes for granted at this place. */
+/** Creates the data that the specification assumes to exist at this example. */
 async function prepare(
   world: IpamWorld,
   { endpoint }: CurlExample,
@@ -81,7 +82,7 @@ async function prepare(
   }
   if (endpoint === 'GET /ipam/bulk/jobs/{job_id}') {
     const unknown = Array.from({ length: 250 }, (_, n) => `invalid_${n}`)
-    const resources = [ids.get(REGION), ...unknown]
+    const resources = [ids.get(REGION_PLACEHOLDER), ...unknown]
     const body = {
       ...{ resource_type: 'region', resource_ids: resources },
       ...{ operation: 'add', tags: { environment: 'production' } },
@@ -93,7 +94,7 @@ async function prepare(
   }
 }
 
-function judge(
+function checkResponse(
   t: Test,
   { heading, endpoint, command, printed }: CurlExample,
   answer: CurlAnswer,
@@ -105,11 +106,11 @@ function judge(
   )
   const best = objections.sort((a, b) => a.length - b.length)[0]
   const name = `${heading}: ${endpoint}`
-  const wanted = printed.map(({ status }) => status).join(' or ')
+  const expectedStatuses = printed.map(({ status }) => status).join(' or ')
   t.ok(
     best !== undefined,
-    `${name} is ${wanted}, not ${answer.status}: ${answer.body.slice(0, 300)}`,
+    `${name} is ${expectedStatuses}, not ${answer.status}: ${answer.body.slice(0, 300)}`,
   )
-  t.same(best ?? [], [], `${name} has what is printed: ${answer.body.slice(0, 300)}`)
+  t.same(best ?? [], [], `${name} matches the documented response: ${answer.body.slice(0, 300)}`)
   t.comment(`${heading.padEnd(44)} ${endpoint.padEnd(52)} ${answer.status}`)
 }

@@ -1,5 +1,6 @@
-// The programs of the ipam surface as they stand there, each on a fresh cluster of three nodes behind HAProxy: four workflows, the SDK class
-// with its usage, the webhook receiver with its signature check. Base URL, token, ports and what is said of them are all that is replaced.
+// Runs the example programs of the /ipam specification (test/fixtures/document-000.md), each on a fresh three-node
+// cluster behind HAProxy: four workflows, the SDK class, and the webhook receiver with its signature check. Only URLs,
+// tokens and ports are replaced. Test titles start with the section number in the specification.
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { promisify } from 'node:util'
 import t, { type Test } from 'tap'
@@ -12,17 +13,21 @@ import { EAGER, IpamWorld } from './ipam-world.js'
 import { startRealOffice } from './real-office.js'
 
 const run = promisify(execFile)
-const has = (module: string) => spawnSync('python3', ['-c', `import ${module}`]).status === 0
-const skip = has('requests') && has('flask') ? false : 'there is no Python with requests and Flask'
+const hasPythonModule = (module: string) =>
+  spawnSync('python3', ['-c', `import ${module}`]).status === 0
+const skip =
+  hasPythonModule('requests') && hasPythonModule('flask')
+    ? false
+    : 'there is no Python with requests and Flask'
 
-/** On fresh state. */
+/** Starts a new, empty cluster. */
 async function freshWorld(t: Test): Promise<IpamWorld> {
   const { urls, admin } = await startRealOffice(t, 3, EAGER)
-  const front = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
-  return new IpamWorld(front, admin)
+  const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
+  return new IpamWorld(baseUrl, admin)
 }
 
-function filled(program: string, { url, token }: IpamWorld): string {
+function fillPlaceholders(program: string, { url, token }: IpamWorld): string {
   return program
     .replaceAll('https://api.example.com', url)
     .replaceAll('<your_token>', token)
@@ -36,7 +41,7 @@ async function python(program: string): Promise<string> {
 
 t.test('13.1: reservation to allocation', { skip }, async t => {
   const world = await freshWorld(t)
-  const printed = await python(filled(readProgram('13.1', 'python'), world))
+  const printed = await python(fillPlaceholders(readProgram('13.1', 'python'), world))
   t.match(printed, /✓ Reservation created: 10\.5\.23\.0\/24\n✓ Active reservations: 1\n/)
   t.match(
     printed,
@@ -49,7 +54,7 @@ t.test('13.2: notifications', { skip }, async t => {
   await world.hosts(await world.region(5, 23, 'busy'), 210, 'web')
   await world.rule('there before', 80)
   await world.notification()
-  const printed = await python(filled(readProgram('13.2', 'python'), world))
+  const printed = await python(fillPlaceholders(readProgram('13.2', 'python'), world))
   t.match(
     printed,
     /✓ Notification rule created: High Utilization Alert\n✓ Unread notifications: [12]\n/,
@@ -61,7 +66,7 @@ t.test('13.2: notifications', { skip }, async t => {
 t.test('13.3: capacity', { skip }, async t => {
   const world = await freshWorld(t)
   await world.hosts(await world.region(5, 23, 'busy'), 200, 'web')
-  const printed = await python(filled(readProgram('13.3', 'python'), world))
+  const printed = await python(fillPlaceholders(readProgram('13.3', 'python'), world))
   t.match(
     printed,
     /Total Regions: 1\n {2}Total Hosts: 200\n {2}Overall Utilization: 78\.7%\n {2}Capacity Warnings: 0\n/,
@@ -75,7 +80,7 @@ t.test('13.3: capacity', { skip }, async t => {
 t.test('13.4: the webhook receiver, in Flask', { skip }, async t => {
   const world = await freshWorld(t)
   const [port] = await freePorts(1)
-  const program = filled(readProgram('13.4', 'python'), world)
+  const program = fillPlaceholders(readProgram('13.4', 'python'), world)
     .replaceAll('https://your-app.com', `http://127.0.0.1:${port}`)
     .replaceAll('port=5000', `port=${port}`)
   const receiver = startReceiver(t, program)
@@ -83,18 +88,18 @@ t.test('13.4: the webhook receiver, in Flask', { skip }, async t => {
   t.match(receiver.printed(), /✓ Webhook created: [0-9a-f-]{36}\n {2}Secret: whsec_\S+\n/)
   const region = await world.region(5, 23, 'Production Network')
   await world.hosts(region, 210, 'web')
-  const wanted = [
+  const expectedLines = [
     'Received event: region.created',
     'New region created: Production Network (10.5.23.0/24)',
     'Received event: host.allocated',
     'New host allocated: web-210-001 (10.5.23.1)',
     '⚠ Capacity warning: Region 10.5.23.0/24 is at',
   ]
-  for (const line of wanted) {
+  for (const line of expectedLines) {
     await until(`the receiver prints "${line}"`, () => receiver.printed().includes(line))
     t.pass(line)
   }
-  t.notOk(receiver.printed().includes(' 401 '), 'no signature was wrong')
+  t.notOk(receiver.printed().includes(' 401 '), 'no signature check failed')
 })
 
 type Receiver = { printed(): string; readonly child: ChildProcess }
@@ -112,8 +117,8 @@ function startReceiver(t: Test, program: string): Receiver {
   return { child, printed: () => printed }
 }
 
-/** What the document's usage leaves out: every method of the class once, and the class's own errors. */
-const useOfClient = `
+/** Python that calls the SDK methods that the specification's example leaves out, and provokes two errors. */
+const clientExercise = `
 import json
 region = client.convert_reservation(reservation["reservation_id"], region_name="Production Network", owner="DevOps")
 share = client.create_share("region", region["resource_id"], 30, "for all to see")
@@ -139,7 +144,9 @@ print(json.dumps(said))
 
 t.test('14.1: the SDK class, its usage, and all its methods', { skip }, async t => {
   const world = await freshWorld(t)
-  const printed = await python(filled(readProgram('14.1', 'python'), world) + useOfClient)
+  const printed = await python(
+    fillPlaceholders(readProgram('14.1', 'python'), world) + clientExercise,
+  )
   t.match(
     printed,
     /^Created reservation: 10\.5\.23\.0\/24\nTotal regions: 0\nUnread notifications: 0\n/,
@@ -157,8 +164,8 @@ t.test('14.1: the SDK class, its usage, and all its methods', { skip }, async t 
   })
 })
 
-/** 12.4, 15.3 and 16.1 to 16.4 declare functions; this calls them as their reader would. */
-function useOfSnippets({ url, token }: IpamWorld, password: string): string {
+/** Sections 12.4, 15.3 and 16.1 to 16.4 only define functions; this Python program calls them. */
+function snippetExercise({ url, token }: IpamWorld, password: string): string {
   const snippets = [
     ['12.4', 1],
     ['12.4', 2],
@@ -195,9 +202,9 @@ print(json.dumps([made.status_code, fresh.status_code, conflict, missing, cached
 `
 }
 
-t.test('12.4, 15.3 and 16: the functions that the document advises', { skip }, async t => {
+t.test('12.4, 15.3 and 16: the recommended helper functions', { skip }, async t => {
   const world = await freshWorld(t)
-  const printed = await python(useOfSnippets(world, 'correct horse battery'))
+  const printed = await python(snippetExercise(world, 'correct horse battery'))
   t.match(printed, 'Conflict: ')
   t.match(printed, 'Resource not found\n')
   t.match(printed, 'Batch 1: 1 successful\n')
@@ -205,14 +212,14 @@ t.test('12.4, 15.3 and 16: the functions that the document advises', { skip }, a
   t.same(JSON.parse(last), [201, 200, null, null, true])
 })
 
-t.test('10.3: both checks of a signature', { skip }, async t => {
+t.test('10.3: the signature check in Python and in JavaScript', { skip }, async t => {
   const secret = 'whsec_abc123def456ghi789jkl012'
   const { createHmac } = await import('node:crypto')
   const body = '{"event_type":"region.created"}'
   const signature = `sha256=${createHmac('sha256', secret).update(body).digest('hex')}`
   const [declared = ''] = readProgram('10.3', 'python').split('# Usage')
-  const asked = `print(verify_webhook_signature(${JSON.stringify(body)}, "${signature}", "${secret}"))`
-  t.equal((await python(`${declared}\n${asked}\n`)).trim(), 'True')
+  const call = `print(verify_webhook_signature(${JSON.stringify(body)}, "${signature}", "${secret}"))`
+  t.equal((await python(`${declared}\n${call}\n`)).trim(), 'True')
   const script = `${readProgram('10.3', 'javascript')}\nconsole.log(verifyWebhookSignature(${JSON.stringify(body)}, '${signature}', '${secret}'))`
   const { stdout } = await run(process.execPath, ['-e', script])
   t.equal(stdout.trim(), 'true')

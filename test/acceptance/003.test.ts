@@ -1,5 +1,6 @@
-// The pools surface: each of its 20 curl commands against a real server, in an order that makes sense (it deletes its pools
-// before it allocates from them), and each answer held field by field against the JSON that is printed after it.
+// Runs the 20 curl examples of the pool API's specification (test/fixtures/document-003-examples.md) against a real
+// server, and compares each response field by field with the documented JSON. The examples are reordered, because the
+// specification deletes its pools before it allocates from them.
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { makeCluster } from '../support/processes.js'
@@ -18,14 +19,17 @@ const examples = readExamples('document-003-examples.md')
 
 type Step = {
   readonly endpoint: string
-  /** Which of the endpoint's commands, from 0. */
+  /** Which of the endpoint's examples to run, counting from 0. */
   readonly nth?: number
   readonly status: number
-  /** Where the document prints no answer. */
+  /** The expected JSON, for examples without a documented response. */
   readonly expected?: string
-  /** Counters at this point, and descriptions that the document itself gives otherwise in its command. */
+  /**
+   * Expected values that override the documented ones, by path: counters that depend on the order, and descriptions
+   * that the specification has differently in request and response. `#4` stands for the integer 4.
+   */
   readonly others?: { readonly [path: string]: unknown }
-  /** Put into the command: a second value like the one in the document's list. */
+  /** Modifies the command, to create a second value that the specification lists but never allocates. */
   readonly edit?: (command: string) => string
 }
 
@@ -121,14 +125,14 @@ function exampleOf({ endpoint, nth = 0 }: Step): Example {
   return example
 }
 
-t.test('the document has 20 commands for 16 endpoints, and each is run', async t => {
+t.test('the specification has 20 examples for 16 endpoints, and each has a step', async t => {
   t.equal(examples.length, 20)
   t.equal(examples.filter(({ printed }) => printed !== null).length, 15)
   t.equal(new Set(steps.map(({ endpoint }) => endpoint)).size, 16)
   t.same(new Set(steps.map(exampleOf)), new Set(examples))
 })
 
-t.test('every command is answered as the document prints it', async t => {
+t.test('every example gets its documented response', async t => {
   const directory = temporaryDirectory(t)
   const [server] = await makeCluster({ directory: join(directory, 'cluster'), nodes: 1 })
   if (server === undefined) throw new Error('there is no server')

@@ -1,4 +1,5 @@
-// The office surface, sections 1, 4 and 10: what it prints, who may do what, and how its two client programs sign in.
+// Tests sign-in, users and health under /api (the "office" API) against its specification: response fields, permissions
+// by role, and signing in with its two example clients.
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +12,7 @@ import { fakeAxios, fakeStorage } from './fake-axios.js'
 const AUTH = '/api/auth'
 const USERS = '/api/users'
 
-t.test('every answer has the fields that the document prints', async t => {
+t.test('every response has the documented fields', async t => {
   const office = await startOffice(t)
   const token = await office.token('admin')
   const user = 'id username email role is_active last_login created_at'
@@ -49,7 +50,7 @@ t.test('every answer has the fields that the document prints', async t => {
   }
 })
 
-t.test('an unhealthy node is 503 and says why', async t => {
+t.test('an unhealthy node returns 503 with the reason', async t => {
   const office = await startOffice(t)
   office.h.checks.push({ name: 'database', check: () => 'the state does not answer' })
   t.match(await office.h.call('GET', '/api/health'), {
@@ -62,7 +63,9 @@ t.test('an unhealthy node is 503 and says why', async t => {
   })
 })
 
-/** What nobody, a reader, a manager and an admin are answered; `own`: the path of the own user. */
+/**
+ * Method, path, body, and the statuses for anonymous, reader, manager and admin. `own` stands for the caller's user id.
+ */
 const matrix: readonly (readonly [string, string, object | undefined, string])[] = [
   ['GET', '/api/health', undefined, '200 200 200 200'],
   ['POST', `${AUTH}/login`, { username: 'x', password: 'y' }, '401 401 401 401'],
@@ -91,16 +94,17 @@ const matrix: readonly (readonly [string, string, object | undefined, string])[]
   ['POST', `${AUTH}/logout`, undefined, '401 200 200 200'],
 ]
 
-t.test('who may do what', async t => {
+t.test('each role gets the expected status', async t => {
   const office = await startOffice(t)
   await office.add('other', 'user')
   const tokens = [null, 'reader', 'manager', 'admin'].map(name => name && office.token(name))
-  const known = await Promise.all(tokens)
+  const resolvedTokens = await Promise.all(tokens)
   t.comment(`${'endpoint'.padEnd(48)} none reader manager admin`)
   for (const [method, path, body, expected] of matrix) {
     const statuses: number[] = []
-    for (const [index, token] of known.entries())
+    for (const [index, token] of resolvedTokens.entries())
       statuses.push(
+        // The ids of admin, manager and reader are 1, 2 and 3.
         (await ask(office, token, method, path.replace('own', String(4 - index)), body)).status,
       )
     t.equal(statuses.join(' '), expected, `${method} ${path}`)
@@ -112,8 +116,8 @@ function ask(office: Office, token: string | null, method: string, path: string,
   return token === null ? office.h.call(method, path, body) : office.as(token, method, path, body)
 }
 
-/** The matrix of the document, row by row: admin, manager, user. */
-const functions = {
+/** The permission matrix of the specification; the columns are admin, manager and user. */
+const documentedPermissions = {
   view_ips: [true, true, true],
   allocate_ips: [true, true, false],
   release_ips: [true, true, false],
@@ -124,12 +128,12 @@ const functions = {
   export_data: [true, true, false],
 }
 
-t.test('permissions are told as the matrix of the document has them', async t => {
+t.test('the permissions endpoint returns the documented matrix', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   for (const [column, id] of [1, 2, 3].entries()) {
     const { json } = await office.as(admin, 'GET', `${USERS}/${id}/permissions`)
-    const expected = Object.entries(functions).map(([name, row]) => [name, row[column]])
+    const expected = Object.entries(documentedPermissions).map(([name, row]) => [name, row[column]])
     t.strictSame(json.functions, Object.fromEntries(expected), json.role)
   }
 })
@@ -141,20 +145,20 @@ function program(language: string): string {
   return code
 }
 
-t.test('the JavaScript client signs in, and hears why not', async t => {
+t.test('the JavaScript client signs in, and logs a failed sign-in', async t => {
   const office = await startOffice(t)
   const code = program('javascript').replace('https://your-domain.com', office.h.url)
   const storage = fakeStorage()
-  const said: unknown[] = []
+  const loggedErrors: unknown[] = []
   const make = new Function('axios', 'localStorage', 'console', `${code}; return { login, api }`)
-  const console = { error: (...words: unknown[]) => said.push(words) }
+  const console = { error: (...words: unknown[]) => loggedErrors.push(words) }
   const { login, api } = make(fakeAxios, storage, console)
   const answer = await login('admin', PASSWORD)
   t.equal(answer.user.role, 'admin')
   t.equal(storage.getItem('access_token'), answer.access_token)
-  t.equal((await api.get('/auth/profile')).data.username, 'admin', 'with the token from then on')
+  t.equal((await api.get('/auth/profile')).data.username, 'admin', 'later requests carry the token')
   await t.rejects(login('admin', 'wrong'))
-  t.match(said, [['登录失败:', { error: { code: 'INVALID_CREDENTIALS' } }]])
+  t.match(loggedErrors, [['登录失败:', { error: { code: 'INVALID_CREDENTIALS' } }]])
 })
 
 const run = promisify(execFile)
@@ -169,6 +173,7 @@ t.test('the Python client signs in', async t => {
     return
   }
   const office = await startOffice(t)
+  // Cut off the program's own usage example, which follows this comment.
   const [classes = ''] = program('python').split('# 使用示例')
   const use = `
 client = IPAMClient("${office.h.url}/api", "admin", "${PASSWORD}")

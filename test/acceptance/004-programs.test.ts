@@ -1,5 +1,5 @@
-// The office surface's two client programs, base URL and password apart unchanged, with axios and requests themselves: against three
-// nodes behind HAProxy, and against each node.
+// Runs the two example clients from the specification of /api (the "office" API) with the real axios and requests
+// libraries, against each of three nodes and against HAProxy in front of them. Only base URL and password are replaced.
 import { execFile, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,8 +21,8 @@ function program(language: string, url: string): string {
     .replace('"password")', `"${ADMIN_PASSWORD}")`)
 }
 
-/** The document's program declares functions and calls none of them: this does, as its reader would. */
-const useOfJavaScript = `
+/** The JavaScript example only defines functions; this calls them. */
+const javaScriptExercise = `
 await login('admin', ${JSON.stringify(ADMIN_PASSWORD)})
 const free = await getIPAddresses({ subnet_id: 1, status: 'available', size: 2 })
 const made = await allocateIP({ subnet_id: 1, hostname: 'server02', device_type: 'server' })
@@ -31,53 +31,53 @@ const refused = await allocateIP({ subnet_id: 1, ip_address: made.ip_address }).
 console.log(JSON.stringify({ free: free.data.length, made: made.ip_address, found: page.data.some(({ ip_address }) => ip_address === made.ip_address),
   refused: [refused.status, refused.data.error.code] }))
 `
-const storage = `
+const javaScriptPrelude = `
 import axios from 'axios'
 const items = new Map()
 const localStorage = { getItem: name => items.get(name) ?? null, setItem: (name, value) => items.set(name, value) }
 `
 
-/** And the same of the one in Python, which ends with its use. */
-const checkOfPython = `
+/** The Python example already calls its functions; this prints the results. */
+const pythonReport = `
 print(json.dumps({"free": len(ips["data"]) > 0, "made": result["ip_address"], "status": result["status"],
   "subnets": [subnet["network"] for subnet in client.get_subnets()["data"]]}, ensure_ascii=False))
 `
 
 const hasRequests = spawnSync('python3', ['-c', 'import requests']).status === 0
 
-t.test('the client programs of the office surface run on every node', async t => {
+t.test('the example clients work on every node', async t => {
   const { urls, admin } = await startRealOffice(t, 3)
   const made = await ask(urls[0] ?? '', admin, 'POST', '/api/subnets', {
     network: '192.168.1.0/24',
     gateway: '192.168.1.1',
   })
   t.equal(made.status, 201)
-  const front = hasHaproxy() ? [await haproxyFor(t, urls)] : []
-  const given = new Set<string>()
-  for (const url of [...front, ...urls]) {
+  const proxyUrls = hasHaproxy() ? [await haproxyFor(t, urls)] : []
+  const allocatedIps = new Set<string>()
+  for (const url of [...proxyUrls, ...urls]) {
     await t.test(`JavaScript with axios on ${url}`, async t => {
-      const code = storage + program('javascript', url) + useOfJavaScript
+      const code = javaScriptPrelude + program('javascript', url) + javaScriptExercise
       const { stdout } = await run(process.execPath, ['--input-type=module', '-e', code], {
         cwd: projectRoot(),
         env: { ...process.env, NODE_OPTIONS: '' },
       })
       const [last = ''] = stdout.trim().split('\n').slice(-1)
-      const said = JSON.parse(last)
-      t.match(said, { free: 2, found: true, refused: [422, 'IP_ALREADY_ALLOCATED'] })
-      t.notOk(given.has(said.made), `${said.made} was given to nobody before`)
-      given.add(said.made)
+      const result = JSON.parse(last)
+      t.match(result, { free: 2, found: true, refused: [422, 'IP_ALREADY_ALLOCATED'] })
+      t.notOk(allocatedIps.has(result.made), `${result.made} was not allocated before`)
+      allocatedIps.add(result.made)
     })
     await t.test(
       `Python with requests on ${url}`,
       { skip: hasRequests ? false : 'there is no Python with requests' },
       async t => {
-        const { stdout } = await run('python3', ['-c', program('python', url) + checkOfPython])
-        const said = JSON.parse(stdout)
-        t.match(said, { free: true, status: 'allocated', subnets: ['192.168.1.0/24'] })
-        t.notOk(given.has(said.made), `${said.made} was given to nobody before`)
-        given.add(said.made)
+        const { stdout } = await run('python3', ['-c', program('python', url) + pythonReport])
+        const result = JSON.parse(stdout)
+        t.match(result, { free: true, status: 'allocated', subnets: ['192.168.1.0/24'] })
+        t.notOk(allocatedIps.has(result.made), `${result.made} was not allocated before`)
+        allocatedIps.add(result.made)
       },
     )
   }
-  t.notOk(given.has('192.168.1.1'), 'the gateway is given to nobody')
+  t.notOk(allocatedIps.has('192.168.1.1'), 'the gateway is never allocated')
 })

@@ -1,5 +1,5 @@
-// The office surface against a real daemon: each endpoint by nobody and by each role, its status and the fields that the document prints;
-// and nothing secret of the whole run in the daemon's log.
+// Calls every endpoint under /api (the "office" API) of a real daemon, anonymously and as each role. Checks the status
+// and the fields given in the specification, and that no secret ends up in the daemon's log.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { type OfficeEndpoint, officeEndpoints } from './office-endpoints.js'
@@ -7,37 +7,41 @@ import { ADMIN_PASSWORD, ask, type RealOffice, signIn, startRealOffice } from '.
 
 const roles = ['nobody', 'user', 'manager', 'admin'] as const
 
-t.test('every endpoint of the office surface, by every role', async t => {
-  const office = await startRealOffice(t, 1)
-  const [url = ''] = office.urls
-  const tokens = await prepare(office)
+t.test('every /api endpoint, as every role', async t => {
+  const cluster = await startRealOffice(t, 1)
+  const [url = ''] = cluster.urls
+  const tokens = await prepare(cluster)
   t.comment(`${'endpoint'.padEnd(44)} ${roles.join(' ')}  fields`)
   for (const endpoint of officeEndpoints) {
     const statuses: number[] = []
-    let last: unknown = null
+    let lastBody: unknown = null
     for (const [n, token] of tokens.entries()) {
-      const path = await pathFor(office, endpoint, n)
+      const path = await pathFor(cluster, endpoint, n)
       const answer = await ask(url, token, endpoint.method, path, endpoint.body?.(n))
       statuses.push(answer.status)
-      last = answer.body
+      lastBody = answer.body
     }
     const name = `${endpoint.method} ${endpoint.endpoint}`
-    t.equal(statuses.join(' '), endpoint.statuses, `${name}: ${JSON.stringify(last).slice(0, 200)}`)
+    t.equal(
+      statuses.join(' '),
+      endpoint.statuses,
+      `${name}: ${JSON.stringify(lastBody).slice(0, 200)}`,
+    )
     const fields = endpoint.fields.split(' ').filter(field => field !== '')
-    const missing = fields.filter(field => valueAt(last, field) === undefined)
-    t.same(missing, [], `${name} has the fields of the document`)
+    const missing = fields.filter(field => valueAt(lastBody, field) === undefined)
+    t.same(missing, [], `${name} has the documented fields`)
     t.comment(`${name.padEnd(44)} ${statuses.join('  ')}  ${fields.length}`)
   }
   t.ok(officeEndpoints.length + 1 >= 40, `${officeEndpoints.length} endpoints and the login`)
 
-  const [daemon] = office.daemons
+  const [daemon] = cluster.daemons
   const log = readFileSync(daemon?.options.logFile ?? '', 'utf8')
   t.ok(log.length > 0, 'the daemon has written a log')
   for (const secret of [ADMIN_PASSWORD, 'password123', 'argon2id', ...tokens.slice(1)])
     t.notOk(secret !== null && log.includes(secret), 'no secret is in the log')
 })
 
-/** What the endpoints ask for, and who asks. @returns tokens in the order of `roles` */
+/** Creates the users and data that the endpoints need. @returns tokens in the order of `roles` */
 async function prepare({ urls: [url = ''], admin }: RealOffice): Promise<(string | null)[]> {
   const subnet = {
     network: '192.168.1.0/24',
@@ -68,23 +72,26 @@ async function prepare({ urls: [url = ''], admin }: RealOffice): Promise<(string
     ['/api/custom-fields', { entity_type: 'ip', field_name: 'contact', field_type: 'text' }],
   ]
   for (const [path, body] of steps) {
-    const { status, body: said } = await ask(url, admin, 'POST', path, body)
-    if (status !== 201) throw new Error(`POST ${path}: ${status} ${JSON.stringify(said)}`)
+    const { status, body: responseBody } = await ask(url, admin, 'POST', path, body)
+    if (status !== 201) throw new Error(`POST ${path}: ${status} ${JSON.stringify(responseBody)}`)
   }
   const allocated = await ask(url, admin, 'POST', '/api/ips/allocate', { subnet_id: 1 })
   if (allocated.status !== 200) throw new Error(`allocate: ${JSON.stringify(allocated.body)}`)
   return [null, await signIn(url, 'reader'), await signIn(url, 'manager'), admin]
 }
 
-async function pathFor(office: RealOffice, endpoint: OfficeEndpoint, n: number): Promise<string> {
+/**
+ * The request path for caller `n`. Sends the endpoint's `before` request, if any, and puts the new id in for `{made}`.
+ */
+async function pathFor(cluster: RealOffice, endpoint: OfficeEndpoint, n: number): Promise<string> {
   const path = endpoint.path?.(n) ?? endpoint.endpoint
   if (endpoint.before === undefined) return path
   const [method, to, body] = endpoint.before(n)
-  const answer = await ask(office.urls[0] ?? '', office.admin, method, to, body)
+  const answer = await ask(cluster.urls[0] ?? '', cluster.admin, method, to, body)
   return path.replace('{made}', String(Reflect.get(answer.body as object, 'id')))
 }
 
-/** @param path `data.0.id`. @returns undefined where there is nothing */
+/** @param path such as `data.0.id` @returns undefined if there is no such field */
 function valueAt(value: unknown, path: string): unknown {
   return path.split('.').reduce<unknown>((at, name) => {
     return typeof at === 'object' && at !== null ? Reflect.get(at, name) : undefined

@@ -1,53 +1,59 @@
-// The ipam surface: its curl commands, each with the answers printed after it, and its programs.
+// Extracts the curl examples, their documented responses and the example programs from the /ipam specification.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
 
+/** A response as the specification shows it. */
 export type PrintedAnswer = { readonly status: number; readonly body: unknown }
 export type CurlExample = {
-  /** As its heading says: `1.1 Create a Region Reservation`. */
+  /** The section heading, e.g. `1.1 Create a Region Reservation`. */
   readonly heading: string
   /** `POST /ipam/reservations`. */
   readonly endpoint: string
   readonly command: string
-  /** All that the document prints for it; a body of undefined: none. */
+  /** All responses documented for the command; `body` is undefined if a response has none. */
   readonly printed: readonly PrintedAnswer[]
 }
 
-const text = () => readFileSync(join(projectRoot(), 'test/fixtures/document-000.md'), 'utf8')
+const readSpecification = () =>
+  readFileSync(join(projectRoot(), 'test/fixtures/document-000.md'), 'utf8')
+/** Matches a section heading, an endpoint line, a response line, or a fenced code block. */
 const PARTS =
   /^### ([\d.]+ .+)$|^\*\*Endpoint\*\*: `([^`]+)`$|^\*\*Response\*\* \((.+)\):?$|^```(\w+)\n([\s\S]*?)^```$/gm
 
-/** In the document's order. */
+/** @returns the examples in the order of the specification */
 export function readCurlExamples(): readonly CurlExample[] {
   const examples: { -readonly [K in keyof CurlExample]: CurlExample[K] }[] = []
   let heading = ''
   let endpoint = ''
   let status: number | null = null
-  const answer = (body?: unknown): void => {
+  const addResponse = (body?: unknown): void => {
     const last = examples.at(-1)
     if (last !== undefined && status !== null) last.printed = [...last.printed, { status, body }]
     status = null
   }
-  for (const [, title, path, response, language, code = ''] of text().matchAll(PARTS)) {
+  for (const [, title, path, response, language, code = ''] of readSpecification().matchAll(
+    PARTS,
+  )) {
     if (title !== undefined) heading = title
     else if (path !== undefined) endpoint = path
     else if (response !== undefined) {
-      // "(Insufficient Data)" has no number: it is the answer to the same question, and no failure.
+      // The response labelled "(Insufficient Data)" has no status code; it is a 200.
       status = Number.parseInt(response, 10) || 200
-      if (status === 204) answer()
+      if (status === 204) addResponse()
     } else if (language === 'bash' && code.startsWith('curl '))
       examples.push({ heading, endpoint, command: code, printed: [] })
-    else if (language === 'json') answer(JSON.parse(code))
+    else if (language === 'json') addResponse(JSON.parse(code))
   }
   return examples
 }
 
-/** The `n`th program in that language under the heading with that number. */
+/** The `n`th code block in this language, counting from 0, in the section with this number. */
 export function readProgram(number: string, language: 'python' | 'javascript', n = 0): string {
   const [, section = ''] =
-    new RegExp(`^### ${number.replace('.', '\\.')} .+?$(.*?)(?=^##|(?![^]))`, 'ms').exec(text()) ??
-    []
+    new RegExp(`^### ${number.replace('.', '\\.')} .+?$(.*?)(?=^##|(?![^]))`, 'ms').exec(
+      readSpecification(),
+    ) ?? []
   const programs = [...section.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'gms'))]
   const code = programs[n]?.[1]
   if (code === undefined) throw new Error(`${number} has no ${language} program ${n}`)
@@ -55,8 +61,8 @@ export function readProgram(number: string, language: 'python' | 'javascript', n
 }
 
 /**
- * Where the answer is not as the document prints it: fields that are missing or of another type, and texts of the command that come back
- * otherwise. More fields than printed are fine; null may stand for what there is not.
+ * Lists where a response differs from the documented one (`printed`): missing fields, wrong types, and request values
+ * that come back changed. Extra fields are allowed, and null matches anything.
  */
 export function objectionsTo(answer: unknown, printed: unknown, command: string): string[] {
   const objections: string[] = []
@@ -77,8 +83,9 @@ export function objectionsTo(answer: unknown, printed: unknown, command: string)
         compare(Reflect.get(want, key), Reflect.get(got as object, key), `${path}.${key}`)
       return
     }
-    const isSaid = typeof want === 'string' && command.includes(`"${want}"`)
-    if (isSaid && want !== got) objections.push(`${path} is ${got}, and ${want} was asked for`)
+    const isFromRequest = typeof want === 'string' && command.includes(`"${want}"`)
+    if (isFromRequest && want !== got)
+      objections.push(`${path} is ${got}, and ${want} was asked for`)
   }
   compare(printed, answer, 'answer')
   return objections

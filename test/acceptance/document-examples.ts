@@ -1,18 +1,18 @@
-// A document's examples: its curl commands, each with the JSON printed after it, and how an answer is held against that.
+// Extracts curl examples and their documented JSON from a specification, runs them, and compares the responses.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
 import { runBash } from '../system/workflow.js'
 
 export type Example = {
-  /** As its heading says: `POST /api/v1/ip-pools/{name}/allocate`. */
+  /** From the example's heading, e.g. `POST /api/v1/ip-pools/{name}/allocate`. */
   readonly endpoint: string
   readonly command: string
-  /** null where the document prints no answer. */
+  /** The documented response; null if there is none. */
   readonly printed: string | null
 }
 
-/** In the document's order. */
+/** @returns the examples in the order of the specification */
 export function readExamples(fixture: string): readonly Example[] {
   const text = readFileSync(join(projectRoot(), 'test/fixtures', fixture), 'utf8')
   const examples: Example[] = []
@@ -33,7 +33,7 @@ export function readExamples(fixture: string): readonly Example[] {
 
 export type CurlAnswer = { readonly status: number; readonly body: string }
 
-/** Runs the command as it stands, but for the server's address. */
+/** Runs the command with the server address `from` replaced by `to`. */
 export async function runCurl(command: string, from: string, to: string): Promise<CurlAnswer> {
   const script = command.replaceAll(from, to).replace(/^curl /, "curl -sS -w '\\n%{http_code}' ")
   const { exitCode, printed, errors } = await runBash(script)
@@ -42,24 +42,26 @@ export async function runCurl(command: string, from: string, to: string): Promis
   return { status: Number(printed.slice(at + 1)), body: printed.slice(0, Math.max(0, at)) }
 }
 
-/** JSON in which whole numbers are kept digit by digit, as `#123`: they may be beyond what a number holds. */
+/** Parses JSON with integers as strings such as `#123`, because they may be too large for a number. */
 export function parseExactly(json: string): unknown {
   return JSON.parse(json.replace(/("[\w]+":\s*)(-?\d+)(?=\s*[,}\]])/g, '$1"#$2"'))
 }
 
+/** `compared`: the number of values checked. `objections`: the differences found. */
 export type Comparison = { readonly compared: number; readonly objections: readonly string[] }
 
 const TIMESTAMP = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$/
-const CLOCK_MS = 5000
+const CLOCK_TOLERANCE_MS = 5000
 
 /**
- * Field by field and in order. Times must be those of the test; what cannot be as printed is given by its path.
- * @param others path → value: { 'allocations.0.description': 'x' }
+ * Compares a response with the documented one (`printed`) field by field, including field order. Timestamps only have
+ * to lie within the test run.
+ * @param overrides expected values that replace the documented ones, by path: { 'allocations.0.description': 'x' }
  */
 export function compareFields(
   printed: unknown,
   actual: unknown,
-  others: { readonly [path: string]: unknown },
+  overrides: { readonly [path: string]: unknown },
   sinceMs: number,
 ): Comparison {
   const objections: string[] = []
@@ -75,9 +77,9 @@ export function compareFields(
       return
     }
     compared++
-    if (path in others) {
+    if (path in overrides) {
       used.add(path)
-      want = others[path]
+      want = overrides[path]
     } else if (typeof want === 'string' && TIMESTAMP.test(want)) {
       if (!isRecent(got, sinceMs)) objections.push(`${path}: ${got} is no time of this test`)
       return
@@ -85,7 +87,7 @@ export function compareFields(
     if (want !== got) objections.push(`${path}: ${got}, not ${want}`)
   }
   compare(printed, actual, '')
-  for (const path of Object.keys(others))
+  for (const path of Object.keys(overrides))
     if (!used.has(path)) objections.push(`${path}: there is no such field`)
   return { compared, objections }
 }
@@ -93,5 +95,5 @@ export function compareFields(
 function isRecent(text: unknown, sinceMs: number): boolean {
   if (typeof text !== 'string' || !TIMESTAMP.test(text)) return false
   const timeMs = Date.parse(text)
-  return timeMs >= sinceMs - CLOCK_MS && timeMs <= Date.now() + CLOCK_MS
+  return timeMs >= sinceMs - CLOCK_TOLERANCE_MS && timeMs <= Date.now() + CLOCK_TOLERANCE_MS
 }

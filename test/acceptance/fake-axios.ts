@@ -1,5 +1,5 @@
-// The part of axios that the office surface's client uses, on fetch: an instance with a base URL, one interceptor of requests,
-// errors that carry the response.
+// A minimal axios on top of fetch, with just what the example client of /api needs: an instance with a base URL, one
+// request interceptor, and errors that carry the response.
 
 type Config = { readonly headers: Record<string, string> }
 type Options = { readonly params?: Record<string, string | number> }
@@ -33,7 +33,7 @@ export const fakeAxios = {
   },
 }
 
-/** As a browser's localStorage. */
+/** A stand-in for a browser's localStorage. */
 export function fakeStorage() {
   const items = new Map<string, string>()
   return {

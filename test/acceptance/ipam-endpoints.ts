@@ -1,22 +1,26 @@
-// The endpoints of the ipam surface and those that they imply, each as it is asked by nobody, a reader, a
-// manager and an admin, and what each of them is answered.
+// Test table of the /ipam endpoints: the request that is sent anonymously and as a user, manager and admin, and the
+// response that each should get.
 
 export type IpamEndpoint = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
-  /** As the document has it; `{…}` is filled in: `{region}` and `{host}` stand there from the beginning, `{made}` is what `before` made. */
+  /**
+   * `{region}`, `{host}`, `{hook}` and `{notification}` are ids of objects created in advance; `{made}` is the id of
+   * the object that `before` creates.
+   */
   readonly path: string
-  /** Statuses for nobody, user, manager and admin. */
+  /** Expected statuses for anonymous, user, manager and admin. */
   readonly statuses: string
-  /** Fields that the document prints, by their paths, parted by blanks; `0` is the first of a list. */
+  /** Paths of the fields that the response must have, separated by spaces; `0` is the first element of a list. */
   readonly fields: string
-  /** @param n who asks: 0 nobody, 1 user, 2 manager, 3 admin */
+  /** @param n the caller: 0 anonymous, 1 user, 2 manager, 3 admin */
   readonly body?: (n: number) => unknown
-  /** What whoever asks makes before, as far as he may, and the field of the answer that is its id. */
+  /** A POST that the caller sends first (it may be refused), and the response field with the new object's id. */
   readonly before?: (n: number) => readonly [path: string, body: unknown, field: string]
 }
 
+/** Prefixes each field with `name.0.`, the path of the list's first element. */
 const list = (name: string, fields: string) => fields.replace(/\S+/g, `${name}.0.$&`)
-const pages =
+const paginationFields =
   'pagination.page pagination.page_size pagination.total_count pagination.total_pages pagination.has_next pagination.has_prev'
 
 const reservationFields =
@@ -77,7 +81,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/reservations?status=active&resource_type=region&page=1&page_size=20',
     statuses: '401 200 200 200',
-    fields: `${list('results', reservationFields)} ${pages}`,
+    fields: `${list('results', reservationFields)} ${paginationFields}`,
   },
   {
     method: 'GET',
@@ -171,7 +175,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/notifications?is_read=false&severity=warning',
     statuses: '401 200 200 200',
-    fields: `${list('notifications', notificationFields)} unread_count ${pages}`,
+    fields: `${list('notifications', notificationFields)} unread_count ${paginationFields}`,
   },
   {
     method: 'GET',
@@ -267,7 +271,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/webhooks/{hook}/deliveries?page=1',
     statuses: '401 404 404 200',
-    fields: `${list('deliveries', deliveryFields)} ${pages}`,
+    fields: `${list('deliveries', deliveryFields)} ${paginationFields}`,
   },
   {
     method: 'PATCH',
@@ -310,13 +314,13 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/search?cidr=10.5.0.0/16&sort_by=country:asc,utilization:desc&page=1',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'type region_id cidr region_name country utilization relevance_score')} ${pages}`,
+    fields: `${list('results', 'type region_id cidr region_name country utilization relevance_score')} ${paginationFields}`,
   },
   {
     method: 'GET',
     path: '/ipam/search?ip_range=10.5.23.1-10.5.23.50&hostname=web',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'type host_id ip_address hostname region_name relevance_score')} ${pages}`,
+    fields: `${list('results', 'type host_id ip_address hostname region_name relevance_score')} ${paginationFields}`,
   },
   {
     method: 'GET',
@@ -356,7 +360,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/regions?country_code=US&page=1',
     statuses: '401 200 200 200',
-    fields: `${list('results', regionFields)} ${pages}`,
+    fields: `${list('results', regionFields)} ${paginationFields}`,
   },
   {
     method: 'POST',
@@ -409,13 +413,13 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/regions/{region}/comments',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'comment_id text created_by created_at')} ${pages}`,
+    fields: `${list('results', 'comment_id text created_by created_at')} ${paginationFields}`,
   },
   {
     method: 'GET',
     path: '/ipam/hosts?region_id={region}&device_type=VM',
     statuses: '401 200 200 200',
-    fields: `${list('results', hostFields)} ${pages}`,
+    fields: `${list('results', hostFields)} ${paginationFields}`,
   },
   {
     method: 'POST',
@@ -485,7 +489,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/hosts/{host}/comments',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'comment_id text created_by created_at')} ${pages}`,
+    fields: `${list('results', 'comment_id text created_by created_at')} ${paginationFields}`,
   },
   {
     method: 'POST',

@@ -1,8 +1,11 @@
-// What the programs of the ipam surface find: regions with hosts in them, made as a client would, and notifications.
+// Creates test data through the /ipam endpoints (regions, hosts, notification rules), and waits for notifications and
+// webhook deliveries.
 import { until } from '../system/until.js'
 import { ask } from './real-office.js'
 
-/** So that the leader looks at once at what the programs wait for. */
+/**
+ * Environment that makes the leader evaluate alerts and notifications every second, so that tests need not wait long.
+ */
 export const EAGER = {
   IPAM_ALERTS_REVIEW_EVERY: '1s',
   IPAM_NOTIFICATIONS_REVIEW_EVERY: '1s',
@@ -14,7 +17,7 @@ export class IpamWorld {
     readonly token: string,
   ) {}
 
-  /** @throws when it is refused */
+  /** @throws unless the request succeeds */
   async post(path: string, body: unknown): Promise<unknown> {
     const answer = await ask(this.url, this.token, 'POST', path, body)
     if (answer.status >= 300)
@@ -22,12 +25,13 @@ export class IpamWorld {
     return answer.body
   }
 
-  /** @returns its id */
+  /** Creates the region 10.x.y.0/24. @returns its id */
   async region(x: number, y: number, name: string): Promise<string> {
     const body = { x_octet: x, y_octet: y, region_name: name }
     return text(await this.post('/ipam/regions', body), 'region_id')
   }
 
+  /** Creates `count` hosts in a region, in batches of 100. */
   async hosts(region: string, count: number, prefix: string): Promise<void> {
     for (let left = count; left > 0; left -= 100) {
       const body = {
@@ -39,24 +43,25 @@ export class IpamWorld {
     }
   }
 
-  /** Waits for one that is not read. @returns its id */
+  /** Waits for an unread notification. @returns its id */
   async notification(): Promise<string> {
-    return until('somebody is told', async () => {
+    return until('a notification arrives', async () => {
       const { body } = await ask(this.url, this.token, 'GET', '/ipam/notifications/unread')
       const [first] = Reflect.get(body as object, 'recent') as object[]
       return first === undefined ? null : text(first, 'notification_id')
     })
   }
 
-  /** Waits until something was sent, whatever came of it. */
+  /** Waits until the webhook has a delivery attempt, successful or not. */
   async delivery(webhook: string): Promise<void> {
-    await until('something is sent', async () => {
+    await until('a delivery is attempted', async () => {
       const path = `/ipam/webhooks/${webhook}/deliveries`
       const { body } = await ask(this.url, this.token, 'GET', path)
       return (Reflect.get(body as object, 'deliveries') as object[]).length > 0
     })
   }
 
+  /** Creates a rule that notifies when a region's utilization reaches `threshold` percent. @returns its id */
   async rule(name: string, threshold: number): Promise<string> {
     const body = {
       rule_name: name,
@@ -68,6 +73,7 @@ export class IpamWorld {
   }
 }
 
+/** A string field of a response body. @throws if it is missing */
 export function text(body: unknown, field: string): string {
   const value: unknown = Reflect.get(body as object, field)
   if (typeof value !== 'string') throw new Error(`no ${field} in ${JSON.stringify(body)}`)

@@ -1,34 +1,35 @@
-// The office surface's endpoints, each as it is asked by nobody, a reader, a manager and an admin, and what each of them is answered.
+// Test table of the endpoints under /api (the "office" API): the request that is sent anonymously and as a user,
+// manager and admin, and the response that each should get.
 
 export type OfficeEndpoint = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'
-  /** As the document has it; `{…}` is filled in by `path`. */
+  /** As written in the specification; `path` supplies a concrete path if this has `{…}` parameters. */
   readonly endpoint: string
-  /** Statuses for nobody, user, manager and admin. */
+  /** Expected statuses for anonymous, user, manager and admin. */
   readonly statuses: string
-  /** Fields that the document prints, by their paths, parted by blanks; `0` is the first of a list. */
+  /** Paths of the fields that the response must have, separated by spaces; `0` is the first element of a list. */
   readonly fields: string
-  /** @param n who asks: 0 nobody, 1 user, 2 manager, 3 admin; each needs things of his own */
+  /** @param n the caller: 0 anonymous, 1 user, 2 manager, 3 admin; used to give each caller separate objects */
   readonly path?: (n: number) => string
   readonly body?: (n: number) => unknown
-  /** What an admin does beforehand, so that there is something to ask for. */
+  /** A request that an admin sends first; the id of the object it creates replaces `{made}` in the path. */
   readonly before?: (n: number) => readonly [method: string, path: string, body: unknown]
 }
 
-const ip =
+const ipFields =
   'id ip_address subnet_id status mac_address hostname device_type location assigned_to description allocated_at allocated_by tags custom_fields created_at updated_at'
-const subnet =
+const subnetFields =
   'id network netmask gateway description vlan_id location total_ips allocated_ips available_ips utilization tags created_by created_at updated_at'
-const user = 'id username email role is_active last_login created_at'
-const pagination = 'pagination.page pagination.size pagination.total pagination.pages'
-const listOf = (fields: string) => `${fields.replace(/\S+/g, 'data.0.$&')} ${pagination}`
-const profile = 'id username email role theme created_at updated_at'
+const userFields = 'id username email role is_active last_login created_at'
+const paginationFields = 'pagination.page pagination.size pagination.total pagination.pages'
+const listOf = (fields: string) => `${fields.replace(/\S+/g, 'data.0.$&')} ${paginationFields}`
+const profileFields = 'id username email role theme created_at updated_at'
 
-/** The address that is each one's own: in the subnet that stands there from the beginning. */
-const address = (n: number) => `192.168.1.${100 + n}`
-const another = (n: number) => `192.168.1.${200 + n}`
+/** A separate address for each caller, in subnet 1. */
+const addressToAllocate = (n: number) => `192.168.1.${100 + n}`
+const addressToReserve = (n: number) => `192.168.1.${200 + n}`
 
-/** Subnet 1 is 192.168.1.0/24 with an address; tag 1, custom field 1 and user 4 are there too. */
+/** Assumes that subnet 1 (192.168.1.0/24, with one allocation), tag 1, custom field 1 and user 4 exist. */
 export const officeEndpoints: readonly OfficeEndpoint[] = [
   {
     method: 'POST',
@@ -36,12 +37,17 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     statuses: '401 200 200 200',
     fields: 'access_token token_type expires_in',
   },
-  { method: 'GET', endpoint: '/api/auth/profile', statuses: '401 200 200 200', fields: profile },
+  {
+    method: 'GET',
+    endpoint: '/api/auth/profile',
+    statuses: '401 200 200 200',
+    fields: profileFields,
+  },
   {
     method: 'PUT',
     endpoint: '/api/auth/profile',
     statuses: '401 200 200 200',
-    fields: profile,
+    fields: profileFields,
     body: n => ({ email: `new${n}@example.com`, theme: 'dark' }),
   },
   {
@@ -56,7 +62,7 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'GET',
     endpoint: '/api/ips',
     statuses: '401 200 200 200',
-    fields: listOf(ip),
+    fields: listOf(ipFields),
     path: () => '/api/ips?page=1&size=50&subnet_id=1&status=allocated&sort=ip_address&order=asc',
   },
   {
@@ -66,7 +72,7 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     fields: 'id ip_address status allocated_at message',
     body: n => ({
       subnet_id: 1,
-      ip_address: address(n),
+      ip_address: addressToAllocate(n),
       mac_address: '00:11:22:33:44:55',
       hostname: 'server01',
       device_type: 'server',
@@ -81,15 +87,15 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'GET',
     endpoint: '/api/ips/{ip_address}',
     statuses: '401 200 200 200',
-    fields: ip,
-    path: () => `/api/ips/${address(3)}`,
+    fields: ipFields,
+    path: () => `/api/ips/${addressToAllocate(3)}`,
   },
   {
     method: 'PUT',
     endpoint: '/api/ips/{ip_address}/reserve',
     statuses: '401 403 200 200',
-    fields: ip,
-    path: n => `/api/ips/${another(n)}/reserve`,
+    fields: ipFields,
+    path: n => `/api/ips/${addressToReserve(n)}/reserve`,
     body: () => ({ reason: '为新服务器预留', reserved_until: '2099-12-31T23:59:59Z' }),
   },
   {
@@ -97,14 +103,14 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     endpoint: '/api/ips/{ip_address}/release',
     statuses: '401 403 200 200',
     fields: 'ip_address status',
-    path: n => `/api/ips/${another(n)}/release`,
+    path: n => `/api/ips/${addressToReserve(n)}/release`,
     body: () => ({ reason: '设备下线' }),
   },
   {
     method: 'GET',
     endpoint: '/api/ips/search',
     statuses: '401 200 200 200',
-    fields: listOf(ip),
+    fields: listOf(ipFields),
     path: () =>
       '/api/ips/search?q=server01&fields=ip_address,hostname,mac_address,description&subnet_id=1&status=allocated&tags=production',
   },
@@ -114,7 +120,7 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     statuses: '401 200 200 200',
     fields:
       'data.0.id data.0.action data.0.old_values data.0.new_values.status data.0.new_values.hostname data.0.user_id data.0.user_name data.0.created_at',
-    path: () => `/api/ips/${address(3)}/history`,
+    path: () => `/api/ips/${addressToAllocate(3)}/history`,
   },
   {
     method: 'POST',
@@ -128,14 +134,14 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'GET',
     endpoint: '/api/subnets',
     statuses: '401 200 200 200',
-    fields: listOf(subnet),
+    fields: listOf(subnetFields),
     path: () => '/api/subnets?page=1&size=50&search=192.168&vlan_id=100',
   },
   {
     method: 'POST',
     endpoint: '/api/subnets',
     statuses: '401 403 201 201',
-    fields: subnet,
+    fields: subnetFields,
     body: n => ({
       network: `192.168.${10 + n}.0/24`,
       gateway: `192.168.${10 + n}.1`,
@@ -149,14 +155,14 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'GET',
     endpoint: '/api/subnets/{id}',
     statuses: '401 200 200 200',
-    fields: subnet,
+    fields: subnetFields,
     path: () => '/api/subnets/1',
   },
   {
     method: 'PUT',
     endpoint: '/api/subnets/{id}',
     statuses: '401 403 200 200',
-    fields: subnet,
+    fields: subnetFields,
     path: () => '/api/subnets/1',
     body: n => ({ description: `changed by ${n}` }),
   },
@@ -172,7 +178,7 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'GET',
     endpoint: '/api/subnets/{id}/ips',
     statuses: '401 200 200 200',
-    fields: listOf(ip),
+    fields: listOf(ipFields),
     path: () => '/api/subnets/1/ips',
   },
   {
@@ -187,13 +193,13 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'GET',
     endpoint: '/api/users',
     statuses: '401 403 403 200',
-    fields: user.replace(/\S+/g, 'data.0.$&'),
+    fields: userFields.replace(/\S+/g, 'data.0.$&'),
   },
   {
     method: 'POST',
     endpoint: '/api/users',
     statuses: '401 403 403 201',
-    fields: user,
+    fields: userFields,
     body: () => ({
       username: 'newuser',
       email: 'newuser@example.com',
@@ -205,7 +211,7 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'PUT',
     endpoint: '/api/users/{id}',
     statuses: '401 403 403 200',
-    fields: user,
+    fields: userFields,
     path: () => '/api/users/4',
     body: () => ({ theme: 'dark' }),
   },
@@ -213,7 +219,7 @@ export const officeEndpoints: readonly OfficeEndpoint[] = [
     method: 'PUT',
     endpoint: '/api/users/{id}/role',
     statuses: '401 403 403 200',
-    fields: user,
+    fields: userFields,
     path: () => '/api/users/4/role',
     body: () => ({ role: 'manager' }),
   },

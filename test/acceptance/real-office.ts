@@ -1,4 +1,4 @@
-// Real daemons on which people sign in: the first admin's password is the test's, and nothing is limited.
+// Starts a cluster of real daemons with a known admin password and without rate limits, and signs in as admin.
 import type { Test } from 'tap'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { endWithTest, temporaryDirectory } from '../system/cluster-of-three.js'
@@ -14,17 +14,17 @@ export type RealOffice = {
   readonly admin: string
 }
 
-/** @param more environment of the daemons */
+/** @param extraEnvironment additional environment variables for the daemons */
 export async function startRealOffice(
   t: Test,
   nodes: number,
-  more: { readonly [name: string]: string } = {},
+  extraEnvironment: { readonly [name: string]: string } = {},
 ): Promise<RealOffice> {
   const directory = temporaryDirectory(t)
   const environment = {
     IPAM_ADMIN_PASSWORD: ADMIN_PASSWORD,
     IPAM_LIMITS_ENABLED: 'false',
-    ...more,
+    ...extraEnvironment,
   }
   const daemons = await makeCluster({ directory, nodes, environment })
   endWithTest(t, daemons)
@@ -35,14 +35,14 @@ export async function startRealOffice(
   return { daemons, urls, admin }
 }
 
-/** null while he cannot. */
+/** @returns an access token, or null if the sign-in fails */
 export async function signIn(url: string, username: string): Promise<string | null> {
   const body = { username, password: ADMIN_PASSWORD }
   const answer = await call(url, '/api/auth/login', { method: 'POST', body })
   return answer.status === 200 ? String(Reflect.get(answer.body as object, 'access_token')) : null
 }
 
-/** @param token null: nobody asks */
+/** Sends one request. @param token null for an anonymous request */
 export function ask(
   url: string,
   token: string | null,

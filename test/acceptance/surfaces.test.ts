@@ -1,13 +1,15 @@
-// One truth: a fact is written by each surface, and every surface reads all of them, on another node than the one that took it.
+// Tests that the endpoint groups ("surfaces") share their data: what is written through /api/v1 ("core"), /api
+// ("office") or the pool endpoints can be read through the others, on another node.
 import t, { type Test } from 'tap'
 import { ask, startRealOffice } from './real-office.js'
 
 type Body = { readonly [field: string]: unknown }
 
-t.test('what one surface writes, all surfaces read', async t => {
+t.test('what one endpoint group writes, the others read', async t => {
   const { urls, admin } = await startRealOffice(t, 3)
   let turn = 0
-  const on = async (status: number, method: string, path: string, body?: unknown) => {
+  // Sends each request to the next node in turn, and checks the status.
+  const request = async (status: number, method: string, path: string, body?: unknown) => {
     const url = urls[turn++ % urls.length] ?? ''
     const answer = await ask(url, admin, method, path, body)
     t.equal(
@@ -18,17 +20,17 @@ t.test('what one surface writes, all surfaces read', async t => {
     return answer.body as Body
   }
 
-  const network = await on(201, 'POST', '/api/v1/networks', {
+  const network = await request(201, 'POST', '/api/v1/networks', {
     cidr: '10.1.0.0/24',
     description: 'core',
   })
-  const subnet = await on(201, 'POST', '/api/subnets', {
+  const subnet = await request(201, 'POST', '/api/subnets', {
     network: '10.2.0.0/24',
     gateway: '10.2.0.1',
     vlan_id: 20,
     description: 'office',
   })
-  await on(201, 'POST', '/api/v1/ip-pools', {
+  await request(201, 'POST', '/api/v1/ip-pools', {
     name: 'blocks',
     cidr: '10.3.0.0/24',
     pool_type: 'ipv4',
@@ -36,36 +38,40 @@ t.test('what one surface writes, all surfaces read', async t => {
   })
 
   const subnetId = Number(String(network.id).replace('net-', ''))
-  const networks = (await on(200, 'GET', '/api/v1/networks')) as unknown as readonly Body[]
+  const networks = (await request(200, 'GET', '/api/v1/networks')) as unknown as readonly Body[]
   t.same(
     networks.map(({ cidr }) => cidr),
     ['10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24'],
-    'the core surface lists what each of the three made',
+    '/api/v1 lists the networks of all three groups',
   )
-  const subnets = await on(200, 'GET', '/api/subnets')
+  const subnets = await request(200, 'GET', '/api/subnets')
   t.same(
     (subnets.data as readonly Body[]).map(({ network }) => network),
     ['10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24'],
-    'the office surface too',
+    '/api lists them too',
   )
   t.match(networks[1], { gateway: '10.2.0.1', vlan_id: 20 })
 
-  const byCore = await on(201, 'POST', '/api/v1/allocations', {
+  const byCore = await request(201, 'POST', '/api/v1/allocations', {
     network_id: network.id,
     hostname: 'core-host',
   })
-  const byOffice = await on(200, 'POST', '/api/ips/allocate', {
+  const byOffice = await request(200, 'POST', '/api/ips/allocate', {
     subnet_id: subnet.id,
     hostname: 'office-host',
     mac_address: '00-11-22-33-44-55',
   })
-  const byPools = await on(200, 'POST', '/api/v1/ip-pools/blocks/allocate', {
+  const byPools = await request(200, 'POST', '/api/v1/ip-pools/blocks/allocate', {
     prefix_length: 30,
     description: 'uplink',
   })
   t.equal(byOffice.ip_address, '10.2.0.2', 'the gateway is not handed out')
 
-  const allocations = (await on(200, 'GET', '/api/v1/allocations')) as unknown as readonly Body[]
+  const allocations = (await request(
+    200,
+    'GET',
+    '/api/v1/allocations',
+  )) as unknown as readonly Body[]
   t.same(
     allocations.map(({ ip, hostname }) => [ip, hostname]),
     [
@@ -73,31 +79,36 @@ t.test('what one surface writes, all surfaces read', async t => {
       ['10.2.0.2', 'office-host'],
       ['10.3.0.0', null],
     ],
-    'the core surface lists what each handed out',
+    '/api/v1 lists the allocations of all three groups',
   )
-  await checkOffice(t, on, { subnetId, byCore, byPools })
-  const pool = await on(200, 'GET', '/api/v1/ip-pools/blocks')
+  await checkOffice(t, request, { subnetId, byCore, byPools })
+  const pool = await request(200, 'GET', '/api/v1/ip-pools/blocks')
   t.match(pool, { allocated_count: 4, available_count: 252 })
 
-  await on(200, 'PUT', '/api/ips/10.1.0.9/reserve', { reason: 'for the printer' })
+  await request(200, 'PUT', '/api/ips/10.1.0.9/reserve', { reason: 'for the printer' })
   const taken = { network_id: network.id, ip: '10.1.0.9' }
   const refused = await ask(urls[0] ?? '', null, 'POST', '/api/v1/allocations', taken)
-  t.equal(refused.status, 409, 'what is reserved here is handed out by no other surface')
+  t.equal(refused.status, 409, 'an address reserved through /api is refused by /api/v1')
 
-  await on(200, 'PUT', `/api/ips/${byCore.ip}/release`, { reason: 'gone' })
-  const after = await on(200, 'GET', `/api/v1/allocations/${byCore.id}`)
-  t.equal(after.status, 'released', 'what the office releases is released on the core surface')
+  await request(200, 'PUT', `/api/ips/${byCore.ip}/release`, { reason: 'gone' })
+  const after = await request(200, 'GET', `/api/v1/allocations/${byCore.id}`)
+  t.equal(after.status, 'released', 'an address released through /api is released in /api/v1')
 })
 
-type On = (status: number, method: string, path: string, body?: unknown) => Promise<Body>
+type CheckedRequest = (
+  status: number,
+  method: string,
+  path: string,
+  body?: unknown,
+) => Promise<Body>
 
 async function checkOffice(
   t: Test,
-  on: On,
+  request: CheckedRequest,
   facts: { readonly subnetId: number; readonly byCore: Body; readonly byPools: Body },
 ): Promise<void> {
   const { subnetId, byCore } = facts
-  const ips = await on(200, 'GET', '/api/ips')
+  const ips = await request(200, 'GET', '/api/ips')
   t.same(
     (ips.data as readonly Body[]).map(({ ip_address, status }) => [ip_address, status]),
     [
@@ -106,12 +117,12 @@ async function checkOffice(
       ['10.2.0.2', 'allocated'],
       ['10.3.0.0', 'allocated'],
     ],
-    'the office surface lists what each handed out, and the gateway',
+    '/api lists the allocations of all three groups, and the gateway',
   )
-  const one = await on(200, 'GET', `/api/ips/${byCore.ip}`)
+  const one = await request(200, 'GET', `/api/ips/${byCore.ip}`)
   t.match(one, { hostname: 'core-host', subnet_id: subnetId, status: 'allocated' })
-  const inBlock = await on(200, 'GET', '/api/ips/10.3.0.2')
-  t.match(inBlock, { status: 'allocated' }, 'an address of a block')
-  const history = await on(200, 'GET', `/api/ips/${byCore.ip}/history`)
+  const inBlock = await request(200, 'GET', '/api/ips/10.3.0.2')
+  t.match(inBlock, { status: 'allocated' }, 'an address inside a block counts as allocated')
+  const history = await request(200, 'GET', `/api/ips/${byCore.ip}/history`)
   t.match(history.data, [{ action: 'allocate', new_values: { hostname: 'core-host' } }])
 }

@@ -1,4 +1,5 @@
-// Changes of the members are seen through: past answers that are lost or late, leaders that change, and nodes that go.
+// Tests that `ipam cluster` sees a membership change through despite lost or late responses, leader changes and
+// departing nodes.
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Harness, startHarness } from '../http/harness.js'
@@ -7,7 +8,7 @@ import { freePorts } from '../support/processes.js'
 
 const NO_LEADER = new GatewayError('no-leader', 'known', 'the cluster has no leader')
 
-async function begun(t: Test): Promise<Harness> {
+async function startThreeMembers(t: Test): Promise<Harness> {
   const harness = await startHarness(t)
   for (const nodeId of [2, 3]) addMember(harness, nodeId)
   return harness
@@ -18,24 +19,24 @@ function addMember({ gateway }: Harness, nodeId: number): void {
   gateway.apply({ type: 'member.add', nodeId, raftAddress, apiAddress: '', replaces: null })
 }
 
-/** The leader has carried a removal out. */
-function forget(harness: Harness, nodeId: number): void {
+/** Simulates the leader completing the removal of a node. */
+function completeRemoval(harness: Harness, nodeId: number): void {
   const { raftStatus, gateway } = harness
   const voters = raftStatus.membership.voters.filter(id => id !== nodeId)
   harness.raftStatus = { ...raftStatus, membership: { ...raftStatus.membership, voters } }
   gateway.apply({ type: 'member.forget', nodeId })
 }
 
-/** Called soon after the status of that node was looked at for the first time. */
-function afterLook({ gateway }: Harness, then: () => void): void {
+/** Runs `callback` shortly after the node's status is first requested, which is detected by its call to `chainHead`. */
+function afterFirstStatusRead({ gateway }: Harness, callback: () => void): void {
   const { reads } = gateway.store
   const { chainHead } = reads
-  const look = (): ReturnType<typeof chainHead> => {
+  const hookedChainHead = (): ReturnType<typeof chainHead> => {
     Object.assign(reads, { chainHead })
-    setTimeout(then, 50)
+    setTimeout(callback, 50)
     return chainHead()
   }
-  Object.assign(reads, { chainHead: look })
+  Object.assign(reads, { chainHead: hookedChainHead })
 }
 
 const cluster = (servers: string, ...args: string[]) =>
@@ -43,16 +44,16 @@ const cluster = (servers: string, ...args: string[]) =>
 const removals = ({ gateway }: Harness) =>
   gateway.submitsAsked.filter(({ command }) => command.type === 'member.remove')
 
-t.test('a removal that takes longer than a request is waited for', async t => {
-  const harness = await begun(t)
-  afterLook(harness, () => forget(harness, 3))
+t.test('waits for a removal that takes longer than one request', async t => {
+  const harness = await startThreeMembers(t)
+  afterFirstStatusRead(harness, () => completeRemoval(harness, 3))
   const run = await cluster(harness.url, 'remove', '3')
   t.match(run, { code: 0, out: /Node 3 is removed/, err: 'node 3 is still leaving …\n' })
-  t.equal(removals(harness).length, 1, 'once it is recorded it is not asked for again')
+  t.equal(removals(harness).length, 1, 'the request is not repeated once it is accepted')
 })
 
-t.test('without a leader it is asked for again, under the same key', async t => {
-  const harness = await begun(t)
+t.test('without a leader, the request is retried with the same idempotency key', async t => {
+  const harness = await startThreeMembers(t)
   const { gateway } = harness
   gateway.failure = NO_LEADER
   setTimeout(() => {
@@ -61,7 +62,7 @@ t.test('without a leader it is asked for again, under the same key', async t => 
   const watch = setInterval(() => {
     if (gateway.ledger.cluster()?.members[2]?.leaving !== true) return
     clearInterval(watch)
-    forget(harness, 3)
+    completeRemoval(harness, 3)
   }, 20)
   const run = await cluster(harness.url, 'remove', '3', '--force')
   t.match(run, { code: 0, err: /has no leader.* …\n/ })
@@ -70,25 +71,28 @@ t.test('without a leader it is asked for again, under the same key', async t => 
   t.equal(new Set(keys).size, 1)
 })
 
-t.test('what an unanswered question brought about is no refusal', async t => {
-  const harness = await begun(t)
-  const { gateway } = harness
-  const submit = gateway.submit.bind(gateway)
-  gateway.submit = async (command, context) => {
-    await submit(command, context)
-    gateway.submit = submit
-    // The old leader is gone, and the new one hears only itself yet.
-    gateway.view = { ...gateway.view, progress: gateway.view.progress.slice(0, 1) }
-    throw new GatewayError('timeout', 'unknown', 'no outcome was known before the deadline')
-  }
-  setTimeout(() => forget(harness, 3), 1_500)
-  t.match(await cluster(harness.url, 'remove', '3'), { code: 0, out: /Node 3 is removed/ })
-  gateway.view = { ...gateway.view, progress: [] }
-  t.match(await cluster(harness.url, 'remove', '2'), { code: 1, err: /no majority.*\(409\)/ })
-})
+t.test(
+  'a retry is not reported as refused if the unanswered first request took effect',
+  async t => {
+    const harness = await startThreeMembers(t)
+    const { gateway } = harness
+    const submit = gateway.submit.bind(gateway)
+    gateway.submit = async (command, context) => {
+      await submit(command, context)
+      gateway.submit = submit
+      // The old leader is gone, and the new one has not yet heard from any follower.
+      gateway.view = { ...gateway.view, progress: gateway.view.progress.slice(0, 1) }
+      throw new GatewayError('timeout', 'unknown', 'no outcome was known before the deadline')
+    }
+    setTimeout(() => completeRemoval(harness, 3), 1_500)
+    t.match(await cluster(harness.url, 'remove', '3'), { code: 0, out: /Node 3 is removed/ })
+    gateway.view = { ...gateway.view, progress: [] }
+    t.match(await cluster(harness.url, 'remove', '2'), { code: 1, err: /no majority.*\(409\)/ })
+  },
+)
 
-t.test('the node that goes may be the one that is asked', async t => {
-  const harness = await begun(t)
+t.test('the node being removed may be the one the CLI talks to', async t => {
+  const harness = await startThreeMembers(t)
   harness.gateway.failure = new GatewayError('removed', 'unknown', 'this node was removed')
   harness.removed = true
   t.match(await cluster(harness.url, 'remove', '1'), { code: 0, out: /Node 1 is removed/ })
@@ -96,16 +100,16 @@ t.test('the node that goes may be the one that is asked', async t => {
     code: 1,
     err: /node 1 was removed from the cluster and knows nothing of it; name another --server/,
   })
-  const other = await begun(t)
+  const other = await startThreeMembers(t)
   const servers = `${harness.url},${other.url}`
-  setTimeout(() => forget(other, 2), 1_500)
+  setTimeout(() => completeRemoval(other, 2), 1_500)
   t.match(await cluster(servers, 'remove', '2'), { code: 0, out: /Node 2 is removed/ })
 })
 
-t.test('a node whose state is older than the change is not believed', async t => {
+t.test('the status of a node that has not yet applied the change is ignored', async t => {
   const behind = await startHarness(t)
-  const harness = await begun(t)
-  afterLook(harness, () => void harness.server.close())
+  const harness = await startThreeMembers(t)
+  afterFirstStatusRead(harness, () => void harness.server.close())
   t.match(await cluster(`${harness.url},${behind.url}`, 'remove', '3', '--timeout', '4'), {
     code: 4,
     out: '',
@@ -113,31 +117,37 @@ t.test('a node whose state is older than the change is not believed', async t =>
   })
 })
 
-t.test('--timeout ends the watching and not the change; --no-wait only asks', async t => {
-  const harness = await begun(t)
-  const late = await cluster(harness.url, 'remove', '3', '--timeout', '0.5')
-  t.match(late, { code: 4, err: /not done after 0.5 s \(node 3 is still leaving\); it continues/ })
-  t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
-  t.match(await cluster(harness.url, 'remove', '3', '--no-wait'), { code: 0, out: /under way/ })
-  forget(harness, 3)
-  harness.gateway.failure = NO_LEADER
-  t.match(await cluster(harness.url, 'transfer', '2', '--timeout', '1'), {
-    code: 4,
-    err: /nobody took it/,
-  })
-  t.match(await cluster(harness.url, 'remove', '2', '--timeout', 'x'), { code: 2 })
-})
+t.test(
+  '--timeout stops the waiting but not the change; --no-wait only sends the request',
+  async t => {
+    const harness = await startThreeMembers(t)
+    const late = await cluster(harness.url, 'remove', '3', '--timeout', '0.5')
+    t.match(late, {
+      code: 4,
+      err: /not done after 0.5 s \(node 3 is still leaving\); it continues/,
+    })
+    t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
+    t.match(await cluster(harness.url, 'remove', '3', '--no-wait'), { code: 0, out: /under way/ })
+    completeRemoval(harness, 3)
+    harness.gateway.failure = NO_LEADER
+    t.match(await cluster(harness.url, 'transfer', '2', '--timeout', '1'), {
+      code: 4,
+      err: /nobody took it/,
+    })
+    t.match(await cluster(harness.url, 'remove', '2', '--timeout', 'x'), { code: 2 })
+  },
+)
 
-t.test('who was never answered by anybody is told at once', async t => {
+t.test('fails at once if no server has ever responded', async t => {
   const [port] = await freePorts(1)
   t.match(await cluster(`http://127.0.0.1:${port}`, 'remove', '3'), { code: 3, err: /no server/ })
 })
 
-t.test('what holds a removal is told, and it can be taken back', async t => {
-  const harness = await begun(t)
+t.test('shows why a removal is on hold, and the removal can be cancelled', async t => {
+  const harness = await startThreeMembers(t)
   const { gateway } = harness
   harness.raftStatus = { ...harness.raftStatus, leaderId: 1 }
-  afterLook(harness, async () => {
+  afterFirstStatusRead(harness, async () => {
     const { progress } = gateway.view
     const silent = progress.map(peer => (peer.nodeId === 2 ? { ...peer, active: false } : peer))
     gateway.view = { ...gateway.view, progress: silent }
@@ -153,8 +163,8 @@ t.test('what holds a removal is told, and it can be taken back', async t => {
   t.match(await cluster(harness.url, 'keep', '3'), { code: 1, err: /Node 3 is not leaving/ })
 })
 
-t.test('a removed node that Raft still lists does not look like one that stays', async t => {
-  const harness = await begun(t)
+t.test('a removed node that Raft still lists is shown as leaving', async t => {
+  const harness = await startThreeMembers(t)
   await cluster(harness.url, 'remove', '3', '--force', '--no-wait')
   harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   t.equal(harness.gateway.ledger.cluster()?.members.length, 2)

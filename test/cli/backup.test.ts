@@ -1,4 +1,5 @@
-// ipam backup: the file has its name only once it is whole, and nothing is replaced unasked.
+// Tests `ipam backup` (the file gets its final name only when complete, and is not overwritten without --force) and
+// `ipam effects`.
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -11,7 +12,7 @@ import { copyOf } from '../support/fake-gateway.js'
 
 const STATE = randomBytes((3 << 20) + 77)
 
-async function begun(t: Test) {
+async function setUp(t: Test) {
   const harness = await new Harness().start()
   const directory = mkdtempSync(join(tmpdir(), 'ipam-backup-'))
   t.teardown(async () => {
@@ -26,7 +27,7 @@ async function ipam(harness: Harness, args: readonly string[], isTerminal = fals
   const bytes: Uint8Array[] = []
   let out = ''
   let err = ''
-  const surroundings = {
+  const io = {
     environment: { IPAM_SERVER: harness.url },
     stdout: (text: string) => {
       out += text
@@ -39,12 +40,12 @@ async function ipam(harness: Harness, args: readonly string[], isTerminal = fals
     },
     isTerminal,
   }
-  const code = await runProgram(createProgram(surroundings, []), args, surroundings)
+  const code = await runProgram(createProgram(io, []), args, io)
   return { code, out, err, bytes: Buffer.concat(bytes) }
 }
 
-t.test('it says where the backup stands, and what sha256sum will say', async t => {
-  const { harness, file, directory } = await begun(t)
+t.test('prints the log position of the backup and its SHA-256', async t => {
+  const { harness, file, directory } = await setUp(t)
   const run = await ipam(harness, ['backup', file])
   const bytes = readFileSync(file)
   const sha256 = createHash('sha256').update(bytes).digest('hex')
@@ -53,27 +54,27 @@ t.test('it says where the backup stands, and what sha256sum will say', async t =
   t.same(readdirSync(directory), ['today.backup'])
   const json = await ipam(harness, ['backup', file, '--force', '--json', '--level', 'none'], true)
   t.match(JSON.parse(json.out), { file, bytes: bytes.length, sha256, index: 1, node_id: 1 })
-  t.match(json.err, /bytes \(\d+ %\)/, 'a person sees how far it is')
+  t.match(json.err, /bytes \(\d+ %\)/, 'a terminal shows progress')
   t.match(harness.gateway.readsAsked.at(-1), { level: 'none' })
   const piped = await ipam(harness, ['backup', '-'])
   t.match(piped, { code: 0, out: '', err: '' })
   t.ok(piped.bytes.equals(bytes))
 })
 
-t.test('a file that is there stays', async t => {
-  const { harness, file, directory } = await begun(t)
+t.test('an existing file is not overwritten', async t => {
+  const { harness, file, directory } = await setUp(t)
   writeFileSync(file, 'yesterday')
   t.match(await ipam(harness, ['backup', file]), { code: 1, err: /already exists; --force/ })
   t.equal(readFileSync(file, 'utf8'), 'yesterday')
-  t.same(harness.gateway.readsAsked, [], 'no copy was made for nothing')
+  t.same(harness.gateway.readsAsked, [], 'the server was not asked for a backup')
   harness.gateway.failure = new Error('broken')
   t.match(await ipam(harness, ['backup', file, '--force']), { code: 1 })
-  t.equal(readFileSync(file, 'utf8'), 'yesterday', 'also when its successor did not come')
+  t.equal(readFileSync(file, 'utf8'), 'yesterday', 'not even with --force, if the download fails')
   t.same(readdirSync(directory), ['today.backup'])
 })
 
-t.test('nothing is left of a backup that broke off, or came damaged', async t => {
-  const { harness, file, directory } = await begun(t)
+t.test('an interrupted download leaves no file behind', async t => {
+  const { harness, file, directory } = await setUp(t)
   harness.gateway.takeCopy = index => {
     const copy = copyOf(index, STATE)
     const read = (offset: number, count: number) =>
@@ -89,8 +90,8 @@ t.test('nothing is left of a backup that broke off, or came damaged', async t =>
   t.notOk(existsSync(file))
 })
 
-t.test('the bytes are those of a backup', async t => {
-  const { harness, file } = await begun(t)
+t.test('the file is a valid backup of the state', async t => {
+  const { harness, file } = await setUp(t)
   await ipam(harness, ['backup', file])
   const reader = new BackupReader()
   const state = reader.push(readFileSync(file))
@@ -98,8 +99,8 @@ t.test('the bytes are those of a backup', async t => {
   reader.end()
 })
 
-t.test('effects are said and switched', async t => {
-  const { harness } = await begun(t)
+t.test('ipam effects shows and switches lease expiry and history pruning', async t => {
+  const { harness } = await setUp(t)
   t.match(await ipam(harness, ['effects']), { code: 0, out: /^Effects are on: leases end/ })
   t.match(await ipam(harness, ['effects', 'off']), { code: 0, out: /^Effects are off: no lease/ })
   t.match(await ipam(harness, ['effects', '--json']), { out: /"enabled": false/ })

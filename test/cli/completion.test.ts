@@ -1,4 +1,4 @@
-// The completion script in a real bash: commands, options, and the names that the server knows.
+// Tests the completion script in a real bash: commands, options, and names fetched from the server.
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import t from 'tap'
@@ -6,7 +6,7 @@ import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { ipamProgram } from '../support/processes.js'
 
-/** Divides the line as bash does, at colons too, and asks the function that the script has made. */
+/** Splits each command line as bash does (also at colons), calls the completion function and prints its result. */
 const COMPLETE = `
 ipam() { "$NODE" "$PROGRAM" "$@"; }
 eval "$SCRIPT"
@@ -19,15 +19,15 @@ for COMP_LINE in "$@"; do
   echo "\${COMPREPLY[*]}"
 done`
 
-t.test('what can follow is offered, ids and CIDRs included', async t => {
+t.test('completes commands, options, ids and CIDRs', async t => {
   const harness = await startHarness(t)
   const environment = { IPAM_SERVER: harness.url }
-  const on = (...args: string[]) => ipam(args, environment)
-  await on('network', 'add', '10.0.0.0/24')
-  await on('network', 'add', '2001:db8::/64')
-  await on('pool', 'create', 'x $(echo run)', '10.9.0.0/24')
-  const { out: script } = await on('completion', 'bash')
-  const offered: readonly [string, string][] = [
+  const cli = (...args: string[]) => ipam(args, environment)
+  await cli('network', 'add', '10.0.0.0/24')
+  await cli('network', 'add', '2001:db8::/64')
+  await cli('pool', 'create', 'x $(echo run)', '10.9.0.0/24')
+  const { out: script } = await cli('completion', 'bash')
+  const cases: readonly [string, string][] = [
     ['ipam ne', 'network'],
     ['ipam network ', 'add list show stats resize split merge move delete'],
     ['ipam help network s', 'show stats split'],
@@ -38,18 +38,22 @@ t.test('what can follow is offered, ids and CIDRs included', async t => {
     ['ipam rtrd create --format ', '0 1 2'],
     ['ipam import --existing ', 'fill overwrite keep'],
     ['ipam network merge ', 'net-1 net-2 net-3 10.0.0.0/24 2001:db8::/64 10.9.0.0/24'],
-    // Bash has the word up to the colon already.
+    // Bash treats the text up to the colon as a word of its own, so only the rest is completed.
     ['ipam allocate -n 2001:d', 'db8::/64'],
     ['ipam pool show ', 'x\\ \\$\\(echo\\ run\\)'],
   ]
-  const { out: fish } = await on('completion', 'fish')
-  t.match(fish, "-n '__fish_seen_subcommand_from import' -l day-order -x", 'where it is known only')
-  t.match(fish, /ipam -l server|ipam -l output -x/, 'and what is for every command everywhere')
-  const lines = offered.map(([line]) => line)
+  const { out: fish } = await cli('completion', 'fish')
+  t.match(
+    fish,
+    "-n '__fish_seen_subcommand_from import' -l day-order -x",
+    'an option is offered only for its own command',
+  )
+  t.match(fish, /ipam -l server|ipam -l output -x/, 'shared options are offered everywhere')
+  const lines = cases.map(([line]) => line)
   const { stdout } = await promisify(execFile)('bash', ['-c', COMPLETE, 'bash', ...lines], {
     env: { ...environment, NODE: process.execPath, PROGRAM: ipamProgram(), SCRIPT: script },
   })
   for (const [at, answer] of stdout.trimEnd().split('\n').entries())
-    t.equal(answer, offered[at]?.[1] ?? 'nothing', offered[at]?.[0] ?? '')
-  t.equal(stdout.split('\n').length, offered.length + 1)
+    t.equal(answer, cases[at]?.[1] ?? 'nothing', cases[at]?.[0] ?? '')
+  t.equal(stdout.split('\n').length, cases.length + 1)
 })

@@ -1,4 +1,4 @@
-// How the program ends when its output is closed or full, and what help says; in processes of their own.
+// Tests how the program exits when its stdout is closed or full (in a child process), and the help command.
 import { spawn } from 'node:child_process'
 import { openSync } from 'node:fs'
 import t from 'tap'
@@ -6,8 +6,8 @@ import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { ipamProgram } from '../support/processes.js'
 
-/** @param stdout a file's descriptor, or closed by its reader at once */
-function endOf(args: readonly string[], server: string, stdout: number | 'closed') {
+/** @param stdout a file descriptor, or 'closed' for a pipe whose reader closes it at once */
+function runWithStdout(args: readonly string[], server: string, stdout: number | 'closed') {
   const child = spawn(process.execPath, [ipamProgram(), ...args], {
     env: { IPAM_SERVER: server },
     stdio: ['ignore', stdout === 'closed' ? 'pipe' : stdout, 'pipe'],
@@ -22,15 +22,18 @@ function endOf(args: readonly string[], server: string, stdout: number | 'closed
   })
 }
 
-t.test('closed and full outputs end it quietly, with the right exit code', async t => {
-  const { url } = await startHarness(t)
-  t.same(await endOf(['network', 'list'], url, 'closed'), { code: 0, err: '' })
-  const full = await endOf(['network', 'list'], url, openSync('/dev/full', 'w'))
-  t.equal(full.code, 1)
-  t.match(full.err, /^error: the output cannot be written: ENOSPC.*\n$/)
-})
+t.test(
+  'a closed or full stdout ends the program with the right exit code and no stack trace',
+  async t => {
+    const { url } = await startHarness(t)
+    t.same(await runWithStdout(['network', 'list'], url, 'closed'), { code: 0, err: '' })
+    const full = await runWithStdout(['network', 'list'], url, openSync('/dev/full', 'w'))
+    t.equal(full.code, 1)
+    t.match(full.err, /^error: the output cannot be written: ENOSPC.*\n$/)
+  },
+)
 
-t.test('help goes as deep as the commands', async t => {
+t.test('help works for nested commands', async t => {
   t.match(await ipam(['help', 'network', 'add']), {
     code: 0,
     out: /Usage: ipam network add.*--parent/s,

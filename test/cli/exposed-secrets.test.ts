@@ -1,30 +1,41 @@
-// Files of secrets that every user of the machine can read are named at the start, with what closes them.
+// Tests the startup warning about world-readable secret files.
 import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { exposedSecretWarnings } from '../../src/cli/local/exposed-secrets.js'
 
-t.test('who else can read a secret is said once, with the command that ends it', async t => {
-  const folder = t.testdir()
-  const path = join(folder, 'secret')
-  writeFileSync(path, 'sixteen characters')
-  const none = { 'http.tls.key': null, 'tls.peer_key': null, data_dir: folder }
-  const said = (mode: number) => {
-    chmodSync(path, mode)
-    return exposedSecretWarnings({ ...none, secret_file: path })
-  }
-  const warning = `warning: others can read the cluster's secret in ${path}: chmod 600 ${path}\n`
-  t.strictSame(said(0o644), [warning])
-  t.strictSame(said(0o600), [])
-  t.strictSame(said(0o640), [], 'its group is chosen by whoever made the file')
-  chmodSync(path, 0o604)
-  const own = exposedSecretWarnings({ ...none, secret_file: null })
-  t.match(own, [/this node's secret in .*chmod 600/], 'the one that it has made itself')
-  const elsewhere = { ...none, secret_file: null, data_dir: join(folder, 'none') }
-  t.strictSame(exposedSecretWarnings(elsewhere), [], 'before its first start it has none')
-  const keys = { 'http.tls.key': path, 'tls.peer_key': path }
-  t.match(exposedSecretWarnings(keys), [
-    /key for clients .*chmod 600/,
-    /key for the other nodes .*chmod 600/,
-  ])
-})
+t.test(
+  'a world-readable secret gives one warning, with the chmod command that fixes it',
+  async t => {
+    const folder = t.testdir()
+    const path = join(folder, 'secret')
+    writeFileSync(path, 'sixteen characters')
+    const defaults = { 'http.tls.key': null, 'tls.peer_key': null, data_dir: folder }
+    const warningsForMode = (mode: number) => {
+      chmodSync(path, mode)
+      return exposedSecretWarnings({ ...defaults, secret_file: path })
+    }
+    const warning = `warning: others can read the cluster's secret in ${path}: chmod 600 ${path}\n`
+    t.strictSame(warningsForMode(0o644), [warning])
+    t.strictSame(warningsForMode(0o600), [])
+    t.strictSame(warningsForMode(0o640), [], 'group access is assumed to be intentional')
+    chmodSync(path, 0o604)
+    const generated = exposedSecretWarnings({ ...defaults, secret_file: null })
+    t.match(
+      generated,
+      [/this node's secret in .*chmod 600/],
+      'the secret that the node generated is checked too',
+    )
+    const elsewhere = { ...defaults, secret_file: null, data_dir: join(folder, 'none') }
+    t.strictSame(
+      exposedSecretWarnings(elsewhere),
+      [],
+      'no warning before the first start, when there is no secret yet',
+    )
+    const keys = { 'http.tls.key': path, 'tls.peer_key': path }
+    t.match(exposedSecretWarnings(keys), [
+      /key for clients .*chmod 600/,
+      /key for the other nodes .*chmod 600/,
+    ])
+  },
+)

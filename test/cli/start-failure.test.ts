@@ -1,32 +1,35 @@
-// A node that cannot listen says which command would.
+// Tests the advice that is printed when a node cannot start.
 import t from 'tap'
 import { explainStart } from '../../src/cli/local/start-failure.js'
 import { loadConfig } from '../../src/config/index.js'
 
 const { config } = loadConfig({ file: null, environment: {}, flags: {} })
 
-function refused(code: string, address: string, port: number): Error {
+function listenError(code: string, address: string, port: number): Error {
   return Object.assign(new Error(`listen ${code}: ${address}:${port}`), { code, address, port })
 }
 
-t.test('a taken port names the way out, for npm start and for ipam', async t => {
-  const error = refused('EADDRINUSE', '127.0.0.1', 8080)
+t.test('a port in use: suggests another, in the syntax of npm start or ipam serve', async t => {
+  const error = listenError('EADDRINUSE', '127.0.0.1', 8080)
   t.match(explainStart(error, config, {}), 'ipam serve --listen 127.0.0.1:8090')
   const npm = { npm_lifecycle_event: 'start' }
   t.match(explainStart(error, config, npm), 'npm start -- --listen 127.0.0.1:8090')
-  const last = refused('EADDRINUSE', '::1', 65_530)
+  const last = listenError('EADDRINUSE', '::1', 65_530)
   t.match(explainStart(last, config, {}), '--listen [::1]:65520')
 })
 
-t.test('a taken port for the other nodes is another option', async t => {
+t.test('a peer port in use: suggests --peer-listen', async t => {
   const peers = { ...config, peerListen: [{ host: '127.0.0.1', port: 5001 }] }
-  const error = refused('EADDRINUSE', '127.0.0.1', 5001)
+  const error = listenError('EADDRINUSE', '127.0.0.1', 5001)
   t.match(explainStart(error, peers, {}), '--peer-listen 127.0.0.1:5011')
 })
 
-t.test('ports of root and addresses of other machines', async t => {
-  t.match(explainStart(refused('EACCES', '0.0.0.0', 80), config, {}), 'ports below 1024')
-  t.match(explainStart(refused('EADDRNOTAVAIL', '10.9.9.9', 80), config, {}), 'no address 10.9.9.9')
+t.test('privileged ports, non-local addresses and other errors', async t => {
+  t.match(explainStart(listenError('EACCES', '0.0.0.0', 80), config, {}), 'ports below 1024')
+  t.match(
+    explainStart(listenError('EADDRNOTAVAIL', '10.9.9.9', 80), config, {}),
+    'no address 10.9.9.9',
+  )
   t.equal(explainStart(new Error('something else'), config, {}), 'something else')
   const error = Object.assign(new Error("EACCES: mkdir '/data'"), { code: 'EACCES' })
   t.match(explainStart(error, config, {}), '--data-dir')

@@ -1,4 +1,4 @@
-// The program over TLS: whom it trusts, and what it says when the two sides speak differently.
+// Tests the CLI over TLS: which certificates it trusts, and its errors when http and https are mixed up.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
@@ -10,7 +10,7 @@ import { startHarness } from '../http/harness.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { ipam } from '../support/command-line.js'
 
-async function listening(t: Test, server: Server): Promise<string> {
+async function listen(t: Test, server: Server): Promise<string> {
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   t.teardown(() => {
     server.closeAllConnections()
@@ -19,43 +19,51 @@ async function listening(t: Test, server: Server): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-t.test('a server is trusted by its CA, and the wrong scheme is named', async t => {
-  const directory = mkdtempSync(join(tmpdir(), 'ipam-tls-'))
-  const issue = newAuthority('the authority of this test')
-  const files = writeCertificates(directory, issue())
-  const server = createServer(
-    { cert: readFileSync(files.cert), key: readFileSync(files.key) },
-    (request, response) => response.end(request.url === '/proxied/api/v1/networks' ? '[]' : '{}'),
-  )
-  t.teardown(() => rmSync(directory, { recursive: true }))
-  const address = await listening(t, server)
-  const list = (url: string, ...args: string[]) =>
-    ipam(['network', 'list', '--server', url, ...args])
+t.test(
+  'a server is verified against --ca, and certificate or scheme errors are explained',
+  async t => {
+    const directory = mkdtempSync(join(tmpdir(), 'ipam-tls-'))
+    const issue = newAuthority('the authority of this test')
+    const files = writeCertificates(directory, issue())
+    const server = createServer(
+      { cert: readFileSync(files.cert), key: readFileSync(files.key) },
+      (request, response) => response.end(request.url === '/proxied/api/v1/networks' ? '[]' : '{}'),
+    )
+    t.teardown(() => rmSync(directory, { recursive: true }))
+    const address = await listen(t, server)
+    const list = (url: string, ...args: string[]) =>
+      ipam(['network', 'list', '--server', url, ...args])
 
-  const url = `https://${address}/proxied/`
-  t.match(await list(url, '--ca', files.ca), { code: 0, out: 'No networks found.\n' })
-  t.match(await list(url), { code: 3, err: /certificate is not trusted.*--ca/ })
-  t.match(await list(url, '--ca', join(directory, 'none')), { code: 2, err: /cannot be read/ })
-  const other = join(directory, 'other.pem')
-  const another = mkdtempSync(join(directory, 'another-'))
-  writeFileSync(other, readFileSync(writeCertificates(another, newAuthority('another')()).ca))
-  t.match(await list(url, '--ca', other), { code: 3, err: /certificate is not trusted/ })
-  t.match(await list(url.replace('127.0.0.1', 'localhost'), '--ca', files.ca), {
-    code: 3,
-    err: /its certificate is for 127\.0\.0\.1, not for localhost/,
-  })
-  const expired = await listening(t, createServer(issue(Date.now() - 60_000)))
-  t.match(await list(`https://${expired}`, '--ca', files.ca), { code: 3, err: /has expired/ })
-  const plain = await startHarness(t)
-  t.match(await list(plain.url.replace('http:', 'https:')), { code: 3, err: /try http:/ })
-  t.match(await list(`http://${address}`), { code: 3, err: /try https:/ })
-})
+    const url = `https://${address}/proxied/`
+    t.match(await list(url, '--ca', files.ca), { code: 0, out: 'No networks found.\n' })
+    t.match(await list(url), { code: 3, err: /certificate is not trusted.*--ca/ })
+    t.match(await list(url, '--ca', join(directory, 'none')), { code: 2, err: /cannot be read/ })
+    const other = join(directory, 'other.pem')
+    const another = mkdtempSync(join(directory, 'another-'))
+    writeFileSync(other, readFileSync(writeCertificates(another, newAuthority('another')()).ca))
+    t.match(await list(url, '--ca', other), { code: 3, err: /certificate is not trusted/ })
+    t.match(await list(url.replace('127.0.0.1', 'localhost'), '--ca', files.ca), {
+      code: 3,
+      err: /its certificate is for 127\.0\.0\.1, not for localhost/,
+    })
+    const expired = await listen(t, createServer(issue(Date.now() - 60_000)))
+    t.match(await list(`https://${expired}`, '--ca', files.ca), { code: 3, err: /has expired/ })
+    const plain = await startHarness(t)
+    t.match(await list(plain.url.replace('http:', 'https:')), { code: 3, err: /try http:/ })
+    t.match(await list(`http://${address}`), { code: 3, err: /try https:/ })
+  },
+)
 
-t.test('a node with TLS links to itself with https', async t => {
-  const made = newAuthority('an authority')()
+t.test('a node with TLS returns https links to itself', async t => {
+  const certificates = newAuthority('an authority')()
   const { url: server } = await startHarness(t, {
-    tls: { cert: made.cert, key: made.key, ca: null },
+    tls: { cert: certificates.cert, key: certificates.key, ca: null },
   })
-  const client = new Client({ servers: [server], token: null, ca: made.ca, timeoutMs: 60_000 })
+  const client = new Client({
+    servers: [server],
+    token: null,
+    ca: certificates.ca,
+    timeoutMs: 60_000,
+  })
   t.match(await client.call({ method: 'GET', path: '/api/' }), { ipam: `${server}/api/ipam/` })
 })

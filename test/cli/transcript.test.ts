@@ -1,5 +1,5 @@
-// What the program has printed since its first release, command by command: scripts read it. The transcript was recorded
-// with that release; REWRITE=1 records it anew.
+// Tests that the output of each command stays backward compatible, because scripts parse it. The transcript was
+// recorded with the first release; REWRITE=1 records it again.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -9,13 +9,13 @@ import { projectRoot } from '../support/processes.js'
 
 const FILE = join(projectRoot(), 'test', 'cli', 'transcript.txt')
 
-/** Words between blanks, or between double quotes. */
+/** Splits a command line at spaces, keeping double-quoted text together. */
 function wordsOf(line: string): string[] {
   return [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '')
 }
 
-/** What differs from run to run. */
-function withoutChance(text: string): string {
+/** Replaces the values that differ from run to run. */
+function normalize(text: string): string {
   return text
     .replace(/ipam_\w{49}/g, 'TOKEN')
     .replace(/ipam_\w{4}/g, 'HINT')
@@ -25,9 +25,9 @@ function withoutChance(text: string): string {
     .replace(/("leader_heard_ms": )(?:null|\d+)/, '$10')
 }
 
-/** Whatever was there still is; a server may have more to say by now. */
-function isKept(before: string, now: string): boolean {
-  const lines = now.split('\n')
+/** Whether every recorded line still appears, in order. New lines are allowed. */
+function containsAllLines(before: string, actual: string): boolean {
+  const lines = actual.split('\n')
   let at = 0
   return before.split('\n').every(line => {
     // The last field of an object has a comma when another follows.
@@ -37,10 +37,10 @@ function isKept(before: string, now: string): boolean {
 }
 
 t.test('every command prints what it printed in the first release', async t => {
-  const office = await startOffice(t)
+  const server = await startOffice(t)
   const environment = {
-    IPAM_SERVER: office.h.url,
-    IPAM_API_TOKEN: await office.token('admin'),
+    IPAM_SERVER: server.h.url,
+    IPAM_API_TOKEN: await server.token('admin'),
     IPAM_PASSWORD: PASSWORD,
   }
   const recorded = readFileSync(FILE, 'utf8')
@@ -48,11 +48,11 @@ t.test('every command prints what it printed in the first release', async t => {
   for (const block of recorded.split(/^(?=\$ )/m)) {
     const [command = ''] = block.split('\n')
     const { code, out, err } = await ipam(wordsOf(command).slice(2), environment)
-    const answer = withoutChance(`${out}${err}`)
-    const now = `${command}\n${answer}${code === 0 ? '' : `exit code ${code}\n`}`
-    if (!isKept(block, now)) t.equal(now, block, command)
+    const answer = normalize(`${out}${err}`)
+    const actual = `${command}\n${answer}${code === 0 ? '' : `exit code ${code}\n`}`
+    if (!containsAllLines(block, actual)) t.equal(actual, block, command)
     else t.pass(command)
-    replayed.push(now)
+    replayed.push(actual)
   }
   if (process.env.REWRITE === '1') writeFileSync(FILE, replayed.join(''))
 })

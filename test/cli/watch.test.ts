@@ -1,4 +1,4 @@
-// ipam watch tells what happened to which address and host, and goes on where it was.
+// Tests that `ipam watch` describes each change, and resumes after a lost connection.
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import t, { type Test } from 'tap'
@@ -8,11 +8,11 @@ import { ipam } from '../support/command-line.js'
 
 class Stop extends Error {}
 
-/** Runs until so many lines were printed. */
+/** Runs `ipam watch` until it has printed this many lines. */
 async function watch(server: string, args: readonly string[], lines: number) {
   let out = ''
   let err = ''
-  const surroundings = {
+  const io = {
     environment: { IPAM_SERVER: server },
     stdout: (text: string) => {
       out += text
@@ -24,37 +24,37 @@ async function watch(server: string, args: readonly string[], lines: number) {
     writeBytes: async () => undefined,
     isTerminal: false,
   }
-  await runProgram(createProgram(surroundings, []), ['watch', ...args], surroundings)
+  await runProgram(createProgram(io, []), ['watch', ...args], io)
   return { out, err }
 }
 
-/** A way to the server that can be cut. */
-async function lineTo(t: Test, port: number) {
+/** A TCP proxy to the server, whose connections the test can break. */
+async function startProxy(t: Test, port: number) {
   const sockets = new Set<Socket>()
-  const line = createServer(socket => {
-    const onward = connect(port, '127.0.0.1')
-    for (const end of [socket, onward]) end.on('error', () => undefined)
-    socket.once('close', () => onward.destroy())
-    socket.pipe(onward).pipe(socket)
+  const proxy = createServer(socket => {
+    const upstream = connect(port, '127.0.0.1')
+    for (const end of [socket, upstream]) end.on('error', () => undefined)
+    socket.once('close', () => upstream.destroy())
+    socket.pipe(upstream).pipe(socket)
     sockets.add(socket)
   })
-  await new Promise<void>(resolve => line.listen(0, '127.0.0.1', resolve))
-  t.teardown(() => line.close())
-  return { url: `http://127.0.0.1:${(line.address() as AddressInfo).port}`, sockets }
+  await new Promise<void>(resolve => proxy.listen(0, '127.0.0.1', resolve))
+  t.teardown(() => proxy.close())
+  return { url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`, sockets }
 }
 
-t.test('a line says what became of which address, for which host', async t => {
+t.test('each line names the action, the address and the host', async t => {
   const harness = await startHarness(t)
-  const on = (...args: string[]) => ipam(args, { IPAM_SERVER: harness.url })
-  await on('network', 'add', '10.0.0.0/24')
-  await on('allocate', '-n', 'net-1', '-H', 'web-1')
+  const cli = (...args: string[]) => ipam(args, { IPAM_SERVER: harness.url })
+  await cli('network', 'add', '10.0.0.0/24')
+  await cli('allocate', '-n', 'net-1', '-H', 'web-1')
   harness.gateway.apply({
     type: 'allocation.update',
     id: 1,
     ifRevision: null,
     set: { hostname: 'web-2' },
   })
-  await on('release', '10.0.0.1')
+  await cli('release', '10.0.0.1')
   const { out } = await watch(harness.url, ['--from', '0'], 6)
   t.match(out, /ip_allocated +alloc-1 +system +Allocated 10\.0\.0\.1 to web-1\n/)
   t.match(out, /ip_updated .* Updated 10\.0\.0\.1 \(hostname: web-1 → web-2\)\n/)
@@ -63,19 +63,19 @@ t.test('a line says what became of which address, for which host', async t => {
   t.match(JSON.parse(json.out), { n: 0, before: null })
 })
 
-t.test('what happened while the connection was lost is told, too', async t => {
+t.test('changes made while disconnected are printed after reconnecting', async t => {
   const harness = await startHarness(t)
   const allocate = () => ipam(['allocate', '-n', 'net-1'], { IPAM_SERVER: harness.url })
   await ipam(['network', 'add', '10.0.0.0/24'], { IPAM_SERVER: harness.url })
-  const line = await lineTo(t, harness.port)
-  const told = watch(line.url, [], 2)
-  while (line.sockets.size === 0) await sleep(10)
+  const proxy = await startProxy(t, harness.port)
+  const watching = watch(proxy.url, [], 2)
+  while (proxy.sockets.size === 0) await sleep(10)
   await sleep(500)
-  // Broken before anything was told.
-  for (const socket of line.sockets) socket.destroy()
+  // Break the connection before the first event.
+  for (const socket of proxy.sockets) socket.destroy()
   await allocate()
   await allocate()
-  const { out, err } = await told
+  const { out, err } = await watching
   t.match(out, /10\.0\.0\.1\n.*10\.0\.0\.2\n$/)
   t.match(err, 'connection lost; trying again\n')
 })

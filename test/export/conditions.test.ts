@@ -1,17 +1,17 @@
-// An export takes the conditions of the lists: what is seen comes out, and nothing else.
+// Tests that an export accepts the same filters as the lists and the search.
 import t from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 
-t.test('what lists and the search find is exported', async t => {
+t.test('only entries that match the filters are exported', async t => {
   const h = await startHarness(t)
-  const make = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
-  await make('vrfs', { name: 'lab', description: 'Bench' })
-  await make('networks', { cidr: '10.0.0.0/24', description: 'Büro Süd', tags: ['site=fra'] })
-  await make('networks', { cidr: '10.0.1.0/24', description: 'Storage', tags: ['site=ber'] })
-  await make('networks', { cidr: '10.0.0.0/24', vrf: 'lab' })
+  const create = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
+  await create('vrfs', { name: 'lab', description: 'Bench' })
+  await create('networks', { cidr: '10.0.0.0/24', description: 'Büro Süd', tags: ['site=fra'] })
+  await create('networks', { cidr: '10.0.1.0/24', description: 'Storage', tags: ['site=ber'] })
+  await create('networks', { cidr: '10.0.0.0/24', vrf: 'lab' })
   const mac_address = '02:00:5e:10:00:2a'
-  await make('allocations/bulk', {
+  await create('allocations/bulk', {
     steps: [
       { allocate: { network_id: 'net-1', ip: '10.0.0.5', hostname: 'web-1', tags: ['env=test'] } },
       { allocate: { network_id: 'net-1', ip: '10.0.0.6', hostname: 'web-2', ttl_hours: 1 } },
@@ -21,15 +21,16 @@ t.test('what lists and the search find is exported', async t => {
       { reserve: { network_id: 'net-1', ip: '10.0.0.9', reason: 'for the printer' } },
     ],
   })
+  // A second MAC for the same address puts it in the state `conflict`.
   await h.call('PATCH', '/api/v1/allocations/alloc-3', { mac_address: '02:00:5e:10:00:2b' })
-  await make('number-pools', { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 199 })
-  await make('number-pools', { name: 'guests', kind: 'vlan', range_start: 200, range_end: 299 })
-  await make('number-pools/vlans/allocate', { value: '100' })
-  await make('number-pools/guests/allocate', { value: '200' })
+  await create('number-pools', { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 199 })
+  await create('number-pools', { name: 'guests', kind: 'vlan', range_start: 200, range_end: 299 })
+  await create('number-pools/vlans/allocate', { value: '100' })
+  await create('number-pools/guests/allocate', { value: '200' })
   type Entry = { [field: string]: string | undefined }
   const names = (entries: readonly Entry[]) =>
     entries.map(one => one.hostname ?? one.number ?? one.address ?? one.network ?? one.vrf)
-  const found = async (query: object) => {
+  const exportedNames = async (query: object) => {
     const parameters = new URLSearchParams({ format: 'json', ...query })
     const response = await fetch(`${h.url}/api/v1/export?${parameters}`)
     return names(((await response.json()) as { entries: readonly Entry[] }).entries)
@@ -51,10 +52,11 @@ t.test('what lists and the search find is exported', async t => {
     [{ pool: 'guests', entries: 'number' }, ['200']],
     [{ q: 'nobody' }, []],
   ]
-  for (const [query, expected] of cases) t.same(await found(query), expected, JSON.stringify(query))
+  for (const [query, expected] of cases)
+    t.same(await exportedNames(query), expected, JSON.stringify(query))
   t.equal((await h.call('GET', '/api/v1/export?state=free')).status, 400)
 
   const args = ['export', '--format', 'json', '--search', 'web', '--tags', 'env']
   const { out } = await ipam(args, { IPAM_SERVER: h.url })
-  t.same(names(JSON.parse(out).entries), ['web-1'], 'on the command line, too')
+  t.same(names(JSON.parse(out).entries), ['web-1'], 'the CLI passes the filters too')
 })

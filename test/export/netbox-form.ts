@@ -1,15 +1,16 @@
-// What NetBox's bulk import refuses, for the four files that we write for it. From its forms and models, version 4.6.
+// A model of the validation in NetBox 4.6's bulk import (taken from its forms and models), for the four CSV files that
+// the export writes for it.
 import { parse } from 'csv-parse/sync'
 import { type Cidr, networkRange, parseAddress, parseCidr } from '../../src/ledger/index.js'
 
 type Row = { readonly [column: string]: string }
-/** What it knows when a file comes: the files are imported in the order of their names here. */
-type World = { readonly vrfs: Set<string>; readonly taken: Set<string> }
+/** What NetBox already contains when a file is imported. Files are imported in the order of `netboxForms`. */
+type NetboxContents = { readonly vrfs: Set<string>; readonly taken: Set<string> }
 type Form = {
-  /** These must be in the header, and all others must be among the optional ones. */
+  /** Columns that the header must have. Any other column must be listed in `optional`. */
   readonly required: readonly string[]
   readonly optional: readonly string[]
-  readonly faultsOf: (row: Row, world: World) => readonly (string | false)[]
+  readonly faultsOf: (row: Row, contents: NetboxContents) => readonly (string | false)[]
 }
 
 const common = ['description', 'owner', 'comments', 'tags', 'tenant', 'vrf', 'role']
@@ -30,21 +31,21 @@ export const netboxForms: { readonly [format: string]: Form } = {
   'netbox-prefixes': {
     required: ['prefix', 'status'],
     optional: ['vlan', 'vlan_group', 'vlan_site', 'scope_type', 'is_pool', ...common],
-    faultsOf: ({ prefix = '', vrf = '', status = '' }, world) => [
+    faultsOf: ({ prefix = '', vrf = '', status = '' }, contents) => [
       !['container', 'active', 'reserved', 'deprecated'].includes(status) && 'status',
-      ...maskedFaults(prefix),
+      ...addressAndMaskFaults(prefix),
       cidrOf(prefix)?.first !== addressOf(prefix)?.value && 'host bits',
-      isTwice(`prefix ${vrf} ${prefix}`, world),
+      duplicateFault(`prefix ${vrf} ${prefix}`, contents),
     ],
   },
   'netbox-ip-addresses': {
     required: ['address', 'status'],
     optional: ['device', 'interface', 'dns_name', 'is_primary', ...common],
-    faultsOf: ({ address = '', vrf = '', status = '', dns_name: name = '' }, world) => [
+    faultsOf: ({ address = '', vrf = '', status = '', dns_name: name = '' }, contents) => [
       !['active', 'reserved', 'deprecated', 'dhcp'].includes(status) && 'status',
-      ...maskedFaults(address),
+      ...addressAndMaskFaults(address),
       name !== '' && (!DNS_NAME.test(name) || name.length > 255) && 'DNS name',
-      isTwice(`address ${vrf} ${addressOf(address)?.value}`, world),
+      duplicateFault(`address ${vrf} ${addressOf(address)?.value}`, contents),
     ],
   },
   'netbox-ip-ranges': {
@@ -61,7 +62,7 @@ export const netboxForms: { readonly [format: string]: Form } = {
       taken.add(`range ${vrf} ${first.family} ${first.value} ${last.value}`)
       return [
         !['active', 'reserved', 'deprecated'].includes(status) && 'status',
-        ...[...maskedFaults(from), ...maskedFaults(to)],
+        ...[...addressAndMaskFaults(from), ...addressAndMaskFaults(to)],
         from.split('/')[1] !== to.split('/')[1] && 'two masks',
         last.value < first.value && 'end before start',
         last.value - first.value + 1n > RANGE_MAX && 'too large',
@@ -71,10 +72,14 @@ export const netboxForms: { readonly [format: string]: Form } = {
   },
 }
 
-/** @returns a line for each thing that NetBox would refuse */
-export function netboxFaults(format: string, text: string, world: World): readonly string[] {
+/** @returns one line for each problem that would make NetBox refuse the file */
+export function netboxFaults(
+  format: string,
+  text: string,
+  contents: NetboxContents,
+): readonly string[] {
   const { required, optional, faultsOf } = netboxForms[format] as Form
-  // It reads over the mark at the start of a file, too.
+  // NetBox also skips a byte order mark.
   const options = { relax_column_count: true, bom: true }
   const [header = [], ...rows] = parse(text, options) as string[][]
   const unknown = header.filter(name => ![...required, ...optional].includes(name))
@@ -84,23 +89,25 @@ export function netboxFaults(format: string, text: string, world: World): readon
     const row = Object.fromEntries(
       header.map((name, column) => [name, cells[column]?.trim() ?? '']),
     )
-    const found = [
+    const rowFaults = [
       cells.length !== header.length && 'cells',
       [...(row.description ?? '')].length > 200 && 'long description',
-      row.vrf !== undefined && row.vrf !== '' && !world.vrfs.has(row.vrf) && 'unknown VRF',
-      // Each must name something that is there already.
+      row.vrf !== undefined && row.vrf !== '' && !contents.vrfs.has(row.vrf) && 'unknown VRF',
+      // These columns must refer to objects that already exist in NetBox, so they have to be empty.
       ...['owner', 'tags', 'tenant', 'role', 'vlan'].map(name => !!row[name] && `${name} is said`),
-      ...faultsOf(row, world),
+      ...faultsOf(row, contents),
     ]
-    faults.push(...found.filter(Boolean).map(fault => `${format} ${at + 2}: ${fault}: ${cells}`))
+    faults.push(
+      ...rowFaults.filter(Boolean).map(fault => `${format} ${at + 2}: ${fault}: ${cells}`),
+    )
   }
   return faults
 }
 
-function isTwice(key: string, { taken }: World): string | false {
-  const isThere = taken.has(key)
+function duplicateFault(key: string, { taken }: NetboxContents): string | false {
+  const isDuplicate = taken.has(key)
   taken.add(key)
-  return isThere && 'twice'
+  return isDuplicate && 'twice'
 }
 
 const addressOf = (text: string) => parseAddress(text.split('/')[0] ?? '')
@@ -110,8 +117,8 @@ function cidrOf(text: string): Cidr | null {
   return 'reason' in cidr ? null : { ...cidr, first: networkRange(cidr).first }
 }
 
-/** A mask must be there, and not /0. */
-function maskedFaults(text: string): readonly (string | false)[] {
+/** NetBox requires a mask other than /0. */
+function addressAndMaskFaults(text: string): readonly (string | false)[] {
   const [, mask = ''] = text.split('/')
   return [addressOf(text) === null && 'no address', !/^[1-9]\d{0,2}$/.test(mask) && 'mask']
 }

@@ -1,4 +1,5 @@
-// Each file is read by the program that it is for.
+// Tests the export formats for DHCP servers, DNS servers and NetBox. Where the program is installed, it validates the
+// file.
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -33,12 +34,12 @@ const entries = [
   },
 ]
 
-async function begin(t: Test) {
+async function setUp(t: Test) {
   const server = await startImports(t)
   const { json } = await server.ask('POST', '', JSON.stringify({ revision: 1, entries }))
   await server.ask('POST', `/${json.id}/apply`)
-  const end = await server.finished(json.id)
-  t.equal(end.summary.refused, 0)
+  const result = await server.finished(json.id)
+  t.equal(result.summary.refused, 0)
   const directory = mkdtempSync(join(tmpdir(), 'ipam-export-'))
   t.teardown(() => rmSync(directory, { recursive: true }))
   const text = async (query: string) => {
@@ -54,31 +55,35 @@ async function begin(t: Test) {
   return { text, file }
 }
 
-function accepts(t: Test, program: string, args: readonly string[]): void {
+function assertAccepts(t: Test, program: string, args: readonly string[]): void {
   const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8' })
   t.equal(status, 0, `${program} ${args.join(' ')}: ${stdout}${stderr}`.slice(-500))
 }
 
-function only(program: string) {
-  const isThere = spawnSync(program, ['--version']).error === undefined
-  return { skip: isThere ? false : `${program} is not installed` }
+function skipUnlessInstalled(program: string) {
+  const isInstalled = spawnSync(program, ['--version']).error === undefined
+  return { skip: isInstalled ? false : `${program} is not installed` }
 }
 
-t.test('files of DHCP servers', async t => {
-  const { text, file } = await begin(t)
-  t.test('dnsmasq', only('dnsmasq'), async t => {
+t.test('exports for DHCP servers', async t => {
+  const { text, file } = await setUp(t)
+  t.test('dnsmasq', skipUnlessInstalled('dnsmasq'), async t => {
     const path = await file('dnsmasq', 'format=dnsmasq')
     const args = ['--test', '--conf-file=/dev/null', `--dhcp-hostsfile=${path}`]
-    accepts(t, 'dnsmasq', args)
+    assertAccepts(t, 'dnsmasq', args)
     t.match(await text('format=dnsmasq'), '00:00:5e:00:53:10,10.0.0.10,web-10\n')
-    t.notMatch(await text('format=dnsmasq'), /kiosk/, 'one VRF, unless another is named')
+    t.notMatch(
+      await text('format=dnsmasq'),
+      /kiosk/,
+      'only the default VRF, unless another is named',
+    )
     t.match(await text('format=dnsmasq&vrf=guests'), /kiosk/)
   })
-  t.test('dhcpd', only('dhcpd'), async t => {
+  t.test('dhcpd', skipUnlessInstalled('dhcpd'), async t => {
     const path = await file('dhcpd.conf', 'format=dhcpd')
-    accepts(t, 'dhcpd', ['-t', '-4', '-cf', path])
+    assertAccepts(t, 'dhcpd', ['-t', '-4', '-cf', path])
   })
-  t.test('kea', only('kea-dhcp4'), async t => {
+  t.test('kea', skipUnlessInstalled('kea-dhcp4'), async t => {
     const path = await file('kea.json', 'format=kea')
     const parsed = JSON.parse(await text('format=kea'))
     t.same(
@@ -86,15 +91,18 @@ t.test('files of DHCP servers', async t => {
         (one: { 'ip-address': string }) => one['ip-address'],
       ),
       ['10.0.0.10', '10.0.0.12'],
-      'one address a machine',
+      'only one address per MAC',
     )
-    t.ok(parsed.Dhcp4.subnet4[0].id > 2 ** 24, 'the id follows from the CIDR, not from the order')
-    accepts(t, 'kea-dhcp4', ['-t', path])
+    t.ok(
+      parsed.Dhcp4.subnet4[0].id > 2 ** 24,
+      'the subnet id is derived from the CIDR, not from the order',
+    )
+    assertAccepts(t, 'kea-dhcp4', ['-t', path])
   })
 })
 
-t.test('files of name servers', only('named-checkzone'), async t => {
-  const { text, file } = await begin(t)
+t.test('exports for DNS servers', skipUnlessInstalled('named-checkzone'), async t => {
+  const { text, file } = await setUp(t)
   const forward = await file('forward', 'format=zone&domain=example.com')
   const reverse = await file(
     'reverse',
@@ -110,27 +118,30 @@ t.test('files of name servers', only('named-checkzone'), async t => {
     ['0.0.10.in-addr.arpa', reverse],
     [zone6, reverse6],
   ] as const)
-    accepts(t, 'named-checkzone', [zone, path])
+    assertAccepts(t, 'named-checkzone', [zone, path])
   t.match(await text('format=zone&domain=example.com'), 'db\tIN A\t10.0.0.12\n')
   t.match(await text('format=reverse-zone&network=10.0.0.0/25'), '12\tIN PTR\tdb.example.com.\n')
   t.match(await text('format=zone'), /^400 .*domain/)
   t.match(await text('format=reverse-zone'), /^400 .*network/)
 })
 
-t.test('the forms of NetBox have what it asks for, and nothing that it may not know', async t => {
-  const { text } = await begin(t)
-  const prefixes = await text('format=netbox-prefixes')
-  t.match(prefixes, 'prefix,status,vrf,description,comments\r\n10.0.0.0/24,active,,,VLAN: 30\r\n')
-  t.match(prefixes, '10.0.0.0/24,active,guests,,\r\n')
-  const addresses = await text('format=netbox-ip-addresses')
-  t.match(addresses, '10.0.0.1/24,active,,,Gateway,\r\n')
-  t.match(addresses, '10.0.0.10/24,active,,web-10,Line one 10,"Line one 10\nand two\nMAC: ')
-  t.match(await text('format=netbox-ip-ranges'), '10.0.0.100/24,10.0.0.120/24,active,,,\r\n')
-  t.match(await text('format=netbox-vrfs'), 'name,description,comments\r\nguests,,\r\n')
-})
+t.test(
+  'exports for NetBox have the required columns and no references to unknown objects',
+  async t => {
+    const { text } = await setUp(t)
+    const prefixes = await text('format=netbox-prefixes')
+    t.match(prefixes, 'prefix,status,vrf,description,comments\r\n10.0.0.0/24,active,,,VLAN: 30\r\n')
+    t.match(prefixes, '10.0.0.0/24,active,guests,,\r\n')
+    const addresses = await text('format=netbox-ip-addresses')
+    t.match(addresses, '10.0.0.1/24,active,,,Gateway,\r\n')
+    t.match(addresses, '10.0.0.10/24,active,,web-10,Line one 10,"Line one 10\nand two\nMAC: ')
+    t.match(await text('format=netbox-ip-ranges'), '10.0.0.100/24,10.0.0.120/24,active,,,\r\n')
+    t.match(await text('format=netbox-vrfs'), 'name,description,comments\r\nguests,,\r\n')
+  },
+)
 
-t.test('a part, and what cannot be', async t => {
-  const { text } = await begin(t)
+t.test('filters select a subset, and invalid parameters are refused', async t => {
+  const { text } = await setUp(t)
   const lines = (await text('entries=address&network=10.0.0.0/28&vrf=default')).trim().split('\r\n')
   t.equal(lines.length, 4)
   t.match(await text('entries=router'), /^400 /)

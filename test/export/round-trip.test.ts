@@ -1,4 +1,5 @@
-// What is exported can be imported: an empty cluster gets the same state, and a second time every row says "same".
+// Tests that exports round-trip: importing one into an empty cluster gives the same state, and importing it again
+// changes nothing.
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
 import { stepContext } from '../../src/effects/step.js'
@@ -10,6 +11,7 @@ import { netboxFaults, netboxForms } from './netbox-form.js'
 type Server = Awaited<ReturnType<typeof startImports>>
 type Entry = { readonly entry: string; readonly [field: string]: unknown }
 
+/** Texts that a spreadsheet or CSV parser could mangle. */
 const texts = [
   ...['Büro Süd', '办公网络', '=1+1', "'=1+1", '-', 'none', 'a, "b"; c', 'first\nsecond'],
   ...['+49 30 1234', '00123', 'true', '2026-01-02', '@home', ' inner  blanks'],
@@ -24,7 +26,7 @@ const fields = fc.dictionary(
   fc.oneof(text, fc.integer({ min: 0, max: 9 }), fc.boolean()),
   { maxKeys: 2 },
 )
-const claim = fc.record({
+const allocation = fc.record({
   host: fc.integer({ min: 2, max: 60 }),
   count: fc.constantFrom(1, 1, 1, 3),
   hostname: maybe(fc.constantFrom('web-1', 'db.example.com', '_x')),
@@ -40,7 +42,7 @@ const network = fc.record({
   vlan_id: maybe(fc.integer({ min: 1, max: 4094 })),
   hold_hours: fc.constantFrom(0, 0, 12),
   tags,
-  claims: fc.array(claim, { maxLength: 12 }),
+  claims: fc.array(allocation, { maxLength: 12 }),
 })
 const company = fc.record({
   networks: fc.array(network, { minLength: 1, maxLength: 5 }),
@@ -49,13 +51,15 @@ const company = fc.record({
 })
 type Company = typeof company extends fc.Arbitrary<infer Value> ? Value : never
 
-/** Of VRFs, numbers and their pools. */
+/** The optional details of VRFs, numbers and number pools. */
 const details = { title: 'Gäste, Büro', tags: ['tenant=acme', 'a,b'], custom_fields: { rack: 4 } }
-const END = '2031-05-04T03:02:01.123Z'
+const EXPIRY = '2031-05-04T03:02:01.123Z'
 
-/** Through JSON, so that the test of the other formats begins with what an import can make. */
+/**
+ * The entries of a JSON export. The test imports these first, so that it starts from a state that an import can create.
+ */
 function entriesOf({ networks, guests, vlans }: Company): Entry[] {
-  const within = (vrf: string) => (one: Company['networks'][number], at: number) => {
+  const entriesInVrf = (vrf: string) => (one: Company['networks'][number], at: number) => {
     const { claims, vlan_id: vlan, hold_hours: hold, description, location } = one
     const network = `10.${at}.0.0/26`
     const taken = new Set<number>()
@@ -65,25 +69,29 @@ function entriesOf({ networks, guests, vlans }: Company): Entry[] {
       for (const each of hosts) taken.add(each)
       return true
     }
-    const said = { vrf, network }
+    const placement = { vrf, network }
     return [
       {
-        ...{ entry: 'network', ...said, gateway: `10.${at}.0.1`, vlan, location, description },
+        ...{ entry: 'network', ...placement, gateway: `10.${at}.0.1`, vlan, location, description },
         ...{ tags: one.tags, hold_hours: hold === 0 ? undefined : hold },
       },
       ...claims.filter(isFree).map(({ host, count, hostname, mac_address: mac, ...facts }) => ({
-        ...{ entry: count === 1 ? 'address' : 'range', ...said, address: `10.${at}.0.${host}` },
+        ...{
+          entry: count === 1 ? 'address' : 'range',
+          ...placement,
+          address: `10.${at}.0.${host}`,
+        },
         last_address: count === 1 ? undefined : `10.${at}.0.${host + count - 1}`,
         ...{ hostname, mac, description: facts.description, tags: facts.tags },
-        ...{ custom_fields: facts.custom_fields, expires_at: facts.ends ? END : undefined },
+        ...{ custom_fields: facts.custom_fields, expires_at: facts.ends ? EXPIRY : undefined },
       })),
-      { entry: 'reservation', ...said, address: `10.${at}.0.62`, description: 'kept' },
+      { entry: 'reservation', ...placement, address: `10.${at}.0.62`, description: 'kept' },
     ]
   }
   return [
     { entry: 'vrf', vrf: 'guests', description: 'Gäste', ...details },
-    ...networks.flatMap(within('default')),
-    ...guests.flatMap(within('guests')),
+    ...networks.flatMap(entriesInVrf('default')),
+    ...guests.flatMap(entriesInVrf('guests')),
     { entry: 'pool', pool: 'floor 1', kind: 'vlan', number: 1, last_number: 99, ...details },
     ...vlans.map(vlan => ({
       ...{ entry: 'number', pool: 'floor 1', kind: 'vlan', number: `${vlan}`, name: `v${vlan}` },
@@ -92,17 +100,17 @@ function entriesOf({ networks, guests, vlans }: Company): Entry[] {
   ]
 }
 
-async function exported({ harness }: Server, format: string): Promise<Uint8Array> {
+async function exportAs({ harness }: Server, format: string): Promise<Uint8Array> {
   const response = await fetch(`${harness.url}/api/v1/export?format=${format}`)
   if (response.status !== 200) throw new Error(await response.text())
   return new Uint8Array(await response.arrayBuffer())
 }
 
 async function entriesIn(server: Server): Promise<readonly Entry[]> {
-  return JSON.parse(Buffer.from(await exported(server, 'json')).toString()).entries
+  return JSON.parse(Buffer.from(await exportAs(server, 'json')).toString()).entries
 }
 
-async function imported(t: Test, server: Server, file: Uint8Array | string) {
+async function importFile(t: Test, server: Server, file: Uint8Array | string) {
   const { status, json } = await server.ask('POST', '?name=state', file as string)
   t.equal(status, 201, JSON.stringify(json).slice(0, 300))
   const faults = (await server.ask('GET', `/${json.id}/rows?result=refused`)).json
@@ -117,20 +125,20 @@ async function imported(t: Test, server: Server, file: Uint8Array | string) {
   return json as { readonly id: string; readonly summary: { readonly [result: string]: number } }
 }
 
-t.test('any state, in each format that has everything', async t => {
+t.test('random states round-trip through CSV, XLSX and JSON', async t => {
   const states = fc.sample(company, { numRuns: 6, seed: 20261223 })
   for (const [at, state] of states.entries()) {
     const first = await startImports(t)
-    await imported(t, first, JSON.stringify({ revision: 1, entries: entriesOf(state) }))
+    await importFile(t, first, JSON.stringify({ revision: 1, entries: entriesOf(state) }))
     const entries = await entriesIn(first)
     const format = ['csv', 'xlsx', 'json'][at % 3] as string
-    const file = await exported(first, format)
+    const file = await exportAs(first, format)
     const second = await startImports(t)
-    await imported(t, second, file)
-    t.same(await entriesIn(second), entries, `${format} brings all of it`)
-    const again = await imported(t, second, file)
-    const nothing = { add: 0, change: 0, refused: 0, same: entries.length }
-    t.match(again.summary, nothing, 'and the second time nothing is new')
+    await importFile(t, second, file)
+    t.same(await entriesIn(second), entries, `${format} preserves every entry`)
+    const again = await importFile(t, second, file)
+    const unchanged = { add: 0, change: 0, refused: 0, same: entries.length }
+    t.match(again.summary, unchanged, 'a second import changes nothing')
   }
 })
 
@@ -139,8 +147,8 @@ const cidr = fc.constantFrom(
   ...['2001:db8::/48', '2001:db8:0:1::/64'],
 )
 const networkId = fc.integer({ min: 1, max: 6 })
-const said = { hostname: null, description: null, tags: [], ttlMs: null }
-const claimed = fc.record({
+const noDetails = { hostname: null, description: null, tags: [], ttlMs: null }
+const allocationCommand = fc.record({
   type: fc.constant('allocation.create' as const),
   networkId,
   place: fc.oneof(
@@ -148,18 +156,18 @@ const claimed = fc.record({
     fc.record({ prefixLength: fc.constantFrom(24, 26, 28, 64) }),
   ),
 })
-const within = { vrf: 'default', description: null, tags: [] }
+const inDefaultVrf = { vrf: 'default', description: null, tags: [] }
 const reservedIp = fc.constantFrom('10.1.2.9', '10.1.2.70', '10.1.3.3', '2001:db8:0:1::9')
 const poolName = fc.constantFrom('one', 'two', 'three')
-/** Of every kind that there is; what does not fit is refused. */
-const deed: fc.Arbitrary<Command> = fc.oneof(
+/** Random commands that create every kind of entry. Those that conflict with the state are simply refused. */
+const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   {
     weight: 3,
     arbitrary: cidr.map(cidr => ({
-      ...{ type: 'network.create', ...within, place: { cidr }, holdHours: 0 },
+      ...{ type: 'network.create', ...inDefaultVrf, place: { cidr }, holdHours: 0 },
     })) as fc.Arbitrary<Command>,
   },
-  { weight: 5, arbitrary: claimed.map(each => ({ ...each, ...said })) },
+  { weight: 5, arbitrary: allocationCommand.map(each => ({ ...each, ...noDetails })) },
   fc.record({ name: poolName, cidr }).map(pool => {
     return { type: 'pool.create', ...pool, description: 'Blocks', strategy: 'first' } as const
   }),
@@ -179,14 +187,17 @@ const deed: fc.Arbitrary<Command> = fc.oneof(
   fc.constantFrom(
     ...(['vlan', 'asn', 'rt', 'rd'] as const).map(kind => {
       const isRoute = kind === 'rt' || kind === 'rd'
-      const of = { administrator: isRoute ? '65000' : null, format: isRoute ? (0 as const) : null }
+      const routeFields = {
+        administrator: isRoute ? '65000' : null,
+        format: isRoute ? (0 as const) : null,
+      }
       const range = { rangeStart: 1, rangeEnd: 90 }
       return {
         type: 'number-pool.create',
         name: kind,
         description: 'x',
         kind,
-        ...of,
+        ...routeFields,
         ...range,
       } as const
     }),
@@ -200,40 +211,44 @@ const deed: fc.Arbitrary<Command> = fc.oneof(
 type Row = { readonly row: number; readonly value: string }
 
 t.test(
-  'whatever was done: what an import cannot make is named, and all else comes back',
+  'after random commands, everything round-trips except regions, which are reported as left out',
   async t => {
-    const lives = fc.sample(fc.array(deed, { minLength: 60, maxLength: 60 }), {
+    const histories = fc.sample(fc.array(anyCommand, { minLength: 60, maxLength: 60 }), {
       ...{ numRuns: Number(process.env.EXPORT_LIVES ?? 5), seed: 24 },
     })
     const seen = new Set<string>()
-    for (const [at, deeds] of lives.entries()) {
+    for (const [at, commands] of histories.entries()) {
       const first = await startImports(t)
-      for (const command of deeds) await first.gateway.submit(command, stepContext)
+      for (const command of commands) await first.gateway.submit(command, stepContext)
       const entries = await entriesIn(first)
       for (const { entry, kind } of entries) seen.add(kind === 'ip' ? 'ip-pool' : entry)
-      const world = { vrfs: new Set<string>(), taken: new Set<string>() }
+      const netbox = { vrfs: new Set<string>(), taken: new Set<string>() }
       for (const format of Object.keys(netboxForms)) {
-        const text = Buffer.from(await exported(first, format)).toString()
-        t.same(netboxFaults(format, text, world), [], `life ${at}: ${format}`)
+        const text = Buffer.from(await exportAs(first, format)).toString()
+        t.same(netboxFaults(format, text, netbox), [], `history ${at}: ${format}`)
       }
       const second = await startImports(t)
-      const { id } = await imported(t, second, await exported(first, 'json'))
-      const left: Row[] = (await second.ask('GET', `/${id}/rows?result=left-out`)).json
+      const { id } = await importFile(t, second, await exportAs(first, 'json'))
+      const leftOut: Row[] = (await second.ask('GET', `/${id}/rows?result=left-out`)).json
       const regions = entries.flatMap(({ entry }, row) => (entry === 'region' ? [row + 1] : []))
       t.same(
-        left.map(({ row }) => row),
+        leftOut.map(({ row }) => row),
         regions,
-        `life ${at}`,
+        `history ${at}`,
       )
       const expected = entries.filter(({ entry }) => entry !== 'region')
-      t.same(await entriesIn(second), expected, `life ${at}: ${entries.length} entries`)
-      const again = await imported(t, second, await exported(first, 'json'))
+      t.same(await entriesIn(second), expected, `history ${at}: ${entries.length} entries`)
+      const again = await importFile(t, second, await exportAs(first, 'json'))
       t.match(again.summary, { add: 0, change: 0, refused: 0, same: expected.length })
       await second.ask('POST', `/${id}/undo`)
       t.match(await second.finished(id), { state: 'undone', kept: 0 })
-      t.same(await entriesIn(second), [{ entry: 'vrf', vrf: 'default' }], 'and can be taken back')
+      t.same(
+        await entriesIn(second),
+        [{ entry: 'vrf', vrf: 'default' }],
+        'the import can be undone',
+      )
     }
     const missing = [...entryKinds, 'ip-pool'].filter(kind => !seen.has(kind))
-    t.same(missing, [], 'there was one of each kind')
+    t.same(missing, [], 'every kind of entry was covered')
   },
 )

@@ -1,10 +1,10 @@
-// What a column means, given its header, its cells and the other columns.
+// Tests how an import decides what a column means, given its header, its cells and the other columns.
 import t from 'tap'
 import { type Example, summaryOf } from './summary.js'
 
 const examples: readonly Example[] = [
   [
-    'a second name is kept',
+    'a second name column becomes the device name',
     'IP,System Name,DNS,Status,Type\n10.0.0.1,R1,r1.corp,Used,Static',
     ['address 10.0.0.1 customFields=device:R1 hostname=r1.corp'],
   ],
@@ -100,7 +100,7 @@ const examples: readonly Example[] = [
     ],
   ],
   [
-    'a range that only spells out its network',
+    'a range that only repeats its network is ignored',
     'Subnet,IP Range\n10.0.0.0/24,10.0.0.2 - 10.0.0.254',
     ['network 10.0.0.0/24'],
   ],
@@ -245,6 +245,6 @@ const examples: readonly Example[] = [
   ],
 ]
 
-t.test('each column is read as what it holds', async t => {
+t.test('each column gets the right meaning', async t => {
   for (const [name, file, rows] of examples) t.strictSame(summaryOf(file), rows, name)
 })

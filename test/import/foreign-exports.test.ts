@@ -1,14 +1,15 @@
-// Files as the export pages of NetBox 4.6 and phpIPAM 1.8 write them: what arrives, and what the preview says of the rest.
+// Tests importing the exports of NetBox 4.6 and phpIPAM 1.8: what is imported, and which columns are reported as
+// skipped.
 import t from 'tap'
 import { readFile } from './read.js'
 
-const NETBOX_END = 'Created,Last updated'
-const TIMES = '2026-01-02T03:04:05.678901+00:00,2026-01-02T03:04:05.678901+00:00'
+const NETBOX_LAST_HEADERS = 'Created,Last updated'
+const NETBOX_TIMESTAMPS = '2026-01-02T03:04:05.678901+00:00,2026-01-02T03:04:05.678901+00:00'
 
 type Case = {
   readonly name: string
   readonly lines: readonly string[]
-  /** Of each row what is worth looking at. */
+  /** For each row, the fields to check. */
   readonly rows: readonly object[]
   readonly notes?: RegExp
 }
@@ -17,9 +18,9 @@ const cases: readonly Case[] = [
   {
     name: 'NetBox: IP addresses',
     lines: [
-      `IP Address,VRF,Status,Role,Tenant,Assigned,DNS name,Description,ID,NAT (Inside),Comments,Tags,Interface,Parent,${NETBOX_END}`,
-      `10.20.30.5/24,Global,Active,VIP,Shop,12,web.example.com,,1,,,,eth0,web-1,${TIMES}`,
-      `10.20.30.6/24,Guest,DHCP,,,,,Lobby,2,10.0.0.9/24,"One\ntwo",x,,,${TIMES}`,
+      `IP Address,VRF,Status,Role,Tenant,Assigned,DNS name,Description,ID,NAT (Inside),Comments,Tags,Interface,Parent,${NETBOX_LAST_HEADERS}`,
+      `10.20.30.5/24,Global,Active,VIP,Shop,12,web.example.com,,1,,,,eth0,web-1,${NETBOX_TIMESTAMPS}`,
+      `10.20.30.6/24,Guest,DHCP,,,,,Lobby,2,10.0.0.9/24,"One\ntwo",x,,,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [
       {
@@ -33,9 +34,9 @@ const cases: readonly Case[] = [
   {
     name: 'NetBox: IP ranges',
     lines: [
-      `Start address,End address,Size,VRF,Status,Role,Tenant,Description,ID,Utilization,Tags,${NETBOX_END}`,
-      `10.20.30.100/24,10.20.30.150/24,51,Global,Active,DHCP,,Phones,1,12%,voice,${TIMES}`,
-      `2001:db8:1::10/64,2001:db8:1::20/64,17,Guest,Reserved,,Shop,,2,100%,,${TIMES}`,
+      `Start address,End address,Size,VRF,Status,Role,Tenant,Description,ID,Utilization,Tags,${NETBOX_LAST_HEADERS}`,
+      `10.20.30.100/24,10.20.30.150/24,51,Global,Active,DHCP,,Phones,1,12%,voice,${NETBOX_TIMESTAMPS}`,
+      `2001:db8:1::10/64,2001:db8:1::20/64,17,Guest,Reserved,,Shop,,2,100%,,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [
       { first: '10.20.30.100', last: '10.20.30.150', tags: ['voice', 'role=DHCP'] },
@@ -45,9 +46,9 @@ const cases: readonly Case[] = [
   {
     name: 'NetBox: VLANs',
     lines: [
-      `VID,Name,Site,Group,Prefixes,Tenant,Status,Role,Description,ID,${NETBOX_END}`,
-      `30,web,Berlin,Campus,"10.20.30.0/24\n10.20.31.0/24",Shop,Active,Servers,For the web,1,${TIMES}`,
-      `31,db,,Campus,—,,Reserved,,,2,${TIMES}`,
+      `VID,Name,Site,Group,Prefixes,Tenant,Status,Role,Description,ID,${NETBOX_LAST_HEADERS}`,
+      `30,web,Berlin,Campus,"10.20.30.0/24\n10.20.31.0/24",Shop,Active,Servers,For the web,1,${NETBOX_TIMESTAMPS}`,
+      `31,db,,Campus,—,,Reserved,,,2,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [
       { kind: 'vlan', value: '30', name: 'web', description: 'For the web', owner: 'Shop' },
@@ -58,8 +59,8 @@ const cases: readonly Case[] = [
   {
     name: 'NetBox: VRFs',
     lines: [
-      `Name,RD,Tenant,Description,ID,Unique,Import Targets,${NETBOX_END}`,
-      `Guest,65000:1,,Visitors,1,True,65000:1,${TIMES}`,
+      `Name,RD,Tenant,Description,ID,Unique,Import Targets,${NETBOX_LAST_HEADERS}`,
+      `Guest,65000:1,,Visitors,1,True,65000:1,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [{ type: 'vrf', name: 'Guest', description: 'Visitors\nRD 65000:1' }],
     notes: /Import Targets/,
@@ -67,21 +68,21 @@ const cases: readonly Case[] = [
   {
     name: 'NetBox: aggregates',
     lines: [
-      `Aggregate,RIR,Tenant,Prefixes,Utilization,Added,Description,ID,${NETBOX_END}`,
-      `10.0.0.0/8,RFC 1918,,12,3%,2020-01-02,Private,1,${TIMES}`,
+      `Aggregate,RIR,Tenant,Prefixes,Utilization,Added,Description,ID,${NETBOX_LAST_HEADERS}`,
+      `10.0.0.0/8,RFC 1918,,12,3%,2020-01-02,Private,1,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [{ type: 'network', cidr: '10.0.0.0/8', description: 'Private' }],
   },
   {
     name: 'NetBox: ASNs',
     lines: [
-      `ASN,RIR,Role,Site Count,Sites,Description,Tenant,ID,ASDOT,${NETBOX_END}`,
-      `65001,RFC 6996,,2,"Berlin, Köln",Campus,Shop,1,65001,${TIMES}`,
+      `ASN,RIR,Role,Site Count,Sites,Description,Tenant,ID,ASDOT,${NETBOX_LAST_HEADERS}`,
+      `65001,RFC 6996,,2,"Berlin, Köln",Campus,Shop,1,65001,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [{ kind: 'asn', value: '65001', description: 'Campus', owner: 'Shop' }],
   },
   {
-    name: 'phpIPAM: addresses, of which the state "used" is an empty cell',
+    name: 'phpIPAM: addresses, where an empty state means "used"',
     lines: [
       'Section,IP Address,Hostname,Description,VRF,Subnet,MAC,Owner,Device,Note,Tag,Gateway,Rack No',
       'Sites,10.10.1.1,gw,Gateway &amp; firewall,Guest,10.10.1.0/24,,,,,,Yes,',
@@ -147,12 +148,12 @@ const cases: readonly Case[] = [
   },
 ]
 
-t.test('files of other programs arrive, and what does not is named', async t => {
+t.test('exports are imported, and skipped columns are reported', async t => {
   for (const { name, lines, rows, notes } of cases) {
     const reading = readFile(Buffer.from(lines.join('\r\n')))
-    const found = reading.rows.map(row => ('item' in row ? row.item : row))
-    t.equal(found.length, rows.length, name)
-    t.match(found, rows, name)
+    const items = reading.rows.map(row => ('item' in row ? row.item : row))
+    t.equal(items.length, rows.length, name)
+    t.match(items, rows, name)
     if (notes !== undefined) t.match(reading.notes.join('\n'), notes, `${name}: what is left out`)
   }
 })

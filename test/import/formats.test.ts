@@ -1,4 +1,4 @@
-// Configurations, command output and inventories of other programs.
+// Tests importing the configurations, command output and inventories of other programs.
 import t from 'tap'
 import { readFile } from './read.js'
 import { type Example, summaryOf } from './summary.js'
@@ -350,7 +350,7 @@ const examples: readonly Example[] = [
   ],
 ]
 
-t.test('each format gives the values that its program means', async t => {
+t.test('each format is parsed into the expected rows', async t => {
   for (const [name, file, rows] of examples) t.strictSame(summaryOf(file), rows, name)
 })
 
@@ -364,14 +364,14 @@ t.test('dnsmasq leases are imported on request', async t => {
   t.match(summaryOf(file), [/only on request/, /only on request/])
 })
 
-t.test('included files are named', async t => {
+t.test('included files are reported', async t => {
   const kea = '{"Dhcp4": {"subnet4": <?include "subnets.json"?>, "valid-lifetime": 60}}'
   t.throws(() => summaryOf(kea), { message: /subnets.json is an included file/ })
   const { notes } = readFile(Buffer.from('conf-dir=/etc/dnsmasq.d\ndhcp-host=nas,10.0.0.5'))
   t.same(notes, ['Row 1: /etc/dnsmasq.d is an included file; import it separately.'])
 })
 
-t.test('a mistyped router in a Kea subnet is named', async t => {
+t.test('a mistyped router in a Kea subnet is reported', async t => {
   const subnet = { subnet: '10.0.0.0/24', 'option-data': [{ name: 'routers', data: '10.0.0' }] }
   const { notes } = readFile(Buffer.from(JSON.stringify({ Dhcp4: { subnet4: [subnet] } })))
   t.same(notes, ["The router of 10.0.0.0/24, '10.0.0', is not an address and is left out."])

@@ -1,4 +1,5 @@
-// A running NetBox is read through its API. Ours stands in for it here; what only NetBox has is in recorded answers.
+// Tests `ipam import --from-netbox`. This project's NetBox-compatible API plays the NetBox; features that only a real
+// NetBox has are tested with canned responses.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -9,7 +10,7 @@ import { ipam } from '../support/command-line.js'
 import { startImports } from '../support/import-server.js'
 import { readFile } from './read.js'
 
-t.test('what NetBox has arrives, and is the same the next time', async t => {
+t.test("NetBox's data is imported, and a second import changes nothing", async t => {
   const netbox = await startNetBox(t)
   await netbox.create('tenancy/tenants/', { name: 'Acme', slug: 'acme' })
   const vrf = await netbox.create('ipam/vrfs/', { name: 'Mgmt', rd: '65000:1' })
@@ -91,24 +92,27 @@ t.test('sites, devices and VLANs of NetBox', t => {
   t.end()
 })
 
-t.test('no row is lost while others are deleted, and a wrong path is no empty NetBox', async t => {
-  const all = Array.from({ length: 12 }, (_, id) => ({ id, prefix: `10.${id}.0.0/16` }))
-  let rows = all
-  const server = createServer((request, response) => {
-    const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost')
-    if (pathname !== '/api/ipam/prefixes/') return void response.writeHead(404).end()
-    const offset = Number(searchParams.get('offset'))
-    response.end(JSON.stringify({ count: rows.length, results: rows.slice(offset, offset + 4) }))
-    rows = all.slice(3)
-  }).listen(0, '127.0.0.1')
-  t.teardown(() => server.close())
-  await once(server, 'listening')
-  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const read = (url: string) => readNetBox({ url, token: null, ca: null }, () => undefined)
-  const { netbox } = JSON.parse(String((await read(origin)).bytes))
-  t.same(
-    netbox['ipam/prefixes'],
-    all.map(({ prefix }) => ({ prefix })),
-  )
-  await t.rejects(read(`${origin}/wrong`), /is not a NetBox/)
-})
+t.test(
+  'no row is missed if rows are deleted while paging, and a wrong URL is an error',
+  async t => {
+    const all = Array.from({ length: 12 }, (_, id) => ({ id, prefix: `10.${id}.0.0/16` }))
+    let rows = all
+    const server = createServer((request, response) => {
+      const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost')
+      if (pathname !== '/api/ipam/prefixes/') return void response.writeHead(404).end()
+      const offset = Number(searchParams.get('offset'))
+      response.end(JSON.stringify({ count: rows.length, results: rows.slice(offset, offset + 4) }))
+      rows = all.slice(3)
+    }).listen(0, '127.0.0.1')
+    t.teardown(() => server.close())
+    await once(server, 'listening')
+    const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const read = (url: string) => readNetBox({ url, token: null, ca: null }, () => undefined)
+    const { netbox } = JSON.parse(String((await read(origin)).bytes))
+    t.same(
+      netbox['ipam/prefixes'],
+      all.map(({ prefix }) => ({ prefix })),
+    )
+    await t.rejects(read(`${origin}/wrong`), /is not a NetBox/)
+  },
+)

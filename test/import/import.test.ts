@@ -1,4 +1,4 @@
-// An import from the file to the state, over HTTP and from the command line.
+// Tests imports end to end, from the file to the stored state, over HTTP and from the command line.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -7,7 +7,7 @@ import { ipam } from '../support/command-line.js'
 import { startImports as start } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
 
-const plan = [
+const planCsv = [
   'Netz: 10.0.0.0/24;;;',
   'IP;Hostname;MAC;Status',
   '10.0.0.1;gw;;belegt',
@@ -20,16 +20,16 @@ const plan = [
   '10.0.7.1;far;;belegt',
 ].join('\n')
 
-/** How much has happened to what people see. */
-const changesIn = ({ store }: StoreGateway) => store.reads.kept().changes.count
+/** The number of entries in the change history. */
+const changeCount = ({ store }: StoreGateway) => store.reads.kept().changes.count
 
 type Row = { row: number; result: string; value: string; reason: string | null }
 const brief = ({ row, result, value }: Row) => `${row} ${result} ${value}`
 
-t.test('nothing is written before it is applied, and then once', async t => {
+t.test('a preview writes nothing, and an import is applied only once', async t => {
   const { gateway, ask, finished } = await start(t)
-  const before = changesIn(gateway)
-  const { status, json } = await ask('POST', '?name=plan.csv', plan)
+  const before = changeCount(gateway)
+  const { status, json } = await ask('POST', '?name=plan.csv', planCsv)
   t.equal(status, 201)
   t.match(json, {
     kind: 'table',
@@ -55,26 +55,31 @@ t.test('nothing is written before it is applied, and then once', async t => {
     { reason: /broadcast address of 10.0.0.0\/24/ },
     { reason: /rows 3 and 9 both have it, as gw and as other/ },
   ])
-  t.equal(changesIn(gateway), before, 'nothing has happened')
+  t.equal(changeCount(gateway), before, 'the preview changed nothing')
 
   t.equal((await ask('POST', `/${json.id}/apply`)).status, 202)
   t.match(await finished(json.id), { state: 'applied', done: 8, summary: { refused: 2 } })
   const [change] = gateway.store.reads.changesBefore(null, 1)
-  t.match(change?.origin.userAgent, /^import \w+ of plan.csv$/, 'history says where it is from')
-  const applied = changesIn(gateway)
+  t.match(
+    change?.origin.userAgent,
+    /^import \w+ of plan.csv$/,
+    'the history names the import and its file',
+  )
+  const applied = changeCount(gateway)
   await ask('POST', `/${json.id}/apply`)
   await finished(json.id)
-  t.equal(changesIn(gateway), applied, 'what was applied is not applied again')
+  t.equal(changeCount(gateway), applied, 'applying it again changes nothing')
 
-  const again = (await ask('POST', '', plan)).json
+  const again = (await ask('POST', '', planCsv)).json
   t.match(again, { steps: 0, summary: { add: 0, change: 0, refused: 2 } })
-  const richer = (await ask('POST', '', 'IP,MAC,Hostname\n10.0.0.1,00005e005301,new-name')).json
-  t.match((await ask('GET', `/${richer.id}/rows`)).json, [
+  const withMoreFields = (await ask('POST', '', 'IP,MAC,Hostname\n10.0.0.1,00005e005301,new-name'))
+    .json
+  t.match((await ask('GET', `/${withMoreFields.id}/rows`)).json, [
     { result: 'change', reason: /mac: 00:00:5e:00:53:01; hostname is gw here and new-name/ },
   ])
 })
 
-t.test('an import goes on after its node is gone, and can be taken back', async t => {
+t.test('an import resumes after a node restart, and can be undone', async t => {
   const directory = t.testdir()
   const first = await StoreGateway.open(directory)
   const before = await start(t, first)
@@ -90,8 +95,8 @@ t.test('an import goes on after its node is gone, and can be taken back', async 
     if (++commands === 3) before.job.close()
     if (commands >= 3) throw new Error('this node is gone')
   }
-  const asked = before.ask('POST', `/${json.id}/apply`)
-  t.equal((await asked).status, 202)
+  const applying = before.ask('POST', `/${json.id}/apply`)
+  t.equal((await applying).status, 202)
   while (commands < 3) await wait(10)
   await first.store.close()
 
@@ -101,7 +106,7 @@ t.test('an import goes on after its node is gone, and can be taken back', async 
   t.match(await finished(json.id), { state: 'applied', done: 904, summary: { refused: 0 } })
   const page = { afterId: 0, limit: 1000 }
   const made = gateway.store.reads.allocationPage({ networkId: null, ended: true }, page)
-  t.equal(made.length, 900, 'each address was given once')
+  t.equal(made.length, 900, 'each address was allocated once')
 
   t.equal((await ask('POST', `/${json.id}/undo`)).status, 202)
   t.match(await finished(json.id), { state: 'undone', made: 0, kept: 0 })
@@ -112,9 +117,9 @@ t.test('an import goes on after its node is gone, and can be taken back', async 
   t.equal((await ask('GET', `/${json.id}`)).status, 404)
 })
 
-t.test('columns, cells and what is there already, as somebody chooses', async t => {
+t.test("the user's choices for columns, cells and existing entries are applied", async t => {
   const { ask, finished } = await start(t)
-  const said = (choices: object) => {
+  const formWith = (choices: object) => {
     const form = new FormData()
     form.set('file', new File(['IP;Wer;Name\n10.4.0.5;Ann;neu\n10.4.0.300;Ben;b'], 'plan.csv'))
     form.set('choices', JSON.stringify(choices))
@@ -125,7 +130,7 @@ t.test('columns, cells and what is there already, as somebody chooses', async t 
   await finished(first.id)
   const cells = [{ row: 3, column: 'IP', text: '10.4.0.30' }]
   const choices = { columns: { Wer: 'owner' }, cells, existing: 'overwrite' }
-  const { json } = await ask('POST', '', said(choices))
+  const { json } = await ask('POST', '', formWith(choices))
   t.match(json, {
     name: 'plan.csv',
     columns: [{ title: 'IP', use: 'address' }, { title: 'Wer', use: 'owner' }, { use: 'hostname' }],
@@ -141,16 +146,20 @@ t.test('columns, cells and what is there already, as somebody chooses', async t 
     },
     { value: '10.4.0.30', changes: [] },
   ])
-  const wrong = await ask('POST', '', said({ columns: { Wer: 'whoever' } }))
+  const wrong = await ask('POST', '', formWith({ columns: { Wer: 'whoever' } }))
   t.match(wrong, { status: 400, json: { error: /columns/ } })
-  const nothing = { vrf: '', encoding: '', existing: null, day_order: '', leases: null }
-  t.equal((await ask('POST', '', said(nothing))).status, 201, 'what is empty is not said')
-  const stray = said({})
-  stray.set('vrf', 'guests')
-  t.match(await ask('POST', '', stray), { status: 400, json: { field: 'vrf' } })
+  const emptyChoices = { vrf: '', encoding: '', existing: null, day_order: '', leases: null }
+  t.equal(
+    (await ask('POST', '', formWith(emptyChoices))).status,
+    201,
+    'empty choices count as not given',
+  )
+  const withStrayField = formWith({})
+  withStrayField.set('vrf', 'guests')
+  t.match(await ask('POST', '', withStrayField), { status: 400, json: { field: 'vrf' } })
 })
 
-t.test('what somebody took meanwhile is refused alone', async t => {
+t.test('if an address is taken after the preview, only its row is refused', async t => {
   const { harness, ask, finished } = await start(t)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.2.0.0/24' })
   const { json } = await ask('POST', '', 'IP,Hostname\n10.2.0.1,a\n10.2.0.2,b')
@@ -163,7 +172,7 @@ t.test('what somebody took meanwhile is refused alone', async t => {
 })
 
 t.test(
-  'two people import the same file at once: each row is there once, and both are told',
+  'two concurrent imports of one file create each row once, and both report what happened',
   async t => {
     const { gateway, ask, finished } = await start(t)
     const hosts = Array.from({ length: 250 }, (_, at) => `10.6.0.${at + 1},host-${at}`)
@@ -171,21 +180,25 @@ t.test(
     const planned = await Promise.all([ask('POST', '', file), ask('POST', '', file)])
     const ids = planned.map(({ json }) => json.id as string)
     await Promise.all(ids.map(id => ask('POST', `/${id}/apply`)))
-    const ends = await Promise.all(ids.map(finished))
+    const results = await Promise.all(ids.map(finished))
     const page = { afterId: 0, limit: 1000 }
     const made = gateway.store.reads.allocationPage({ networkId: null, ended: true }, page)
-    t.equal(made.length, hosts.length, 'nothing is there twice')
+    t.equal(made.length, hosts.length, 'no address is allocated twice')
     const steps = hosts.length + 1
-    t.equal(ends[0]?.made + ends[1]?.made, steps)
-    for (const { state, made, summary } of ends) {
+    t.equal(results[0]?.made + results[1]?.made, steps)
+    for (const { state, made, summary } of results) {
       t.equal(state, 'applied')
       t.equal(summary.add, made)
-      t.equal(summary.same + summary.refused, steps - made, 'whoever came second is told')
+      t.equal(
+        summary.same + summary.refused,
+        steps - made,
+        'rows that the other import created are reported',
+      )
     }
   },
 )
 
-t.test('a network that would cut through what somebody has is refused in the preview', async t => {
+t.test('a network that would cut through an allocated range is refused in the preview', async t => {
   const { harness, ask } = await start(t)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.3.0.0/16' })
   const allocate = (body: object) =>
@@ -202,7 +215,7 @@ t.test('a network that would cut through what somebody has is refused in the pre
   ])
 })
 
-t.test('the preview knows what is over, and numbers that are written alike', async t => {
+t.test('the preview skips expired entries, and refuses duplicate or reserved numbers', async t => {
   const { harness, ask } = await start(t)
   const pool = { kind: 'rt', admin_value: '65000', range_start: 100, range_end: 110 }
   for (const format_type of [0, 2])
@@ -232,7 +245,7 @@ t.test('the preview knows what is over, and numbers that are written alike', asy
   ])
 })
 
-t.test('a file that is none, and an import that is none', async t => {
+t.test('an unsupported file and an unknown import id are errors', async t => {
   const { ask } = await start(t)
   t.match(await ask('POST', '', '%PDF-1.7'), { status: 422, json: { reason: 'file-unknown' } })
   t.match(await ask('POST', '', 'a,b\n1,2'), { status: 422, json: { reason: 'file-unknown' } })
@@ -242,7 +255,7 @@ t.test('a file that is none, and an import that is none', async t => {
 t.test('ipam import', async t => {
   const { harness } = await start(t)
   const file = join(t.testdir(), 'plan.csv')
-  writeFileSync(file, plan)
+  writeFileSync(file, planCsv)
   const on = (...args: string[]) => ipam(['import', file, ...args], { IPAM_SERVER: harness.url })
   const preview = await on('--dry-run')
   t.equal(preview.code, 1, 'rows were refused')

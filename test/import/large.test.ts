@@ -1,4 +1,4 @@
-// Files that are long, wide, slow or too large, and facts that only some files have.
+// Tests importing files that are long, slow to upload or too large, and fields that only some files have.
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { request } from 'node:http'
@@ -12,7 +12,7 @@ import { startImports } from '../support/import-server.js'
 const hosts = (count: number, more = '') =>
   Array.from({ length: count }, (_, n) => `10.0.${n >> 7}.${(n % 128) + 1},host-${n},${more}`)
 
-async function imported(t: Test, lines: readonly string[]) {
+async function importLines(t: Test, lines: readonly string[]) {
   const server = await startImports(t)
   const { json } = await server.ask('POST', '', lines.join('\n'))
   await server.ask('POST', `/${json.id}/apply`)
@@ -21,8 +21,8 @@ async function imported(t: Test, lines: readonly string[]) {
   return { summary, get, rows: await get(`imports/${json.id}/rows`) }
 }
 
-t.test('rows far apart know of each other', async t => {
-  const { rows, summary } = await imported(t, [
+t.test('overlaps and duplicates are detected between rows that are far apart', async t => {
+  const { rows, summary } = await importLines(t, [
     'IP,Hostname,Description',
     '10.0.9.1-10.0.9.9,,dhcp',
     ...hosts(700),
@@ -34,21 +34,21 @@ t.test('rows far apart know of each other', async t => {
   t.match(summary, { add: 2 + 701 + 7, refused: 1 })
 })
 
-t.test('long texts make more parts', async t => {
-  const { summary } = await imported(t, [
+t.test('a file with very long descriptions is imported completely', async t => {
+  const { summary } = await importLines(t, [
     'IP,Hostname,Description',
     ...hosts(120, '网'.repeat(4000)),
   ])
   t.match(summary, { add: 121, refused: 0 })
 })
 
-t.test('VRFs whose names begin alike are kept apart', async t => {
-  const { summary } = await imported(t, ['IP,Hostname,VRF', '10.0.0.5,x,a b', '10.0.0.1-9,y,a'])
+t.test('VRFs whose names share a prefix are kept apart', async t => {
+  const { summary } = await importLines(t, ['IP,Hostname,VRF', '10.0.0.5,x,a b', '10.0.0.1-9,y,a'])
   t.match(summary, { add: 6, refused: 0 })
 })
 
 t.test('two VLAN groups may have the same id', async t => {
-  const { summary, get } = await imported(t, [
+  const { summary, get } = await importLines(t, [
     'vid,name,group',
     '10,a,Köln',
     '10,b,Bonn',
@@ -59,7 +59,7 @@ t.test('two VLAN groups may have the same id', async t => {
 })
 
 t.test('the mask of an address and a link-local gateway are kept', async t => {
-  const { get } = await imported(t, [
+  const { get } = await importLines(t, [
     ...['Subnet,Gateway', '2001:db8::/64,fe80::1', '10.0.0.0/24,10.0.0.254', ''],
     ...['IP,Hostname', '10.0.0.1/32,loopback', '10.0.0.2/24,plain'],
   ])
@@ -68,32 +68,35 @@ t.test('the mask of an address and a link-local gateway are kept', async t => {
   t.same([loopback.custom_fields, plain.custom_fields ?? {}], [{ mask_length: 32 }, {}])
 })
 
-t.test('blocks find their network in any order, and keep others out', async t => {
-  const { rows } = await imported(t, [
-    'entry,vrf,network,block,address,last_address,tags,kind,pool',
-    'network,default,10.0.1.0/24,,,,',
-    'block,default,10.0.0.0/16,10.0.0.0/20,,,',
-    'block,default,10.0.0.0/16,10.0.8.0/24,,,',
-    'address,default,10.0.0.0/16,,10.0.0.7,,',
-    'reservation,default,10.0.0.0/16,,10.0.99.1,10.0.99.5,',
-    'address,default,10.0.1.0/24,,10.0.1.7,,[1]',
-    'block,default,10.0.1.0/24,10.0.1.0/28,,,',
-    'pool,default,10.0.0.0/16,,,,,ip,sites',
-  ])
-  t.match(rows, [
-    { result: 'add', value: '10.0.1.0/24' },
-    { result: 'add', value: '10.0.0.0/20' },
-    { result: 'refused', reason: /in the block of row 3/ },
-    { result: 'refused', reason: /in the block of row 3/ },
-    { result: 'refused', reason: /not a CIDR/ },
-    { result: 'refused', reason: /not a list of tags/ },
-    { result: 'refused', reason: /only a pool gives out/ },
-    { result: 'add', value: '10.0.0.0/16', reason: 'the file has no row for it' },
-    { result: 'add', reason: 'its pool sites' },
-  ])
-})
+t.test(
+  'blocks are placed in their network in any row order, and overlapping rows are refused',
+  async t => {
+    const { rows } = await importLines(t, [
+      'entry,vrf,network,block,address,last_address,tags,kind,pool',
+      'network,default,10.0.1.0/24,,,,',
+      'block,default,10.0.0.0/16,10.0.0.0/20,,,',
+      'block,default,10.0.0.0/16,10.0.8.0/24,,,',
+      'address,default,10.0.0.0/16,,10.0.0.7,,',
+      'reservation,default,10.0.0.0/16,,10.0.99.1,10.0.99.5,',
+      'address,default,10.0.1.0/24,,10.0.1.7,,[1]',
+      'block,default,10.0.1.0/24,10.0.1.0/28,,,',
+      'pool,default,10.0.0.0/16,,,,,ip,sites',
+    ])
+    t.match(rows, [
+      { result: 'add', value: '10.0.1.0/24' },
+      { result: 'add', value: '10.0.0.0/20' },
+      { result: 'refused', reason: /in the block of row 3/ },
+      { result: 'refused', reason: /in the block of row 3/ },
+      { result: 'refused', reason: /not a CIDR/ },
+      { result: 'refused', reason: /not a list of tags/ },
+      { result: 'refused', reason: /only a pool gives out/ },
+      { result: 'add', value: '10.0.0.0/16', reason: 'the file has no row for it' },
+      { result: 'add', reason: 'its pool sites' },
+    ])
+  },
+)
 
-t.test('the preview in a terminal shows a fault at the end of a long file', async t => {
+t.test('the CLI preview shows a refused row from the end of a long file', async t => {
   const { harness } = await startImports(t)
   const file = join(t.testdir(), 'long.csv')
   writeFileSync(file, ['IP,Hostname,Description', ...hosts(300), '10.0.0.300,typo,'].join('\n'))
@@ -102,7 +105,7 @@ t.test('the preview in a terminal shows a fault at the end of a long file', asyn
   t.match(out, /and 104 more rows/)
 })
 
-t.test('a file may arrive slowly; one of 2 GB is refused before it is sent', async t => {
+t.test('a slow upload is accepted; one of 2 GB is refused before it is sent', async t => {
   const { url } = await startHarness(t, { headersTimeoutMs: 200, requestTimeoutMs: 200 })
   const send = (bytes: number) => {
     const headers = { 'content-length': bytes }
@@ -115,17 +118,21 @@ t.test('a file may arrive slowly; one of 2 GB is refused before it is sent', asy
   const slow = send(8)
   await wait(1500)
   slow.sending.end('-1.7')
-  t.equal(await slow.status, 422, 'it was read to its end')
+  t.equal(await slow.status, 422, 'the upload was read completely')
 })
 
-t.test('an export is still read after somebody added a title and moved its columns', async t => {
-  const { get } = await imported(t, [
+t.test('an export can still be imported after a title is added and columns are moved', async t => {
+  const { get } = await importLines(t, [
     'Our addresses,,,',
     'VRF, Entry, Network, Hold hours',
     'default, Network, 10.0.0.0/24, 5',
     '   ',
   ])
   t.match(await get('networks'), [{ cidr: '10.0.0.0/24', hold_hours: 5 }])
-  const other = await imported(t, ['Entry,VRF,IP', '1,lab,10.0.0.7'])
-  t.match(await other.get('allocations'), [{ ip: '10.0.0.7' }], 'a running number is no export')
+  const other = await importLines(t, ['Entry,VRF,IP', '1,lab,10.0.0.7'])
+  t.match(
+    await other.get('allocations'),
+    [{ ip: '10.0.0.7' }],
+    'an "Entry" column of row numbers is not taken for an export',
+  )
 })

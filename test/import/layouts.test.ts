@@ -1,4 +1,4 @@
-// Tables as people lay them out by hand.
+// Tests importing tables with hand-made layouts.
 import workbooks from 'node-xlsx'
 import t from 'tap'
 import { type Example, summaryOf } from './summary.js'
@@ -99,7 +99,7 @@ const examples: readonly Example[] = [
     ],
   ],
   [
-    'last octets that do not name one address',
+    'last octets that are ambiguous',
     '10.0.0.0/23\nIP,Name\n5,a\n.1.5,b',
     [
       'network 10.0.0.0/23',
@@ -195,11 +195,11 @@ const examples: readonly Example[] = [
   ],
 ]
 
-t.test('hand-made tables give the values that their authors meant', async t => {
+t.test('hand-made tables are parsed as their authors intended', async t => {
   for (const [name, file, rows] of examples) t.strictSame(summaryOf(file), rows, name)
 })
 
-t.test('the name of a sheet completes last octets', async t => {
+t.test('the network in a sheet name completes abbreviated addresses', async t => {
   const data = [
     ['IP', 'Name'],
     [5, 'a'],

@@ -1,9 +1,9 @@
-// A file with all of its rows at hand.
+// Test helper: parses an import file and returns all of its rows in an array.
 import { type Choices, noChoices } from '../../src/import/choices.js'
-import { type Reading as About, readFile as readRows } from '../../src/import/read-file.js'
+import { type Reading as FileInfo, readFile as readRows } from '../../src/import/read-file.js'
 import type { ReadRow } from '../../src/import/rows.js'
 
-export type Reading = About & { readonly rows: readonly ReadRow[] }
+export type Reading = FileInfo & { readonly rows: readonly ReadRow[] }
 
 export function readFile(bytes: Buffer, choices: Choices = noChoices): Reading {
   const rows: ReadRow[] = []

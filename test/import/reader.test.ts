@@ -1,3 +1,4 @@
+// Tests reading import files: encodings, separators, workbooks, address notations, and files that must be refused.
 import { deflateRawSync } from 'node:zlib'
 import workbooks from 'node-xlsx'
 import t from 'tap'
@@ -6,8 +7,8 @@ import type { ReadRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
 import { readFile } from './read.js'
 
-/** One word or text for each row. */
-function told(row: ReadRow): string {
+/** Summarizes a row in one line. */
+function summarize(row: ReadRow): string {
   if (!('item' in row)) return `${row.row} ${row.result} ${row.value}: ${row.reason}`
   const { item } = row
   const value =
@@ -22,9 +23,9 @@ function told(row: ReadRow): string {
 }
 
 const read = (text: string | Buffer) => readFile(Buffer.from(text as string))
-const rowsOf = (text: string | Buffer) => read(text).rows.map(told)
+const rowsOf = (text: string | Buffer) => read(text).rows.map(summarize)
 
-const office = [
+const officePlan = [
   'IP-Plan Büro;;;',
   'Netz: 10.0.0.0/24;;;',
   ';;;',
@@ -44,34 +45,37 @@ const expected = [
   '9 address 10.0.0.30',
 ]
 
-t.test('a table is the same in every encoding, with every separator and line end', async t => {
-  const text = office.join('\n')
-  const marked = (encoding: BufferEncoding) => Buffer.from(`\ufeff${text}`, encoding)
-  t.same(rowsOf(text), expected)
-  t.same(rowsOf(marked('utf8')), expected, 'UTF-8 with a mark')
-  t.same(rowsOf(marked('utf16le')), expected, 'UTF-16LE with a mark')
-  t.same(rowsOf(Buffer.from(text, 'utf16le')), expected, 'UTF-16LE without one')
-  t.same(rowsOf(marked('utf16le').swap16()), expected, 'UTF-16BE')
-  t.same(rowsOf(office.join('\r\n')), expected, 'CRLF')
-  t.same(rowsOf(office.join('\r')), expected, 'CR')
-  t.same(rowsOf(text.replaceAll('; ', '').replaceAll(';', '\t')), expected, 'tabs')
-  t.same(rowsOf(text.replaceAll('; ', '').replaceAll(';', ',')), expected, 'commas')
-  const windows = read(Buffer.from(text, 'latin1'))
-  t.same(windows.rows.map(told), expected, 'Windows-1252')
-  t.match(windows.notes, [/windows-1252.*Büro/])
-  const stated = rowsOf(`sep=;\n${text}`)
-  t.equal(stated[0], '3 network 10.0.0.0/24', 'rows count as the editor shows them')
-})
+t.test(
+  'a table gives the same rows in every encoding, with every separator and line ending',
+  async t => {
+    const text = officePlan.join('\n')
+    const withBom = (encoding: BufferEncoding) => Buffer.from(`\ufeff${text}`, encoding)
+    t.same(rowsOf(text), expected)
+    t.same(rowsOf(withBom('utf8')), expected, 'UTF-8 with a BOM')
+    t.same(rowsOf(withBom('utf16le')), expected, 'UTF-16LE with a BOM')
+    t.same(rowsOf(Buffer.from(text, 'utf16le')), expected, 'UTF-16LE without a BOM')
+    t.same(rowsOf(withBom('utf16le').swap16()), expected, 'UTF-16BE')
+    t.same(rowsOf(officePlan.join('\r\n')), expected, 'CRLF')
+    t.same(rowsOf(officePlan.join('\r')), expected, 'CR')
+    t.same(rowsOf(text.replaceAll('; ', '').replaceAll(';', '\t')), expected, 'tabs')
+    t.same(rowsOf(text.replaceAll('; ', '').replaceAll(';', ',')), expected, 'commas')
+    const windows = read(Buffer.from(text, 'latin1'))
+    t.same(windows.rows.map(summarize), expected, 'Windows-1252')
+    t.match(windows.notes, [/windows-1252.*Büro/])
+    const withSepLine = rowsOf(`sep=;\n${text}`)
+    t.equal(withSepLine[0], '3 network 10.0.0.0/24', 'row numbers include the sep= line')
+  },
+)
 
-t.test('a workbook is read as the table that it shows', async t => {
-  const data = office.map(line => line.replace('; old', '').replaceAll('"', '').split(';'))
+t.test('a workbook gives the same rows as the CSV', async t => {
+  const data = officePlan.map(line => line.replace('; old', '').replaceAll('"', '').split(';'))
   const book = workbooks.build([
     { name: 'Plan', data, options: {} },
     { name: 'Other', data: [['nothing', 'of ours']], options: {} },
   ])
   const reading = readFile(Buffer.from(book))
   t.equal(reading.kind, 'xlsx')
-  t.same(reading.rows.map(told), expected)
+  t.same(reading.rows.map(summarize), expected)
   t.match(reading.notes, [/'Other'/])
 })
 
@@ -84,7 +88,7 @@ t.test('cells that a spreadsheet program has changed are refused with the cause'
     ['="10.0.0.9"', 'd'],
   ]
   const book = workbooks.build([{ name: 'Plan', data, options: {} }])
-  t.match(readFile(Buffer.from(book)).rows.map(told), [
+  t.match(readFile(Buffer.from(book)).rows.map(summarize), [
     /2 refused 10.1: the spreadsheet program changed this cell/,
     /3 refused 168427779: .* may stand for 10\.10\.1\.3/,
     /4 refused 2026-10-20: the spreadsheet program changed/,
@@ -92,7 +96,7 @@ t.test('cells that a spreadsheet program has changed are refused with the cause'
   ])
 })
 
-t.test('every spelling of an address', async t => {
+t.test('every notation of an address', async t => {
   const cells: readonly [string, ...string[]][] = [
     ['10.0.0.5/24', '2 address 10.0.0.5'],
     ['10.0.0.0/24', '2 network 10.0.0.0/24'],
@@ -122,28 +126,31 @@ t.test('every spelling of an address', async t => {
   for (const [cell, ...rows] of cells) t.same(rowsOf(`IP;Name\n${cell};host`), rows, cell)
 })
 
-t.test('a file that is none of ours is refused at once, in words', async t => {
-  const refused = (bytes: string | Buffer, reason: string, message: RegExp) =>
+t.test('an unsupported, damaged or oversized file is refused with a clear message', async t => {
+  const assertRefused = (bytes: string | Buffer, reason: string, message: RegExp) =>
     t.throws(() => read(bytes), { reason, message })
-  refused('', 'file-empty', /empty/)
-  refused('%PDF-1.7 …', 'file-unknown', /This is a PDF/)
-  refused(Buffer.from([1, 0, 2, 0, 0, 0, 3]), 'file-unknown', /neither text nor a workbook/)
-  refused('IP,Name\n"10.0.0.1,open\n', 'file-not-readable', /quote .* never closed/)
-  refused(`IP,Name\n${'x,'.repeat(100_000)}`, 'file-too-large', /columns/)
-  refused(`IP,Name\n${'1,a\n'.repeat(1_100_001)}`, 'file-too-large', /1100000 rows/)
-  refused(Buffer.from('PK\x03\x04 cut off', 'latin1'), 'file-not-readable', /damaged/)
-  refused(encrypted(), 'file-encrypted', /has a password/)
+  assertRefused('', 'file-empty', /empty/)
+  assertRefused('%PDF-1.7 …', 'file-unknown', /This is a PDF/)
+  assertRefused(Buffer.from([1, 0, 2, 0, 0, 0, 3]), 'file-unknown', /neither text nor a workbook/)
+  assertRefused('IP,Name\n"10.0.0.1,open\n', 'file-not-readable', /quote .* never closed/)
+  assertRefused(`IP,Name\n${'x,'.repeat(100_000)}`, 'file-too-large', /columns/)
+  assertRefused(`IP,Name\n${'1,a\n'.repeat(1_100_001)}`, 'file-too-large', /1100000 rows/)
+  assertRefused(Buffer.from('PK\x03\x04 cut off', 'latin1'), 'file-not-readable', /damaged/)
+  assertRefused(encryptedWorkbook(), 'file-encrypted', /has a password/)
   const megabyte = 1024 * 1024
-  t.throws(() => checkUnpacked(bomb(8 * megabyte), megabyte), /Unpacked/)
+  t.throws(() => checkUnpacked(zipBomb(8 * megabyte), megabyte), /Unpacked/)
 })
 
-t.test('reading ends when it takes too long', async t => {
+t.test('reading is aborted when it takes too long', async t => {
   const message = /too long/
   await t.rejects(readInThread(Buffer.from('IP,Name\n'.repeat(100_000)), undefined, 1), { message })
 })
 
-/** As Excel wraps a workbook with a password: an OLE file with these two streams, here empty. */
-function encrypted(): Buffer {
+/**
+ * A minimal password-protected workbook: an OLE compound file with the two streams that Excel writes, both empty. The
+ * offsets and values follow the MS-CFB specification.
+ */
+function encryptedWorkbook(): Buffer {
   const [sector, end, none] = [512, 0xfffffffe, 0xffffffff]
   const file = Buffer.alloc(3 * sector)
   Buffer.from('d0cf11e0a1b11ae1', 'hex').copy(file)
@@ -181,8 +188,8 @@ function encrypted(): Buffer {
   return file
 }
 
-/** A ZIP file with one large entry that says it has 10 bytes. */
-function bomb(size: number): Buffer {
+/** A ZIP file with one entry of `size` bytes that claims to have only 10. */
+function zipBomb(size: number): Buffer {
   const data = deflateRawSync(Buffer.alloc(size))
   const name = Buffer.from('xl/workbook.xml')
   const local = Buffer.alloc(30)

@@ -1,20 +1,20 @@
-// Real files of other programs, where they are at hand, and small ones of the same kinds that always are.
+// Tests importing real files from other programs, if the samples are available, and small inline examples.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { readFile } from './read.js'
 import { countsOf, type Expected, reasonsOf, samples, samplesFolder } from './samples.js'
 
-t.test('files of other programs are read as their makers mean them', async t => {
+t.test('sample files from other programs give the expected rows', async t => {
   if (samplesFolder === null) {
-    t.pass('the samples are not at hand')
+    t.pass('the sample files are not available')
     return
   }
   for (const [file, { kind, rows, reasons = [] }] of Object.entries(samples)) {
     const reading = readFile(readFileSync(join(samplesFolder, file)))
     t.equal(reading.kind, kind, file)
-    t.same(countsOf(reading.rows), rows, `${file}: what goes in`)
-    t.match(reasonsOf(reading.rows), reasons, `${file}: what does not`)
+    t.same(countsOf(reading.rows), rows, `${file}: imported rows`)
+    t.match(reasonsOf(reading.rows), reasons, `${file}: skipped rows`)
     t.equal(reasonsOf(reading.rows).length, reasons.length, file)
   }
 })
@@ -46,19 +46,19 @@ const small: readonly (readonly [name: string, text: string, expected: Expected]
     { kind: 'table', rows: { network: 2, address: 2 } },
   ],
   [
-    'addresses of a DHCP server one by one',
+    'consecutive DHCP addresses are merged into a range',
     'ip,status\n10.0.0.1,DHCP\n10.0.0.2,DHCP\n10.0.0.3,DHCP\n10.0.0.9,DHCP',
     { kind: 'table', rows: { range: 1, address: 1 } },
   ],
   [
-    'a table copied out of a chat, in full-width letters',
+    'a table copied out of a chat, with full-width letters',
     '```\nip,status,name\n10.0.0.1,ｆｒｅｅ,\n10.0.0.2,Free.,\n10.0.0.3,used,a\n```',
     { kind: 'table', rows: { address: 1 }, reasons: [/free/, /free/] },
   ],
   ['no headers', '10.0.0.1;a.example.org\n10.0.0.2;b', { kind: 'table', rows: { address: 2 } }],
 ]
 
-t.test('the same in small', async t => {
+t.test('small inline examples give the expected rows', async t => {
   for (const [name, text, { kind, rows, reasons = [] }] of small) {
     const reading = readFile(Buffer.from(text))
     t.equal(reading.kind, kind, name)

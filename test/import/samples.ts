@@ -1,4 +1,4 @@
-// What is in the sample files of other programs, as their README says it.
+// The expected import results for sample files from other programs. The files are optional and not in the repository.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
@@ -8,14 +8,14 @@ import { projectRoot } from '../support/processes.js'
 const folders = ['../shared', '../../shared'].map(folder =>
   join(projectRoot(), folder, 'samples/import'),
 )
-/** null: they are not at hand. */
+/** null if the samples are not available. */
 export const samplesFolder = folders.find(existsSync) ?? null
 
 export type Expected = {
   readonly kind: string
-  /** How many rows want to be what. */
+  /** The number of importable rows of each type. */
   readonly rows: { readonly [type: string]: number }
-  /** Why others do not go in, in their order. */
+  /** The reasons for the skipped rows, in file order. */
   readonly reasons?: readonly RegExp[]
 }
 
@@ -37,7 +37,7 @@ export const samples: { readonly [file: string]: Expected } = {
   'isc-dhcpd.leases': { kind: 'dhcpd-leases', rows: {}, reasons: Array(6).fill(lease) },
   'isc-dhcpd-active.leases': { kind: 'dhcpd-leases', rows: {}, reasons: [lease, lease] },
   'kea-leases4.csv': { kind: 'kea-leases', rows: {}, reasons: [lease, lease, lease] },
-  // One of the four A records is of an address that another one names already.
+  // Two of the A records have the same address.
   'bind-unit.tests.zone': { kind: 'zone-file', rows: { address: 4 } },
   'etc-hosts': { kind: 'hosts', rows: { address: 1 }, reasons: [/loopback/] },
   'aws-describe-subnets.json': { kind: 'aws', rows: { network: 2 } },
@@ -64,7 +64,7 @@ export const samples: { readonly [file: string]: Expected } = {
     rows: { address: 2 },
     reasons: [lease, /another machine answered/],
   },
-  // The range less ten addresses and the one that is reserved.
+  // The range is split around ten excluded addresses and one reservation.
   'made-here/windows-netsh-dump.txt': {
     kind: 'netsh',
     rows: { network: 1, address: 1, range: 2 },
@@ -78,7 +78,7 @@ export const samples: { readonly [file: string]: Expected } = {
   'made-here/nmap-ping.gnmap': { kind: 'nmap', rows: { address: 2 } },
   'made-here/spreadsheet-office-de.csv': {
     kind: 'table',
-    // Which of two rows with one address counts is the plan's to say.
+    // Duplicate addresses still count here; they are detected later, during planning.
     rows: { network: 1, address: 4, range: 2 },
     reasons: [/free/, /octet 300 is above 255/],
   },

@@ -1,4 +1,4 @@
-// Files of the same kinds as people, spreadsheets and servers spell them otherwise.
+// Tests import variants: tables that are not CSV, encodings, date notations, leases and title rows.
 import workbooks from 'node-xlsx'
 import t from 'tap'
 import { type Choices, noChoices } from '../../src/import/choices.js'
@@ -8,25 +8,25 @@ import { type Reading, readFile } from './read.js'
 const read = (file: string | Uint8Array, choices: Partial<Choices> = {}): Reading =>
   readFile(Buffer.from(file as string), { ...noChoices, ...choices })
 
-/** Only what the file says. */
+/** The rows' items without their empty fields. */
 function itemsOf({ rows }: Reading): object[] {
-  const isSaid = (value: unknown) =>
+  const isSet = (value: unknown) =>
     value !== null &&
     value !== false &&
     (typeof value !== 'object' || Object.keys(value).length > 0)
-  const said = (item: Item) =>
+  const setFieldsOf = (item: Item) =>
     Object.fromEntries(
-      Object.entries(item).filter(([name, value]) => name !== 'type' && isSaid(value)),
+      Object.entries(item).filter(([name, value]) => name !== 'type' && isSet(value)),
     )
-  return rows.map(row => ('item' in row ? said(row.item) : { [row.result]: row.reason }))
+  return rows.map(row => ('item' in row ? setFieldsOf(row.item) : { [row.result]: row.reason }))
 }
 
 const host = { ip: '10.0.0.1', hostname: 'srv1' }
 
-t.test('tables that are no CSV', t => {
+t.test('tables that are not CSV', t => {
   const files: readonly (readonly [name: string, file: string, items: object[]])[] = [
     [
-      'of a terminal',
+      'terminal output',
       'IP Address   Host Name\n----------   ---------\n10.0.0.1     srv1\n',
       [host],
     ],
@@ -37,20 +37,20 @@ t.test('tables that are no CSV', t => {
       [host],
     ],
     [
-      'an answer of an API',
+      'an API response',
       '{"results":[{"address":"10.0.0.1","dns_name":"srv1","vrf":null}]}',
       [host],
     ],
-    ['JSON with a comma too many', '// ours\n[{"ip":"10.0.0.1","name":"srv1"},]', [host]],
+    ['JSON with a trailing comma', '// ours\n[{"ip":"10.0.0.1","name":"srv1"},]', [host]],
     [
       'lines of JSON',
       '{"ip":"10.0.0.1","name":"srv1"}\n{"ip":"10.0.0.3"}',
       [host, { 'left-out': /only an address/ }],
     ],
-    ['with words nobody knows', 'Endpunkt;Kennung\n10.0.0.1;srv1\n', [host]],
-    ["with Excel's first line", '\n"sep=;"\nIP;Name\n10.0.0.1;srv1', [host]],
+    ['with unknown headers', 'Endpunkt;Kennung\n10.0.0.1;srv1\n', [host]],
+    ["with Excel's sep= line", '\n"sep=;"\nIP;Name\n10.0.0.1;srv1', [host]],
     [
-      'with a quote at the end of what is looked at',
+      'with a quoted cell that extends beyond the sample used to detect the separator',
       `IP,Name,Notes\n10.0.0.1,srv1,"${'x\n'.repeat(40_000)}"`,
       [host],
     ],
@@ -59,7 +59,7 @@ t.test('tables that are no CSV', t => {
   t.end()
 })
 
-t.test('encodings that no mark names', t => {
+t.test('encodings are detected without a BOM', t => {
   const chinese = Buffer.from(
     'SVC12Na3LNb3u/rD+yyxuNeiCjEwLjAuMC4xLHNydjEstOa0orf+zvHG9wo=',
     'base64',
@@ -70,13 +70,13 @@ t.test('encodings that no mark names', t => {
     Buffer.from('IP;Name;Notiz\n10.0.0.1;srv1;Büro Süd äöü '),
     Buffer.from([0xfc]),
   ])
-  t.match(itemsOf(read(damaged)), [{ ...host, description: /^Büro Süd äöü/ }], 'one damaged sign')
+  t.match(itemsOf(read(damaged)), [{ ...host, description: /^Büro Süd äöü/ }], 'one corrupt byte')
   const zero = 'IP;Name\n10.0.0.1;srv1\0\0\n'
-  t.match(itemsOf(read(zero)), [host], 'filled up with zeros')
+  t.match(itemsOf(read(zero)), [host], 'padded with NULs')
   t.end()
 })
 
-t.test('cells of a workbook that lie over several rows, are calculated, or say yes', t => {
+t.test('merged, formula and boolean cells in a workbook', t => {
   const data = [
     ['Subnet', 'IP', 'Name', 'Gateway'],
     ['10.0.0.0/25', '10.0.0.1', 'srv1', true],
@@ -96,7 +96,7 @@ t.test('cells of a workbook that lie over several rows, are calculated, or say y
   t.end()
 })
 
-t.test('columns mean what somebody says, and cells are put right', t => {
+t.test("the user's column mappings and cell corrections are applied", t => {
   const file = 'Endpunkt;Kennung;Raum Nr;Etikett\n10.0.0.1;srv1;R 1;a\n10.0.0.400;srv2;;b'
   const columns = { Kennung: 'owner', 'Raum Nr': 'field', Etikett: 'none' } as const
   const cells = [{ sheet: null, row: 3, column: 'Endpunkt', text: '10.0.0.4' }]
@@ -116,10 +116,10 @@ t.test('columns mean what somebody says, and cells are put right', t => {
   t.end()
 })
 
-t.test('days in every spelling', t => {
+t.test('dates in every notation', t => {
   const day = Date.UTC(2030, 4, 4)
   const nextDay = day + 86_400_000
-  const spelled: readonly (readonly [string, number | null | RegExp])[] = [
+  const cases: readonly (readonly [string, number | null | RegExp])[] = [
     ['2030-05-04', nextDay],
     ['04.05.2030', nextDay],
     ['4. Mai 2030', nextDay],
@@ -131,24 +131,24 @@ t.test('days in every spelling', t => {
     ['31.02.2030', /is not a date/],
     ['never', null],
   ]
-  for (const [text, ends] of spelled) {
+  for (const [text, expiry] of cases) {
     const [row] = read(`IP;Name;Valid until\n10.0.0.1;srv1;${text}`).rows
     if (row === undefined || !('item' in row) || row.item.type !== 'address') t.fail(text)
-    else if (ends instanceof RegExp) t.match(row.notes, [ends], text)
-    else t.equal(row.item.expiresMs, ends, text)
+    else if (expiry instanceof RegExp) t.match(row.notes, [expiry], text)
+    else t.equal(row.item.expiresMs, expiry, text)
   }
   const column = 'IP;Name;Valid until\n10.0.0.1;srv1;5/4/2030\n10.0.0.2;srv2;5/31/2030'
   t.match(
     itemsOf(read(column))[0],
     { expiresMs: nextDay },
-    'the others say that the month is first',
+    'other rows show that the month comes first',
   )
   t.end()
 })
 
-t.test('current leases are taken when somebody wants them', t => {
+t.test('active leases are imported on request', t => {
   const nowMs = Date.UTC(2026, 5, 1)
-  const ends = Date.UTC(2026, 5, 2)
+  const expiry = Date.UTC(2026, 5, 2)
   const files: readonly (readonly [name: string, file: string])[] = [
     [
       'netsh',
@@ -160,7 +160,7 @@ t.test('current leases are taken when somebody wants them', t => {
     ],
     [
       'Kea',
-      `address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state\n10.0.0.1,00:00:5e:00:53:01,,3600,${ends / 1000},1,0,0,pc-1.corp,0\n10.0.0.2,,,3600,1,1,0,0,,0`,
+      `address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state\n10.0.0.1,00:00:5e:00:53:01,,3600,${expiry / 1000},1,0,0,pc-1.corp,0\n10.0.0.2,,,3600,1,1,0,0,,0`,
     ],
     [
       'PowerShell',
@@ -170,7 +170,7 @@ t.test('current leases are taken when somebody wants them', t => {
   const pc = { ip: '10.0.0.1', hostname: 'pc-1.corp', mac: '00:00:5e:00:53:01' }
   for (const [name, file] of files) {
     const [lease, old, printer] = itemsOf(read(file, { leases: true, nowMs }))
-    t.match(lease, { ...pc, expiresMs: ends, tags: ['status=dhcp'] }, name)
+    t.match(lease, { ...pc, expiresMs: expiry, tags: ['status=dhcp'] }, name)
     t.match(old, { 'left-out': /expired/ }, name)
     if (name !== 'Kea') t.match(printer, { ip: '10.0.0.3', hostname: 'printer' }, name)
     t.match(itemsOf(read(file, { nowMs }))[0], { 'left-out': /only on request/ }, name)
@@ -178,7 +178,7 @@ t.test('current leases are taken when somebody wants them', t => {
   t.end()
 })
 
-t.test('what is said above a table, beside it and below it', t => {
+t.test('title rows, totals rows and range columns', t => {
   const file = [
     'Office plan',
     'As of: 12.03.2026',
@@ -204,7 +204,7 @@ t.test('what is said above a table, beside it and below it', t => {
   t.end()
 })
 
-t.test('of two columns that mean the same the one counts that says something', t => {
+t.test('of two columns with the same meaning, the first with values is used', t => {
   const owners = (text: string) =>
     readFile(Buffer.from(text)).rows.map(
       row => 'item' in row && 'owner' in row.item && row.item.owner,

@@ -1,5 +1,6 @@
-// What an import makes of files: node dist/test/import/table.js [FILE...]; without one, of all samples. A Markdown table of rows
-// understood, left out and refused with the cause, as the preview of an empty cluster says it.
+// Prints a Markdown table of how many rows of each file an import into an empty cluster would accept, leave out and
+// refuse, and why.
+// Usage: node dist/test/import/table.js [FILE...]. Without arguments, all sample files are used.
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { makePlan, type PlannedRow, type State } from '../../src/import/index.js'
@@ -8,7 +9,7 @@ import { FileRefused } from '../../src/import/refusal.js'
 import { type Reading, readFile } from './read.js'
 import { isAsExpected, samples, samplesFolder } from './samples.js'
 
-/** Of a cluster that nobody has used yet. */
+/** The state of a new, empty cluster. */
 const emptyState: State = {
   hasVrf: name => name === 'default',
   hasIpPool: () => false,
@@ -21,16 +22,16 @@ const emptyState: State = {
 
 type Line = readonly (string | number)[]
 
-const named = process.argv.slice(2)
+const paths = process.argv.slice(2)
 const files =
-  named.length > 0
-    ? named.map(path => ({ name: basename(path), path }))
+  paths.length > 0
+    ? paths.map(path => ({ name: basename(path), path }))
     : Object.keys(samples).map(name => ({ name, path: join(samplesFolder ?? '', name) }))
-if (named.length === 0 && samplesFolder === null) throw new Error('The samples are not at hand.')
+if (paths.length === 0 && samplesFolder === null) throw new Error('The samples are not at hand.')
 
-const head = ['file', 'read as', 'understood', 'left out', 'refused', 'as expected', 'causes']
-print(head)
-print(head.map(() => '---'))
+const headers = ['file', 'read as', 'understood', 'left out', 'refused', 'as expected', 'causes']
+print(headers)
+print(headers.map(() => '---'))
 for (const { name, path } of files) print(lineOf(name, readFileSync(path)))
 
 function lineOf(name: string, bytes: Buffer): Line {
@@ -40,9 +41,9 @@ function lineOf(name: string, bytes: Buffer): Line {
     const count = (...results: PlannedRow['result'][]) =>
       rows.filter(({ result }) => results.includes(result)).length
     const expected = samples[name]
-    const isFit = expected === undefined ? '' : isAsExpected(reading, expected) ? 'yes' : 'NO'
+    const asExpected = expected === undefined ? '' : isAsExpected(reading, expected) ? 'yes' : 'NO'
     const counts = [count('add', 'change', 'same'), count('left-out'), count('refused')]
-    return [name, reading.kind, ...counts, isFit, causesOf(rows)]
+    return [name, reading.kind, ...counts, asExpected, causesOf(rows)]
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
     return [name, 'nothing', '', '', '', '', error.message]

@@ -153,7 +153,7 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
     vrf: ip === undefined ? undefined : vrf,
   }
   const { conflict, expiresBefore } = options
-  // The server selects these from all networks.
+  // The server applies these two filters across all networks, so the network is filtered here.
   const rows =
     conflict || expiresBefore
       ? await client
@@ -163,14 +163,14 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
   // An unknown network must not look like an empty one.
   if (rows.length === 0 && id)
     await client.call({ method: 'GET', path: `/api/v1/networks/${encodeURIComponent(id)}` })
-  const vrfNetworkIds = vrf === undefined || id || ip ? null : await networksOf(client, vrf)
-  const isWanted = filterOf(options)
+  const vrfNetworkIds = vrf === undefined || id || ip ? null : await networkIdsInVrf(client, vrf)
+  const isWanted = rowFilter(options)
   return rows.filter(
     row => isWanted(row) && (vrfNetworkIds === null || vrfNetworkIds.has(row.network_id)),
   )
 }
 
-async function networksOf(client: Client, vrf: string): Promise<Set<string>> {
+async function networkIdsInVrf(client: Client, vrf: string): Promise<Set<string>> {
   const query = { vrf }
   const networks = await client.call<NetworkAnswer[]>({
     method: 'GET',
@@ -180,7 +180,7 @@ async function networksOf(client: Client, vrf: string): Promise<Set<string>> {
   return new Set(networks.map(({ id }) => id))
 }
 
-function filterOf({ hostname, tag, status }: ListOptions): (row: AllocationAnswer) => boolean {
+function rowFilter({ hostname, tag, status }: ListOptions): (row: AllocationAnswer) => boolean {
   const text = hostname?.toLowerCase()
   return row =>
     (text === undefined || row.hostname?.toLowerCase().includes(text) === true) &&

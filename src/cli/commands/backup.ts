@@ -26,16 +26,16 @@ export function backupCommand(io: ProcessIo): Command {
     )
   return command.action(async (file: string, options: BackupOptions) => {
     const { client, output } = contextOf(command, io)
-    const response = () =>
+    const request = () =>
       client.open(
         { method: 'GET', path: '/api/v1/backup', query: { level: options.level } },
         new AbortController().signal,
       )
     if (file === '-') {
-      await receive(await response(), io, bytes => io.writeBytes(bytes))
+      await receive(await request(), io, bytes => io.writeBytes(bytes))
       return
     }
-    const download = await save(file, options.force === true, response, io)
+    const download = await save(file, options.force === true, request, io)
     await show(output, asJson(file, download), () => describe(file, download))
   })
 }
@@ -160,6 +160,7 @@ class Progress {
   }
 
   end(): void {
+    // Carriage return, then the ANSI code that erases the line.
     if (this.#isShown) this.io.stderr('\r\u001b[K')
   }
 }

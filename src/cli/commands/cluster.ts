@@ -7,7 +7,7 @@ import { table } from '../table.js'
 import { describeClock } from './clock.js'
 import { memberCommands } from './members.js'
 
-/** Same threshold as in deploy/prometheus/alerts.yaml. */
+/** Same threshold as the Prometheus alert in deploy/prometheus/alerts.yaml. */
 const CLOCK_SKEW_SECONDS_MAX = 60
 
 type Member = ClusterStatusAnswer['members'][number]

@@ -1,4 +1,4 @@
-// The completion scripts themselves. They look names up by calling the program again.
+// Builds the bash and fish completion scripts. They look up names (networks, users, ...) by running `ipam __names`.
 import type { Completions, CompletionTable, OptionCompletions } from './completion.js'
 
 /** Also used for zsh, through bashcompinit. */

@@ -44,6 +44,7 @@ const ZSH_START = `(( $+functions[compdef] )) || { autoload -U compinit && compi
 autoload -U +X bashcompinit && bashcompinit
 `
 
+/** The kind of name (see `ipam __names`) that an option's value completes to. */
 const optionNames: { readonly [option: string]: string } = {
   '--network': 'networks',
   '--parent': 'networks',
@@ -51,7 +52,7 @@ const optionNames: { readonly [option: string]: string } = {
   '--profile': 'profiles',
 }
 
-/** What an argument completes to, by command. */
+/** The kind of name that a command's argument completes to. */
 const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam network (show|stats|resize|split|merge|move|delete)$/, 'networks'],
   [/^ipam release$/, 'allocations'],

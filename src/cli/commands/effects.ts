@@ -1,4 +1,5 @@
-// ipam effects [on | off]: controls lease expiry and history pruning, which are off after a restore.
+// ipam effects [on | off]: switches the background jobs ("effects") that expire leases and prune history. They are off
+// after a restore.
 import { Argument, Command } from 'commander'
 import { clientOptions, contextOf, type ProcessIo } from '../context.js'
 import { show } from '../output.js'

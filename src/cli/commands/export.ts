@@ -113,7 +113,7 @@ function requestOf(format: string, options: Options): ApiRequest {
 /** A written file's revision and content hash. */
 type WrittenFile = { readonly revision: number; readonly hash: string }
 
-/** Left out of the hash: the revision can change while the content stays the same. */
+/** The revision in a JSON export or a zone file's SOA record. Not hashed: it can change while the content does not. */
 const REVISION = /^\{"revision":\d+|^@\tIN SOA.*$/m
 
 /** Writes a temporary file and renames it, so readers never see a partial export. */
@@ -122,7 +122,7 @@ async function writeAtomic(
   request: ApiRequest,
   path: string,
 ): Promise<WrittenFile> {
-  // Servers that load a whole directory skip dotfiles.
+  // A dotfile, because DHCP and DNS servers that load a whole directory skip those.
   const temporaryPath = join(dirname(path), `.${basename(path)}.part`)
   const file = await openTemporaryFile(temporaryPath)
   try {

@@ -35,8 +35,11 @@ type Import = {
   readonly state: string
   readonly summary: { readonly [Name in Result]: number }
   readonly steps: number
+  /** How many of the steps have been applied. */
   readonly done: number
+  /** How many applied changes are still in place; counts down during an undo. */
   readonly made: number
+  /** How many changes an undo left in place because someone has edited them since. */
   readonly kept: number
 }
 type Options = {
@@ -101,6 +104,7 @@ export function importCommand(io: ProcessIo): Command {
     .option('--undo <id>', 'undo the import with this id')
   return command.action(async (file: string | undefined, options: Options) => {
     const { fromNetbox: url, token = null } = options
+    // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
     if (url !== undefined) command.setOptionValue('token', undefined)
     const { client, output, ca } = contextOf(command, io)
     if (options.undo !== undefined) {
@@ -115,13 +119,13 @@ export function importCommand(io: ProcessIo): Command {
         : await readNetBox({ url, token, ca: readCa(ca) }, text => showStatus(io, text))
     const planned = await upload(client, source, options)
     const isPreview = options.dryRun === true
-    const isShown = options.yes !== true || isPreview || planned.steps === 0
-    if (isShown) await showRows(client, output, planned)
+    const showsPlan = options.yes !== true || isPreview || planned.steps === 0
+    if (showsPlan) await showRows(client, output, planned)
     const hasWork = !isPreview && planned.steps > 0
     if (hasWork && (options.yes === true || (await confirm(io, planned.steps)))) {
       const applied = await runToCompletion(client, io, planned.id, 'apply')
       const hasNewRefusals = applied.summary.refused > planned.summary.refused
-      if (!isShown || (hasNewRefusals && isHumanReadable(output)))
+      if (!showsPlan || (hasNewRefusals && isHumanReadable(output)))
         await showRows(client, output, applied)
       if (isHumanReadable(output))
         output.write(`Imported; ipam import --undo ${applied.id} takes it back.\n`)
@@ -136,6 +140,7 @@ async function upload(client: Client, { name, bytes }: Source, options: Options)
   const { vrf, encoding, existing, leases, dayOrder: day_order } = options
   const columns = Object.fromEntries(options.column.map(parseColumnMapping))
   form.set('choices', JSON.stringify({ vrf, encoding, existing, leases, day_order, columns }))
+  // Response is only used to encode the form as multipart.
   const body = new Response(form)
   return client.call<Import>({
     method: 'POST',

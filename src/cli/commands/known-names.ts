@@ -8,7 +8,7 @@ import { readProfiles } from '../profiles.js'
 const LIMIT = 1000
 
 type Row = { readonly [field: string]: unknown }
-type Kind = {
+type NameSource = {
   readonly path: string
   readonly fields: readonly string[]
   /** The response field that holds the rows; absent if the response is a bare array. */
@@ -16,7 +16,7 @@ type Kind = {
   readonly paged?: boolean
 }
 
-const kinds: { readonly [name: string]: Kind } = {
+const nameSources: { readonly [name: string]: NameSource } = {
   networks: { path: '/api/v1/networks', fields: ['id', 'cidr'], paged: true },
   allocations: { path: '/api/v1/allocations', fields: ['id', 'ip'], paged: true },
   vrfs: { path: '/api/v1/vrfs', fields: ['name'] },
@@ -30,11 +30,11 @@ const kinds: { readonly [name: string]: Kind } = {
 
 export function namesCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('__names')).addArgument(
-    new Argument('<kind>').choices([...Object.keys(kinds), 'profiles']),
+    new Argument('<kind>').choices([...Object.keys(nameSources), 'profiles']),
   )
   return command.action(async (name: string) => {
     const { environment, stderr, stdout } = io
-    const kind = kinds[name]
+    const kind = nameSources[name]
     const names =
       kind === undefined
         ? Object.keys(readProfiles(environment, stderr).profiles)
@@ -43,7 +43,7 @@ export function namesCommand(io: ProcessIo): Command {
   })
 }
 
-async function namesOf(client: Client, kind: Kind): Promise<string[]> {
+async function namesOf(client: Client, kind: NameSource): Promise<string[]> {
   const { path, fields, rowsField, paged } = kind
   const query = paged ? { limit: LIMIT } : {}
   const answer = await client.call<Row | Row[]>({ method: 'GET', path, query })

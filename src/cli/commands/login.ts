@@ -44,7 +44,8 @@ export function loginCommand(io: ProcessIo): Command {
       givenToken === undefined
         ? await signIn(client.withToken(null), { ...options, oldProfile, io })
         : await verifyToken(client, givenToken)
-    // Authenticate with the old token: in a new cluster at the same address, its id could belong to another token.
+    // Revoke the old token using that token itself: in a new cluster at the same address, its id could belong to
+    // another token.
     if (
       oldProfile !== null &&
       oldProfile.token_id !== null &&

@@ -9,7 +9,7 @@ import { positiveNumber, wholeNumber } from '../parse.js'
 
 type Member = ClusterStatusAnswer['members'][number]
 
-/** `done` is the message printed on completion. */
+/** `doneMessage` is printed on completion. */
 type Change = MemberChange & { readonly doneMessage: string }
 
 const NODES = '/api/v1/cluster/nodes'
@@ -123,7 +123,7 @@ function transferTo(id: number | undefined): Change {
     request: { method: 'POST', path: '/api/v1/cluster/transfer', body },
     doneMessage: 'Leadership is handed over.',
     removedNodeId: null,
-    // A transfer is recorded nowhere, so it is requested until an answer confirms it.
+    // The status does not record a transfer, so the request is repeated until a response confirms it.
     isAccepted: () => false,
     progress: () => null,
   }

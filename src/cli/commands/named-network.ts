@@ -4,12 +4,14 @@ import { networkId } from '../names.js'
 
 export const PATH = '/api/v1/networks'
 
+/** Adds the network argument and --vrf to a command. */
 export function namedNetwork(command: Command): Command {
   return command
     .argument('<id|cidr>', 'such as net-1 or 10.0.0.0/24')
     .option('--vrf <name>', 'VRF to look up the CIDR in')
 }
 
+/** The API path of the network with this id or CIDR. */
 export async function pathOf(client: Parameters<typeof networkId>[0], name: string, vrf?: string) {
   return `${PATH}/${encodeURIComponent(await networkId(client, name, vrf))}`
 }

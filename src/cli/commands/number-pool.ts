@@ -56,7 +56,7 @@ const routes: NumberFamily = {
       return {
         description,
         pool_type: type,
-        format_type: format === undefined ? formatOf(String(administrator)) : Number(format),
+        format_type: format === undefined ? guessFormatType(String(administrator)) : Number(format),
         admin_value: administrator,
         range_start: first,
         range_end: last,
@@ -77,6 +77,7 @@ const numbers: NumberFamily = {
   ],
   allocation: command => {
     command.option('--name <text>', 'a name for the number, such as the VLAN name')
+    // Commander passes the options second to last, before the command itself.
     return args => ({ name: (args.at(-2) as { name?: string }).name })
   },
   creation: command => {
@@ -111,8 +112,8 @@ function addRange(command: Command): void {
     .option('-d, --description <text>')
 }
 
-/** Guessed from the administrator: a small ASN counts as two-octet. */
-function formatOf(administrator: string): number {
+/** Guesses the format type from the administrator field: 0 = two-octet ASN, 1 = IPv4 address, 2 = four-octet ASN. */
+function guessFormatType(administrator: string): number {
   if (administrator.includes('.')) return 1
   return Number(administrator) > SHORT_ASN_MAX ? 2 : 0
 }

@@ -20,7 +20,7 @@ export type PoolFamily<Pool, Item> = {
   rangeOf(pool: Pool): string
   /** The value that identifies the item to `release`. */
   valueOf(item: Item): string
-  /** These three add their arguments and options to the command. */
+  /** Each of these three adds arguments and options to its subcommand and returns the builder of the request body. */
   creation(command: Command): BodyBuilder
   allocation(command: Command): BodyBuilder
   release(command: Command): BodyBuilder

@@ -12,6 +12,7 @@ type Match = {
   readonly description: string | null
   /** Absent for a network. */
   readonly ip?: string
+  /** What occupies the address; null if it is free. */
   readonly taken?: {
     readonly state: string
     readonly hostname: string | null

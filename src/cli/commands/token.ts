@@ -27,7 +27,7 @@ export function tokenCommand(io: ProcessIo): Command {
 }
 
 function createCommand(io: ProcessIo): Command {
-  const command = withUser(new Command('create'))
+  const command = withUserOption(new Command('create'))
     .description('create a token; it is shown only once')
     .option('-d, --description <text>')
     .option('--days <n>', 'expire after this many days', wholeNumber)
@@ -54,7 +54,7 @@ function withHint(error: unknown): never {
 }
 
 function listCommand(io: ProcessIo): Command {
-  const command = withUser(new Command('list')).description('list your own tokens')
+  const command = withUserOption(new Command('list')).description('list your own tokens')
   return command.action(async () => {
     const { client, output } = await signedIn(command, io)
     const answer = await client.call<{ data: TokenAnswer[] }>({ method: 'GET', path: PATH })
@@ -70,7 +70,7 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function revokeCommand(io: ProcessIo): Command {
-  const command = withUser(new Command('revoke'))
+  const command = withUserOption(new Command('revoke'))
     .description('revoke a token immediately')
     .argument('<id>', 'as ipam token list shows it')
   return command.action(async (id: string) => {
@@ -80,7 +80,7 @@ function revokeCommand(io: ProcessIo): Command {
   })
 }
 
-function withUser(command: Command): Command {
+function withUserOption(command: Command): Command {
   const options = command.name() === 'list' ? listOptions : clientOptions
   return options(command).option(
     '-u, --user <name>',
@@ -88,6 +88,7 @@ function withUser(command: Command): Command {
   )
 }
 
+/** The command's context; with --user, its client has signed in with that user's password. */
 async function signedIn(command: Command, io: ProcessIo) {
   const context = contextOf(command, io)
   const { user } = command.opts<{ user?: string }>()

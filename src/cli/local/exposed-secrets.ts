@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 
+/** The read and write permission bits for other users. */
 const MODE_OTHERS = 0o006
 
 const secrets = {

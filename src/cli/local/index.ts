@@ -19,7 +19,7 @@ export const localCommands: readonly CommandEntry[] = [
   },
 ]
 
-/** Under `ipam cluster`. */
+/** Subcommands of `ipam cluster` that open a node on this machine. */
 export const localClusterCommands: readonly CommandEntry['load'][] = [
   async io => (await import('./recover.js')).recoverCommand(io),
 ]

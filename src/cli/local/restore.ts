@@ -1,4 +1,5 @@
-// ipam restore: a backup becomes the first member of a new cluster, which begins with effects off.
+// ipam restore: restores a backup as the first member of a new cluster. Lease expiry and history pruning ("effects")
+// start switched off.
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { Restored } from '../../node/index.js'

@@ -54,7 +54,7 @@ async function serve(
     return
   }
   const stop = stopSignal()
-  // Loaded here, as other commands start four times faster without it.
+  // Imported lazily: other commands start four times faster without this module.
   const { openNode } = await import('../../node/index.js')
   const nodeEnvironment = { abort: stop.signal, environment, print: stdout }
   let node: IpamNode | null = null

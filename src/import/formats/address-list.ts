@@ -1,7 +1,8 @@
-// A list typed in a text editor: an address or network, a dash or an equals sign, then what it is.
+// A list typed in a text editor: on each line an address or network, a dash or an equals sign, then a name.
 import { readTables } from '../tables.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
+/** `10.0.0.5 - web`, `* 10.0.0.5: web`, `10.0.0.0/24 => office`; not `10.0.0.5 - 10.0.0.9`, which is a range. */
 const ENTRY =
   /^(?:[-*•] )?(\d{1,3}\.[\d.x/-]{3,40})(?:\s+[-–—]\s|\s*(?:[=:]|[-=]>|→)\s)(?!\s*[\d.]+(?:[\s,;]|$))(.*)$/
 
@@ -13,8 +14,8 @@ export const addressList: TextFormat = {
   },
   read(text, rows) {
     const lines = [...numberedLines(text)].map(([row, line]) => {
-      const [, address, rest = ''] = ENTRY.exec(line) ?? []
-      return { row, cells: address === undefined ? [line] : [address, rest] }
+      const [, address, name = ''] = ENTRY.exec(line) ?? []
+      return { row, cells: address === undefined ? [line] : [address, name] }
     })
     readTables([{ name: null, rows: [{ row: 0, cells: ['IP', 'Name'] }, ...lines] }], rows)
   },

@@ -36,6 +36,7 @@ function hostsIn(text: string): Map<string, Host> {
   let section: RegExpExecArray | null = null
   for (const [row, line] of numberedLines(text)) {
     section = GROUP.exec(line) ?? section
+    // Skip comments, headings, empty lines, and the contents of `:vars` and `:children` sections.
     if (/^(?:[#;[]|$)/.test(line) || section?.[2] !== undefined) continue
     const [name = ''] = line.split(/\s/, 1)
     const host = hosts.get(name) ?? { row, address: name, groups: new Set() }

@@ -1,4 +1,4 @@
-// `aws ec2 describe-subnets`, `describe-vpcs` and `aws ec2 get-ipam-resource-cidrs`.
+// Reads the JSON output of `aws ec2 describe-subnets`, `describe-vpcs` and `get-ipam-resource-cidrs`.
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
@@ -25,21 +25,21 @@ export const awsSubnets: TextFormat = {
 }
 
 /** VPCs may overlap, so each gets its own VRF if there are several. */
-function readSubnet(subnet: Resource, row: number, inVrf: boolean, rows: Rows): void {
+function readSubnet(subnet: Resource, row: number, hasSeveralVpcs: boolean, rows: Rows): void {
   const cidrs = cidrsOf(subnet)
   if (cidrs.length === 0) {
     rows.refuse(row, 'network', '', 'it has no CIDR')
     return
   }
-  const given = (subnet.Tags ?? subnet.ResourceTags ?? []) as Tag[]
-  const name = given.find(({ Key }) => Key === 'Name')?.Value ?? subnet.ResourceName ?? null
+  const awsTags = (subnet.Tags ?? subnet.ResourceTags ?? []) as Tag[]
+  const name = awsTags.find(({ Key }) => Key === 'Name')?.Value ?? subnet.ResourceName ?? null
   const id = subnet.SubnetId ?? subnet.ResourceId
   const vpc = vpcOf(subnet)
   const fields = {
-    vrf: inVrf ? vpc : null,
+    vrf: hasSeveralVpcs ? vpc : null,
     description: name === null ? null : String(name),
     location: String(subnet.AvailabilityZone ?? subnet.ResourceRegion ?? '') || null,
-    tags: given.filter(({ Key }) => Key !== 'Name').map(({ Key, Value }) => `${Key}=${Value}`),
+    tags: awsTags.filter(({ Key }) => Key !== 'Name').map(({ Key, Value }) => `${Key}=${Value}`),
     customFields: {
       ...(id === undefined ? {} : { aws_id: String(id) }),
       ...(vpc === null ? {} : { aws_vpc: vpc }),

@@ -1,4 +1,4 @@
-// `az network vnet list`, `vnet show` and `vnet subnet list`, and the same from Azure's REST API.
+// Reads the JSON output of `az network vnet list`, `vnet show` and `vnet subnet list`, or of Azure's REST API.
 import { networkRange, parseCidr } from '../../ledger/index.js'
 import type { NetworkItem, Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
@@ -23,7 +23,7 @@ export const azureNetworks: TextFormat = {
     const response = parseJson(text)
     const vnets = resourcesIn((isObject(response) && response.value) || response)
     const names = vnets.map(({ name }) => name)
-    const hasOverlap = overlap(vnets.map(prefixesOf))
+    const hasOverlap = anyOverlap(vnets.map(prefixesOf))
     const isNameShared = new Set(names).size < names.length
     for (const [at, vnet] of vnets.entries()) {
       const name = isNameShared
@@ -37,7 +37,7 @@ export const azureNetworks: TextFormat = {
   },
 }
 
-/** The REST API nests under `properties` what the command line prints at the top. */
+/** Flattens each resource: the REST API nests fields under `properties`, while `az` prints them at the top level. */
 function resourcesIn(value: unknown): JsonObject[] {
   return objectsIn(value).map(resource => ({ ...objectsIn(resource.properties)[0], ...resource }))
 }
@@ -66,7 +66,7 @@ function readResource(
   for (const prefix of prefixesOf(resource)) addNetwork(row, prefix, fields, rows)
 }
 
-function overlap(prefixes: readonly (readonly string[])[]): boolean {
+function anyOverlap(prefixes: readonly (readonly string[])[]): boolean {
   const ranges = prefixes
     .flat()
     .map(text => parseCidr(text))

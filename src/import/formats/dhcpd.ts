@@ -49,14 +49,14 @@ function readLease(ip: string, lease: Statement, rows: Rows): void {
   }
   rows.lease(lease.row, {
     ip,
-    expiresMs: endOf(find(lease, 'ends')?.words ?? []),
+    expiresMs: leaseEndMs(find(lease, 'ends')?.words ?? []),
     hostname: find(lease, 'client-hostname')?.words[1] ?? null,
     mac: readMac(find(lease, 'hardware')?.words[2] ?? '').mac,
   })
 }
 
 /** Parses `ends 2 2026/12/22 10:00:00` (UTC), `ends epoch 1790000000` or `ends never` (null). */
-function endOf([, first = '', day = '', time = '']: readonly string[]): number | null {
+function leaseEndMs([, first = '', day = '', time = '']: readonly string[]): number | null {
   if (first === 'epoch') return Number(day) * 1000
   const ms = Date.parse(`${day.replaceAll('/', '-')}T${time}Z`)
   return Number.isNaN(ms) ? null : ms
@@ -71,9 +71,9 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
     else if ((word === 'subnet' || word === 'subnet6') && inside !== null) {
       const empty = { name: '', comment: '', ranges: [], exclusions: [], reservations: [] }
       const [address = '', length = third] = first.split('/')
-      const own: Scope = { row, address, mask: length, gateway: null, ...empty }
-      readConf(inside, own, rows)
-      addScope(own, rows)
+      const subnetScope: Scope = { row, address, mask: length, gateway: null, ...empty }
+      readConf(inside, subnetScope, rows)
+      addScope(subnetScope, rows)
     } else if ((word === 'range' || word === 'range6') && scope !== null) {
       const [from = '', to = from] =
         first === 'dynamic-bootp' ? [second, third || second] : words.slice(1)
@@ -87,7 +87,7 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
 }
 
 function readHost(host: Statement, rows: Rows): void {
-  // The declaration's name is only a label if the host is given a name of its own.
+  // Prefer `option host-name`; the name in the `host` declaration is then only a label.
   const named = host.inside?.find(({ words }) => words[1] === 'host-name')
   const name = named?.words.at(-1) ?? host.words[1] ?? null
   const { mac } = readMac(find(host, 'hardware')?.words[2] ?? '')
@@ -110,25 +110,25 @@ function find({ inside }: Statement, word: string): Statement | null {
 /** A quoted string is one word; comments start with #. @throws FileRefused */
 function parse(text: string): Statement[] {
   const root: Statement[] = []
-  const open = [root]
+  const openBlocks = [root]
   let words: string[] = []
   let row = 1
-  let began = 1
+  let statementRow = 1
   for (const [token] of text.matchAll(/"(?:\\.|[^"\\])*"|#[^\n]*|[{};]|\n|[^\s{};"]+/g)) {
     if (token === '\n') row++
     else if (token === '{') {
       const inside: Statement[] = []
-      open.at(-1)?.push({ row: began, words, inside })
-      open.push(inside)
+      openBlocks.at(-1)?.push({ row: statementRow, words, inside })
+      openBlocks.push(inside)
       words = []
-      if (open.length > DEPTH_MAX)
+      if (openBlocks.length > DEPTH_MAX)
         throw new FileRefused('file-not-readable', `Row ${row}: too many brackets are open.`)
     } else if (token === ';' || token === '}') {
-      if (words.length > 0) open.at(-1)?.push({ row: began, words, inside: null })
-      if (token === '}' && open.length > 1) open.pop()
+      if (words.length > 0) openBlocks.at(-1)?.push({ row: statementRow, words, inside: null })
+      if (token === '}' && openBlocks.length > 1) openBlocks.pop()
       words = []
     } else if (!token.startsWith('#')) {
-      if (words.length === 0) began = row
+      if (words.length === 0) statementRow = row
       words.push(token.replace(/^"(.*)"$/s, '$1'))
     }
   }

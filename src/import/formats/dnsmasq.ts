@@ -65,6 +65,7 @@ function optionOf(row: number, line: string): Option {
 }
 
 function valuesOf(text: string): string[] {
+  // Drop a trailing comment.
   const [content = ''] = text.split(/\s#/, 1)
   return content
     .split(',')
@@ -72,6 +73,7 @@ function valuesOf(text: string): string[] {
     .filter(value => value !== '')
 }
 
+/** The address in a `dhcp-option` line for option 3 (router), as a list of zero or one. */
 function gatewayOf({ name, values }: Option): string[] {
   if (!name.startsWith('dhcp-option')) return []
   const at = values.findIndex(value => /^(?:option:|\d+$)/.test(value))
@@ -84,6 +86,7 @@ function gatewayOf({ name, values }: Option): string[] {
 /** `[tags,]start[,end or mode][,mask[,broadcast]][,lease time]`; without a mask, the network is unknown. */
 function readRange({ row, values }: Option, gateways: readonly string[], rows: Rows): void {
   const [first = '', ...others] = values.slice(
+    // Skip the leading tags: start at the first value that looks like an IPv4 or IPv6 address.
     values.findIndex(value => /^[\d.]{7}|^[0-9a-f]{0,4}:[0-9a-f]{0,4}(?::|$)/i.test(value)),
   )
   if (values.some(value => value.startsWith('constructor:'))) {
@@ -116,7 +119,7 @@ function readHost(row: number, values: readonly string[], rows: Rows): void {
   }
 }
 
-/** As in a zone file, a name may point to someone else's machine. */
+/** A DNS name may point to an external host, so its address is imported only into a known network (`knownOnly`). */
 function readNames(row: number, values: readonly string[], rows: Rows): void {
   const [hostname = null, ...aliases] = values.filter(
     value => value !== '' && !isAddress(value) && isName(value),

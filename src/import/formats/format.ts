@@ -3,13 +3,17 @@ import type { Rows } from '../rows.js'
 import { isEmptyRow, type SheetRow } from '../sheet.js'
 
 export type TextFormat = {
+  /** The format's name, as reported to the user. */
   readonly kind: string
+  /** Whether the text looks like this format. */
   isIt(text: string): boolean
   /** @throws FileRefused */
   read(text: string, rows: Rows): void
 }
 export type TableFormat = {
+  /** The format's name, as reported to the user. */
   readonly kind: string
+  /** Whether the rows look like this format. */
   isIt(lines: readonly SheetRow[]): boolean
   read(lines: readonly SheetRow[], rows: Rows): void
 }

@@ -7,24 +7,25 @@ import type { TextFormat } from './format.js'
 
 const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i
 
-/** What phpIPAM writes above the hosts of a network. */
+/** The comment that phpIPAM's export writes above a network's hosts: `# Office (10.0.0.0/24) - …`. */
 const NETWORK = /^# (.*) \((\S+\/\d+)\) - /
 
 type Entry = { row: number; ip: string | null; address: string; names: string[]; comment: string }
 
+/** @returns null unless most lines are an address followed by names */
 function entriesOf(text: string): Entry[] | null {
   const entries: Entry[] = []
-  let others = 0
+  let invalidCount = 0
   for (const [at, line] of text.split('\n').entries()) {
     const [content = '', ...comment] = line.split('#')
     const [address = '', ...names] = content.trim().split(/[ \t]+/)
     if (address === '') continue
     const ip = readAddress(address)
     const areNames = names.length > 0 && names.every(name => /^[\w.-]+$/.test(name))
-    if (ip === null || !areNames) others++
+    if (ip === null || !areNames) invalidCount++
     entries.push({ row: at + 1, ip, address, names, comment: comment.join('#').trim() })
   }
-  return entries.length > 2 * others ? entries : null
+  return entries.length > 2 * invalidCount ? entries : null
 }
 
 export const hosts: TextFormat = {
@@ -54,8 +55,8 @@ export const hosts: TextFormat = {
         rows.leaveOut(row, 'address', ip, 'it is a loopback, link-local or other special address')
         continue
       }
-      const [hostname = null, ...others] = names
-      const also = others.length === 0 ? null : `also ${others.join(', ')}`
+      const [hostname = null, ...aliases] = names
+      const also = aliases.length === 0 ? null : `also ${aliases.join(', ')}`
       const description = [comment, also].filter(Boolean).join('\n') || null
       rows.address(row, { ip, hostname, description })
     }

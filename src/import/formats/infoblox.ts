@@ -19,14 +19,14 @@ export const infoblox: TableFormat = {
   isIt: lines => headOf(lines, isHead) !== null,
   read(lines, rows) {
     const first = headOf(lines, isHead)?.row ?? 0
-    const heads = new Map<string, string[]>()
+    const columnsByKind = new Map<string, string[]>()
     const unknown = new Map<string, number>()
     for (const { row, cells } of lines) {
       if (row < first) continue
       const [word = '', ...texts] = cells.map(textOf)
       const kind = wordOf(word).replace(/^header[_ ]/, 'header-')
       if (kind.startsWith('header-')) {
-        heads.set(
+        columnsByKind.set(
           kind.slice('header-'.length),
           texts.map(text => wordOf(text).replace(/\*$/, '').replaceAll(' ', '_')),
         )
@@ -37,12 +37,12 @@ export const infoblox: TableFormat = {
         if (kind !== '' && !isTotal(kind)) unknown.set(kind, (unknown.get(kind) ?? 0) + 1)
         continue
       }
-      const fields = fieldsOf(heads.get(kind) ?? [], texts)
+      const fields = fieldsOf(columnsByKind.get(kind) ?? [], texts)
       if (/^d$/i.test(fields.get('import-action') ?? ''))
         rows.leaveOut(
           row,
           'address',
-          firstOf(fields),
+          addressOrNameOf(fields),
           'the file says to delete it; an import never does',
         )
       else read(fields, row, rows)
@@ -62,11 +62,11 @@ function fieldsOf(names: readonly string[], texts: readonly string[]): Fields {
   return fields
 }
 
-function firstOf(fields: Fields): string {
+function addressOrNameOf(fields: Fields): string {
   return fields.get('address') || fields.get('ip_address') || fields.get('fqdn') || ''
 }
 
-const viewOf = (fields: Fields) => vrfOf(fields.get('network_view') ?? '')
+const vrfFromView = (fields: Fields) => vrfOf(fields.get('network_view') ?? '')
 
 const network =
   (status: string | null): Reader =>
@@ -78,7 +78,7 @@ const network =
       return rows.refuse(row, 'network', `${address}/${mask}`, 'it is not a network')
     const site = fields.get('ea-site') || null
     rows.network(row, {
-      vrf: viewOf(fields),
+      vrf: vrfFromView(fields),
       cidr,
       description: fields.get('comment') || null,
       gateway: readAddress(fields.get('routers')?.split(/[,;]/)[0] ?? ''),
@@ -96,7 +96,12 @@ const hostRecord: Reader = (fields, row, rows) => {
   const { mac } = readMac(fields.get('mac_address') ?? '')
   for (const text of addresses.split(/[,;\s]+/).filter(Boolean)) {
     const ip = readAddress(text)
-    const common = { vrf: viewOf(fields), hostname: fields.get('fqdn') || null, mac, description }
+    const common = {
+      vrf: vrfFromView(fields),
+      hostname: fields.get('fqdn') || null,
+      mac,
+      description,
+    }
     if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
     else rows.address(row, { ip, ...common })
   }
@@ -107,9 +112,9 @@ const fixedAddress: Reader = (fields, row, rows) => {
   const ip = readAddress(text)
   if (ip === null) return rows.refuse(row, 'address', text, 'it is not an address')
   const { mac } = readMac(fields.get('mac_address') ?? '')
-  const common = { vrf: viewOf(fields), ip, description: fields.get('comment') || null }
-  const isKept = mac === null && /^reserved$/i.test(fields.get('match_option') ?? '')
-  if (isKept) rows.add(row, { type: 'reservation', prefixLength: null, ...common })
+  const common = { vrf: vrfFromView(fields), ip, description: fields.get('comment') || null }
+  const isReservation = mac === null && /^reserved$/i.test(fields.get('match_option') ?? '')
+  if (isReservation) rows.add(row, { type: 'reservation', prefixLength: null, ...common })
   else rows.address(row, { ...common, mac, hostname: fields.get('name') || null })
 }
 
@@ -117,19 +122,19 @@ const dhcpRange: Reader = (fields, row, rows) => {
   const [first = '', last = ''] = [fields.get('start_address'), fields.get('end_address')]
   const range = rangeOf(first, last, null)
   const description = [fields.get('name'), fields.get('comment')].filter(Boolean).join('\n') || null
-  const common = { vrf: viewOf(fields), description, tags: ['status=dhcp'] }
+  const common = { vrf: vrfFromView(fields), description, tags: ['status=dhcp'] }
   if (range.kind === 'range') rows.range(row, { ...common, first, last })
   else if (range.kind === 'address') rows.address(row, { ...common, ip: first })
   else if (range.kind === 'unclear') rows.refuse(row, 'range', `${first}-${last}`, range.reason)
 }
 
-const record: Reader = (fields, row, rows) => {
+const dnsRecord: Reader = (fields, row, rows) => {
   const ip = readAddress(fields.get('address') ?? '')
   const hostname = fields.get('fqdn') || fields.get('dname') || null
   if (ip !== null) rows.address(row, { ip, hostname, knownOnly: true })
 }
 
-/** Skipped: the host record already lists the address, and this row only adds details. */
+/** Skipped: Infoblox's host record already lists the address, and this row only adds details. */
 const hostAddress: Reader = (fields, row, rows) => {
   const text = fields.get('address') ?? ''
   rows.leaveOut(row, 'address', text, `it belongs to the host ${fields.get('parent') ?? ''}`.trim())
@@ -151,7 +156,7 @@ const readers: { readonly [kind: string]: Reader } = {
   fixedaddress: fixedAddress,
   ipv6fixedaddress: fixedAddress,
   dhcprange: dhcpRange,
-  arecord: record,
-  aaaarecord: record,
-  ptrrecord: record,
+  arecord: dnsRecord,
+  aaaarecord: dnsRecord,
+  ptrrecord: dnsRecord,
 }

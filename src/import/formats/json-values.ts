@@ -3,7 +3,7 @@ import { FileRefused } from '../refusal.js'
 
 export type JsonObject = { readonly [name: string]: unknown }
 
-/** Strings are matched too, so that what is inside them is left alone. Both may be unterminated. */
+/** Strings are matched too, so that their contents are left alone. Strings and comments may be unterminated. */
 const STRING = /"(?:[^"\\\n]|\\.)*"?/.source
 const STRING_OR_COMMENT = new RegExp(`(${STRING})|(?://|#)[^\\n]*|/\\*[^]*?(?:\\*/|$)`, 'g')
 const STRING_OR_TRAILING_COMMA = new RegExp(`(${STRING})|,(?=\\s*[}\\]])`, 'g')
@@ -33,12 +33,12 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** The objects in a list, or the value itself if it is one. */
+/** The objects in an array; a single object counts as an array of one. */
 export function objectsIn(value: unknown): JsonObject[] {
   return [value].flat().filter(isObject)
 }
 
-/** The non-empty strings in a list, or the value itself if it is one. */
+/** The non-empty strings in an array; a single string counts as an array of one. */
 export function stringsIn(value: unknown): string[] {
   return [value].flat().flatMap(one => stringIn(one) ?? [])
 }

@@ -13,7 +13,7 @@ const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}
 
 export const json: TextFormat = {
   kind: 'json',
-  // `[web]` starts an INI file, and `[2001:db8::1]` a table.
+  // Starts with `{` or a JSON array, after any `//` comments. Not `[web]` (an INI file) or `[2001:db8::1]` (a table).
   isIt: text => /^\s*(?:\/\/[^\n]*\n\s*){0,100}(?:\{|\[\s*(?:[{["\]/]|$))/.test(text),
   read: (text, rows) => readLists(parseJson(text), rows),
 }
@@ -46,7 +46,7 @@ function collect(key: string, value: unknown, depth: number, lists: Lists): void
   const list = lists.get(key) ?? []
   lists.set(key, list)
   for (const record of records) {
-    // A network may list its hosts. Other nested values only refer to something, and stay cells.
+    // A network may contain a list of its hosts, which becomes a table of its own. Other nested values stay cells.
     const nested = Object.keys(record).filter(name => recordsIn(record[name]).length > 0)
     for (const name of nested) collect(name, record[name], depth + 1, lists)
     list.push(
@@ -74,7 +74,9 @@ function recordsIn(value: unknown): JsonObject[] {
     : []
 }
 
-/** Accepts `["10.0.0.1"]` and `{web1: "10.0.0.1"}`, unless the key says that they are something else. */
+/**
+ * Accepts `["10.0.0.1"]` and `{web1: "10.0.0.1"}`, but only at the top level or under a key such as `ips` or `hosts`.
+ */
 function plainAddressesIn(key: string, value: object): JsonObject[] {
   const meaning = key === '' ? 'address' : meaningOf(key)
   if (key === '' && hasAddressKey(value)) return [value as JsonObject]
@@ -85,12 +87,12 @@ function plainAddressesIn(key: string, value: object): JsonObject[] {
 }
 
 const isAddressText = (value: unknown) => typeof value === 'string' && STARTS_AS_ADDRESS.test(value)
-const isKey = (name: string) => keyMeanings.has(meaningOf(name) as Meaning)
+const isKeyColumn = (name: string) => keyMeanings.has(meaningOf(name) as Meaning)
 
 function hasAddressKey(value: unknown): boolean {
   return (
     isObject(value) &&
-    Object.entries(value).some(([name, one]) => isAddressText(one) && isKey(name))
+    Object.entries(value).some(([name, one]) => isAddressText(one) && isKeyColumn(name))
   )
 }
 
@@ -99,7 +101,7 @@ function isRecord(value: unknown): boolean {
     isObject(value) &&
     Object.entries(value).some(
       ([name, one]) =>
-        isAddressText(one) || (isKey(name) && !(Array.isArray(one) && one.some(isObject))),
+        isAddressText(one) || (isKeyColumn(name) && !(Array.isArray(one) && one.some(isObject))),
     )
   )
 }
@@ -120,6 +122,6 @@ function cellOf(value: unknown): Cell {
   if (value === null || value === undefined) return null
   if (Array.isArray(value)) return value.map(cellOf).join(', ')
   if (!isObject(value)) return typeof value === 'number' ? value : String(value)
-  const { display, label, name, value: own } = value
-  return cellOf(display ?? label ?? name ?? own ?? JSON.stringify(value))
+  const { display, label, name, value: innerValue } = value
+  return cellOf(display ?? label ?? name ?? innerValue ?? JSON.stringify(value))
 }

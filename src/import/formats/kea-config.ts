@@ -8,7 +8,7 @@ import { type JsonObject, objectsIn, parseJson, stringIn, stringsIn } from './js
 import { addNetwork, addReservation, addScope, endsOfPool, type Reservation } from './scopes.js'
 
 const SERVER = /"Dhcp[46]"\s*:\s*\{/
-/** An include stands for a member, an element or a value. */
+/** Kea's `<?include "file"?>`, which may replace an object member, an array element or a value. */
 const INCLUDE = /(:\s*)?<\?include\s+"([^"\n]*)"\s*\?>\s*(,)?/g
 
 export const keaConfig: TextFormat = {

@@ -10,7 +10,7 @@ const isHead = ({ cells }: SheetRow) => {
   const words = cells.map(cell => simplified(textOf(cell)))
   return words.includes('address') && words.includes('validlifetime')
 }
-/** State 0 (in use), including the way `kea-admin lease-dump` writes it. */
+/** Lease state 0 (in use), which `kea-admin lease-dump` writes as `default`. */
 const IN_USE = /^(?:0(?:\.0)?|default|)$/
 
 export const keaLeases: TableFormat = {
@@ -25,6 +25,7 @@ export const keaLeases: TableFormat = {
       if (line.row > (head?.row ?? 0) && ip !== '' && !isTotal(ip)) last.set(ip, line)
     }
     for (const [text, { row, cells }] of last) {
+      // Kea escapes commas as `&#x2c`.
       const field = (name: string) => textOf(cells[names.indexOf(name)]).replace(/&#x2c;?/g, ',')
       const ip = readAddress(text)
       if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')

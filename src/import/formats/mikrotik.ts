@@ -19,7 +19,7 @@ type Entry = {
 /** Static DNS names by address. */
 type Names = ReadonlyMap<string | undefined, string | null>
 type Router = {
-  /** By CIDR. */
+  /** VLAN ids by CIDR. */
   readonly vlanOf: ReadonlyMap<string | null, number | null>
   /** The networks that already have a row. */
   readonly added: Set<string | null>
@@ -108,13 +108,16 @@ function* entriesIn(text: string): Generator<Entry> {
   }
 }
 
-/** Bytes outside ASCII are written in hex, and `\_` is a space. */
+/** RouterOS writes non-ASCII bytes in hex (`\C3\A4`), and a space as `\_`. */
 function unescaped(text: string): string {
-  return text.replace(/((?:\\[0-9A-F]{2})+)|\\(.)/g, (_, hex: string | undefined, sign: string) => {
-    if (hex === undefined) return /[_nrt]/.test(sign) ? ' ' : sign
-    const bytes = Buffer.from(hex.replaceAll('\\', ''), 'hex')
-    return bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1')
-  })
+  return text.replace(
+    /((?:\\[0-9A-F]{2})+)|\\(.)/g,
+    (_, hex: string | undefined, character: string) => {
+      if (hex === undefined) return /[_nrt]/.test(character) ? ' ' : character
+      const bytes = Buffer.from(hex.replaceAll('\\', ''), 'hex')
+      return bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1')
+    },
+  )
 }
 
 function isEnabled({ row, values }: Entry, rows: Rows): boolean {

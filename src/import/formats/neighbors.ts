@@ -5,16 +5,17 @@ import { readMac } from '../mac-cell.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 const IP = '(?<ip>[0-9a-f]{1,4}[.:][0-9a-f.:]{1,40})'
+/** One pattern per tool, in this order: `arp -a`, `ip neigh` (two), `arp -n`, Cisco, Windows. */
 const layouts = [
   `(?<name>\\S+) \\(${IP}\\) (?:at|auf|à|en) (?<mac>\\S+)`,
   `${IP} (?:dev \\S+ )?lladdr (?<mac>\\S+)`,
   `${IP} (?:dev \\S+ )?(?:router )?(?:FAILED|INCOMPLETE)$`,
   `${IP} (?:ether (?<mac>\\S+) [CMP]|\\(incomplete\\))`,
   `Internet ${IP} [\\d-]+ (?<mac>\\S+) ARPA`,
-  // Windows translates the last word, but always starts it the same way.
+  // The last word (dynamic, static or invalid) is localized, so only its start is matched.
   `${IP} (?<mac>(?:[0-9a-f]{2}-){5}[0-9a-f]{2}) (?:d[yi]n[aá]mi|[eé]?st[aá]ti|invalid|ungültig|动态|静态)\\S*$`,
 ].map(layout => new RegExp(`^${layout}`, 'i'))
-/** Windows heads each interface's list with its own address. */
+/** Windows prints `Interface: 10.0.0.5 --- 0x4` above each interface's entries. */
 const INTERFACE = / --- 0x[0-9a-f]+$/i
 /** The lowest bit of the first byte marks a multicast or broadcast MAC. */
 const GROUP_MAC = /^.[13579bdf]/

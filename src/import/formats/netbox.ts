@@ -6,6 +6,7 @@ import type { TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
 
 type Named = { readonly name?: string; readonly slug?: string }
+/** A NetBox choice field, such as a status. */
 type Choice = { readonly value?: string }
 type NetboxObject = {
   readonly name?: string
@@ -37,9 +38,9 @@ const readers: {
   readonly [endpoint: string]: (object: NetboxObject, row: number, rows: Rows) => void
 } = {
   'ipam/vrfs': ({ name = '', rd, ...object }, row, rows) => {
-    const { vrf: _none, customFields, ...facts } = factsOf(object, {})
-    const known = rd === undefined ? customFields : { ...customFields, rd }
-    rows.add(row, { type: 'vrf', name, ...facts, customFields: known })
+    const { vrf: _none, customFields, ...common } = commonFieldsOf(object, {})
+    const fieldsWithRd = rd === undefined ? customFields : { ...customFields, rd }
+    rows.add(row, { type: 'vrf', name, ...common, customFields: fieldsWithRd })
   },
   'ipam/aggregates': readPrefix,
   'ipam/prefixes': readPrefix,
@@ -76,36 +77,39 @@ function readPrefix(object: NetboxObject, row: number, rows: Rows): void {
   const place = site ?? scope
   const isSite = site !== undefined || scopeType === 'dcim.site'
   const links = { role: role?.slug, rir: rir?.slug, site: isSite ? place?.slug : undefined }
-  const { vrf, description, tags, customFields } = factsOf(object, links)
-  const where = { location: place?.name ?? null, vlanId: vlan?.vid ?? null }
-  rows.network(row, { cidr, vrf, description, tags, customFields, ...where })
+  const { vrf, description, tags, customFields } = commonFieldsOf(object, links)
+  const placement = { location: place?.name ?? null, vlanId: vlan?.vid ?? null }
+  rows.network(row, { cidr, vrf, description, tags, customFields, ...placement })
 }
 
 function readRange(object: NetboxObject, row: number, rows: Rows): void {
-  const [[first, length], [last]] = [ends(object.start_address), ends(object.end_address)]
-  const facts = factsOf(object, { role: object.role?.slug })
+  const [[first, length], [last]] = [
+    splitAddress(object.start_address),
+    splitAddress(object.end_address),
+  ]
+  const common = commonFieldsOf(object, { role: object.role?.slug })
   if (first === null || last === null)
     rows.refuse(row, 'range', String(object.start_address), 'one of its ends is not an address')
-  else if (first === last) rows.address(row, { ...facts, ip: first, prefixLength: length })
-  else rows.range(row, { ...facts, first, last, prefixLength: length })
+  else if (first === last) rows.address(row, { ...common, ip: first, prefixLength: length })
+  else rows.range(row, { ...common, first, last, prefixLength: length })
 }
 
 function readIpAddress(object: NetboxObject, row: number, rows: Rows): void {
-  const { address = '', dns_name: hostname = null, assigned_object: at } = object
-  const [ip, prefixLength] = ends(address)
+  const { address = '', dns_name: hostname = null, assigned_object: assignedObject } = object
+  const [ip, prefixLength] = splitAddress(address)
   if (ip === null) {
     rows.refuse(row, 'address', address, 'it is not an address')
     return
   }
-  const { customFields, ...facts } = factsOf(object, { 'ip-role': object.role?.value })
-  const device = at?.device?.name ?? at?.virtual_machine?.name
-  const holder = {
+  const { customFields, ...common } = commonFieldsOf(object, { 'ip-role': object.role?.value })
+  const device = assignedObject?.device?.name ?? assignedObject?.virtual_machine?.name
+  const assignment = {
     ...(device === undefined ? {} : { device }),
-    ...(at?.name === undefined ? {} : { interface: at.name }),
+    ...(assignedObject?.name === undefined ? {} : { interface: assignedObject.name }),
   }
   rows.address(row, {
-    ...{ ...facts, ip, prefixLength, hasOwnMask: true, hostname },
-    customFields: { ...holder, ...customFields },
+    ...{ ...common, ip, prefixLength, hasOwnMask: true, hostname },
+    customFields: { ...assignment, ...customFields },
   })
 }
 
@@ -117,37 +121,37 @@ type Numbered = NetboxObject & {
 function readNumber(kind: 'vlan' | 'asn', object: Numbered, row: number, rows: Rows): void {
   const { value, pool = null, name = null, role, site, rir } = object
   const links = { role: role?.slug, site: site?.slug, rir: rir?.slug }
-  const { vrf: _none, ...facts } = factsOf(object, links)
-  rows.add(row, { type: 'number', kind, pool, value: String(value), name, owner: null, ...facts })
+  const { vrf: _none, ...common } = commonFieldsOf(object, links)
+  rows.add(row, { type: 'number', kind, pool, value: String(value), name, owner: null, ...common })
 }
 
-function ends(text = ''): readonly [ip: string | null, prefixLength: number | null] {
+function splitAddress(text = ''): readonly [ip: string | null, prefixLength: number | null] {
   const [address = '', length] = text.split('/')
   return [readAddress(address), length === undefined ? null : Number(length)]
 }
 
 /** @param links references to other objects, stored as tags: tag key → slug */
-function factsOf(
+function commonFieldsOf(
   { vrf, description, tags = [], tenant, status, custom_fields: fields = {} }: NetboxObject,
   links: { readonly [key: string]: string | undefined },
 ) {
   const state = status?.value === 'active' ? undefined : status?.value
-  const marks = Object.entries({ status: state, tenant: tenant?.slug, ...links })
+  const taggedValues = Object.entries({ status: state, tenant: tenant?.slug, ...links })
   return {
     vrf: vrf?.name ?? null,
     description: description ?? null,
     tags: [
       ...tags.map(({ slug, name }) => slug ?? name ?? ''),
-      ...marks.flatMap(([key, slug]) => (slug === undefined ? [] : [`${key}=${slug}`])),
+      ...taggedValues.flatMap(([key, slug]) => (slug === undefined ? [] : [`${key}=${slug}`])),
     ],
     customFields: Object.fromEntries(
-      Object.entries(fields).map(([name, value]) => [name, plain(value)]),
+      Object.entries(fields).map(([name, value]) => [name, toFieldValue(value)]),
     ) as Fields,
   }
 }
 
 /** Converts lists and object references in custom fields to JSON text. */
-function plain(value: unknown): string | number | boolean {
+function toFieldValue(value: unknown): string | number | boolean {
   if (typeof value === 'number' || typeof value === 'boolean') return value
   return typeof value === 'string' ? value : JSON.stringify(value)
 }

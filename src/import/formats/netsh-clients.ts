@@ -7,7 +7,10 @@ import type { TextFormat } from './format.js'
 
 const IP = '(\\d{1,3}(?:\\.\\d{1,3}){3})'
 const ID = '([0-9a-f]{2}(?:-[0-9a-f]{2})+)'
-/** Fields are matched from the left, as host names may contain dashes too. */
+/**
+ * Address, mask, client id, expiry, type letter (R = reservation) and name. Matched from the left, as host names may
+ * contain dashes too.
+ */
 const CLIENT = new RegExp(
   `^\\s*${IP}\\s*-\\s*${IP}\\s*-\\s*${ID}\\s*-\\s*(.*?)\\s*-\\s*([NDBUR])\\s*(?:-\\s*(.*))?$`,
   'i',

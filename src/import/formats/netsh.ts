@@ -20,15 +20,19 @@ export const netsh: TextFormat = {
         scopes.set(address, { row: at + 1, address, mask, name, comment, ...empty })
       }
       const scope = /^scope$/i.test(first) ? scopes.get(id) : undefined
-      if (scope !== undefined) take(scope, words.slice(2), at + 1)
+      if (scope !== undefined) applyCommand(scope, words.slice(2), at + 1)
     }
     for (const scope of scopes.values()) addScope(scope, rows)
   },
 }
 
-function take(scope: Scope, [verb = '', what = '', ...rest]: readonly string[], row: number): void {
-  const [one = '', two = '', three = '', four = ''] = rest
-  switch (`${verb} ${what}`.toLowerCase()) {
+function applyCommand(
+  scope: Scope,
+  [verb = '', noun = '', ...args]: readonly string[],
+  row: number,
+): void {
+  const [one = '', two = '', three = '', four = ''] = args
+  switch (`${verb} ${noun}`.toLowerCase()) {
     case 'add iprange':
       scope.ranges.push({ row, first: one, last: two })
       break
@@ -45,6 +49,7 @@ function take(scope: Scope, [verb = '', what = '', ...rest]: readonly string[], 
       })
       break
     case 'set optionvalue':
+      // DHCP option 3 is the router.
       if (one === '3') scope.gateway = readAddress(three)
       break
   }

@@ -11,9 +11,9 @@ import type { TableFormat, TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
 
 /** Reads a field of one record. @returns null if it is empty */
-type Get = (field: string) => string | null
+type FieldGetter = (field: string) => string | null
 
-/** People edit an export before they import it: they add titles, move columns and capitalize headers. */
+/** How far to search for the header. People edit exports: they add titles, move columns and capitalize headers. */
 const TITLE_ROWS_MAX = 20
 const ENTRY_KIND = /^(vrf|network|address|range|block|region|reservation|pool|number)$/
 
@@ -23,22 +23,22 @@ export function isOwnTable(lines: readonly SheetRow[]): boolean {
 
 function headerIndex(lines: readonly SheetRow[]): number {
   return lines.slice(0, TITLE_ROWS_MAX + 1).findIndex(({ cells }, at) => {
-    const names = cells.map(keyword)
+    const names = cells.map(normalizedName)
     if (!names.includes('vrf') && !names.includes('pool')) return false
     if (at === 0 && cells[0] === 'entry') return true
-    // In somebody's own table, a column "Entry" holds a running number.
-    return ENTRY_KIND.test(keyword(lines[at + 1]?.cells[names.indexOf('entry')]))
+    // A hand-made table may also have an "Entry" column, with row numbers, so check the value below the header.
+    return ENTRY_KIND.test(normalizedName(lines[at + 1]?.cells[names.indexOf('entry')]))
   })
 }
 
-function keyword(cell: Cell | undefined): string {
-  return (plain(cell) ?? '').trim().toLowerCase().replaceAll(' ', '_')
+function normalizedName(cell: Cell | undefined): string {
+  return (rawText(cell) ?? '').trim().toLowerCase().replaceAll(' ', '_')
 }
 
 export function readOwnTables(sheets: readonly Sheet[], rows: Rows): void {
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
-    readLines(sheet.rows, rows, plain)
+    readLines(sheet.rows, rows, rawText)
   }
 }
 
@@ -55,9 +55,9 @@ function readLines(
 ): void {
   const headerAt = headerIndex(lines)
   const header = lines[headerAt]?.cells ?? []
-  const columns = new Map(header.map((cell, at) => [keyword(cell), at]))
+  const columns = new Map(header.map((cell, at) => [normalizedName(cell), at]))
   // Spaces belong to a value, unless the header shows that the whole table is padded.
-  const isPadded = header.some(cell => plain(cell)?.startsWith(' '))
+  const isPadded = header.some(cell => rawText(cell)?.startsWith(' '))
   const valueIn = isPadded ? (cell?: Cell) => textOf(cell)?.trim() || null : textOf
   for (const { row, cells } of lines.slice(headerAt + 1))
     readEntry(row, field => valueIn(cells[columns.get(field) ?? -1]), rows)
@@ -82,47 +82,47 @@ export const ownJson: TextFormat = {
 }
 
 /** The raw text, without placeholder detection: a description may really be "none". */
-function plain(cell: Cell | undefined): string | null {
+function rawText(cell: Cell | undefined): string | null {
   if (cell === null || cell === undefined || cell === '') return null
   return cell instanceof Date ? cell.toISOString() : String(cell)
 }
 
 /** Removes the apostrophe that the CSV export adds to escape formulas. */
 function unescaped(cell: Cell | undefined): string | null {
-  const text = plain(cell)
+  const text = rawText(cell)
   return text !== null && /^'+[=+\-@\t\r]/.test(text) ? text.slice(1) : text
 }
 
-function readEntry(row: number, get: Get, rows: Rows): void {
-  const entry = keyword(get('entry'))
+function readEntry(row: number, get: FieldGetter, rows: Rows): void {
+  const entry = normalizedName(get('entry'))
   if (entry === '') return
   try {
     const item = itemOf(entry, get)
-    const endMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
+    const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
     if ('reason' in item) rows.leaveOut(row, item.type, item.value, item.reason)
-    else if (endMs !== null && endMs <= rows.choices.nowMs)
+    else if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
       rows.leaveOut(row, typeOf(entry), get('address') ?? '', 'it has already expired')
     else rows.add(row, item)
   } catch (error) {
-    if (!(error instanceof Damaged)) throw error
+    if (!(error instanceof InvalidValue)) throw error
     rows.refuse(row, typeOf(entry), get('address') ?? get('network') ?? entry, error.message)
   }
 }
 
 /** An invalid value, which means the file was edited after the export. */
-class Damaged extends Error {}
+class InvalidValue extends Error {}
 
 function typeOf(entry: string): RowType {
   return rowTypes.find(type => type === entry) ?? 'address'
 }
 
-/** An entry that is skipped because it must be created explicitly. */
-type NotTaken = { readonly type: RowType; readonly value: string; readonly reason: string }
+/** An entry that an import cannot create, and therefore skips. */
+type SkippedEntry = { readonly type: RowType; readonly value: string; readonly reason: string }
 
-/** @throws Damaged */
-function itemOf(entry: string, get: Get): Item | NotTaken {
+/** @throws InvalidValue */
+function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
   const [vrf, description] = [get('vrf'), get('description')]
-  const facts = () => ({
+  const common = () => ({
     vrf,
     description,
     tags: tagsIn(get('tags')),
@@ -134,7 +134,7 @@ function itemOf(entry: string, get: Get): Item | NotTaken {
     case 'network': {
       const gateway = get('gateway')
       return {
-        ...{ type: 'network', ...facts(), cidr: cidrIn(get), location: get('location') },
+        ...{ type: 'network', ...common(), cidr: cidrIn(get), location: get('location') },
         gateway: gateway === null ? null : addressIn(gateway),
         vlanId: numberIn(get, 'vlan'),
         holdHours: numberIn(get, 'hold_hours'),
@@ -147,18 +147,18 @@ function itemOf(entry: string, get: Get): Item | NotTaken {
         isGateway: false,
         knownOnly: false,
         vlanId: null,
-        ...facts(),
-        ...claimIn(get),
+        ...common(),
+        ...allocationFieldsIn(get),
       }
     case 'range': {
       const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
-      return { type: 'range', ...facts(), ...claimIn(get), first, last }
+      return { type: 'range', ...common(), ...allocationFieldsIn(get), first, last }
     }
     case 'block':
       return {
         type: 'block',
-        ...facts(),
-        ...claimIn(get),
+        ...common(),
+        ...allocationFieldsIn(get),
         network: cidrIn(get),
         cidr: cidrIn(get, 'block'),
       }
@@ -181,16 +181,16 @@ function itemOf(entry: string, get: Get): Item | NotTaken {
         ...detailsIn(get),
       }
     default:
-      throw new Damaged(`'${short(entry)}' is not a known kind of entry`)
+      throw new InvalidValue(`'${short(entry)}' is not a known kind of entry`)
   }
 }
 
-function detailsIn(get: Get) {
+function detailsIn(get: FieldGetter) {
   const [tags, customFields] = [tagsIn(get('tags')), fieldsIn(get('custom_fields'))]
   return { title: get('title'), tags, customFields }
 }
 
-function claimIn(get: Get) {
+function allocationFieldsIn(get: FieldGetter) {
   const network = get('network')
   return {
     hostname: get('hostname'),
@@ -198,19 +198,19 @@ function claimIn(get: Get) {
     owner: get('owner'),
     deviceType: get('device_type'),
     location: get('location'),
-    expiresMs: endIn(get),
+    expiresMs: expiryIn(get),
     prefixLength: network === null ? null : Number(cidrIn(get).split('/')[1]),
   }
 }
 
-function reservationIn(get: Get): Item {
-  const { prefixLength, expiresMs, owner: holder } = claimIn(get)
-  const facts = { vrf: get('vrf'), description: get('description'), expiresMs, holder }
+function reservationIn(get: FieldGetter): Item {
+  const { prefixLength, expiresMs, owner: holder } = allocationFieldsIn(get)
+  const common = { vrf: get('vrf'), description: get('description'), expiresMs, holder }
   const ip = addressIn(get('address'))
   const last = addressIn(get('last_address') ?? ip)
   if (last === ip && prefixLength !== null)
-    return { type: 'reservation', ...facts, ip, prefixLength }
-  return { type: 'reserved-cidr', ...facts, cidr: cidrBetween(ip, last) }
+    return { type: 'reservation', ...common, ip, prefixLength }
+  return { type: 'reserved-cidr', ...common, cidr: cidrBetween(ip, last) }
 }
 
 function cidrBetween(first: string, last: string): string {
@@ -219,65 +219,67 @@ function cidrBetween(first: string, last: string): string {
   const bits = size.toString(2).length - 1
   const isCidr =
     from.family === to.family && size === 1n << BigInt(bits) && from.value % size === 0n
-  if (!isCidr) return damaged(`${first}-${last}`, 'a CIDR; write range instead of reservation')
+  if (!isCidr) return throwInvalid(`${first}-${last}`, 'a CIDR; write range instead of reservation')
   return `${first}/${addressBits(from.family) - bits}`
 }
 
-function ipPoolIn(get: Get): Item {
+function ipPoolIn(get: FieldGetter): Item {
   const text = get('strategy') ?? 'first'
-  const strategy = strategies.names.find(name => name === text) ?? damaged(text, 'a strategy')
+  const strategy = strategies.names.find(name => name === text) ?? throwInvalid(text, 'a strategy')
   const [vrf, name, description] = [get('vrf'), get('pool') ?? '', get('description')]
   return { type: 'ip-pool', vrf, network: cidrIn(get), name, strategy, description }
 }
 
-function cidrIn(get: Get, field = 'network'): string {
+function cidrIn(get: FieldGetter, field = 'network'): string {
   const text = get(field) ?? ''
-  return cidrOf(text) ?? damaged(text, 'a network')
+  return cidrOf(text) ?? throwInvalid(text, 'a network')
 }
 
 function addressIn(text: string | null): string {
-  return readAddress(text ?? '') ?? damaged(text ?? '', 'an address')
+  return readAddress(text ?? '') ?? throwInvalid(text ?? '', 'an address')
 }
 
-function endIn(get: Get): number | null {
+function expiryIn(get: FieldGetter): number | null {
   const text = get('expires_at')
   const moment = text === null ? { ms: null } : readMoment(text, null)
-  return 'ms' in moment ? moment.ms : damaged(text ?? '', 'a date or time')
+  return 'ms' in moment ? moment.ms : throwInvalid(text ?? '', 'a date or time')
 }
 
-function numberIn(get: Get, field: string): number | null {
+function numberIn(get: FieldGetter, field: string): number | null {
   const text = get(field)
   if (text === null) return null
-  return /^\d{1,10}$/.test(text) ? Number(text) : damaged(text, `a whole number for ${field}`)
+  return /^\d{1,10}$/.test(text) ? Number(text) : throwInvalid(text, `a whole number for ${field}`)
 }
 
-function kindIn(get: Get): NumberKind {
+function kindIn(get: FieldGetter): NumberKind {
   const text = get('kind')
-  return numberKinds.names.find(kind => kind === text) ?? damaged(text ?? '', 'a kind of number')
+  return (
+    numberKinds.names.find(kind => kind === text) ?? throwInvalid(text ?? '', 'a kind of number')
+  )
 }
 
 function tagsIn(text: string | null): readonly string[] {
   if (text === null) return []
   if (!text.startsWith('[')) return text.split(/,\s*/)
   const tags = jsonIn(text) as unknown[]
-  return tags.every(tag => typeof tag === 'string') ? tags : damaged(text, 'a list of tags')
+  return tags.every(tag => typeof tag === 'string') ? tags : throwInvalid(text, 'a list of tags')
 }
 
 function fieldsIn(text: string | null): Fields {
   if (text === null) return {}
   const fields = text.trimStart().startsWith('{') ? (jsonIn(text) as Fields) : null
   const isFlat = fields !== null && Object.values(fields).every(value => typeof value !== 'object')
-  return isFlat ? fields : damaged(text, 'a JSON object of strings, numbers and booleans')
+  return isFlat ? fields : throwInvalid(text, 'a JSON object of strings, numbers and booleans')
 }
 
 function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    return damaged(text, 'JSON')
+    return throwInvalid(text, 'JSON')
   }
 }
 
-function damaged(text: string, expected: string): never {
-  throw new Damaged(`'${short(text)}' is not ${expected}`)
+function throwInvalid(text: string, expected: string): never {
+  throw new InvalidValue(`'${short(text)}' is not ${expected}`)
 }

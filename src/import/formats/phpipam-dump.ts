@@ -6,7 +6,7 @@ import { statusOf } from '../status-words.js'
 import type { TextFormat } from './format.js'
 import { type Record, tablesOf } from './sql.js'
 
-const wanted = [
+const wantedTables = [
   'subnets',
   'ipaddresses',
   'vlans',
@@ -16,6 +16,7 @@ const wanted = [
   'devices',
   'locations',
 ]
+/** phpIPAM's built-in address states by id, for dumps without an `ipTags` table. */
 const tags: { readonly [id: string]: string } = {
   1: 'offline',
   2: 'used',
@@ -27,16 +28,16 @@ export const phpipamDump: TextFormat = {
   kind: 'phpipam-dump',
   isIt: text => /(?:CREATE TABLE|INSERT INTO) `?ipaddresses`?/i.test(text),
   read(text, rows) {
-    const tables = tablesOf(text, wanted)
-    const by = (table: string, key: string) =>
+    const tables = tablesOf(text, wantedTables)
+    const indexBy = (table: string, key: string) =>
       new Map((tables.get(table) ?? []).map(record => [record.get(key) ?? '', record]))
     const names = {
-      vlans: by('vlans', 'vlanId'),
-      vrfs: by('vrf', 'vrfId'),
-      sections: by('sections', 'id'),
+      vlans: indexBy('vlans', 'vlanId'),
+      vrfs: indexBy('vrf', 'vrfId'),
+      sections: indexBy('sections', 'id'),
     }
-    const locations = by('locations', 'id')
-    const subnets = by('subnets', 'id')
+    const locations = indexBy('locations', 'id')
+    const subnets = indexBy('subnets', 'id')
     for (const vrf of names.vrfs.values())
       rows.add(vrf.row, {
         type: 'vrf',
@@ -47,7 +48,9 @@ export const phpipamDump: TextFormat = {
       names.vrfs.get(subnet?.get('vrfId') ?? '')?.get('name') ?? null
     for (const subnet of subnets.values()) {
       const description = subnet.get('description')
-      const cidr = cidrOf(`${dotted(subnet.get('subnet'))}/${subnet.get('mask') ?? ''}`)
+      const cidr = cidrOf(
+        `${formatDecimalAddress(subnet.get('subnet'))}/${subnet.get('mask') ?? ''}`,
+      )
       if (subnet.get('isFolder') === '1' || cidr === null) {
         rows.leaveOut(subnet.row, 'network', description ?? '', 'a folder has no addresses')
         continue
@@ -63,13 +66,13 @@ export const phpipamDump: TextFormat = {
         tags: section ? [`section=${section}`] : [],
       })
     }
-    const devices = by('devices', 'id')
-    const states = by('ipTags', 'id')
+    const devices = indexBy('devices', 'id')
+    const states = indexBy('ipTags', 'id')
     for (const address of tables.get('ipaddresses') ?? []) {
       const subnet = subnets.get(address.get('subnetId') ?? '')
       const state = address.get('state') ?? '2'
-      const word = states.get(state)?.get('type') ?? tags[state] ?? 'used'
-      readAddressRecord(address, { vrf: vrfOf(subnet), word, devices, subnet }, rows)
+      const statusText = states.get(state)?.get('type') ?? tags[state] ?? 'used'
+      readAddressRecord(address, { vrf: vrfOf(subnet), word: statusText, devices, subnet }, rows)
     }
   },
 }
@@ -83,14 +86,14 @@ type AddressContext = {
 
 function readAddressRecord(
   address: Record,
-  { vrf, word, devices, subnet }: AddressContext,
+  { vrf, word: statusText, devices, subnet }: AddressContext,
   rows: Rows,
 ): void {
-  const ip = dotted(address.get('ip_addr'))
+  const ip = formatDecimalAddress(address.get('ip_addr'))
   const hostname = address.get('hostname')
   const description =
     [address.get('description'), address.get('note')].filter(Boolean).join('\n') || null
-  const status = statusOf(word)
+  const status = statusOf(statusText)
   const prefixLength = Number(subnet?.get('mask') || Number.NaN) || null
   if (status === 'reserved' && hostname === null && address.get('mac') === null) {
     rows.add(address.row, { type: 'reservation', vrf, ip, prefixLength, description })
@@ -106,13 +109,13 @@ function readAddressRecord(
     mac: address.get('mac'),
     description,
     owner: address.get('owner'),
-    tags: status === 'used' ? [] : [`status=${status ?? word}`],
+    tags: status === 'used' ? [] : [`status=${status ?? statusText}`],
     customFields: device ? { device } : {},
   })
 }
 
-/** Addresses are decimal numbers; below 2^32 they are IPv4. */
-function dotted(text: string | null): string {
+/** phpIPAM stores addresses as decimal numbers; those below 2^32 are IPv4. */
+function formatDecimalAddress(text: string | null): string {
   if (text === null || !/^\d{1,39}$/.test(text)) return text ?? ''
   const value = BigInt(text)
   return value < 2n ** 32n ? formatAddress(4, value) : formatAddress(6, value % 2n ** 128n)

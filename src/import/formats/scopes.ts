@@ -12,6 +12,7 @@ import { cidrOf } from '../cidr-cell.js'
 import { short } from '../fitting.js'
 import type { NetworkItem, Rows } from '../rows.js'
 
+/** A range's first and last address as written in the file, not yet validated. */
 export type Ends = { readonly row: number; readonly first: string; readonly last: string }
 export type Reservation = {
   readonly row: number
@@ -32,7 +33,7 @@ export type Scope = {
   gateway: string | null
 }
 
-type Piece = { readonly family: Family; readonly first: bigint; readonly last: bigint }
+type ParsedRange = { readonly family: Family; readonly first: bigint; readonly last: bigint }
 
 export function addScope(scope: Scope, rows: Rows): void {
   const { row, name, comment, gateway } = scope
@@ -53,7 +54,7 @@ export function addScope(scope: Scope, rows: Rows): void {
     ...reserved,
     { row, first: gateway ?? '', last: gateway ?? '' },
   ]
-    .flatMap(hole => pieceOf(hole) ?? [])
+    .flatMap(hole => parseRange(hole) ?? [])
     .sort((one, other) => (one.first < other.first ? -1 : 1))
   for (const range of scope.ranges) addDynamicRange(range, rows, holes)
 }
@@ -76,22 +77,22 @@ export function addReservation({ row, ip, ...facts }: Reservation, rows: Rows): 
   else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
 }
 
-/** A pool is `first - last`, or a CIDR; the latter may cover addresses of the subnet that no host can use. */
+/** A pool is `first - last`, or a CIDR. A CIDR is trimmed to exclude the subnet's network and broadcast addresses. */
 export function endsOfPool(row: number, pool: string, subnet: string): Ends {
   const [cidr, outer] = [parseCidr(pool.replaceAll(' ', '')), parseCidr(subnet)]
   if (!pool.includes('/') || 'reason' in cidr || 'reason' in outer) {
     const [first = '', last = first] = pool.split('-').map(end => end.trim())
     return { row, first, last }
   }
-  const [own, usable] = [networkRange(cidr), usableRange(outer)]
-  const first = own.first + 1n === usable.first ? usable.first : own.first
-  const last = own.last - 1n === usable.last ? usable.last : own.last
+  const [poolRange, usable] = [networkRange(cidr), usableRange(outer)]
+  const first = poolRange.first + 1n === usable.first ? usable.first : poolRange.first
+  const last = poolRange.last - 1n === usable.last ? usable.last : poolRange.last
   return { row, first: formatAddress(cidr.family, first), last: formatAddress(cidr.family, last) }
 }
 
-/** @param holes exclusions, reservations and the gateway, in ascending order */
-export function addDynamicRange(range: Ends, rows: Rows, holes: readonly Piece[] = []): void {
-  const whole = pieceOf(range)
+/** Adds the range, split around the holes. @param holes exclusions, reservations and the gateway, in ascending order */
+export function addDynamicRange(range: Ends, rows: Rows, holes: readonly ParsedRange[] = []): void {
+  const whole = parseRange(range)
   if (whole === null) {
     rows.refuse(
       range.row,
@@ -105,19 +106,19 @@ export function addDynamicRange(range: Ends, rows: Rows, holes: readonly Piece[]
   const { family } = whole
   for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last
-    if (last >= from) addPiece(range.row, { family, first: from, last }, rows)
+    if (last >= from) addDhcpRange(range.row, { family, first: from, last }, rows)
     if (hole.last >= from) from = hole.last + 1n
   }
 }
 
-function addPiece(row: number, { family, first, last }: Piece, rows: Rows): void {
+function addDhcpRange(row: number, { family, first, last }: ParsedRange, rows: Rows): void {
   const common = { description: 'DHCP', tags: ['status=dhcp'] }
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
   if (from === to) rows.address(row, { ip: from, ...common })
   else rows.range(row, { first: from, last: to, ...common })
 }
 
-function pieceOf({ first, last }: Ends): Piece | null {
+function parseRange({ first, last }: Ends): ParsedRange | null {
   const [from, to] = [parseAddress(first), parseAddress(last)]
   if (from === null || from.family !== to?.family || to.value < from.value) return null
   return { family: from.family, first: from.value, last: to.value }

@@ -1,18 +1,20 @@
 // Extracts the rows of selected tables from mysqldump output.
 
+/** One table row; `row` is its line number in the dump. */
 export class Record {
   constructor(
     readonly row: number,
     readonly fields: ReadonlyMap<string, string>,
   ) {}
 
-  /** null where it is NULL or empty. */
+  /** @returns null if the value is NULL or empty */
   get(name: string): string | null {
     return this.fields.get(name) || null
   }
 }
 
 const STATEMENT = /^\s*(?:CREATE TABLE|INSERT INTO)\s+`?(\w+)`?\s*\(?/gim
+/** One value of a tuple, quoted or bare, followed by `,` or `)`. */
 const VALUE = /\s*(?:'((?:[^'\\]|\\[\s\S]|'')*)'|([^,()']+))\s*([,)])/y
 
 /** The records of the wanted tables, in file order. */

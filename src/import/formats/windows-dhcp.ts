@@ -7,7 +7,7 @@ import type { TextFormat } from './format.js'
 import { addScope, type Ends } from './scopes.js'
 import { type Element, parseXml } from './xml.js'
 
-const ROUTER = '3'
+const ROUTER_OPTION_ID = '3'
 
 export const windowsDhcp: TextFormat = {
   kind: 'windows-dhcp',
@@ -15,7 +15,7 @@ export const windowsDhcp: TextFormat = {
   read(text, rows) {
     for (const scope of parseXml(text).below('Scope')) {
       const options = [...scope.below('OptionValue')]
-      const router = options.find(option => option.textOf('OptionId') === ROUTER)
+      const router = options.find(option => option.textOf('OptionId') === ROUTER_OPTION_ID)
       addScope(
         {
           row: scope.row,

@@ -15,6 +15,7 @@ export class Element {
     readonly row: number,
   ) {}
 
+  /** Direct children with that name. */
   all(name: string): Element[] {
     return this.children.filter(child => child.name === name)
   }

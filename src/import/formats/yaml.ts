@@ -15,8 +15,8 @@ export const yaml: TextFormat = {
   kind: 'yaml',
   isIt(text) {
     const lines = firstLines(text).filter(line => line !== '---')
-    const fitting = lines.filter(line => KEY.test(line) || line.startsWith('- '))
-    return KEY.test(lines[0] ?? '') && fitting.length > Math.max(1, lines.length * 0.8)
+    const yamlLines = lines.filter(line => KEY.test(line) || line.startsWith('- '))
+    return KEY.test(lines[0] ?? '') && yamlLines.length > Math.max(1, lines.length * 0.8)
   },
   read: (text, rows) => readLists(parseYaml(text), rows),
 }
@@ -36,7 +36,7 @@ function parseYaml(text: string): unknown {
       uniqueKeys: false,
       logLevel: 'error',
     } as const
-    // Going through JSON rejects an alias that contains itself.
+    // The round trip through JSON throws on a circular YAML alias.
     return JSON.parse(JSON.stringify(library().parse(text, options)))
   } catch (error) {
     const [why = ''] = (error as Error).message.split('\n')

@@ -3,15 +3,15 @@ import type { Address, AddressRange, Family } from '../../ledger/index.js'
 import { firstAtOrAfter } from '../sorted.js'
 
 const PAGE_BITS = 12n
-const IN_PAGE = (1n << PAGE_BITS) - 1n
+const PAGE_MASK = (1n << PAGE_BITS) - 1n
 
-/** Keyed by an address's high bits, then its low bits. Many small integer maps avoid long rehashing pauses. */
+/** High address bits → low address bits → row index. Many small integer maps avoid long rehashing pauses. */
 type Pages = Map<bigint, Map<number, number>>
 
 export class AddressIndex {
   readonly #spaces = new Map<string, { readonly pages: Pages; sorted: bigint[] | null }>()
 
-  /** @returns the first row with this address: `at`, unless an earlier row has it */
+  /** @param at the row's index @returns the index of the first row with this address, which is `at` if it is new */
   add(vrf: string, { family, value }: Address, at: number): number {
     const space = this.#spaceOf(vrf, family)
     let page = space.pages.get(value >> PAGE_BITS)
@@ -20,7 +20,7 @@ export class AddressIndex {
       space.pages.set(value >> PAGE_BITS, page)
       space.sorted = null
     }
-    const low = Number(value & IN_PAGE)
+    const low = Number(value & PAGE_MASK)
     const first = page.get(low)
     if (first === undefined) page.set(low, at)
     return first ?? at

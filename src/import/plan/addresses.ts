@@ -26,6 +26,7 @@ import { add, change, leftOut, plannedRow, refused, same, type Verdict } from '.
 
 type Item = AddressItem | RangeItem | ReservationItem
 
+/** In this file, `wanted` is a parsed row that asks for something to be imported, and `at` is its index. */
 export class Addresses {
   readonly #index = new AddressIndex()
   readonly #ranges = new Map<string, Ranges>()
@@ -41,43 +42,45 @@ export class Addresses {
     this.networks = prefixes.networks
   }
 
-  /** Indexes an address early, so that ranges above it in the file exclude it. @returns any new network it needs */
+  /**
+   * Indexes an address in an early pass, so that ranges earlier in the file leave it out. @returns a row for its
+   * network, if that must be created
+   */
   indexEarly(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
-    const { first, network, planned } = this.#place(wanted, vrf, item)
+    const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
     if (network !== null) this.#index.add(vrf, first, at)
     return planned
   }
 
-  /** @param at the row's index */
   plan(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
-    const { first, network, planned } = this.#place(wanted, vrf, item)
+    const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
     if (network === null) return [plannedRow(wanted, leftOut('it is not in any known network'))]
-    if (item.type === 'range') return [...planned, ...this.#range(wanted, vrf, item, network)]
-    const unusable = notUsable(first, network.cidr)
+    if (item.type === 'range') return [...planned, ...this.#planRange(wanted, vrf, item, network)]
+    const unusable = whyNotUsable(first, network.cidr)
     if (unusable !== null) return [...planned, plannedRow(wanted, refused(unusable))]
     const seenAt = this.#index.add(vrf, first, at)
     const verdict =
       seenAt === at
-        ? this.#address(vrf, item, first, network)
-        : duplicate(this.rows.at(seenAt) as WantedRow, wanted)
+        ? this.#planAddress(vrf, item, first, network)
+        : verdictForDuplicate(this.rows.at(seenAt) as WantedRow, wanted)
     planned.push(plannedRow(wanted, verdict))
     return planned
   }
 
   /** Finds the item's network, or plans a new one. */
-  #place(wanted: WantedRow, vrf: string, item: Item) {
+  #findOrPlanNetwork(wanted: WantedRow, vrf: string, item: Item) {
     const first = addressFrom(item.type === 'range' ? item.first : item.ip)
     const network = this.networks.at(vrf, first)
     const planned: PlannedRow[] = []
     if (network !== null || (item.type === 'address' && item.knownOnly))
       return { first, network, planned }
     const last = item.type === 'range' ? addressFrom(item.last).value : first.value
-    planned.push(this.#propose(wanted, vrf, first, last, item))
+    planned.push(this.#planNetwork(wanted, vrf, first, last, item))
     return { first, network: this.networks.at(vrf, first), planned }
   }
 
   /** Plans a new network for the item, widened if necessary to fit a range. */
-  #propose(
+  #planNetwork(
     { row, sheet }: WantedRow,
     vrf: string,
     first: Address,
@@ -99,20 +102,20 @@ export class Addresses {
     return { ...what, result: 'add', reason, step, changes: [], cells: null }
   }
 
-  #address(
+  #planAddress(
     vrf: string,
     item: AddressItem | ReservationItem,
     address: Address,
     network: EnclosingNetwork,
   ): Verdict {
     if (item.type === 'address') {
-      const asGateway = this.#gateway(item, address, network)
+      const asGateway = this.#planGateway(item, address, network)
       if (asGateway !== null) return asGateway
     }
-    const at = { first: address.value, last: address.value }
-    const block = this.prefixes.blockAt(vrf, network.cidr, at)
+    const range = { first: address.value, last: address.value }
+    const block = this.prefixes.blockAt(vrf, network.cidr, range)
     if (block !== null) return refused(`it lies in the block of row ${block}`)
-    const [holder] = 'known' in network ? this.state.holders(network.known, at, 1) : []
+    const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
     if (holder === undefined) {
       return add(
         item.type === 'address'
@@ -120,16 +123,16 @@ export class Addresses {
           : reserveStep(vrf, item),
       )
     }
-    if (holder.kind !== 'allocation') return held(holder.kind, item)
+    if (holder.kind !== 'allocation') return verdictForHeld(holder.kind, item)
     const { allocation } = holder
     if (item.type === 'reservation')
       return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
     if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
-    return filling(allocation, item, this.mergeMode)
+    return verdictForExisting(allocation, item, this.mergeMode)
   }
 
   /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
-  #gateway(item: AddressItem, address: Address, network: EnclosingNetwork): Verdict | null {
+  #planGateway(item: AddressItem, address: Address, network: EnclosingNetwork): Verdict | null {
     const cidr = () => formatCidr(network.cidr)
     if ('known' in network) {
       const { id, subnet } = network.known
@@ -144,20 +147,25 @@ export class Addresses {
     const { made } = network
     const { subnet, description } = made.command
     if (subnet.gateway !== item.ip && (!item.isGateway || subnet.gateway !== null)) return null
-    const named = item.hostname === null ? null : `gateway ${item.hostname}`
+    const gatewayNote = item.hostname === null ? null : `gateway ${item.hostname}`
     made.command = {
       ...made.command,
-      description: [description, named].filter(Boolean).join('\n') || null,
+      description: [description, gatewayNote].filter(Boolean).join('\n') || null,
       subnet: { ...subnet, gateway: item.ip },
     }
     return same(`it becomes the gateway of ${cidr()}, not a host`)
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
-  #range(wanted: WantedRow, vrf: string, item: RangeItem, network: EnclosingNetwork): PlannedRow[] {
+  #planRange(
+    wanted: WantedRow,
+    vrf: string,
+    item: RangeItem,
+    network: EnclosingNetwork,
+  ): PlannedRow[] {
     const { family, value } = addressFrom(item.first)
     const range = { first: value, last: addressFrom(item.last).value }
-    const fault = this.#faultOf(vrf, range, network)
+    const fault = this.#whyRangeDoesNotFit(vrf, range, network)
     if (fault !== null) return [plannedRow(wanted, refused(fault))]
     const pieces = without(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
@@ -169,12 +177,12 @@ export class Addresses {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
       const fields = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
-      return plannedRow(fields, this.#piece(wanted.row, vrf, part, piece, network))
+      return plannedRow(fields, this.#planRangePiece(wanted.row, vrf, part, piece, network))
     })
   }
 
   /** @returns why the range does not fit in the network, or null if it does */
-  #faultOf(vrf: string, range: AddressRange, network: EnclosingNetwork): string | null {
+  #whyRangeDoesNotFit(vrf: string, range: AddressRange, network: EnclosingNetwork): string | null {
     const cidr = formatCidr(network.cidr)
     if (!rangeContains(networkRange(network.cidr), range))
       return `it leaves ${cidr}, in which it begins`
@@ -186,6 +194,7 @@ export class Addresses {
     return inside === null ? null : `the network ${formatCidr(inside.cidr)} is in it`
   }
 
+  /** The addresses that the range must leave out: those with their own rows, and the gateway. */
   #holes(vrf: string, range: AddressRange, network: EnclosingNetwork): readonly bigint[] {
     const sorted = this.#index.within(vrf, network.cidr.family, range)
     const gateway =
@@ -195,7 +204,7 @@ export class Addresses {
     return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
   }
 
-  #piece(
+  #planRangePiece(
     row: number,
     vrf: string,
     item: RangeItem,
@@ -215,14 +224,21 @@ export class Addresses {
   }
 }
 
-/** Stores a mask that differs from the network's in `mask_length`, which the NetBox API and export read back. */
+/**
+ * A mask that differs from the network's goes into the custom field `mask_length`, which the NetBox API and the export
+ * read back.
+ */
 function withMask(item: AddressItem, network: Cidr): AddressItem {
   const { hasOwnMask, prefixLength, customFields } = item
   if (!hasOwnMask || prefixLength === null || prefixLength === network.prefixLength) return item
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
 }
 
-function filling(allocation: Allocation, item: AddressItem, mergeMode: MergeMode): Verdict {
+function verdictForExisting(
+  allocation: Allocation,
+  item: AddressItem,
+  mergeMode: MergeMode,
+): Verdict {
   const { set, changes, kept } = compareAddress(allocation, item, mergeMode)
   if (set !== null) {
     const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const
@@ -232,7 +248,7 @@ function filling(allocation: Allocation, item: AddressItem, mergeMode: MergeMode
 }
 
 /** An exact duplicate counts as unchanged; a conflicting one is refused. */
-function duplicate(seen: WantedRow, { row, item }: WantedRow): Verdict {
+function verdictForDuplicate(seen: WantedRow, { row, item }: WantedRow): Verdict {
   if (isDeepStrictEqual(seen.item, item)) return same(`row ${seen.row} says the same`)
   const names = [nameIn(seen.item), nameIn(item)]
   return refused(
@@ -245,13 +261,14 @@ function nameIn(item: WantedRow['item']): string {
   return hostname ?? item.description?.split('\n')[0] ?? 'nameless'
 }
 
-function held(kind: Exclude<Holder['kind'], 'allocation'>, { type }: Item): Verdict {
+/** The verdict for an address that is a gateway, is reserved, or is on hold after its release. */
+function verdictForHeld(kind: Exclude<Holder['kind'], 'allocation'>, { type }: Item): Verdict {
   return kind === 'reservation' && type === 'reservation'
     ? same()
     : refused(`it is ${holderWords[kind]}`)
 }
 
-function notUsable(address: Address, cidr: Cidr): string | null {
+function whyNotUsable(address: Address, cidr: Cidr): string | null {
   const { first, last } = usableRange(cidr)
   if (isSingleAddress(cidr) || (first <= address.value && address.value <= last)) return null
   const what = address.family === 4 && address.value > last ? 'broadcast' : 'network'

@@ -5,7 +5,7 @@ import type { AddressItem, NetworkItem } from '../rows.js'
 import type { FieldChange, MergeMode } from './types.js'
 
 export type Difference<Set> = {
-  /** null: nothing is to be changed. */
+  /** The fields to update; null if nothing changes. */
   readonly set: Set | null
   readonly changes: readonly FieldChange[]
   /** Differences left unchanged, e.g. `hostname is a here and b in the file`. */
@@ -21,30 +21,30 @@ class Comparison {
 
   constructor(readonly mergeMode: MergeMode) {}
 
-  value(name: string, here: Value, there: Value): void {
-    if (there === null || here === there) return
-    const isEmpty = here === null || here === ''
-    if (this.#takes(isEmpty)) {
-      this.set[name] = there
-      this.#change(name, isEmpty ? null : here, there)
-    } else if (isEmpty) this.kept.push(`${name} is empty here and ${oneLine(there)} in the file`)
-    else this.kept.push(`${name} is ${oneLine(here)} here and ${oneLine(there)} in the file`)
+  value(name: string, stored: Value, imported: Value): void {
+    if (imported === null || stored === imported) return
+    const isEmpty = stored === null || stored === ''
+    if (this.#shouldWrite(isEmpty)) {
+      this.set[name] = imported
+      this.#recordChange(name, isEmpty ? null : stored, imported)
+    } else if (isEmpty) this.kept.push(`${name} is empty here and ${oneLine(imported)} in the file`)
+    else this.kept.push(`${name} is ${oneLine(stored)} here and ${oneLine(imported)} in the file`)
   }
 
-  tags(here: readonly string[], there: readonly string[]): void {
-    const added = there.filter(tag => !here.includes(tag))
+  tags(stored: readonly string[], imported: readonly string[]): void {
+    const added = imported.filter(tag => !stored.includes(tag))
     if (added.length === 0 || this.mergeMode === 'keep') return
-    this.set.tags = [...here, ...added]
-    this.#change('tags', null, added.join(', '))
+    this.set.tags = [...stored, ...added]
+    this.#recordChange('tags', null, added.join(', '))
   }
 
-  fields(here: CustomFields, there: CustomFields): void {
+  fields(stored: CustomFields, imported: CustomFields): void {
     const set: { [name: string]: unknown } = {}
-    for (const [name, value] of Object.entries(there)) {
-      const old = Object.hasOwn(here, name) ? here[name] : null
-      if (String(old) === String(value) || !this.#takes(old === null)) continue
+    for (const [name, value] of Object.entries(imported)) {
+      const old = Object.hasOwn(stored, name) ? stored[name] : null
+      if (String(old) === String(value) || !this.#shouldWrite(old === null)) continue
       set[name] = value
-      this.#change(name, old === null ? null : String(old), String(value))
+      this.#recordChange(name, old === null ? null : String(old), String(value))
     }
     if (Object.keys(set).length > 0) this.set.customFields = set
   }
@@ -54,47 +54,48 @@ class Comparison {
     return { set: changes.length === 0 ? null : (set as Set), changes, kept }
   }
 
-  #takes(isEmpty: boolean): boolean {
+  #shouldWrite(isEmpty: boolean): boolean {
     return this.mergeMode === 'overwrite' || (isEmpty && this.mergeMode === 'fill')
   }
 
-  #change(field: string, from: Value, to: Value): void {
+  #recordChange(field: string, from: Value, to: Value): void {
     this.changes.push({ field, from: from === null ? null : oneLine(from), to: oneLine(to) })
   }
 }
 
 export function compareNetwork(
-  here: Network,
-  there: NetworkItem,
+  stored: Network,
+  imported: NetworkItem,
   mergeMode: MergeMode,
 ): Difference<Command<'subnet.update'>['set']> {
   const comparison = new Comparison(mergeMode)
-  const { subnet } = here
+  const { subnet } = stored
   const value = subnet?.gateway ?? null
-  const gateway = value === null ? null : formatAddress(here.family, value)
-  comparison.value('description', here.description, there.description)
-  comparison.value('gateway', gateway, there.gateway)
-  comparison.value('vlanId', subnet?.vlanId ?? null, there.vlanId)
-  comparison.value('location', subnet?.location ?? null, there.location)
-  comparison.tags(here.tags, there.tags)
-  comparison.fields(subnet?.customFields ?? {}, there.customFields)
+  const gateway = value === null ? null : formatAddress(stored.family, value)
+  comparison.value('description', stored.description, imported.description)
+  comparison.value('gateway', gateway, imported.gateway)
+  comparison.value('vlanId', subnet?.vlanId ?? null, imported.vlanId)
+  comparison.value('location', subnet?.location ?? null, imported.location)
+  comparison.tags(stored.tags, imported.tags)
+  comparison.fields(subnet?.customFields ?? {}, imported.customFields)
   return comparison.end()
 }
 
-export function compareAddress(here: Allocation, there: AddressItem, mergeMode: MergeMode) {
+export function compareAddress(stored: Allocation, imported: AddressItem, mergeMode: MergeMode) {
   const comparison = new Comparison(mergeMode)
-  const { details } = here
-  comparison.value('hostname', here.hostname, there.hostname)
-  comparison.value('mac', details?.mac ?? null, there.mac)
-  comparison.value('description', here.description, there.description)
-  comparison.value('owner', here.owner, there.owner)
-  comparison.value('deviceType', details?.deviceType ?? null, there.deviceType)
-  comparison.value('location', details?.location ?? null, there.location)
-  comparison.tags(here.tags, there.tags)
-  comparison.fields(details?.customFields ?? {}, there.customFields)
+  const { details } = stored
+  comparison.value('hostname', stored.hostname, imported.hostname)
+  comparison.value('mac', details?.mac ?? null, imported.mac)
+  comparison.value('description', stored.description, imported.description)
+  comparison.value('owner', stored.owner, imported.owner)
+  comparison.value('deviceType', details?.deviceType ?? null, imported.deviceType)
+  comparison.value('location', details?.location ?? null, imported.location)
+  comparison.tags(stored.tags, imported.tags)
+  comparison.fields(details?.customFields ?? {}, imported.customFields)
   return comparison.end<Partial<AddressItem>>()
 }
 
+/** Parses an address that has already been validated. */
 export function addressFrom(text: string) {
   const address = parseAddress(text)
   if (address === null) throw new Error(`'${text}' was taken for an address`)

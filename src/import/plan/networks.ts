@@ -17,13 +17,14 @@ import { firstAtOrAfter } from '../sorted.js'
 import type { State } from './types.js'
 
 /** Default prefix lengths, for addresses whose network the file does not give. */
-const USUAL_LENGTH = { 4: 24, 6: 64 } as const
+const DEFAULT_PREFIX_LENGTH = { 4: 24, 6: 64 } as const
 
 /** A network the import will create. A later row may still add a gateway to its command. */
 export type NewNetwork = {
   readonly cidr: Cidr
   command: NetworkStep
 }
+/** `known`: the network already exists. `made`: this import creates it. */
 export type EnclosingNetwork =
   | { readonly cidr: Cidr; readonly known: Network }
   | { readonly cidr: Cidr; readonly made: NewNetwork }
@@ -44,16 +45,17 @@ export class Networks {
   add(vrf: string, made: NewNetwork): void {
     if (++this.#count > OTHER_ROWS_MAX) throw tooLarge(`needs more than ${OTHER_ROWS_MAX} networks`)
     const sorted = this.#sorted.get(`${vrf} ${made.cidr.family}`)
-    sorted?.splice(firstAtOrAfter(sorted, made.cidr.first, firstOf), 0, made)
-    const own = this.#new.get(vrf) ?? new Map<string, NewNetwork>()
-    this.#new.set(vrf, own)
-    own.set(formatCidr(made.cidr), made)
+    sorted?.splice(firstAtOrAfter(sorted, made.cidr.first, firstAddressOf), 0, made)
+    const networksInVrf = this.#new.get(vrf) ?? new Map<string, NewNetwork>()
+    this.#new.set(vrf, networksInVrf)
+    networksInVrf.set(formatCidr(made.cidr), made)
     const lengths = this.#lengths[made.cidr.family]
     if (lengths.includes(made.cidr.prefixLength)) return
     lengths.push(made.cidr.prefixLength)
     lengths.sort((one, other) => other - one)
   }
 
+  /** The network with this CIDR that the import creates, or null. */
   made(vrf: string, cidr: string): NewNetwork | null {
     return this.#new.get(vrf)?.get(cidr) ?? null
   }
@@ -63,13 +65,13 @@ export class Networks {
     const key = `${vrf} ${outer.family}`
     let sorted = this.#sorted.get(key)
     if (sorted === undefined) {
-      const own = [...(this.#new.get(vrf)?.values() ?? [])]
-      sorted = own
+      const networksInVrf = [...(this.#new.get(vrf)?.values() ?? [])]
+      sorted = networksInVrf
         .filter(({ cidr }) => cidr.family === outer.family)
         .sort((one, other) => (one.cidr.first < other.cidr.first ? -1 : 1))
       this.#sorted.set(key, sorted)
     }
-    for (let at = firstAtOrAfter(sorted, first, firstOf); ; at++) {
+    for (let at = firstAtOrAfter(sorted, first, firstAddressOf); ; at++) {
       const found = sorted[at]
       if (found === undefined || found.cidr.first > last) return null
       if (found.cidr.prefixLength > outer.prefixLength) return found
@@ -79,27 +81,30 @@ export class Networks {
   /** The most specific network containing the address, new or existing. */
   at(vrf: string, address: Address): EnclosingNetwork | null {
     const known = this.state.networkAt(vrf, address)
-    const own = this.#new.get(vrf)
-    for (const length of own === undefined ? [] : this.#lengths[address.family]) {
+    const networksInVrf = this.#new.get(vrf)
+    for (const length of networksInVrf === undefined ? [] : this.#lengths[address.family]) {
       if (known !== null && known.prefixLength >= length) break
-      const cidr = around(address, length)
-      const made = own?.get(formatCidr(cidr))
+      const cidr = prefixContaining(address, length)
+      const made = networksInVrf?.get(formatCidr(cidr))
       if (made !== undefined) return { cidr, made }
     }
     return known === null ? null : { cidr: known, known }
   }
 }
 
-const firstOf = ({ cidr }: NewNetwork) => cidr.first
+const firstAddressOf = ({ cidr }: NewNetwork) => cidr.first
 
 /** The network to create for an address that has none. */
 export function defaultNetworkFor(address: Address, length: number | null): Cidr {
   const { family } = address
   const isHost = length !== null && length > addressBits(family) - 2
-  return around(address, length === null || isHost ? USUAL_LENGTH[family] : length)
+  return prefixContaining(
+    address,
+    length === null || isHost ? DEFAULT_PREFIX_LENGTH[family] : length,
+  )
 }
 
-function around({ family, value }: Address, prefixLength: number): Cidr {
+function prefixContaining({ family, value }: Address, prefixLength: number): Cidr {
   const bits = BigInt(addressBits(family) - prefixLength)
   return { family, first: (value >> bits) << bits, prefixLength }
 }
@@ -111,7 +116,7 @@ export function mayBeGateway({ family, value }: Address, cidr: Cidr): boolean {
   )
 }
 
-/** @param text canonical */
+/** Parses a CIDR that has already been validated. */
 export function cidrFrom(text: string): Cidr {
   const cidr = parseCidr(text)
   if ('reason' in cidr) throw new Error(`'${text}' was taken for a CIDR: ${cidr.reason}`)

@@ -6,7 +6,10 @@ import type { Numbers, PlannedRow, State } from './types.js'
 import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
 
 const poolBase = { type: 'pool', description: null, administrator: null, format: null } as const
-/** Default pools for numbers outside any pool. RTs and RDs have none, as theirs depend on the administrator field. */
+/**
+ * Default pools for numbers outside any pool. Route targets and distinguishers have none, as their pools depend on the
+ * administrator field.
+ */
 const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
   vlan: { ...poolBase, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
   asn: { ...poolBase, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
@@ -59,8 +62,8 @@ export class NumberPlan {
     if (isReservedNumber({ kind }, number))
       return [plannedRow(wanted, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
-    const isGiven = (one: Numbers) => one.isAllocated(number) && one.text(number) === value
-    const other = this.#state.numbers(kind).find(isGiven)
+    const hasAllocatedIt = (one: Numbers) => one.isAllocated(number) && one.text(number) === value
+    const other = this.#state.numbers(kind).find(hasAllocatedIt)
     if (other !== undefined && !isPerPool)
       return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
     const defaultPool = defaultPools[kind]
@@ -81,22 +84,26 @@ export class NumberPlan {
     if (pool !== undefined || this.#pools.has(name)) return [row]
     if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
       return [plannedRow(wanted, refused(`no pool covers the number ${value}`))]
-    // VLAN ids are unique per domain, which is the pool's `administrator`. So each VLAN group gets its own.
+    // VLAN ids are unique per layer-2 domain, which a pool stores as its `administrator`. So each VLAN group gets its
+    // own domain.
     const isGroup = isPerPool && name !== defaultPool.name
     const newPool = { ...defaultPool, name, administrator: isGroup ? name : null }
-    const made = this.pool(newPool)
-    const before = { ...wanted, item: newPool, notes: [], cells: null }
+    const poolVerdict = this.pool(newPool)
+    const poolRow = { ...wanted, item: newPool, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
-    return [plannedRow(before, { ...made, reason }), row]
+    return [plannedRow(poolRow, { ...poolVerdict, reason }), row]
   }
 
   #poolOf({ kind, pool: name, value }: NumberItem, number: number): Numbers | undefined {
     const pools = this.#state.numbers(kind)
     if (name) return pools.find(({ pool }) => pool === name)
-    const fitting = pools.filter(
+    const coveringPools = pools.filter(
       one => one.first <= number && number <= one.last && one.text(number) === value,
     )
     const defaultName = defaultPools[kind]?.name
-    return fitting.find(one => one.pool === defaultName && one.isAllocated(number)) ?? fitting[0]
+    return (
+      coveringPools.find(one => one.pool === defaultName && one.isAllocated(number)) ??
+      coveringPools[0]
+    )
   }
 }

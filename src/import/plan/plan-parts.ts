@@ -1,4 +1,5 @@
-// A plan split into parts for storage in the ledger: compressed rows for the preview, and steps in execution order.
+// Splits an import plan into parts, each small enough to be stored in the replicated state: compressed rows for the
+// preview, and steps in execution order.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { IMPORT_PARTS_MAX, type ImportStep, PART_CHARACTERS_MAX } from '../../ledger/index.js'
 import { tooLarge } from '../refusal.js'
@@ -7,27 +8,30 @@ import { type PlannedRow, results, type Step } from './types.js'
 export const PART_ROWS = 500
 /** Kept small, as other writes wait while a part is applied. Raised if there would otherwise be too many parts. */
 const PART_STEPS = 100
-/** Leaves headroom for implicitly created networks and for parts that hit the size limit early. */
-const PARTS_AIMED_AT = 0.8 * IMPORT_PARTS_MAX
-const FAST = { level: 1 }
+/**
+ * Target number of parts. Leaves headroom for implicitly created networks and for parts that hit the size limit early.
+ */
+const PARTS_TARGET = 0.8 * IMPORT_PARTS_MAX
+const FAST_COMPRESSION = { level: 1 }
 
+/** A row as the preview shows it. */
 export type ShownRow = Omit<PlannedRow, 'step'>
-/** Row counts per part, in the order of `results`. */
+/** For each part, the number of rows with each result, in the order of `results`. */
 export type Counts = readonly (readonly number[])[]
 
 export class PlanParts {
   readonly counts: number[][] = []
   stepCount = 0
   readonly #rows: string[] = []
-  #openRows: ShownRow[] = []
+  #pendingRows: ShownRow[] = []
   #rowCount = 0
   readonly #steps: { readonly [Phase in Step['phase']]: StepParts }
-  /** Network steps by rank. Serialized last, as later rows may still modify them. */
+  /** Network steps, indexed by their `rank` (execution order). Serialized last, as later rows may still modify them. */
   readonly #networks: { readonly row: number; readonly step: Step }[][] = []
   #stepParts: readonly Uint8Array[] = []
 
   constructor(rowsExpected: number) {
-    const parts = () => new StepParts(Math.max(PART_STEPS, rowsExpected / PARTS_AIMED_AT))
+    const parts = () => new StepParts(Math.max(PART_STEPS, rowsExpected / PARTS_TARGET))
     this.#steps = { vrf: parts(), network: parts(), address: parts(), number: parts() }
   }
 
@@ -37,7 +41,7 @@ export class PlanParts {
       if (row !== null) this.#add(row)
       yield
     }
-    if (this.#openRows.length > 0) this.#packRows()
+    if (this.#pendingRows.length > 0) this.#packRows()
     for (const { row, step } of this.#networks.flat()) {
       this.#steps.network.add({ row, command: step.command })
       yield
@@ -61,7 +65,7 @@ export class PlanParts {
     if (step !== null) this.#addStep(this.#rowCount, step)
     this.#rowCount++
     const shown = { row, sheet, type, value, result, reason, changes, cells }
-    if (this.#openRows.push(shown) === PART_ROWS) this.#packRows()
+    if (this.#pendingRows.push(shown) === PART_ROWS) this.#packRows()
   }
 
   #addStep(row: number, step: Step): void {
@@ -76,11 +80,11 @@ export class PlanParts {
   }
 
   #packRows(): void {
-    const rows = this.#openRows
-    this.#openRows = []
+    const rows = this.#pendingRows
+    this.#pendingRows = []
     this.counts.push(results.map(result => rows.filter(row => row.result === result).length))
     let packed = packRows(rows)
-    // The preview can do without the file's own cells.
+    // If the part is too large, drop the original cells: the preview works without them.
     if (packed.length > PART_CHARACTERS_MAX)
       packed = packRows(rows.map(row => ({ ...row, cells: null })))
     this.#rows.push(packed)
@@ -90,7 +94,7 @@ export class PlanParts {
 /** The steps of one phase. */
 class StepParts {
   readonly #parts: Uint8Array[] = []
-  #open: string[] = []
+  #pendingSteps: string[] = []
   #bytes = 0
 
   constructor(readonly stepsMax: number) {}
@@ -98,26 +102,29 @@ class StepParts {
   add(step: ImportStep): void {
     const text = JSON.stringify(step)
     const bytes = Buffer.byteLength(text) + ','.length
-    const isFull = this.#open.length >= this.stepsMax || this.#bytes + bytes >= PART_CHARACTERS_MAX
+    const isFull =
+      this.#pendingSteps.length >= this.stepsMax || this.#bytes + bytes >= PART_CHARACTERS_MAX
     if (isFull) this.#close()
-    this.#open.push(text)
+    this.#pendingSteps.push(text)
     this.#bytes += bytes
   }
 
   finish(): readonly Uint8Array[] {
-    if (this.#open.length > 0) this.#close()
+    if (this.#pendingSteps.length > 0) this.#close()
     return this.#parts
   }
 
   #close(): void {
-    this.#parts.push(new Uint8Array(deflateRawSync(`[${this.#open.join(',')}]`, FAST)))
-    this.#open = []
+    this.#parts.push(
+      new Uint8Array(deflateRawSync(`[${this.#pendingSteps.join(',')}]`, FAST_COMPRESSION)),
+    )
+    this.#pendingSteps = []
     this.#bytes = 0
   }
 }
 
 function packRows(rows: readonly ShownRow[]): string {
-  return deflateRawSync(JSON.stringify(rows), FAST).toString('base64')
+  return deflateRawSync(JSON.stringify(rows), FAST_COMPRESSION).toString('base64')
 }
 
 export function unpackRows(packed: string): ShownRow[] {

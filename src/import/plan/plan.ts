@@ -14,10 +14,10 @@ import { checkAgainstAllocations } from './taken.js'
 import type { PlannedRow, PlanOptions, State } from './types.js'
 import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
 
-const usualOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
+const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
 /** Planned first, in this order, as other rows depend on them regardless of their position in the file. */
-const early: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'pool']
+const earlyTypes: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'pool']
 
 /**
  * Yields rows in file order, with implicitly created objects inserted where first needed. Only the row number is kept
@@ -26,25 +26,26 @@ const early: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'p
 export function* makePlan(
   rows: PackedRows,
   state: State,
-  options: PlanOptions = usualOptions,
+  options: PlanOptions = defaultOptions,
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options)
-  const ahead = new Map<number, readonly PlannedRow[]>()
-  for (const type of early)
+  const plannedEarly = new Map<number, readonly PlannedRow[]>()
+  for (const type of earlyTypes)
     for (const [at, row] of rows.ofType(type)) {
-      ahead.set(at, planner.plan(at, row))
+      plannedEarly.set(at, planner.plan(at, row))
       yield null
     }
+  // Indexing the addresses first is only needed if the file has ranges.
   const [range] = rows.ofType('range')
   for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
     const needed = planner.indexEarly(at, row)
-    if (needed.length > 0) ahead.set(at, needed)
+    if (needed.length > 0) plannedEarly.set(at, needed)
     yield null
   }
   for (const [at, row] of rows.all()) {
-    yield* ahead.get(at) ?? []
+    yield* plannedEarly.get(at) ?? []
     if (!('item' in row)) yield { changes: [], step: null, ...row }
-    else if (!early.includes(row.item.type)) yield* planner.plan(at, row)
+    else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
   }
 }
 
@@ -68,16 +69,19 @@ class Planner {
     this.#addresses = new Addresses(rows, this.#prefixes, options.existing)
   }
 
-  /** @returns the planned row, preceded by rows for anything that must be created first */
+  /**
+   * @param at the row's index @param wanted the parsed row @returns the planned row, preceded by rows for anything that
+   * must be created first
+   */
   plan(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
     if (item.type === 'vrf') return [plannedRow(wanted, this.#vrf(item))]
     if (item.type === 'pool') return [plannedRow(wanted, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(wanted, item)
     const vrf = item.vrf ?? this.options.vrf
-    const before = this.#missingVrf(wanted, vrf)
-    if ('network' in item) before.push(...this.#missingNetwork(wanted, vrf, item.network))
-    const withPrerequisites = (verdict: Verdict) => [...before, plannedRow(wanted, verdict)]
+    const prerequisites = this.#missingVrf(wanted, vrf)
+    if ('network' in item) prerequisites.push(...this.#missingNetwork(wanted, vrf, item.network))
+    const withPrerequisites = (verdict: Verdict) => [...prerequisites, plannedRow(wanted, verdict)]
     switch (item.type) {
       case 'network':
         return withPrerequisites(this.#network(vrf, item, wanted.row))
@@ -88,12 +92,12 @@ class Planner {
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
-        return before.concat(this.#addresses.plan(at, wanted, vrf, item))
+        return prerequisites.concat(this.#addresses.plan(at, wanted, vrf, item))
     }
   }
 
   /**
-   * Registers a single address early, so that ranges above it in the file exclude it.
+   * Registers a single address early, so that ranges earlier in the file leave it out.
    * @returns rows for the VRF and network that must be created for it
    */
   indexEarly(at: number, wanted: WantedRow): PlannedRow[] {
@@ -134,9 +138,9 @@ class Planner {
     if (seen !== undefined) return same(`row ${seen} has it already`)
     this.#seen.set(key, row)
     const cidr = cidrFrom(text)
-    const isFit = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
-    const note = isFit ? null : `the gateway ${item.gateway} lies outside and is left out`
-    const gateway = isFit ? item.gateway : null
+    const isGatewayValid = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
+    const note = isGatewayValid ? null : `the gateway ${item.gateway} lies outside and is left out`
+    const gateway = isGatewayValid ? item.gateway : null
     const known = this.state.network(vrf, text)
     if (known === null) {
       const conflict = checkAgainstAllocations(this.state, vrf, cidr)

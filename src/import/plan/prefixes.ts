@@ -17,7 +17,7 @@ import type { State } from './types.js'
 import { add, leftOut, refused, same, type Verdict } from './verdict.js'
 
 export class Prefixes {
-  /** By VRF and network. */
+  /** The blocks planned so far, by VRF and network. */
   readonly #blocks = new Map<string, Ranges>()
   /** Pool name → row number. */
   readonly #pools = new Map<string, number>()
@@ -27,7 +27,7 @@ export class Prefixes {
     readonly networks: Networks,
   ) {}
 
-  /** A pool is created, and undone, in the same step as its network. */
+  /** An address pool is created, and undone, in the same step as its network, so this row has no step of its own. */
   pool(row: number, vrf: string, { name, network, strategy, description }: IpPoolItem): Verdict {
     if (this.state.network(vrf, network)?.pool?.name === name) return same()
     if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
@@ -45,15 +45,15 @@ export class Prefixes {
 
   /** New networks inside the block do not conflict, as they are created after it. */
   block(row: number, vrf: string, item: BlockItem): Verdict {
-    const [cidr, around] = [cidrFrom(item.cidr), cidrFrom(item.network)]
+    const [cidr, parent] = [cidrFrom(item.cidr), cidrFrom(item.network)]
     const range = networkRange(cidr)
-    if (cidr.family !== around.family || !rangeContains(networkRange(around), range))
+    if (cidr.family !== parent.family || !rangeContains(networkRange(parent), range))
       return refused(`it does not lie in ${item.network}`)
     const known = this.state.network(vrf, item.network)
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
     if (holder !== undefined) return overlapVerdict(holder, cidr.family, range)
     const pool = known?.pool ?? this.networks.made(vrf, item.network)?.command.pool
-    if (pool === undefined && !rangeContains(usableRange(around), range))
+    if (pool === undefined && !rangeContains(usableRange(parent), range))
       return refused(
         `it has the first or last address of ${item.network}, which only a pool gives out`,
       )
@@ -62,7 +62,7 @@ export class Prefixes {
     this.#blocks.set(key, blocks)
     const other = blocks.take({ row, ...range })
     if (other !== null) return refused(`some of it is in the block of row ${other}`)
-    return add(blockStep(vrf, item, around))
+    return add(blockStep(vrf, item, parent))
   }
 
   /** @returns the row of a new block in this network that overlaps the range, or null */
@@ -76,11 +76,13 @@ export class Prefixes {
     const cidr = cidrFrom(item.cidr)
     if (this.state.hasExactReservation(vrf, cidr)) return same()
     const range = networkRange(cidr)
-    const home = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
-    if (home !== null && home.cidr.prefixLength >= cidr.prefixLength)
-      return refused(`the network ${formatCidr(home.cidr)} is in it`)
+    const enclosing = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
+    if (enclosing !== null && enclosing.cidr.prefixLength >= cidr.prefixLength)
+      return refused(`the network ${formatCidr(enclosing.cidr)} is in it`)
     const [holder] =
-      home !== null && 'known' in home ? this.state.holders(home.known, range, 1) : []
+      enclosing !== null && 'known' in enclosing
+        ? this.state.holders(enclosing.known, range, 1)
+        : []
     if (holder === undefined || holder.kind === 'reservation') return add(reserveStep(vrf, item))
     return refused('some of it is in use here')
   }

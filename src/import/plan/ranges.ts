@@ -2,27 +2,27 @@
 import type { AddressRange } from '../../ledger/index.js'
 import { firstAtOrAfter } from '../sorted.js'
 
-type Taken = AddressRange & { readonly row: number }
+type RowRange = AddressRange & { readonly row: number }
 
 export class Ranges {
   /** In address order, never overlapping. */
-  readonly #taken: Taken[] = []
+  readonly #ranges: RowRange[] = []
 
   /** Claims the range if it is free. @returns null on success, otherwise the row of the overlapping range */
-  take(range: Taken): number | null {
+  take(range: RowRange): number | null {
     const other = this.rowAt(range)
-    if (other === null) this.#taken.splice(this.#placeOf(range), 0, range)
+    if (other === null) this.#ranges.splice(this.#insertionIndex(range), 0, range)
     return other
   }
 
   /** @returns the row of an overlapping range, or null */
   rowAt(range: AddressRange): number | null {
-    const next = this.#taken[this.#placeOf(range)]
+    const next = this.#ranges[this.#insertionIndex(range)]
     return next !== undefined && next.first <= range.last ? next.row : null
   }
 
-  #placeOf({ first }: AddressRange): number {
-    return firstAtOrAfter(this.#taken, first, ({ last }) => last)
+  #insertionIndex({ first }: AddressRange): number {
+    return firstAtOrAfter(this.#ranges, first, ({ last }) => last)
   }
 }
 

@@ -15,12 +15,12 @@ import { refused, same, type Verdict } from './verdict.js'
 export function checkAgainstAllocations(state: State, vrf: string, cidr: Cidr): Verdict | null {
   const range = networkRange(cidr)
   for (const value of [range.first, range.last]) {
-    const around = state.networkAt(vrf, { family: cidr.family, value })
-    if (around === null || around.prefixLength >= cidr.prefixLength) continue
-    const [holder] = state.holders(around, { first: value, last: value }, 1)
+    const enclosing = state.networkAt(vrf, { family: cidr.family, value })
+    if (enclosing === null || enclosing.prefixLength >= cidr.prefixLength) continue
+    const [holder] = state.holders(enclosing, { first: value, last: value }, 1)
     if (holder?.kind !== 'allocation') continue
     const { allocation } = holder
-    if (isSame(allocation, cidr)) return same('it is already allocated as a block')
+    if (isSameBlock(allocation, cidr)) return same('it is already allocated as a block')
     const isInBlock = allocation.prefixLength !== null && rangeContains(allocation, range)
     if (isInBlock || rangeContains(range, allocation)) continue
     return refused(`it would cut through ${rangeText(allocation)}, which is in use`)
@@ -28,9 +28,10 @@ export function checkAgainstAllocations(state: State, vrf: string, cidr: Cidr): 
   return null
 }
 
-const isSame = (allocation: Allocation, { first, prefixLength }: Cidr): boolean =>
+const isSameBlock = (allocation: Allocation, { first, prefixLength }: Cidr): boolean =>
   allocation.first === first && allocation.prefixLength === prefixLength
 
+/** How messages describe an address that is occupied by something other than an allocation. */
 export const holderWords = {
   gateway: 'the gateway of its network',
   reservation: 'reserved already',
@@ -49,10 +50,12 @@ export function overlapVerdict(holder: Holder, family: Family, range: AddressRan
     : refused(`${rangeText(allocation)} is already in it`)
 }
 
+/** `as web-1`, or '' without a host name. */
 export function nameOf({ hostname }: Allocation): string {
   return hostname === null ? '' : `as ${hostname}`
 }
 
+/** `10.0.0.5-10.0.0.9 as web-1` */
 export function rangeText(allocation: Allocation): string {
   const { family, first, last } = allocation
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]

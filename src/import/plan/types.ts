@@ -10,6 +10,7 @@ import type {
 } from '../../ledger/index.js'
 import type { Place, RowType } from '../rows.js'
 
+/** What an import does with a row. `left-out`: skipped, which is not an error. `refused`: invalid or conflicting. */
 export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
 export type RowResult = (typeof results)[number]
 

@@ -1,4 +1,4 @@
-// The verdict on one row: its result, the reason, and the step to run.
+// The verdict on one row of an import file: its result, the reason, and the step to run.
 import type { RowType, Wanted, WantedRow } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
