@@ -36,20 +36,22 @@ export class App {
   readonly raft: RaftView
   readonly cluster: ClusterFacts
   readonly checks: readonly ReadinessCheck[]
+  /** Sends test webhooks and test mails. */
   readonly trials: TrialsView
   readonly log: HttpLog
   readonly clock: HttpClock
   readonly identity: IdentityTools
-  /** For `authenticate`. */
+  /** What the auth module needs to verify a token. */
   readonly authContext: { readonly state: IdentityView; readonly verified: VerifiedTokens }
   readonly version: string
   readonly metrics: HttpMetrics
   readonly registry: ListenDependencies['registry']
   readonly startedMs: number
-  /** Sent with every answer: name, value, name, value … */
+  /** Headers sent with every response, as a flat name/value list. */
   readonly fixedHeaders: readonly string[]
-  /** The same for HTML pages, which run scripts. */
+  /** Like `fixedHeaders`, for HTML pages, which must be allowed to run scripts. */
   readonly fixedPageHeaders: readonly string[]
+  /** Consistency level and timeout of a read whose request specifies neither. */
   readonly defaultRead: ReadContext
   /** null if no cross-origin requests are allowed. */
   readonly cors: Cors | null
@@ -58,8 +60,9 @@ export class App {
   readonly watchHub: WatchHub
   /** Path prefix when served under a subpath by a proxy; usually empty. */
   readonly publicPath: string
-  /** Value of the IPAM-Leader header; 0 = unknown. */
+  /** Value of the IPAM-Leader header: the leader's node id, or '0' if unknown. */
   leaderText: string
+  /** Remembers the pages sent to each client, so that paging stays stable while a list changes. */
   readonly pageWalks = new PageWalks()
   /** Number of import files currently being read. */
   importsRead = 0
@@ -67,7 +70,7 @@ export class App {
   lists = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
-  /** Open watches, both SSE and WebSocket. */
+  /** Number of open change streams, both server-sent events and WebSocket. */
   watchers = 0
   readonly #timeMs: () => number
   readonly #connections: AppParts['connections']
@@ -98,11 +101,11 @@ export class App {
     const { corsOrigins, trustedProxies } = options
     this.proxies = trustedProxies.length === 0 ? null : new TrustedProxies(trustedProxies)
     this.cors = corsOf(corsOrigins)
-    const node = ['IPAM-Node', String(this.cluster.nodeId)]
-    if (this.cors !== null) node.push('Vary', 'Origin')
+    const nodeHeaders = ['IPAM-Node', String(this.cluster.nodeId)]
+    if (this.cors !== null) nodeHeaders.push('Vary', 'Origin')
     this.publicPath = publicPathOf(options.publicUrl)
-    this.fixedHeaders = [...node, ...apiHeaders()]
-    this.fixedPageHeaders = [...node, ...pageHeaders()]
+    this.fixedHeaders = [...nodeHeaders, ...apiHeaders()]
+    this.fixedPageHeaders = [...nodeHeaders, ...pageHeaders()]
     this.watchHub = new WatchHub(this, renderChange)
     this.defaultRead = {
       level: 'linearizable',

@@ -1,4 +1,4 @@
-// Cancels work in another thread when its request ends.
+// Cancels long-running work, such as a query in a worker thread, when its request times out or the client disconnects.
 import { GatewayError } from '../gateway/index.js'
 import { FinderBusyError } from '../store/index.js'
 import type { Call } from './call.js'
@@ -14,17 +14,18 @@ export async function withSignal<T>(
 ): Promise<T> {
   const controller = new AbortController()
   const { signal } = controller
-  const gone = () => controller.abort(new ClientGone('The client closed the connection.'))
-  const late = () => controller.abort(new GatewayError('timeout', 'known', 'this took too long'))
-  const cancelTimer = call.app.clock.after(call.timeoutMs, late)
-  call.response.once('close', gone)
+  const onDisconnect = () => controller.abort(new ClientGone('The client closed the connection.'))
+  const onTimeout = () =>
+    controller.abort(new GatewayError('timeout', 'known', 'this took too long'))
+  const cancelTimer = call.app.clock.after(call.timeoutMs, onTimeout)
+  call.response.once('close', onDisconnect)
   try {
     return await run(signal)
   } catch (error) {
-    // "Index not ready" is the better explanation than "timeout".
+    // FinderBusyError (the search index is not ready) explains more than a timeout would.
     throw signal.aborted && !(error instanceof FinderBusyError) ? signal.reason : error
   } finally {
     cancelTimer()
-    call.response.off('close', gone)
+    call.response.off('close', onDisconnect)
   }
 }

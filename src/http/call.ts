@@ -1,4 +1,4 @@
-// One request: who sent it, its route, its time limit, and the revision of its answer.
+// The context of one request: its user, route and time limit, and the revision (Raft log index) of its response.
 import { IncomingMessage, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { GatewayError, type ReadContext } from '../gateway/index.js'
@@ -21,11 +21,11 @@ export class Call {
   revision = -1
   /** Set when the client asked for a WebSocket. */
   upgrade: Upgrade | null = null
-  /** Set from the query on routes that read. */
+  /** The consistency a read asks for, from the query parameters `level`, `freshness` and `min_revision`. */
   readContext: ReadContext
-  /** Set by `takeTimeout`. */
+  /** The default timeout, or the one from the Request-Timeout header. */
   timeoutMs: number
-  /** Extra headers of the answer: name, value, name, value … */
+  /** Extra response headers, as a flat name/value list. */
   extraHeaders: string[] | null = null
   #language: Language | null = null
 
@@ -33,6 +33,7 @@ export class Call {
     readonly app: App,
     readonly request: RoutedRequest,
     readonly response: ServerResponse,
+    /** The API that the path belongs to. */
     readonly surface: Surface,
     readonly requestId: string,
   ) {
@@ -42,7 +43,7 @@ export class Call {
     this.readContext = app.defaultRead
   }
 
-  /** Adds headers to the answer, also to an error. @param headers name, value, name, value … */
+  /** Adds headers to the response, even if it is an error. @param headers a flat name/value list */
   addHeaders(...headers: string[]): void {
     this.extraHeaders = this.extraHeaders === null ? headers : [...this.extraHeaders, ...headers]
   }
@@ -57,7 +58,7 @@ export class Call {
     return Array.isArray(value) ? value.join(', ') : value
   }
 
-  /** The client's language, on surfaces that have several. */
+  /** The client's language, for APIs that translate their messages. */
   get language(): Language {
     const { request, app } = this
     this.#language ??= languageOf(request.headers['accept-language'], app.options.locale)

@@ -1,4 +1,5 @@
-// Receives requests: gives each an id, finds its surface and route, and makes sure it gets an answer.
+// Receives requests: gives each an id, finds its surface (the API that owns the path) and route, and makes sure it gets
+// a response.
 import { ApiError } from './answer/api-error.js'
 import { fail } from './answer/fail.js'
 import { send } from './answer/send.js'
@@ -23,11 +24,12 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
       fail(call, tooManyHeaders(headersMax))
       return
     }
-    if (request.method === 'OPTIONS' && !answersOptions(mounted, request, path)) {
+    if (request.method === 'OPTIONS' && !hasOwnOptionsRoute(mounted, request, path)) {
       answerOptions(call, path === '*' ? ['OPTIONS'] : allowedMethods(mounted, path))
       return
     }
     mounted.run(call, error => {
+      // Express's Router passes nothing, or 'router', if no route handled the request.
       const isUnmatched = error === undefined || error === null || error === 'router'
       const failure = isUnmatched
         ? noRouteError(path, request.method ?? '', allowedMethods(mounted, path))
@@ -40,7 +42,7 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
 }
 
 /** Whether the path has its own OPTIONS route. CORS preflights always get the generic response. */
-function answersOptions(mounted: Mounted, { headers }: RoutedRequest, path: string): boolean {
+function hasOwnOptionsRoute(mounted: Mounted, { headers }: RoutedRequest, path: string): boolean {
   if (headers['access-control-request-method'] !== undefined) return false
   const [pathname = ''] = path.split('?', 1)
   return mounted.patterns.some(
@@ -59,7 +61,9 @@ async function failAfterRateLimit(gate: Gate, call: Call, failure: unknown): Pro
   fail(call, failure)
 }
 
-/** The request's path and query. An absolute URL, as proxies may send, is rewritten to that form. */
+/**
+ * The request's path and query (RFC 9112's "origin form"). An absolute URL, as proxies may send, is rewritten to it.
+ */
 export function originForm(request: RoutedRequest): string {
   const url = request.url ?? '/'
   if (url.startsWith('/') || url === '*') return url

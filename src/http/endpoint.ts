@@ -33,8 +33,9 @@ export class Endpoint {
   readonly secretFields: readonly string[]
 
   /**
-   * @param gate null if the route has no limits
-   * @param shown the resource as GET returns it, so that an update may send read-only fields back; null if there is none
+   * @param gate applies the route's rate limits; null if it has none
+   * @param shown reads the resource as GET returns it, so that an update may echo read-only fields; null if it has no
+   * GET representation
    */
   constructor(
     readonly route: Route,
@@ -48,7 +49,7 @@ export class Endpoint {
     else this.#parseQuery = route.permission === 'open' ? null : compileQuery(queryOf(route))
     if (route.body === null) this.#bodyCheck = null
     else if (reader === undefined) this.#bodyCheck = new BodyCheck(route.body, shown)
-    else this.#bodyCheck = { validate: async (_call, sent) => reader.body(sent) }
+    else this.#bodyCheck = { validate: async (_call, requestBody) => reader.body(requestBody) }
     this.secretFields = Object.entries(route.body?.properties ?? {})
       .filter(([, property]) => (property as TSchema).writeOnly === true)
       .map(([name]) => name)
@@ -58,11 +59,11 @@ export class Endpoint {
   async run(call: Call): Promise<void> {
     call.endpoint = this
     try {
-      const authorizing =
+      const authorization =
         this.gate === null
           ? this.#authorize(call)
           : this.gate.pass(call, () => this.#authorize(call))
-      if (authorizing !== null) await authorizing
+      if (authorization !== null) await authorization
       const url = call.request.url ?? ''
       const queryStart = url.indexOf('?')
       const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
@@ -101,10 +102,10 @@ export class Endpoint {
 
 /** The route's query schema, including the parameters common to all reads. */
 export function queryOf(route: Route) {
-  const own = route.query?.properties ?? {}
+  const routeParameters = route.query?.properties ?? {}
   if (!route.reads && route.query === null) return null
   return Type.Object(
-    { ...own, ...(route.reads ? readParameters : {}) },
+    { ...routeParameters, ...(route.reads ? readParameters : {}) },
     { additionalProperties: false },
   )
 }

@@ -17,7 +17,7 @@ const CONNECTION_CHECK_MS = 1000
 /** During shutdown: how often to close connections that have become idle. */
 const SWEEP_MS = 50
 /** During shutdown: how long a connection has to send its first request. */
-const SILENT_MS = 500
+const FIRST_REQUEST_GRACE_MS = 500
 /** A turn of the event loop shorter than this counts as quiet. */
 const QUIET_TURN_MS = 0.5
 /** How long to wait for a quiet turn before closing anyway, which may reset some connections. */
@@ -46,7 +46,7 @@ export class Listener {
   /** Connections accepted since the start. */
   #acceptedCount = 0
   /** TLS connections that have not sent a request yet. */
-  readonly #silent = new Set<Socket>()
+  readonly #unusedTlsSockets = new Set<Socket>()
 
   constructor(
     readonly options: HttpOptions,
@@ -73,7 +73,7 @@ export class Listener {
       if (server instanceof TlsServer) server.setSecureContext(secureContextOf(tls))
   }
 
-  /** Once resolved, no connection is accepted. */
+  /** Stops accepting connections. Requests that arrive meanwhile are held, and served afterwards. */
   async stopAccepting(): Promise<void> {
     this.draining = true
     const { handler } = this
@@ -88,13 +88,15 @@ export class Listener {
   async finish(): Promise<void> {
     const { clock, log } = this.dependencies
     const { closeTimeoutMs } = this.options
-    const destroySilent = () => {
-      // Connections without a request so far; node counts them as busy.
+    const destroyUnused = () => {
+      // Node counts connections that have sent no request yet as busy, so it would not close them.
       for (const socket of this.#sockets) if (socket.bytesRead === 0) socket.destroy()
-      for (const socket of this.#silent) socket.destroy()
+      for (const socket of this.#unusedTlsSockets) socket.destroy()
     }
     // setImmediate lets pending input be read first.
-    const cancelSilent = clock.after(SILENT_MS, () => setImmediate(destroySilent))
+    const cancelDestroyUnused = clock.after(FIRST_REQUEST_GRACE_MS, () =>
+      setImmediate(destroyUnused),
+    )
     const stopSweeping = this.#sweepIdle()
     const cancel = clock.after(closeTimeoutMs, () => {
       log.warn({ waitedMs: closeTimeoutMs }, 'requests still running, cut')
@@ -103,13 +105,13 @@ export class Listener {
     })
     await Promise.all(this.#closing)
     cancel()
-    cancelSilent()
+    cancelDestroyUnused()
     stopSweeping()
   }
 
   /**
    * Closes the listening sockets right after the accept queue was seen empty, as connections still queued get reset.
-   * Only one is accepted per event loop turn, so requests are held meanwhile to keep the turns short.
+   * Node accepts one connection per event loop turn, so a short turn without a new one means the queue is empty.
    */
   #closeBetweenConnections(): Promise<void> {
     const { clock } = this.dependencies
@@ -118,15 +120,15 @@ export class Listener {
     return new Promise(resolve => {
       const attempt = () => {
         const fromMs = clock.monotonicMs()
-        const accepted = this.#acceptedCount
+        const acceptedBefore = this.#acceptedCount
         setImmediate(() => {
           const nowMs = clock.monotonicMs()
-          const isShort = nowMs - fromMs < QUIET_TURN_MS
-          if ((isShort && accepted === this.#acceptedCount) || nowMs >= untilMs) {
+          const isQuietTurn = nowMs - fromMs < QUIET_TURN_MS
+          if ((isQuietTurn && acceptedBefore === this.#acceptedCount) || nowMs >= untilMs) {
             this.#closing = this.#servers.map(closeServer)
             resetPriority()
             resolve()
-          } else if (isShort) attempt()
+          } else if (isQuietTurn) attempt()
           // A process that has just slept is less likely to be preempted.
           else clock.after(RETRY_PAUSE_MS, attempt)
         })
@@ -176,10 +178,10 @@ export class Listener {
       rejectUnauthorized: tls.ca !== null,
     })
     server.on('secureConnection', (socket: Socket) => {
-      this.#silent.add(socket)
-      socket.once('close', () => this.#silent.delete(socket))
+      this.#unusedTlsSockets.add(socket)
+      socket.once('close', () => this.#unusedTlsSockets.delete(socket))
     })
-    server.on('request', ({ socket }) => this.#silent.delete(socket))
+    server.on('request', ({ socket }) => this.#unusedTlsSockets.delete(socket))
     server.on('tlsClientError', (error: NodeJS.ErrnoException, socket: Socket) => {
       this.dependencies.log.debug(
         { client: socket.remoteAddress, reason: error.message },

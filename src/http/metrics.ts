@@ -1,4 +1,4 @@
-// HTTP metrics. Tallies are cached per route and status, avoiding a label lookup on each request.
+// HTTP metrics. Each route caches its tallies (one histogram series per status), avoiding a label lookup per request.
 import { Counter, Gauge, type Metric, type Registry } from 'prom-client'
 import { type Tally, TallyHistogram } from '../lib/index.js'
 
@@ -77,7 +77,7 @@ export class HttpMetrics {
     })
   }
 
-  /** @param route the path pattern, never the actual path, to keep label cardinality low */
+  /** Records a response. @param route the path pattern, never the actual path, to keep label cardinality low */
   answered(
     tallies: RouteMetrics,
     method: string,

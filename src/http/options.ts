@@ -42,7 +42,7 @@ export type IpamLimits = {
 export type LimitOptions = {
   /** If false, only failed logins are limited. */
   readonly enabled: boolean
-  /** Per-client limit for the office surface. */
+  /** Per-client limit for all requests to `/api`. */
   readonly api: Allowance
   /** Additional limit for searches. */
   readonly search: Allowance
@@ -51,6 +51,7 @@ export type LimitOptions = {
   readonly ipam: IpamLimits
   /** How long a request to `/api` waits for its turn before 429. */
   readonly waitMs: number
+  /** Maximum requests waiting for their turn, across all limits. */
   readonly waitersMax: number
   /** Clients tracked per limit; the oldest are evicted. */
   readonly keysMax: number
@@ -88,7 +89,10 @@ export type HttpOptions = {
   readonly trustedProxies: readonly string[]
   /** Lifetime of an access token. */
   readonly accessTtlSeconds: number
-  /** For this long after startup, a node waits to hear from the leader before accepting a token at level none. */
+  /**
+   * For this long after startup, a `level=none` read with a token waits to hear from the leader: the token may be
+   * revoked.
+   */
   readonly tokenNewsMs: number
   readonly bodyBytesMax: number
   readonly headerBytesMax: number
@@ -106,16 +110,18 @@ export type HttpOptions = {
   readonly stallMs: number
   /** How long `close` waits for in-flight requests before dropping them. */
   readonly closeTimeoutMs: number
-  /** How long to wait for an outcome if the client sends no Request-Timeout. */
+  /** How long to wait for the cluster to complete a read or write, if the client sends no Request-Timeout. */
   readonly outcomeTimeoutMs: number
   /** Entries in a page when only a cursor is given. */
   readonly pageLimit: number
   /** A client that stops reading a long response for this long is disconnected. */
   readonly answerStallMs: number
+  /** When and where to buffer a long list on disk for a slow client. */
   readonly readAhead: ReadAheadOptions
   /** Maximum lists streamed concurrently. */
   readonly listsMax: number
   readonly reports: ReportOptions
+  /** Maximum open change streams (`/api/v1/watch`). */
   readonly watchersMax: number
   readonly watchHeartbeatMs: number
   /** A watcher that reads nothing for this long is dropped. */

@@ -43,9 +43,10 @@ export type RaftStatusView = {
     readonly match: number
     readonly active: boolean
   }[]
+  /** Time since this node last heard from a leader; null if it has not yet. */
   readonly leaderHeardMs: number | null
   readonly leaderCommit: number
-  /** By node id. `forgot`: its disk lost writes or was rolled back. `another-history`: its log has diverged. */
+  /** Peers whose log conflicts with ours. `forgot`: its disk lost writes. `another-history`: its log has diverged. */
   readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'> | undefined
 }
 
@@ -60,7 +61,7 @@ export type MemberAddress = {
   readonly nodeId: number
   /** host:port that peers connect to. */
   readonly raftAddress: string
-  /** host:port of the HTTP surfaces. */
+  /** host:port of its HTTP API. */
   readonly apiAddress: string
 }
 
@@ -74,13 +75,14 @@ export type ClusterFacts = {
   programOf(nodeId: number): { readonly program: string; readonly commandVersion: number } | null
   /** Milliseconds since another node was last heard; null = never. */
   heardMs(nodeId: number): number | null
+  /** Whether this node has been removed from the cluster. */
   removed(): boolean
 }
 
 /** One line of /readyz. */
 export type ReadinessCheck = {
   readonly name: string
-  /** null when ready, else why not, as a clause: 'no leader for 12 s'. */
+  /** null when ready; otherwise the reason, such as 'no leader for 12 s'. */
   check(): string | null
 }
 
@@ -97,7 +99,7 @@ export type IdentityTools = {
 /** What the server needs to listen. */
 export type ListenDependencies = {
   readonly node: Pick<ClusterFacts, 'mode' | 'nodeId'>
-  /** Why the node is not serving yet, as a clause. */
+  /** Why the node is not serving yet, as a phrase for error messages. */
   readonly waitsFor: () => string
   readonly log: HttpLog
   readonly clock: HttpClock
@@ -108,7 +110,10 @@ export type ListenDependencies = {
 
 /** Sends a test webhook or email and reports the result. */
 export type TrialsView = {
-  /** @param webhook its `secret` is encrypted @returns `error` as a clause; null = accepted */
+  /**
+   * @param webhook its `secret` is encrypted
+   * @returns the outcome; `error` is null if the receiver accepted the event
+   */
   webhook(
     webhook: { readonly url: string; readonly secret: string },
     signal: AbortSignal,
@@ -117,7 +122,7 @@ export type TrialsView = {
     readonly responseMs: number | null
     readonly error: string | null
   }>
-  /** @returns why it failed, as a clause; null = the mail server accepted it */
+  /** @returns why sending failed; null if the mail server accepted the message */
   mail(signal: AbortSignal): Promise<string | null>
 }
 
@@ -125,12 +130,13 @@ export type TrialsView = {
 export type HttpDependencies = {
   /** The cluster's time, milliseconds since 1970. */
   readonly timeMs: () => number
+  /** Submits writes to the leader, and waits until this node is fresh enough for a read. */
   readonly gateway: GatewayView
   readonly store: StoreView
   readonly raft: RaftView
   readonly cluster: ClusterFacts
   readonly trials: TrialsView
-  /** The first failing check is reported as the reason. */
+  /** Readiness checks. The first one that fails is reported as the reason. */
   readonly checks: readonly ReadinessCheck[]
   readonly identity: IdentityTools
 }

@@ -19,6 +19,7 @@ export type Answer = {
   readonly headers?: readonly string[]
 }
 
+/** Documents one response status of a route. */
 export type AnswerNote = {
   readonly description: string
   /** Schema of the JSON body. */
@@ -29,8 +30,9 @@ export type AnswerNote = {
   readonly files?: readonly string[]
 }
 
+/** What a route knows about the node while it is still starting. */
 export type Starting = {
-  /** Why the node is not serving yet, as a clause. */
+  /** Why the node is not serving yet, as a phrase for error messages. */
   readonly why: string
   readonly mode: 'cluster' | 'standalone'
   readonly version: string
@@ -39,6 +41,7 @@ export type Starting = {
   readonly timeMs: number
 }
 
+/** A response sent while the node is still starting. */
 export type EarlyAnswer = {
   readonly status: number
   readonly body: string
@@ -46,12 +49,15 @@ export type EarlyAnswer = {
   readonly type?: string
 }
 
-/** Makes an `/ipam` UUID; these differ between clusters. @param id the ledger's numeric id */
+/**
+ * Makes the UUID by which `/ipam` identifies an entity; it differs between clusters.
+ * @param id the internal numeric id
+ */
 export type MakeUuid = (kind: UuidKind, id: number) => string
 /** Examples must work when the documentation is run from top to bottom on a fresh system. */
 export type Example<Value> = Value | ((uuid: MakeUuid) => Value)
 
-/** Custom parsing, for surfaces whose clients expect different rules. The schemas then serve only as documentation. */
+/** Custom parsing, for APIs whose clients expect different rules. The schemas then serve only as documentation. */
 export type Reader = {
   /** @param search the text after `?` @throws ApiError 400 */
   readonly query: QueryParser
@@ -65,22 +71,24 @@ type RouteMetadata = {
   readonly paths: readonly [string, ...string[]]
   /** operationId in the OpenAPI document. */
   readonly id: string
+  /** The group it is listed under in the OpenAPI document. */
   readonly tag: string
   readonly summary: string
   readonly description?: string
   readonly permission: Permission
-  /** Takes level, freshness and min_revision. */
+  /** Accepts the read consistency parameters `level`, `freshness` and `min_revision`. */
   readonly reads?: boolean
-  /** Answers with an ETag; default: reads whose path ends with an id. */
+  /** Whether the documentation lists If-None-Match and 304. Default: true for a read whose path ends with `/:id`. */
   readonly tagged?: boolean
-  /** Concerns only this node: no command, no read level. */
+  /** Concerns only this node: it submits no command and accepts no read consistency level. */
   readonly direct?: true
   /** Non-loopback clients need an admin token, even with `auth.core: open`. */
   readonly guarded?: true
+  /** Exempt from rate limits. */
   readonly unlimited?: true
-  /** Name of an additional rate limit of the route's surface. */
+  /** Name of an additional rate limit, one of those that the route's API defines. */
   readonly limit?: string
-  /** The updated resource's representation, if no GET route has the same path. */
+  /** For an update whose path has no GET route: reads the resource, so that clients may echo its read-only fields. */
   readonly shown?: Shown
   /** Responds while the node is starting. Routes without it wait. */
   readonly whileStarting?: (starting: Starting) => EarlyAnswer
@@ -88,11 +96,11 @@ type RouteMetadata = {
   readonly file?: true
   /** Replaces schema validation of the query and body. */
   readonly reader?: Reader
-  /** Takes If-Match. */
+  /** Accepts If-Match. */
   readonly conditional?: boolean
-  /** Example of the path's last parameter, also for longer paths. */
+  /** Example value of the path's last parameter; also used for longer paths that start with this one. */
   readonly exampleId?: Example<string>
-  /** OpenAPI links: operationId → its parameters, as expressions over this answer. */
+  /** OpenAPI links: operationId → its parameters, as expressions over this route's response. */
   readonly links?: { readonly [id: string]: { readonly [parameter: string]: string } }
   readonly answers: { readonly [status: number]: AnswerNote }
 }
@@ -103,7 +111,7 @@ export type RouteSpec<Query extends TProperties, Body extends TSchema> = RouteMe
   /** A request without a body is fine; the handler gets an empty object. */
   readonly bodyOptional?: boolean
   readonly example?: Example<Static<Body>>
-  /** @returns null when it writes the answer itself */
+  /** @returns null if the handler has sent the response itself */
   readonly handle: (
     call: Call,
     input: { readonly query: Static<TObject<Query>>; readonly body: Static<Body> },

@@ -27,7 +27,7 @@ export type HttpServer = {
   serve(dependencies: HttpDependencies): void
   /** Call after changing `options.tls`. */
   renewCertificate(): void
-  /** `/readyz` fails, and each connection is closed with its next answer. */
+  /** Starts draining: `/readyz` fails, and each connection is closed after its next response. */
   drain(): void
   /** Stops accepting, finishes in-flight requests and ends watches; drops what remains after `closeTimeoutMs`. */
   close(): Promise<void>
@@ -39,10 +39,10 @@ export function createHttpServer(
 ): HttpServer {
   const { clock, log, registry, version } = listenDependencies
   const metrics = new HttpMetrics(registry)
-  const documented = [coreSurface, poolsSurface, ipamSurface, officeSurface]
+  const documentedSurfaces = [coreSurface, poolsSurface, ipamSurface, officeSurface]
   const limits = new Limits(options.limits, { clock, limited: metrics.rateLimited })
   const surfaces = new Surfaces(
-    [...documented, netboxSurface, operationsSurface(documented, version, options)],
+    [...documentedSurfaces, netboxSurface, operationsSurface(documentedSurfaces, version, options)],
     limits,
   )
   let app: App | null = null
@@ -53,12 +53,12 @@ export function createHttpServer(
     const revision = String(app?.store.appliedIndex() ?? 0)
     return [...node, 'IPAM-Leader', app?.leaderText ?? '0', 'IPAM-Revision', revision]
   }
-  const room = new WaitingRoom(options, listenDependencies, surfaces, nodeHeaders)
-  const listener = new Listener(options, { clock, log, metrics, nodeHeaders }, room.hold)
+  const waitingRoom = new WaitingRoom(options, listenDependencies, surfaces, nodeHeaders)
+  const listener = new Listener(options, { clock, log, metrics, nodeHeaders }, waitingRoom.hold)
 
   async function close(): Promise<void> {
     await listener.stopAccepting()
-    room.close()
+    waitingRoom.close()
     app?.watchHub.close()
     await listener.finish()
     unsubscribe()
@@ -68,13 +68,13 @@ export function createHttpServer(
     listen: () => listener.listen(),
     serve(dependencies) {
       const parts = { metrics, connections: listener, renderChange: watchEvent }
-      const serving = new App(options, listenDependencies, dependencies, parts)
-      app = serving
-      unsubscribe = serving.raft.onStatus(status => {
-        serving.leaderText = String(status.leaderId)
+      const startedApp = new App(options, listenDependencies, dependencies, parts)
+      app = startedApp
+      unsubscribe = startedApp.raft.onStatus(status => {
+        startedApp.leaderText = String(status.leaderId)
       })
-      listener.handler = createDispatcher(serving, surfaces)
-      room.release(listener.handler)
+      listener.handler = createDispatcher(startedApp, surfaces)
+      waitingRoom.release(listener.handler)
     },
     renewCertificate: () => listener.renewCertificate(),
     drain() {

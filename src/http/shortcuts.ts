@@ -10,16 +10,17 @@ const UNESCAPED_PARAMETER = /^[\w.~-]+$/
 const ONE_PARAMETER = /^([^:]*\/):(\w+)((?:\/[^:/]+)?)$/
 
 export class Shortcuts {
-  /** Method and path, with `:` for the parameter. The first route wins. */
+  /** Keyed by method and path, with `:` in place of the parameter. If two routes have the same key, the first wins. */
   readonly #targets = new Map<string, Target>()
 
   /** Paths with several parameters, or one in an earlier segment, are left to the Router. */
   add(method: string, path: string, endpoint: Endpoint): void {
     if (path.includes('*')) return
-    const bare = withoutSlash(path)
-    const [, before = '', param = '', after = ''] = ONE_PARAMETER.exec(bare) ?? []
+    const trimmedPath = withoutTrailingSlash(path)
+    const [, before = '', param = '', after = ''] = ONE_PARAMETER.exec(trimmedPath) ?? []
     if (param !== '') this.#set(`${method} ${before}:${after}`, { endpoint, param })
-    else if (!bare.includes(':')) this.#set(`${method} ${bare}`, { endpoint, param: null })
+    else if (!trimmedPath.includes(':'))
+      this.#set(`${method} ${trimmedPath}`, { endpoint, param: null })
   }
 
   #set(key: string, target: Target): void {
@@ -30,7 +31,7 @@ export class Shortcuts {
   find(request: RoutedRequest): Endpoint | null {
     const { method = '', url = '' } = request
     const queryStart = url.indexOf('?')
-    const path = withoutSlash(queryStart < 0 ? url : url.slice(0, queryStart))
+    const path = withoutTrailingSlash(queryStart < 0 ? url : url.slice(0, queryStart))
     const exact = this.#targets.get(`${method} ${path}`)
     if (exact !== undefined) return exact.param === null ? exact.endpoint : null
     const lastSlash = path.lastIndexOf('/')
@@ -52,6 +53,6 @@ export class Shortcuts {
 }
 
 /** A trailing slash is ignored, as in the Router. */
-function withoutSlash(path: string): string {
+function withoutTrailingSlash(path: string): string {
   return path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path
 }

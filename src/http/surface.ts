@@ -9,17 +9,18 @@ import type { StatusOverrides } from './refusals/refusals.js'
 import type { Language } from './request/language.js'
 import type { Route } from './route.js'
 
+/** An OpenAPI tag: a group of endpoints in the documentation. */
 export type TagNote = { readonly name: string; readonly description: string }
 
 export type Surface = {
   readonly name: string
-  /** Paths at which it answers, errors included; the longest matching prefix of all surfaces wins. */
+  /** Path prefixes that it handles, including their errors. Across all surfaces, the longest matching prefix wins. */
   readonly prefixes: readonly string[]
   /** Descriptions of groups in the documentation, in Markdown. */
   readonly tags: readonly TagNote[]
   /** Hot routes first: they are tried in order. */
   readonly routes: readonly Route[]
-  /** How refusals write ids; a function where they depend on the cluster. */
+  /** Formats ids in error messages; a function if the format depends on the cluster. */
   readonly spell: IdSpelling | ((call: Call) => IdSpelling)
   /** `always` requires sign-in even with `auth.core: open`. */
   readonly signIn: 'always' | 'as-configured'
@@ -30,9 +31,9 @@ export type Surface = {
   readonly takesTokenScheme?: true
   /** Messages follow Accept-Language; otherwise English. */
   readonly speaksLanguages: boolean
-  /** Overrides for the statuses in the refusal table. */
+  /** HTTP statuses that this surface uses instead of the defaults in refusals/refusals.ts. */
   readonly statuses: StatusOverrides
-  /** Schema of `envelope`. */
+  /** Schema of the error body that `envelope` returns. */
   readonly errorSchema: TSchema
   /** The error body as JSON text. */
   envelope(error: ApiError, language: Language): string

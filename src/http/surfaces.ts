@@ -1,4 +1,4 @@
-// Mounts all surfaces, maps a path to its surface, and runs its routes.
+// Mounts all surfaces (the server's separate APIs), maps a path to its surface, and runs its routes.
 import { Router } from 'express'
 import type { Call, RoutedRequest } from './call.js'
 import { Endpoint } from './endpoint.js'
@@ -14,7 +14,7 @@ export type Mounted = {
   /** Routes through `Shortcuts`, then Express's Router. Calls `done` if nothing matches or the path is malformed. */
   readonly run: (call: Call, done: (error?: unknown) => void) => void
   readonly patterns: readonly { readonly pattern: RegExp; readonly method: string }[]
-  /** Limits for requests without a route; null = none. */
+  /** Rate limits for requests that match no route; null = none. */
   readonly unroutedGate: Gate | null
 }
 
@@ -32,7 +32,7 @@ export class Surfaces {
       .sort((left, right) => right.prefix.length - left.prefix.length)
   }
 
-  /** How the path answers while the node starts; null = it waits. */
+  /** The route's handler for while the node is starting; null if the request has to wait. */
   whileStarting(method: string, path: string): Route['whileStarting'] | null {
     if (method !== 'GET' && method !== 'HEAD') return null
     const [pathname = ''] = path.split('?', 1)
@@ -44,6 +44,7 @@ export class Surfaces {
     return route?.whileStarting ?? null
   }
 
+  /** The surface that owns the path. */
   of(path: string): Mounted {
     for (const { prefix, mounted } of this.#byPrefix) {
       if (!path.startsWith(prefix)) continue
@@ -65,17 +66,17 @@ export function allowedMethods(mounted: Mounted, path: string): string[] {
   return [...methods]
 }
 
-type Handle = (request: unknown, response: unknown, done: (error?: unknown) => void) => void
+type RouterHandler = (request: unknown, response: unknown, done: (error?: unknown) => void) => void
 
 function mount(surface: Surface, limits: Limits): Mounted {
   const endpoints = surface.routes.map(
-    route => new Endpoint(route, limits.gateOf(surface, route), shownOf(surface, route)),
+    route => new Endpoint(route, limits.gateOf(surface, route), representationOf(surface, route)),
   )
   const shortcuts = new Shortcuts()
   for (const endpoint of endpoints)
     for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
   // Built lazily to speed up startup, as most nodes never need them.
-  let router: Handle | null = null
+  let router: RouterHandler | null = null
   let patterns: Mounted['patterns'] | null = null
   return {
     surface,
@@ -95,7 +96,7 @@ function mount(surface: Surface, limits: Limits): Mounted {
   }
 }
 
-function routerOf(endpoints: readonly Endpoint[]): Handle {
+function routerOf(endpoints: readonly Endpoint[]): RouterHandler {
   const router = Router({ caseSensitive: true })
   for (const endpoint of endpoints) {
     const { method, paths } = endpoint.route
@@ -105,17 +106,18 @@ function routerOf(endpoints: readonly Endpoint[]): Handle {
     }
     for (const path of paths) router[method.toLowerCase() as 'get'](path, handler)
   }
-  return router as unknown as Handle
+  return router as unknown as RouterHandler
 }
 
 /** The GET representation of the resource that a PUT or PATCH route updates. */
-function shownOf({ routes }: Surface, route: Route): Shown | null {
+function representationOf({ routes }: Surface, route: Route): Shown | null {
   if (route.method !== 'PUT' && route.method !== 'PATCH') return null
   if (route.shown !== undefined) return route.shown
   const [path] = route.paths
   return shownBy(routes.find(({ method, paths }) => method === 'GET' && paths[0] === path))
 }
 
+/** Converts a route path to a regex: `:name` matches one segment, `*name` several, and a trailing slash is optional. */
 function patternOf(path: string): RegExp {
   const source = path
     .replace(/(?<=.)\/$/, '')

@@ -1,4 +1,4 @@
-// Answers what node:http could not parse. Without a path, the core surface's error format is used.
+// Responds to requests that node:http could not parse. Their path is unknown, so the error format of /api/v1 is used.
 import type { Socket } from 'node:net'
 import { ApiError } from './answer/api-error.js'
 import { isSendingFile } from './request/slow-body.js'
@@ -22,12 +22,13 @@ const refusals: { readonly [code: string]: Refusal } = {
 }
 const notHttp: Refusal = [400, 'Bad Request', 'malformed-request', 'The request is not valid HTTP.']
 
-/** @param nodeHeaders IPAM-* headers: name, value … */
+/** @param nodeHeaders the IPAM-* headers, as a flat name/value list */
 export function refuseUnparsed(
   error: NodeJS.ErrnoException,
   socket: Socket,
   nodeHeaders: readonly string[],
 ): void {
+  // File uploads have their own, longer timeout.
   if (error.code === 'ERR_HTTP_REQUEST_TIMEOUT' && isSendingFile(socket)) return
   if (error.code === 'ECONNRESET' || !socket.writable) {
     socket.destroy()

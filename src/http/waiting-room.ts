@@ -14,7 +14,7 @@ import { requestIdOf, timeoutMsOf } from './request/request-headers.js'
 import type { EarlyAnswer, Starting } from './route.js'
 import type { Surfaces } from './surfaces.js'
 
-/** The connection limit is not enough, as clients may pipeline requests. */
+/** Maximum held requests. The connection limit is not enough, as clients may pipeline requests. */
 const HELD_MAX = 20_000
 const JSON_TYPE = 'application/json; charset=utf-8'
 
@@ -35,7 +35,7 @@ export class WaitingRoom {
     readonly options: HttpOptions,
     readonly listenDependencies: ListenDependencies,
     readonly surfaces: Surfaces,
-    /** IPAM-* headers: name, value … */
+    /** The IPAM-* headers, as a flat name/value list. */
     readonly nodeHeaders: () => readonly string[],
   ) {
     this.#cors = corsOf(options.corsOrigins)
@@ -105,6 +105,7 @@ export class WaitingRoom {
   #refuse(request: RoutedRequest, response: ServerResponse, why: string): void {
     const { surface } = this.surfaces.of(originForm(request))
     const message = `this node is not in service: ${why}. Nothing was changed; try again.`
+    // `outcome: 'known'` tells the client that the request had no effect.
     const error = new ApiError(503, 'not-in-service', message, { outcome: 'known' })
     const language = languageOf(request.headers['accept-language'], this.options.locale)
     this.#answer(request, response, { status: 503, body: surface.envelope(error, language) })

@@ -1,5 +1,5 @@
-// Decides whether a request is allowed. Before rejecting a token on possibly stale state, it catches up with the
-// leader. `Call.awaitRead` and the ledger check again.
+// Decides whether a request is allowed. Before rejecting a token on possibly stale state, this node catches up with the
+// leader. Permissions are checked again when the request reads the state or its command is applied.
 import { type AuthenticationFailure, authenticate, permits } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
 import type { Permission as LedgerPermission } from '../../ledger/index.js'
@@ -14,8 +14,8 @@ import { isLoopback } from './loopback.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
 import { tokenError, unauthorized } from './token-errors.js'
 
-/** How long a `direct` route waits for the leader when verifying the caller. */
-const DIRECT_VERIFY_MS = 500
+/** How long a route that concerns only this node waits for the leader when verifying the caller. */
+const LOCAL_ROUTE_VERIFY_MS = 500
 const BEARER = /^bearer(?: +(.*))?$/i
 const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
@@ -38,6 +38,7 @@ export async function demand(call: Call, permission: LedgerPermission): Promise<
   if (endpoint === null || !needsToken(call, endpoint.route)) return
   if (caller === null) throw unauthorized(permission)
   call.permission = stronger(call.permission, permission)
+  // The role may be stale. `awaitNewest` catches up with the leader, and throws if the permission is still missing.
   if (!permits(caller.user.role, permission)) await call.awaitNewest()
 }
 
@@ -73,7 +74,8 @@ function bearerOf({ request, surface }: Call): string | null {
 }
 
 /**
- * With `auth.core: open`, only surfaces that always require sign-in, and guarded routes called remotely, need a token.
+ * With the option `auth.core: open`, a token is needed only by APIs that always require sign-in, and by sensitive
+ * routes (such as backup) when called from another machine.
  */
 function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || call.app.options.auth === 'required') return true
@@ -88,7 +90,7 @@ async function signIn(
 ): Promise<void> {
   call.caller = await callerOf(call, token)
   await demand(call, permission)
-  if (route.direct) await verifyDirect(call, route)
+  if (route.direct) await verifyOnLocalRoute(call, route)
 }
 
 async function callerOf(call: Call, token: string): Promise<Caller> {
@@ -118,15 +120,15 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
 }
 
 /**
- * No later command or read verifies the caller on these routes, so catch up with the leader now. GET requests, such as
- * status, still work without a leader.
+ * For routes that concern only this node. No later command or read verifies their caller, so catch up with the leader
+ * now. GET requests, such as status, still work without a leader.
  */
-async function verifyDirect(call: Call, route: Route): Promise<void> {
+async function verifyOnLocalRoute(call: Call, route: Route): Promise<void> {
   if (route.method !== 'GET') return call.awaitNewest()
   const { app } = call
   if (app.raft.status().leaderId === 0) return
   try {
-    await call.awaitNewest(Math.min(call.timeoutMs, DIRECT_VERIFY_MS))
+    await call.awaitNewest(Math.min(call.timeoutMs, LOCAL_ROUTE_VERIFY_MS))
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error
     requireStillAuthorized(call)

@@ -20,7 +20,7 @@ const USER_AGENT_CHARS_MAX = 256
 /** The actor recorded in history for unauthenticated requests. */
 const ANONYMOUS = 'system'
 
-/** @param actor overrides the caller's name */
+/** Who made the request and from where, for the history. @param actor overrides the caller's name */
 export function originOf(call: Call, actor = call.caller?.user.username ?? ANONYMOUS): Origin {
   return {
     actor,
@@ -29,12 +29,14 @@ export function originOf(call: Call, actor = call.caller?.user.username ?? ANONY
   }
 }
 
-/** Sent with a command, so that the ledger can check the user and the highest permission needed. */
+/** Sent with a command, so that the state machine can check the user and the highest permission needed. */
 export function principalOf({ caller, permission }: Call): Principal | null {
   return caller === null ? null : { ...caller.principal, permission }
 }
 
-/** Scoped by user id, as names may be reused. No user name starts with `#`. */
+/**
+ * The namespace of the caller's idempotency keys. Uses the id, as names may be reused; no user name starts with `#`.
+ */
 export function idempotencyScope({ caller }: Call): string {
   return caller === null ? ANONYMOUS : `#${caller.user.id}`
 }
@@ -59,7 +61,7 @@ function refusalOf(call: Call): Refusal | null {
   return refusePrincipal(store.reads.identities(), principal, call.app.nowMs())
 }
 
-/** Of two permissions, the one that includes the other. */
+/** The stronger of two permissions: the one that fewer roles have. */
 export function stronger(left: Permission, right: Permission): Permission {
   return roleCountWith(right) < roleCountWith(left) ? right : left
 }

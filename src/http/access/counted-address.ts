@@ -7,7 +7,10 @@ const IPV6_SHARED_BITS = 64n
 const MAPPED_PREFIX = 0xffffn
 const IPV4_BITS = 32n
 
-/** @param text as reported by the socket @returns a key shared by addresses counted together; empty if unknown */
+/**
+ * @param text the address as reported by the socket, possibly with a `%zone`
+ * @returns a key shared by addresses that count as one client; empty if unknown
+ */
 export function rateLimitAddress(text: string | null): string {
   const address = text === null ? null : parseAddress(text.split('%', 1)[0] ?? '')
   if (address === null) return ''

@@ -3,8 +3,9 @@ import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 
 /**
- * Without a token, network access alone may grant rights, so cross-origin pages must not write or watch unless listed
- * in http.cors_origins. Non-browser clients send neither header, and browsers never add a bearer token on their own.
+ * Without a token, network access alone may grant rights, so cross-origin pages must not write or open a WebSocket
+ * unless listed in http.cors_origins. Non-browser clients send neither Sec-Fetch-Site nor Origin, and browsers never
+ * add a bearer token on their own.
  * @throws ApiError 403
  */
 export function refuseCrossSite(call: Call): void {

@@ -1,4 +1,4 @@
-// Console sessions: an access token in an HttpOnly cookie, renewed while in use.
+// Sessions of the web console: an access token in an HttpOnly cookie, renewed while in use.
 import type { IssuedToken } from '../../auth/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -41,7 +41,7 @@ export async function renewSession(call: Call): Promise<void> {
   try {
     call.addHeaders(...sessionHeaders(call, await issueToken(call, caller.user)))
   } catch (error) {
-    // The old token is still valid.
+    // If no new token can be issued, carry on: the old one is still valid.
     if (!(error instanceof ApiError)) throw error
   }
 }

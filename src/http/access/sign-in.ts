@@ -21,7 +21,7 @@ export async function signIn(
 ): Promise<{ readonly user: User; readonly token: IssuedToken }> {
   await call.awaitNewest()
   await awaitBootstrap(call)
-  signingKey(call)
+  requireSigningKey(call)
   const account = call.app.store.reads.identities().userNamed(username)
   const isPasswordValid = await checkPassword(call, { username, user: account, password })
   if (!isPasswordValid || account === null) throw invalidCredentials()
@@ -34,7 +34,13 @@ export function issueToken(call: Call, user: User): Promise<IssuedToken> {
   const { app } = call
   const { clusterUuid } = app.authContext.state
   const { accessTtlSeconds: ttlSeconds } = app.options
-  const request = { user, key: signingKey(call), clusterUuid, nowMs: app.nowMs(), ttlSeconds }
+  const request = {
+    user,
+    key: requireSigningKey(call),
+    clusterUuid,
+    nowMs: app.nowMs(),
+    ttlSeconds,
+  }
   return issueAccessToken(request, app.identity.random)
 }
 
@@ -84,7 +90,7 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
   const { windowMs, lockAfter, lockMs } = call.app.options.login
   const command = { type: 'login.fail', lockAfter, lockMs } as const
   const failuresKey = addressKey(call, username)
-  const [decided] = await Promise.all([
+  const [outcome] = await Promise.all([
     submitInternal(call, { ...command, userId: user?.id ?? null, failuresKey, windowMs }),
     user === null &&
       submitInternal(call, {
@@ -94,7 +100,7 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
         windowMs: lockMs,
       }),
   ])
-  return resultOf(decided.result, 'login').failures
+  return resultOf(outcome.result, 'login').failures
 }
 
 /**
@@ -113,6 +119,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
       (await submitInternal(call, command, username)).result,
       'user',
     )
+    // The epoch increases when the password changes or the user is deactivated.
     if (updated.epoch === epoch) return updated
   } catch (error) {
     if (!(error instanceof Refused)) throw error
@@ -133,7 +140,7 @@ async function awaitBootstrap(call: Call): Promise<void> {
   try {
     await withSignal(call, signal => orAborted(keyReady, signal))
   } catch (error) {
-    // On timeout, `signingKey` reports what is missing.
+    // On timeout, `requireSigningKey` reports what is missing.
     if (!(error instanceof GatewayError)) throw error
   } finally {
     unsubscribe()
@@ -147,7 +154,7 @@ function usableKey(app: App): SigningKey | null {
 }
 
 /** @throws ApiError 503 */
-function signingKey({ app }: Call): SigningKey {
+function requireSigningKey({ app }: Call): SigningKey {
   const key = usableKey(app)
   if (key !== null) return key
   throw new ApiError(
@@ -173,7 +180,7 @@ function tooManyAttempts({ app }: Call): ApiError {
   )
 }
 
-/** Hashed, so that mistyped names are not stored. */
+/** The key that counts failures for this name from this address. Hashed, so that mistyped names are not stored. */
 function addressKey(call: Call, username: string): string {
   return hashed(`${lowerCase(username)}\n${rateLimitAddress(clientAddressOf(call))}`)
 }
@@ -186,7 +193,7 @@ function hashed(text: string): string {
   return createHash('sha256').update(text).digest('base64url')
 }
 
-/** Folds only ASCII letters, matching how the ledger compares names. */
+/** Lowercases only ASCII letters, matching how user names are compared in the replicated state. */
 function lowerCase(username: string): string {
   return username.replace(/[A-Z]/g, letter => letter.toLowerCase())
 }

@@ -1,4 +1,4 @@
-// Answers to missing and invalid tokens (RFC 6750, 3).
+// Error responses for missing and invalid tokens (RFC 6750, 3).
 import type { AuthenticationFailure } from '../../auth/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Permission } from '../route.js'
@@ -44,7 +44,7 @@ export function unauthorized(permission: Permission): ApiError {
 }
 
 const REALM = 'Bearer realm="ipam"'
-/** The challenge for these has no error code, as no token was sent. */
+/** For these errors, WWW-Authenticate has no error code, as no token was sent. */
 const reasonsWithoutToken: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])
 
 /** The WWW-Authenticate header for a 401 (RFC 9110, 15.5.2); for a 403, it names the required permission. */

@@ -1,21 +1,21 @@
-// An error for a client, before a surface puts it into its own format.
+// An error to report to the client. Each of the server's APIs renders it in its own format.
 
 export type ErrorFields = {
   readonly [name: string]: string | number | boolean | null | object
 }
 
-/** Field → what is wrong with it. */
+/** Field name → a clause that says what is wrong with it, such as 'it must be a whole number'. */
 export type Clauses = { readonly [field: string]: string }
 
 export class ApiError extends Error {
   override readonly name = 'ApiError'
   #clauses: () => Clauses = () => ({})
   /**
-   * @param reason the machine-readable kind, in kebab case: 'network-not-found'
+   * @param reason the machine-readable error type, in kebab case: 'network-not-found'
    * @param message a full sentence for people, naming the value that was wrong
-   * @param fields extra data in the surface's naming style; must not be called error, code or reason
-   * @param headers name, value, name, value …
-   * @param clause what was wrong with the field that `fields` names: 'it must be a whole number'
+   * @param fields extra JSON fields of the error body; must not be called error, code or reason
+   * @param headers a flat name/value list
+   * @param clause what is wrong with the request field named in `fields.field`: 'it must be a whole number'
    */
   constructor(
     readonly status: number,
@@ -28,7 +28,7 @@ export class ApiError extends Error {
     super(message)
   }
 
-  /** @param clauses all wrong fields, for surfaces that show more than the first */
+  /** @param clauses lists all invalid fields, for APIs that report more than the first */
   withClauses(clauses: () => Clauses): this {
     this.#clauses = clauses
     return this
@@ -66,8 +66,8 @@ export function quoted(value: unknown): string {
 }
 
 /**
- * The first `charsMax` characters of the JSON. JSON.stringify would overflow the stack on deep nesting; here `charsMax` limits
- * the depth.
+ * At least the first `charsMax` characters of the JSON. JSON.stringify would overflow the stack on deep nesting; here
+ * `charsMax` limits the depth.
  */
 function jsonPrefix(value: unknown, charsMax: number): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? String(value)

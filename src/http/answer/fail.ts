@@ -1,4 +1,5 @@
-// Turns every thrown error into a response: ledger refusals, gateway failures, client errors and bugs.
+// Turns every thrown error into a response: commands refused by the ledger (the replicated state machine), cluster
+// failures, client errors and bugs.
 import { TooBusyError } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
 import type { Refusal } from '../../ledger/index.js'
@@ -24,7 +25,7 @@ export class Refused extends Error {
   }
 }
 
-/** Answers with the error; never throws, as nobody is left to catch it. */
+/** Sends the error as the response. Never throws, as nobody is left to catch it. */
 export function fail(call: Call, error: unknown): void {
   try {
     answerError(call, error)
@@ -42,7 +43,7 @@ function answerError(call: Call, error: unknown): void {
     call.response.destroy()
     return
   }
-  const apiError = withSurfaceStatus(toApiError(call, error), call.surface)
+  const apiError = withApiSpecificStatus(toApiError(call, error), call.surface)
   if (apiError.status === 500)
     call.app.log.error({ error, requestId: call.requestId, url: loggedUrl(call) }, 'request failed')
   if (call.response.headersSent) {
@@ -57,20 +58,21 @@ function answerError(call: Call, error: unknown): void {
   })
 }
 
-/** The path of an open route may contain a secret: a share's token. */
+/** For routes without sign-in, logs only the path pattern: the real path may contain a public link's secret token. */
 function loggedUrl({ endpoint, request }: Call): string | undefined {
   return endpoint?.route.permission === 'open' ? endpoint.path : request.url
 }
 
-function withSurfaceStatus(error: ApiError, surface: Surface): ApiError {
-  const status = surfaceStatus(error, surface)
+function withApiSpecificStatus(error: ApiError, surface: Surface): ApiError {
+  const status = apiSpecificStatus(error, surface)
   if (error.status === status) return error
   const { reason, message, fields, headers, clause } = error
   return new ApiError(status, reason, message, fields, headers, clause)
 }
 
-function surfaceStatus(error: ApiError, { statuses, takesTokenScheme }: Surface): number {
+function apiSpecificStatus(error: ApiError, { statuses, takesTokenScheme }: Surface): number {
   if (isInvalid(error)) return statuses.invalid ?? 400
+  // NetBox clients, which use `Authorization: Token`, expect 403 instead of 401.
   return error.status === 401 && takesTokenScheme ? 403 : error.status
 }
 
@@ -79,7 +81,7 @@ function isInvalid({ reason }: ApiError): boolean {
 }
 
 /** Retry-After while the search index is being built. */
-const FINDER_RETRY_SECONDS = 2
+const SEARCH_RETRY_SECONDS = 2
 
 function toApiError(call: Call, error: unknown): ApiError {
   if (error instanceof ApiError) return error
@@ -98,7 +100,7 @@ function toApiError(call: Call, error: unknown): ApiError {
   if (error instanceof FinderBusyError)
     return new ApiError(503, 'search-not-ready', error.message, { outcome: 'known' }, [
       'Retry-After',
-      String(FINDER_RETRY_SECONDS),
+      String(SEARCH_RETRY_SECONDS),
     ])
   if (error instanceof TooBusyError) return overloaded(error.message)
   // Express's Router reports a path that cannot be decoded as an error with a status.
@@ -116,6 +118,7 @@ function overloaded(message: string): ApiError {
   return new ApiError(503, 'overloaded', message, { outcome: 'known' }, ['Retry-After', '1'])
 }
 
+/** An `outcome` of 'known' means the request had no effect; 'unknown' means it may still be applied. */
 function gatewayMessage(error: GatewayError): string {
   const capitalized = error.message.charAt(0).toUpperCase() + error.message.slice(1)
   const sentence = /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`
@@ -132,13 +135,13 @@ const retryableCodes: ReadonlySet<Refusal['code']> = new Set([
 
 function refusalError(call: Call, { refusal, headers }: Refused): ApiError {
   const { surface } = call
-  const spell = typeof surface.spell === 'function' ? surface.spell(call) : surface.spell
+  const idFormat = typeof surface.spell === 'function' ? surface.spell(call) : surface.spell
   const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
     statusOf(refusal, surface.statuses),
     refusal.code,
-    messageOf(refusal, spell),
-    fieldsOf(refusal, spell),
+    messageOf(refusal, idFormat),
+    fieldsOf(refusal, idFormat),
     [...headers, ...retry],
     refusal.code === 'invalid' ? refusal.reason : null,
   )

@@ -1,4 +1,5 @@
-// Responses for when the cluster could not decide a request. All are retryable and carry Retry-After.
+// Responses for when the cluster could not complete a request. All are retryable and carry Retry-After. `chinese` is
+// the message for Chinese-language clients; the English one comes with the error.
 import type { GatewayError } from '../../gateway/index.js'
 
 export const gatewayErrors: {

@@ -10,7 +10,7 @@ export function percentHundredths(part: bigint, whole: bigint): number {
   return rounded(part, whole, 10_000n) / 100
 }
 
-/** Only a full network shows 100 %, and only an empty one 0 %. */
+/** part ÷ whole in units of 1/`steps`. Rounds so that only a full network shows 100 %, and only an empty one 0 %. */
 function rounded(part: bigint, whole: bigint, steps: bigint): number {
   if (whole === 0n || part === 0n) return 0
   const nearest = (part * steps * 2n + whole) / (whole * 2n)

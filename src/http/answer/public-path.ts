@@ -9,6 +9,7 @@ export function publicPathOf(publicUrl: string | null): string {
 export function linkedHeaders(headers: readonly string[], publicPath: string): readonly string[] {
   if (publicPath === '') return headers
   return headers.map((text, index) => {
+    // Values are at odd indexes, each after its name.
     const name = index % 2 === 1 ? headers[index - 1] : null
     if (name === 'Location' && text.startsWith('/')) return `${publicPath}${text}`
     if (name === 'Link') return text.replaceAll('</', `<${publicPath}/`)

@@ -1,23 +1,29 @@
-// Schema fragments shared by all surfaces: strings, times, revisions, names.
+// JSON Schema fragments shared by all APIs: strings, times, revisions, names.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NameCodes } from '../../ledger/index.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
 
+/** Rejects unknown fields. */
 export const strict = { additionalProperties: false }
 
 const TAGS_PER_OBJECT_MAX = 64
 const TAG_CHARS_MAX = 100
 const HOSTNAME_CHARS_MAX = 255
+/** One DNS label; underscores are allowed. */
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
 const DESCRIPTION_CHARS_MAX = 4096
 const HOLDER_CHARS_MAX = 255
 /** The largest 32-bit number; individual formats allow less. */
 const NUMBER_MAX = 4_294_967_295
+/** About a hundred years. */
 const HOURS_MAX = 24 * 366 * 100
 /** Code points in the name of a pool or VRF. */
 export const NAME_CHARS_MAX = 100
 
-/** Text without control characters and unpaired surrogates, so that every node and file keeps it unchanged. */
+/**
+ * Options for one line of text: no control characters or unpaired surrogates, so that every node and file keeps it
+ * unchanged.
+ */
 export const line = (minLength: number, maxLength: number) => ({
   minLength,
   maxLength,
@@ -116,7 +122,7 @@ export const errorFields = {
 
 export const listOf = <Item extends TSchema>(item: Item) => Type.Array(item)
 
-/** An enum schema for one of the ledger's name lists (src/ledger/records/names.ts). */
+/** An enum schema for one of the state machine's lists of names (src/ledger/records/names.ts). */
 export const nameIn = <Name extends string>(
   list: NameCodes<Name>,
   notes: { readonly description?: string } = {},

@@ -3,7 +3,7 @@ import helmet from 'helmet'
 
 type HelmetOptions = NonNullable<Parameters<typeof helmet>[0]>
 
-/** HSTS is left to the TLS terminator; the others only matter to old browsers. */
+/** Headers that are not sent. HSTS is left to the TLS terminator; the others only matter to old browsers. */
 const disabled: HelmetOptions = {
   strictTransportSecurity: false,
   originAgentCluster: false,
@@ -47,6 +47,7 @@ export function pageHeaders(): string[] {
   })
 }
 
+/** Runs the middleware against a fake response. @returns the headers it set, as a flat name/value list */
 function helmetHeaders(options: HelmetOptions): string[] {
   const headers: string[] = []
   const response = {

@@ -1,4 +1,4 @@
-// Brotli compression for the large responses that pages render from; cuts them to about a tenth.
+// Brotli compression for the large responses that the web console loads; cuts them to about a tenth.
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 import type { Call } from '../call.js'
@@ -10,7 +10,7 @@ const compress = promisify(brotliCompress)
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
 const COMPRESS_CHARS_MIN = 10_000
 
-/** @returns the handler's result: null if the response has already been sent */
+/** @returns a small body as a plain response; null if the body was compressed and has already been sent */
 export async function compressed(call: Call, body: string): Promise<Answer | null> {
   const headers = ['Vary', 'Accept-Encoding']
   if (body.length < COMPRESS_CHARS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))

@@ -9,18 +9,21 @@ export function send(call: Call, answer: Answer): void {
   sendText(call, answer.status, answer.body, JSON_TYPE, answer.headers)
 }
 
-/** @param body null = no body and no Content-Type @param fixed replaces the API's fixed headers, for pages */
+/**
+ * @param body null = no body and no Content-Type
+ * @param fixedHeaders the headers that never change; HTML pages have their own
+ */
 export function sendText(
   call: Call,
   status: number,
   body: string | Buffer | null,
   type: string,
   headers: readonly string[] | undefined,
-  fixed: readonly string[] = call.app.fixedHeaders,
+  fixedHeaders: readonly string[] = call.app.fixedHeaders,
 ): void {
   const { response } = call
   if (response.headersSent || response.destroyed) return
-  const head = headOf(call, fixed, headers?.includes('Cache-Control') ? null : 'no-cache')
+  const head = headOf(call, fixedHeaders, headers?.includes('Cache-Control') ? null : 'no-cache')
   if (headers !== undefined) head.push(...linkedHeaders(headers, call.app.publicPath))
   if (body !== null)
     head.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
@@ -30,14 +33,14 @@ export function sendText(
   countAnswer(call, status)
 }
 
-/** Headers common to all responses, as a flat name/value list. @param caching null if the caller sets Cache-Control */
+/** Headers common to all responses, as a flat name/value list. @param cacheControl null if the caller sets it itself */
 export function headOf(
   call: Call,
-  fixed = call.app.fixedHeaders,
-  caching: string | null = 'no-cache',
+  fixedHeaders = call.app.fixedHeaders,
+  cacheControl: string | null = 'no-cache',
 ): string[] {
   const { app } = call
-  const head = fixed.slice()
+  const head = fixedHeaders.slice()
   head.push(
     'X-Request-Id',
     call.requestId,
@@ -46,7 +49,7 @@ export function headOf(
     'IPAM-Revision',
     String(call.revision < 0 ? app.store.appliedIndex() : call.revision),
   )
-  if (caching !== null) head.push('Cache-Control', caching)
+  if (cacheControl !== null) head.push('Cache-Control', cacheControl)
   if (call.surface.speaksLanguages)
     head.push('Content-Language', call.language, 'Vary', 'Accept-Language')
   if (call.surface.headers !== undefined) head.push(...call.surface.headers)

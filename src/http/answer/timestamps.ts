@@ -1,5 +1,6 @@
 // Timestamps in responses: YYYY-MM-DDTHH:MM:SSZ, no fractions.
 
+// Caches the latest result, as consecutive calls often format the same second.
 let lastSecond = Number.NaN
 let lastText = ''
 

@@ -9,12 +9,13 @@ import {
 import { timestamp, timestampOrNull } from './timestamps.js'
 
 /** @param context extra data the value depends on @returns undefined to omit the field */
-type ValueOf<Source, Context> = (source: Source, context: Context) => unknown
+type FieldGetter<Source, Context> = (source: Source, context: Context) => unknown
 
 export type ViewFields<Source, Context = undefined> = {
-  readonly [name: string]: readonly [schema: TSchema, value: ValueOf<Source, Context>]
+  readonly [name: string]: readonly [schema: TSchema, value: FieldGetter<Source, Context>]
 }
 
+/** A view without a context takes only the source. The brackets keep the condition from distributing over unions. */
 type ViewArguments<Source, Context> = [Context] extends [undefined]
   ? [source: Source]
   : [source: Source, context: Context]
@@ -43,13 +44,10 @@ export function view<Source, Context = undefined>(
   return { schema, show, text: (...args) => write(show(...args)) }
 }
 
-/**
- * Generates a function that returns an object literal, much as the JSON writer is generated. Looping over the fields
- * would take 25% longer per list item.
- */
+/** Generates a function that returns an object literal. Looping over the fields would take 25% longer per list item. */
 function compileRenderer<Source, Context>(
   fields: ViewFields<Source, Context>,
-): ValueOf<Source, Context> {
+): FieldGetter<Source, Context> {
   const getters = Object.values(fields).map(([, value]) => value)
   const lines = Object.keys(fields).map(
     (name, index) => `${JSON.stringify(name)}: value${index}(source, context)`,

@@ -1,4 +1,5 @@
-// Optional details of addresses and networks, shared by all surfaces.
+// Schemas and parsers for the "facts" of addresses and networks: optional details such as MAC address, location and
+// custom fields. Shared by all APIs.
 import { Type } from '@sinclair/typebox'
 import type {
   AllocationDetails,
@@ -39,11 +40,12 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
 )
 
 /** Drops null values, as there is nothing to delete on creation. */
-export function newCustomFields(given: CustomFieldChanges = {}): CustomFields {
-  const present = Object.entries(given).filter(([, value]) => value !== null)
-  return Object.fromEntries(present) as CustomFields
+export function newCustomFields(fields: CustomFieldChanges = {}): CustomFields {
+  const presentFields = Object.entries(fields).filter(([, value]) => value !== null)
+  return Object.fromEntries(presentFields) as CustomFields
 }
 
+/** Schema of custom fields in responses. */
 export const shownCustomFields = Type.Unsafe<CustomFields>(
   Type.Object({}, { additionalProperties: true, description: 'Values by name.' }),
 )
@@ -71,7 +73,7 @@ export const factInputSchemas = {
   custom_fields: Type.Optional(customFields),
 }
 
-/** Single-line text fields shared by all surfaces: API and history name → ledger name. */
+/** Single-line text fields: the name in the API and the history → the internal name. */
 export const factNames = { device_type: 'deviceType', location: 'location' } as const
 type TextField = keyof typeof factNames
 const textFieldNames = Object.keys(factNames) as readonly TextField[]
@@ -85,21 +87,22 @@ type FactsInput = { readonly [Name in TextField]?: string | null } & {
 /** Returns only the fields present; an empty string becomes null. */
 export function readFacts(body: FactsInput): AllocationFacts {
   const { mac_address, assigned_to, custom_fields } = body
-  const present = textFieldNames.filter(name => body[name] !== undefined)
+  const presentFields = textFieldNames.filter(name => body[name] !== undefined)
   return {
     ...(mac_address === undefined ? {} : { mac: mac_address || null }),
-    ...Object.fromEntries(present.map(name => [factNames[name], body[name] || null])),
+    ...Object.fromEntries(presentFields.map(name => [factNames[name], body[name] || null])),
     ...(assigned_to === undefined ? {} : { owner: assigned_to || null }),
     ...(custom_fields === undefined ? {} : { customFields: custom_fields }),
   }
 }
 
+/** Response schemas of the single-line text fields. */
 export const shownLines = {
   device_type: stringOrNull,
   location: stringOrNull,
 } satisfies { readonly [Name in TextField]: unknown }
 
-/** @param details null if none are set */
+/** The single-line text fields, for a response. @param details null if none are set */
 export function linesOf(details: AllocationDetails | null): {
   readonly [Name in TextField]: string | null
 } {
@@ -108,8 +111,8 @@ export function linesOf(details: AllocationDetails | null): {
 
 /** For a new allocation, where null and absent mean the same. @returns an empty object if nothing is given */
 export function readNewFacts(body: FactsInput): AllocationFacts {
-  const { customFields: given, ...facts } = readFacts(body)
-  const present = Object.entries(facts).filter(([, fact]) => fact !== null)
-  const customFields = given === undefined ? {} : { customFields: newCustomFields(given) }
-  return { ...Object.fromEntries(present), ...customFields }
+  const { customFields: fields, ...facts } = readFacts(body)
+  const presentFields = Object.entries(facts).filter(([, fact]) => fact !== null)
+  const customFields = fields === undefined ? {} : { customFields: newCustomFields(fields) }
+  return { ...Object.fromEntries(presentFields), ...customFields }
 }

@@ -1,12 +1,13 @@
 // Forecasts exhaustion by extrapolating past usage. Pure arithmetic; see docs/forecast.md.
 import { linearRegression } from 'simple-statistics'
 
-/** Days that a forecast looks back on, today included. */
+/** Days of history that a forecast uses, including today. */
 export const FORECAST_DAYS = 90
+/** A forecast needs at least this many data points (allocations), spread over at least `SPAN_DAYS_MIN` days. */
 export const POINTS_MIN = 10
 const SPAN_DAYS_MIN = 7
-const HIGH_POINTS = 50
-const MEDIUM_POINTS = 20
+const HIGH_CONFIDENCE_POINTS = 50
+const MEDIUM_CONFIDENCE_POINTS = 20
 /** A hundred years. */
 const DAYS_MAX = 36_525
 /** Floating-point tolerance, so that 2.0000000000000004 a day counts as 2. */
@@ -55,9 +56,10 @@ export function forecastOf({ days, today, capacity, used }: Series): Forecast | 
   const daysLeft = daysToFull === null || daysToFull > DAYS_MAX ? null : Math.max(0, daysToFull)
   return {
     points,
+    // `+ 0` turns -0 into 0.
     perDay: Math.round(slope * 100) / 100 + 0,
     daysLeft,
-    confidence: confidenceIn(points),
+    confidence: confidenceFor(points),
     recommendation: used >= capacity ? FULL_RECOMMENDATION : recommendationFor(daysLeft, slope),
   }
 }
@@ -80,9 +82,9 @@ function growthPerDay(days: readonly Day[], today: number): number {
   return linearRegression(samples).m
 }
 
-function confidenceIn(points: number): Confidence {
-  if (points >= HIGH_POINTS) return 'high'
-  return points >= MEDIUM_POINTS ? 'medium' : 'low'
+function confidenceFor(points: number): Confidence {
+  if (points >= HIGH_CONFIDENCE_POINTS) return 'high'
+  return points >= MEDIUM_CONFIDENCE_POINTS ? 'medium' : 'low'
 }
 
 const FULL_RECOMMENDATION = 'Nothing is left: expand capacity now'

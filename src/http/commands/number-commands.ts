@@ -1,4 +1,4 @@
-// Builds ledger commands from number pool requests.
+// Builds state machine commands from requests for number pools (VLAN ids, AS numbers, route targets, distinguishers).
 import type { Command, NumberKind, RouteFormat } from '../../ledger/index.js'
 
 type NewNumberPool = {
@@ -30,6 +30,7 @@ type NewNumber = {
   readonly name?: string | null
 }
 
+/** @param pool the pool's name or, in a transaction, a reference to the step that creates it */
 export function allocateNumber<Pool>(pool: Pool, body: NewNumber) {
   return {
     type: 'number.allocate' as const,

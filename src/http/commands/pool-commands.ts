@@ -1,4 +1,4 @@
-// Builds ledger commands from address pool requests, for the pools surface and for transactions.
+// Builds state machine commands from address pool requests, for /api/v1/ip-pools and for transactions.
 import { type Command, type Family, type PlacementStrategy, parseCidr } from '../../ledger/index.js'
 import { ApiError, invalid, quoted } from '../answer/api-error.js'
 import { ttlMs } from '../answer/timestamps.js'
@@ -9,7 +9,7 @@ type NewPool = {
   readonly strategy?: PlacementStrategy
 }
 
-/** @param cidr as returned by `checkedCidr` */
+/** @param cidr a CIDR validated by `checkedCidr` or, in a transaction, a reference to an earlier step */
 export function createPool<CidrOrStep>(body: NewPool, cidr: CidrOrStep) {
   return {
     type: 'pool.create' as const,
@@ -48,6 +48,7 @@ type NewBlock = {
   readonly ttl_hours?: number | null
 }
 
+/** @param pool the pool's name or, in a transaction, a reference to the step that creates it */
 export function allocateBlock<Pool>(pool: Pool, body: NewBlock) {
   return {
     type: 'block.allocate' as const,

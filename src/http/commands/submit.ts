@@ -1,13 +1,15 @@
-// Submits a command and waits for its outcome. Every write goes through here.
+// Submits a command to the ledger (the replicated state machine) and waits for its outcome. Every write goes through
+// here.
 import type { Allocation, Command, Network, Outcome, Result, Vrf } from '../../ledger/index.js'
 import { idempotencyScope, originOf, principalOf } from '../access/caller.js'
 import { Refused } from '../answer/fail.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
 
+/** The outcome of a command that was applied successfully. */
 export type Decided = {
   readonly result: Result
-  /** Headers for the answer: IPAM-Original-Revision on a replay. */
+  /** Response headers: IPAM-Original-Revision if the result was replayed for a repeated Idempotency-Key. */
   readonly headers: string[]
 }
 
@@ -25,10 +27,10 @@ export async function submit(
   const scopeSuffix = part === 0 ? '' : `\npart ${part}`
   const outcome = await submitOnce(call, command, body, scopeSuffix)
   const revision = alternativeRevision(call, command, outcome)
-  if (revision === null) return decidedOrThrow(call, outcome)
+  if (revision === null) return resultOrThrow(call, outcome)
   // Use a different idempotency key: the first one would replay the refusal.
   const retry = { ...command, ifRevision: revision } as Command
-  return decidedOrThrow(
+  return resultOrThrow(
     call,
     await submitOnce(call, retry, body, `${scopeSuffix}\nif-match ${revision}`),
   )
@@ -71,11 +73,11 @@ export async function submitInternal(
     idempotency: null,
     timeoutMs: call.timeoutMs,
   })
-  return decidedOrThrow(call, outcome)
+  return resultOrThrow(call, outcome)
 }
 
 /** @throws Refused */
-function decidedOrThrow(call: Call, outcome: Outcome): Decided {
+function resultOrThrow(call: Call, outcome: Outcome): Decided {
   call.revision = outcome.revision
   const headers =
     outcome.originalRevision === outcome.revision

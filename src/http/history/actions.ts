@@ -1,22 +1,23 @@
-// Each surface's names for actions and entities. A new ledger action does not compile until it is listed here.
+// How each action in the change history is named in the two APIs that show it: /api/v1 (`event`) and /api (`office`). A
+// new action does not compile until it is listed here. An `Image` is an entity's fields as the history stores them.
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { spell } from '../request/ids.js'
 
 type ActionNames = {
-  /** In the office surface's audit log. */
+  /** Its name in the audit log of /api. */
   readonly office: string
-  /** In the office surface's address history; absent if not shown there. */
+  /** Its name in the address history of /api; absent if it is not listed there. */
   readonly addressHistory?: string
 } & (
   | {
-      /** In the core surface's audit log and watch. */
+      /** Its name in the audit log and change stream of /api/v1. */
       readonly event: string
       /** Describes the event in a sentence. @param image the entity after the change, or before it for a deletion */
       readonly details: (image: Image, change: Change) => string
     }
-  /** The core surface does not show this action. */
+  /** /api/v1 does not show this action. */
   | { readonly event?: never }
 )
 
@@ -302,7 +303,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
   'history.pruned': { office: 'PRUNE' },
 }
 
-/** Entity names in the office surface's audit log, which files reservations under their address. */
+/** Entity names in the audit log of /api, which files reservations under their address. */
 export const officeEntities: { readonly [Kind in EntityKind]: string } = {
   cluster: 'cluster',
   vrf: 'vrf',
@@ -332,12 +333,12 @@ function downtimeOf({ seconds }: Image): string {
   return roughDuration(Number(seconds) * 1000)
 }
 
-/** An address, or a CIDR. */
+/** What a reservation covers: an address or a CIDR. */
 export function reservedOf(image: Image): string {
   return String(image.cidr ?? image.ip)
 }
 
-/** 10.0.0.5, 10.0.0.5-10.0.0.9 or 10.0.0.64/26. */
+/** What an allocation covers: 10.0.0.5, 10.0.0.5-10.0.0.9 or 10.0.0.64/26. */
 export function claimOf(image: Image): string {
   if (typeof image.allocated_cidr === 'string') return image.allocated_cidr
   return typeof image.end_ip === 'string' ? `${image.ip}-${image.end_ip}` : String(image.ip)

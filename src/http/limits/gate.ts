@@ -1,4 +1,4 @@
-// Applies all limits of a route, and tells the client how many requests are left.
+// Applies all rate limits of a route, and tells the client how many requests are left.
 import type { Counter } from 'prom-client'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -33,7 +33,10 @@ export class Gate {
     }
   }
 
-  /** Headers show the limit with the fewest requests left. @throws ApiError 429; ClientGone */
+  /**
+   * Counts the request against each limit. Headers show the one with the fewest requests left.
+   * @throws ApiError 429; ClientGone
+   */
   async #consume(call: Call): Promise<void> {
     const waitMaxMs = Math.min(this.waitMs, call.timeoutMs)
     let strictest: LimitStatus | null = null

@@ -1,4 +1,4 @@
-// Queues requests for the next window if it has room for them.
+// Makes a request that exceeds its rate limit wait for the next window, if that window's allowance can cover it.
 import type { HttpClock } from '../ports.js'
 import type { LimitStatus, Windows } from './windows.js'
 
@@ -6,6 +6,7 @@ import type { LimitStatus, Windows } from './windows.js'
 const TIMER_SLACK_MS = 2
 
 type Queue = {
+  /** When the next window starts, in monotonic time. */
   readonly opensMs: number
   readonly waiting: ((status: Promise<LimitStatus>) => void)[]
 }

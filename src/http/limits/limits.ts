@@ -1,4 +1,4 @@
-// Builds each route's rate limits from its surface's rules.
+// Builds each route's rate limits from the rules of its surface (the API that it belongs to).
 import type { Counter } from 'prom-client'
 import type { LimitOptions } from '../options.js'
 import type { HttpClock } from '../ports.js'
@@ -10,14 +10,14 @@ import type { LimitRule } from './rule.js'
 import { Windows } from './windows.js'
 
 export class Limits {
-  readonly #room: WaitingRoom
+  readonly #waitingRoom: WaitingRoom
   readonly #bySurface = new Map<Surface, readonly LimitInForce[]>()
 
   constructor(
     readonly options: LimitOptions,
     readonly dependencies: { readonly clock: HttpClock; readonly limited: Counter<'rule'> },
   ) {
-    this.#room = new WaitingRoom(options.waitersMax)
+    this.#waitingRoom = new WaitingRoom(options.waitersMax)
   }
 
   /** @returns null if the route has no limits @throws Error if it names a limit that its surface does not define */
@@ -32,7 +32,7 @@ export class Limits {
     return new Gate(routeLimits, waitMs)
   }
 
-  /** Limits of unknown paths and methods. @returns null = none */
+  /** The limits for requests that match no route. @returns null if there are none */
   unroutedGateOf(surface: Surface): Gate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || !enabled) return null
@@ -56,7 +56,7 @@ export class Limits {
     const windows = new Windows(rule, this.options.keysMax, clock)
     return {
       rule,
-      queues: new LimitQueues(windows, this.#room, clock),
+      queues: new LimitQueues(windows, this.#waitingRoom, clock),
       refusedCounter: limited.labels({ rule: rule.name }),
     }
   }

@@ -1,4 +1,4 @@
-// Declarative rate limit rules; each surface has a table of them.
+// Declarative rate limit rules; each API has a table of them.
 
 import { clientAddressOf } from '../access/client-address.js'
 import { rateLimitAddress } from '../access/counted-address.js'
@@ -6,7 +6,7 @@ import type { ErrorFields } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
 
-/** The window begins with its first request. */
+/** At most `points` requests per window. A window begins with its first request. */
 export type Allowance = { readonly points: number; readonly windowMs: number }
 
 export type LimitRule = Allowance & {
@@ -20,7 +20,7 @@ export type LimitRule = Allowance & {
   readonly routes: 'all' | 'named' | ((route: Route) => boolean)
   /** 429 at once instead of waiting. */
   readonly refusesAtOnce?: true
-  /** The surface's own message. @param retrySeconds until the next window */
+  /** Replaces the default 429 message. @param retrySeconds time until the next window */
   readonly refusal?: (retrySeconds: number) => RefusalWords
 }
 

@@ -15,12 +15,12 @@ export type LimitStatus = {
 
 export class Windows {
   readonly #limiter: RateLimiterMemory
-  /** Key → last request, oldest first. */
+  /** Key → time of its last request, oldest first. */
   readonly #lastRequestMs = new Map<string, number>()
 
   constructor(
     readonly allowance: Allowance,
-    /** An evicted key starts again at 0. */
+    /** Maximum keys tracked. An evicted key starts again at 0. */
     readonly keysMax: number,
     readonly clock: Pick<HttpClock, 'monotonicMs'>,
   ) {
@@ -38,6 +38,7 @@ export class Windows {
     try {
       return this.#statusOf(true, await this.#limiter.consume(key))
     } catch (rejection) {
+      // The library rejects with a plain result object, not an Error, when the limit is exceeded.
       if (rejection instanceof Error) throw rejection
       return this.#statusOf(false, rejection as RateLimiterRes)
     }

@@ -1,4 +1,4 @@
-// Which changes belong to the history of an address.
+// Filters for querying the change history of an address.
 import type { Call } from '../call.js'
 import { notFound } from '../request/ids.js'
 
@@ -10,7 +10,11 @@ export const changesOfAddress = {
   beforeMs: null,
 } as const
 
-/** Call `awaitRead` first. @param name undefined = the default VRF @throws ApiError 404 */
+/**
+ * A history filter for the named VRF. Call `call.awaitRead()` first.
+ * @param name undefined for the default VRF
+ * @throws ApiError 404
+ */
 export function inVrf({ app }: Call, name: string | undefined): { readonly vrfId?: number } {
   if (name === undefined) return {}
   return { vrfId: (app.store.reads.vrfNamed(name) ?? notFound('VRF', name)).id }

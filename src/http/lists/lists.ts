@@ -29,7 +29,7 @@ export function pageParameters(limitMax: number) {
   }
 }
 
-type Source<T> = {
+type PageSource<T> = {
   /** Synchronous, in id order. */
   page(page: { afterId: number; limit: number }): readonly T[]
   idOf(item: T): number
@@ -37,25 +37,25 @@ type Source<T> = {
   render(item: T): string | null
 }
 
-export type ListSource<T> = Source<T> & {
+export type ListSource<T> = PageSource<T> & {
   scan(signal: AbortSignal): AsyncIterable<readonly T[]>
 }
 
-/** A list inside an object, whose other fields may contain its length. */
-export type InnerListSource<T> = Source<T> & {
+/** A list nested in a JSON object, whose other fields may contain its length. */
+export type InnerListSource<T> = PageSource<T> & {
   /** Length of the whole list. */
   count(): number
   scan(signal: AbortSignal): AsyncIterable<CountedSlice<T>>
-  /** JSON of the object up to the `[` of its list, the last field. */
+  /** The object's JSON up to and including the `[` of its list, which is the last field. */
   head(total: number): string
 }
 
-type Paging = { readonly limit?: number; readonly cursor?: string }
+type PagingQuery = { readonly limit?: number; readonly cursor?: string }
 
-/** Answers with a page, or streams the whole list. The caller has awaited the read level. */
+/** Returns a page, or streams the whole list and returns null. Call `call.awaitRead()` first. */
 export async function answerList<T>(
   call: Call,
-  query: Paging,
+  query: PagingQuery,
   source: ListSource<T>,
 ): Promise<Answer | null> {
   if (query.limit !== undefined || query.cursor !== undefined)
@@ -63,7 +63,7 @@ export async function answerList<T>(
   const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
   if (firstItems.length <= SHORT_LIST_MAX)
     return { status: 200, body: `[${listedText(firstItems, source)}]` }
-  await stream(call, signal => listText(source, signal), [])
+  await stream(call, signal => listChunks(source, signal), [])
   return null
 }
 
@@ -73,7 +73,7 @@ export async function answerList<T>(
  */
 export async function answerInnerList<T>(
   call: Call,
-  query: Paging,
+  query: PagingQuery,
   source: InnerListSource<T>,
   headers: readonly string[],
 ): Promise<Answer | null> {
@@ -83,19 +83,19 @@ export async function answerInnerList<T>(
   const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
   if (firstItems.length <= SHORT_LIST_MAX)
     return { status: 200, body: wrap(listedText(firstItems, source)), headers }
-  await stream(call, signal => innerListText(source, signal), headers)
+  await stream(call, signal => innerListChunks(source, signal), headers)
   return null
 }
 
 /** For lists that are always paginated. */
-export function answerPage<T>(call: Call, query: Paging, source: Source<T>): Answer {
+export function answerPage<T>(call: Call, query: PagingQuery, source: PageSource<T>): Answer {
   return pageAnswer(call, query, source, body => `[${body}]`)
 }
 
 function pageAnswer<T>(
   call: Call,
-  query: Paging,
-  source: Source<T>,
+  query: PagingQuery,
+  source: PageSource<T>,
   wrap: (body: string) => string,
   extraHeaders: readonly string[] = [],
 ): Answer {
@@ -135,7 +135,8 @@ export function nextUrl(call: Call, cursor: string, limit: number): string {
   return `${path}?${parameters}`
 }
 
-export function listedText<T>(items: readonly T[], source: Source<T>): string {
+/** The items as comma-separated JSON, without the brackets. */
+export function listedText<T>(items: readonly T[], source: PageSource<T>): string {
   let text = ''
   for (const item of items) {
     const element = source.render(item)
@@ -148,7 +149,7 @@ export async function* rowsOf<T>(slices: AsyncIterable<CountedSlice<T>>) {
   for await (const { rows } of slices) yield rows
 }
 
-async function* listText<T>(source: ListSource<T>, signal: AbortSignal) {
+async function* listChunks<T>(source: ListSource<T>, signal: AbortSignal) {
   let separator = '['
   for await (const items of source.scan(signal)) {
     const text = listedText(items, source)
@@ -159,15 +160,15 @@ async function* listText<T>(source: ListSource<T>, signal: AbortSignal) {
   yield separator === '[' ? '[]' : ']'
 }
 
-async function* innerListText<T>(source: InnerListSource<T>, signal: AbortSignal) {
-  let isOpen = false
+async function* innerListChunks<T>(source: InnerListSource<T>, signal: AbortSignal) {
+  let isHeadSent = false
   for await (const { total, rows } of source.scan(signal)) {
     const text = listedText(rows, source)
     if (text === '') continue
-    yield (isOpen ? ',' : source.head(total)) + text
-    isOpen = true
+    yield (isHeadSent ? ',' : source.head(total)) + text
+    isHeadSent = true
   }
-  yield isOpen ? ']}' : `${source.head(0)}]}`
+  yield isHeadSent ? ']}' : `${source.head(0)}]}`
 }
 
 const JSON_TYPE = 'application/json; charset=utf-8'

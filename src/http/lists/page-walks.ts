@@ -1,12 +1,13 @@
 // Stable page-number pagination over a changing list: each page continues after the last row this client received, so
-// no row is skipped or repeated.
+// no row is skipped or repeated. It works on the JSON that the route's handler returns, calling the handler again if
+// rows have shifted. /api and /ipam name their pagination fields differently, so both spellings are handled.
 import { parse, stringify } from 'lossless-json'
 import { clientAddressOf } from '../access/client-address.js'
 import type { Call } from '../call.js'
 import type { Query } from '../request/query.js'
 import type { Answer } from '../route.js'
 
-type Handle = (query: Query) => Promise<Answer | null> | Answer | null
+type PageHandler = (query: Query) => Promise<Answer | null> | Answer | null
 type Row = { readonly [field: string]: unknown }
 type Body = { readonly [field: string]: unknown }
 type Page = { readonly body: Body; readonly listField: string; readonly rows: readonly Row[] }
@@ -17,22 +18,23 @@ type SentPage = {
   readonly end: number | null
   /** The revision it was read at; null if the page was adjusted to follow the previous one. */
   readonly revision: number | null
+  /** When this cache entry expires. */
   readonly untilMs: number
 }
-type PageRequest = { readonly query: Query; readonly page: number; readonly handle: Handle }
+type PageRequest = { readonly query: Query; readonly page: number; readonly handle: PageHandler }
 
 /** After this long, paging falls back to plain offsets. */
 const CACHE_TTL_MS = 15 * 60_000
 const CACHE_CHARS_MAX = 16_000_000
-/** Search radii, in rows, for finding the last row shown around its old position; tried in order. */
+/** How many rows around its old position to search for the last row sent; tried in order. */
 const SEARCH_RADII = [50, 1000]
 
 export class PageWalks {
   /** Key: client, query and page. */
   readonly #sentPages = new Map<string, SentPage>()
-  #chars = 0
+  #cachedChars = 0
 
-  async answer(call: Call, query: Query, handle: Handle): Promise<Answer | null> {
+  async answer(call: Call, query: Query, handle: PageHandler): Promise<Answer | null> {
     const answer = await handle(query)
     if (answer?.status !== 200 || answer.body === null) return answer
     const page = Number(query.page ?? 1)
@@ -50,15 +52,15 @@ export class PageWalks {
   #remember(key: string, sentPage: SentPage): void {
     this.#evict(key)
     this.#sentPages.set(key, sentPage)
-    this.#chars += sentPage.text.length
+    this.#cachedChars += sentPage.text.length
     for (const oldest of this.#sentPages.keys()) {
-      if (this.#chars <= CACHE_CHARS_MAX) return
+      if (this.#cachedChars <= CACHE_CHARS_MAX) return
       this.#evict(oldest)
     }
   }
 
   #evict(key: string): void {
-    this.#chars -= this.#sentPages.get(key)?.text.length ?? 0
+    this.#cachedChars -= this.#sentPages.get(key)?.text.length ?? 0
     this.#sentPages.delete(key)
   }
 }
@@ -82,13 +84,13 @@ async function continueAfter(
   const byOffset = { body: offsetBody, sent: { text: offsetBody, end: null, revision: null } }
   const [previousPage, page] = [parsePage(previous.text), parsePage(offsetBody)]
   if (previousPage === null || page === null || previousPage.rows.length === 0) return byOffset
-  const size = sizeOf(page)
+  const size = pageSizeOf(page)
   const end = previous.end ?? (request.page - 2) * size + previousPage.rows.length
   const from = await offsetAfter(previousPage.rows.map(idOf), end, { request, page })
   if (from === null) return byOffset
   const rows = await rowsAt(from, size + 1, { request, page })
   const pageRows = rows.slice(0, size)
-  const body = textOf(page, pageRows, { request, hasMore: rows.length > size })
+  const body = pageJson(page, pageRows, { request, hasMore: rows.length > size })
   const sent =
     pageRows.length === 0
       ? { text: previous.text, end }
@@ -99,8 +101,8 @@ async function continueAfter(
 type ListContext = { readonly request: PageRequest; readonly page: Page }
 
 /**
- * Finds the offset just after the rows already shown.
- * @param end the offset at which they ended when they were sent
+ * Finds the current offset just after the rows already sent.
+ * @param end the offset at which those rows ended when they were sent
  * @returns null if none of them is found nearby
  */
 async function offsetAfter(
@@ -121,17 +123,17 @@ async function offsetAfter(
   return offset
 }
 
-/** @param first rows to skip */
+/** Reads `count` rows from offset `first`. Handlers only serve whole pages, so this may take two. */
 async function rowsAt(
   first: number,
   count: number,
   { request, page }: ListContext,
 ): Promise<readonly Row[]> {
-  const sizeName = 'page_size' in (page.body.pagination as Body) ? 'page_size' : 'size'
+  const sizeField = 'page_size' in (page.body.pagination as Body) ? 'page_size' : 'size'
   const firstPage = Math.floor(first / count) + 1
   const skip = first - (firstPage - 1) * count
   const rowsOf = async (pageNumber: number) => {
-    const answer = await request.handle({ ...request.query, page: pageNumber, [sizeName]: count })
+    const answer = await request.handle({ ...request.query, page: pageNumber, [sizeField]: count })
     return parsePage(answer?.body ?? '{}')?.rows ?? []
   }
   const rows = await rowsOf(firstPage)
@@ -147,13 +149,13 @@ function parsePage(text: string): Page | null {
     : { body, listField, rows: body[listField] as readonly Row[] }
 }
 
-function sizeOf({ body }: Page): number {
+function pageSizeOf({ body }: Page): number {
   const { size, page_size = size } = body.pagination as Body
   return Number(String(page_size))
 }
 
-/** `total_pages` must lead clients to the last row and no further. */
-function textOf(
+/** Renders the page, adjusting its page count so that clients continue to the last row and no further. */
+function pageJson(
   { body, listField }: Page,
   rows: readonly Row[],
   { request, hasMore }: { readonly request: PageRequest; readonly hasMore: boolean },
@@ -170,7 +172,7 @@ function textOf(
 const FOREIGN_KEY = /^(?:user|resource|subnet)_id$/
 const ID_FIELD = /^(?:end_ip_address|ip_address|attempt_number|.+_id)$/
 
-/** A row identity that survives changes to its content. Free addresses have no id. */
+/** A row identity that survives changes to its content. Addresses are identified by IP, as free ones have no id. */
 function idOf(row: Row): string {
   const isAddress = 'subnet_id' in row && 'ip_address' in row && 'mac_address' in row
   if ('id' in row && !isAddress) return String(row.id)

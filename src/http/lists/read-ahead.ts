@@ -11,7 +11,7 @@ type Chunk = string | Uint8Array
 type Chunks = AsyncIterable<Chunk>
 
 export type ReadAheadOptions = {
-  /** After this time the rest goes to a file. */
+  /** After this long, the rest of the list is written to a file in `directory`. */
   readonly aheadAfterMs: number
   readonly directory: string
 }
@@ -39,15 +39,15 @@ export async function* readAhead(
 
 class ReadAhead {
   readonly #options: ReadAheadOptions
-  #next: Chunk | null = null
+  #pendingChunk: Chunk | null = null
   #file: FileHandle | null = null
   #bytesWritten = 0
   #bytesRead = 0
   #usesFile = false
   /** The consumer has stopped reading. */
   #isClosed = false
-  #fillState: 'under way' | 'done' | { readonly error: unknown } = 'under way'
-  #changed: Deferred<void> = deferred<void>()
+  #fillState: 'running' | 'done' | { readonly error: unknown } = 'running'
+  #stateChanged: Deferred<void> = deferred<void>()
 
   constructor(options: ReadAheadOptions) {
     this.#options = options
@@ -61,7 +61,7 @@ class ReadAhead {
   end(): void {
     this.#isClosed = true
     this.#notify()
-    if (this.#fillState !== 'under way') void this.#file?.close()
+    if (this.#fillState !== 'running') void this.#file?.close()
   }
 
   fill(chunks: Chunks): void {
@@ -82,24 +82,25 @@ class ReadAhead {
 
   async *read(): AsyncGenerator<Chunk, void, void> {
     for (;;) {
-      const chunk = this.#next
+      const chunk = this.#pendingChunk
       if (chunk !== null) {
-        this.#next = null
+        this.#pendingChunk = null
         this.#notify()
         yield chunk
       } else if (this.#bytesRead < this.#bytesWritten) yield await this.#readFile()
       else if (this.#fillState === 'done') return
-      else if (this.#fillState !== 'under way') throw this.#fillState.error
-      else await this.#changed.promise
+      else if (this.#fillState !== 'running') throw this.#fillState.error
+      else await this.#stateChanged.promise
     }
   }
 
   async #fill(chunks: Chunks): Promise<void> {
     for await (const chunk of chunks) {
-      while (this.#next !== null && !this.#usesFile && !this.#isClosed) await this.#changed.promise
+      while (this.#pendingChunk !== null && !this.#usesFile && !this.#isClosed)
+        await this.#stateChanged.promise
       if (this.#isClosed) return
       if (this.#usesFile) await this.#writeFile(chunk)
-      else this.#next = chunk
+      else this.#pendingChunk = chunk
       this.#notify()
     }
   }
@@ -127,8 +128,8 @@ class ReadAhead {
   }
 
   #notify(): void {
-    this.#changed.resolve()
-    this.#changed = deferred<void>()
+    this.#stateChanged.resolve()
+    this.#stateChanged = deferred<void>()
   }
 }
 

@@ -26,6 +26,7 @@ const contentTypes: { readonly [extension: string]: string } = {
 /** These formats are already compressed, so Brotli gains nothing. */
 const compressedExtensions: ReadonlySet<string> = new Set(['.png', '.woff2'])
 
+/** `plain` is the uncompressed content. */
 type File = { readonly type: string; readonly plain: Buffer; readonly brotli: Buffer | null }
 
 /** Loaded on first request and cached; a few hundred kilobytes in total. */
@@ -63,11 +64,13 @@ export const consoleRoutes: readonly Route[] = [
 async function sendPage(call: Call): Promise<void> {
   const { plain } = await fileNamed(INDEX_PAGE)
   const { publicPath, fixedPageHeaders } = call.app
-  const html = plain.toString().replace('<base href="/ui/"', `<base href="${publicPath}/ui/"`)
+  const html = uncompressed
+    .toString()
+    .replace('<base href="/ui/"', `<base href="${publicPath}/ui/"`)
   sendText(call, 200, html, HTML, ['Cache-Control', 'no-store'], fixedPageHeaders)
 }
 
-/** Cached for ever, as names contain a hash of the content. */
+/** Browsers may cache assets forever, as their names contain a hash of the content. */
 async function sendFile(call: Call, name: string): Promise<void> {
   const { type, plain, brotli } = await fileNamed(name)
   const headers = ['Cache-Control', 'public, max-age=31536000, immutable']

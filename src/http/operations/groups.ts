@@ -1,4 +1,4 @@
-// The documentation's endpoint groups in reading order, and an introduction to the surfaces.
+// The documentation's endpoint groups in reading order, and an introduction to the server's APIs ("surfaces").
 import type { Surface, TagNote } from '../surface.js'
 
 export const groups: readonly string[] = [
@@ -54,10 +54,10 @@ All three show the same data. Sign in to the console (\`/ui/\`) first; then the 
 
 Every answer carries IPAM-Revision (the log index at which it was decided), IPAM-Node and IPAM-Leader.`
 
-const SURFACE = /^\/(?:api\/v1|api|ipam)(?=\/)/
+const BASE_PATH = /^\/(?:api\/v1|api|ipam)(?=\/)/
 
 /**
- * Describes each group by its base path and its surface's note.
+ * Describes each group by its base path, plus the description that its API gives it.
  * @param order groups not listed here follow in route order
  */
 export function groupNotes(surfaces: readonly Surface[], order: readonly string[]): TagNote[] {
@@ -65,7 +65,7 @@ export function groupNotes(surfaces: readonly Surface[], order: readonly string[
   const routes = surfaces.flatMap(surface => surface.routes)
   const tags = routes.map(({ tag }) => tag)
   return [...new Set([...order, ...tags])].map(name => {
-    const [surface] = SURFACE.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
+    const [surface] = BASE_PATH.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
     const text = notes.find(note => note.name === name)?.description
     const basePath = surface === undefined ? [] : [`\`${surface}\``]
     return { name, description: [...basePath, ...(text === undefined ? [] : [text])].join('. ') }

@@ -1,4 +1,4 @@
-// The OpenAPI 3.1 document, made of the same route tables and schemas that requests are checked against.
+// The OpenAPI 3.1 document, built from the same route tables and schemas that requests are validated against.
 import type { TSchema } from '@sinclair/typebox'
 import { publicPathOf } from '../answer/public-path.js'
 import { queryOf } from '../endpoint.js'
@@ -54,12 +54,12 @@ const bearer = {
     'An access token from POST /api/auth/login, or a permanent token (`ipam_…`) from POST /api/auth/permanent-tokens. Each operation lists the permissions the user needs (GET /api/users/{id}/permissions).',
 }
 
-/** `description`: Markdown. */
+/** The document's introduction; `description` is Markdown. */
 export type DocumentInfo = {
   readonly title: string
   readonly version: string
   readonly description: string
-  /** In reading order. */
+  /** Names of the endpoint groups, in reading order. */
   readonly groups: readonly string[]
 }
 
@@ -85,7 +85,7 @@ export function openApiDocument(
   const schemas = document.components.schemas
   const examples = new Examples(surfaces, uuid)
   const allRoutes = surfaces.flatMap(surface => surface.routes.map(route => ({ surface, route })))
-  // Lists first, then their items, then actions on them.
+  // Shorter paths first: collections, then their items, then actions on an item.
   allRoutes.sort((left, right) => depthOf(left.route) - depthOf(right.route))
   for (const { surface, route } of allRoutes) {
     const path = route.paths[0].replace(/:(\w+)/g, '{$1}')
@@ -131,8 +131,10 @@ class Examples {
 
 function securityOf(route: Route, surface: Surface, auth: HttpOptions['auth']) {
   if (route.permission === 'open') return []
-  const needed = [{ bearer: [`ipam:${route.permission}`] }]
-  return auth === 'required' || surface.signIn === 'always' ? needed : [...needed, {}]
+  const bearerRequirement = [{ bearer: [`ipam:${route.permission}`] }]
+  return auth === 'required' || surface.signIn === 'always'
+    ? bearerRequirement
+    : [...bearerRequirement, {}]
 }
 
 function operationOf(
@@ -152,7 +154,7 @@ function operationOf(
     content: { 'application/json': { schema: schemaOrReference(surface.errorSchema, schemas) } },
   }
   for (const status of errorStatuses(route, surface)) responses[status] ??= error
-  if (isEntity(route))
+  if (supportsIfNoneMatch(route))
     responses['304'] = { description: 'Unchanged since the ETag in If-None-Match.' }
   return {
     operationId: route.id,
@@ -200,19 +202,19 @@ function responseOf(note: AnswerNote, schemas: Schemas): OpenApiResponse {
   return Object.keys(content).length === 0 ? { description } : { description, content }
 }
 
-/** A GET of one entity, which has an ETag. */
-function isEntity(route: Route): boolean {
+/** True for a GET of a single entity with an ETag. */
+function supportsIfNoneMatch(route: Route): boolean {
   if (route.method !== 'GET' || route.reads !== true) return false
   return route.tagged ?? route.paths[0].endsWith('/:id')
 }
 
 function errorStatuses(route: Route, { statuses, limits }: Surface): number[] {
   if (route.permission === 'open' && route.body === null) return [500]
-  const write = route.method === 'GET' ? [] : [409, 413, 415, 422]
+  const writeStatuses = route.method === 'GET' ? [] : [409, 413, 415, 422]
   const conditional = route.conditional === true ? [412] : []
   const invalid = statuses.invalid ?? 400
   const limited = limits === undefined || route.unlimited === true ? [] : [429]
-  return [400, invalid, 401, 403, 404, ...write, ...conditional, ...limited, 500, 503]
+  return [400, invalid, 401, 403, 404, ...writeStatuses, ...conditional, ...limited, 500, 503]
 }
 
 function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenApiParameter[] {
@@ -242,7 +244,8 @@ function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenA
       maxLength: 255,
     })
   if (route.conditional) header('If-Match', 'Only if the entity still has this ETag.')
-  if (isEntity(route)) header('If-None-Match', 'Only if the entity no longer has this ETag.')
+  if (supportsIfNoneMatch(route))
+    header('If-None-Match', 'Only if the entity no longer has this ETag.')
   return parameters
 }
 
@@ -251,6 +254,7 @@ function schemaOrReference(schema: TSchema, schemas: Schemas): Json {
   const title = schema.title
   if (title === undefined) return toJsonSchema(schema, schemas)
   if (!(title in schemas)) {
+    // The placeholder stops the recursion if the schema refers to itself.
     schemas[title] = {}
     schemas[title] = toJsonSchema(schema, schemas)
   }
@@ -260,6 +264,7 @@ function schemaOrReference(schema: TSchema, schemas: Schemas): Json {
 function toJsonSchema(schema: TSchema, schemas: Schemas): Json {
   const json: Json = {}
   for (const [key, value] of Object.entries(schema)) {
+    // These keywords are not standard JSON Schema.
     if (key === 'nullable' || key === ERROR_CLAUSE || key === FILTERS) continue
     if (key === 'properties')
       json[key] = Object.fromEntries(

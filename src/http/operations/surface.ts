@@ -1,4 +1,5 @@
-// Probes, metrics, version and documentation. Also answers unknown paths.
+// The routes that belong to no API: probes, metrics, version, documentation and the web console. Also handles unknown
+// paths.
 import type { HttpOptions } from '../options.js'
 import type { Surface } from '../surface.js'
 import { coreSurface } from '../surfaces/core/surface.js'
@@ -6,7 +7,7 @@ import { consoleRoutes } from './console.js'
 import { documentationRoutes } from './documentation.js'
 import { probeRoutes } from './probes.js'
 
-/** @param documented the surfaces in the OpenAPI document */
+/** @param documented the APIs to describe in the OpenAPI document */
 export function operationsSurface(
   documented: readonly Surface[],
   version: string,

@@ -1,4 +1,4 @@
-// Refusals about allocations and their addresses.
+// Status and messages for each refusal (rejected command) about allocations and their addresses.
 import { wholeSeconds } from '../answer/timestamps.js'
 import {
   counted,
@@ -20,6 +20,7 @@ export const allocationRefusals = {
       `Allocation ${spell.allocation(id)} has already ${status === 'released' ? 'been released' : 'expired'}.`,
     chinese: '该分配已结束',
   },
+  // A release asked to skip the hold, the waiting period before an address can be reused.
   'hold-due': {
     status: 409,
     english: ({ id, hours }, spell) =>
@@ -33,6 +34,7 @@ export const allocationRefusals = {
     chinese: '租期已过，请指定新的期限',
     fields: ({ until }) => ({ expired_at: wholeSeconds(until) }),
   },
+  // The pool hands out the address that has been free the longest, so the release cannot be undone.
   'allocation-rests': {
     status: 409,
     english: ({ id, pool }, spell) =>

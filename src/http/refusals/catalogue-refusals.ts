@@ -1,4 +1,4 @@
-// Refusals about the catalogue of tags and custom fields.
+// Status and messages for each refusal (rejected command) about tag and custom field definitions.
 import type { Refusals } from './refusal-table.js'
 
 export const catalogueRefusals = {

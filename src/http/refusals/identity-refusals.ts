@@ -1,4 +1,4 @@
-// Refusals about users and tokens.
+// Status and messages for each refusal (rejected command) about users and tokens.
 import type { Refusals } from './refusal-table.js'
 
 export const identityRefusals = {

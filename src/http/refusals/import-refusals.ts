@@ -1,8 +1,8 @@
-// Refusals about imports.
+// Status and messages for each refusal (rejected command) about file imports.
 import type { ImportState } from '../../ledger/index.js'
 import type { Refusals } from './refusal-table.js'
 
-const states: { readonly [State in ImportState]: string } = {
+const statePhrases: { readonly [State in ImportState]: string } = {
   filling: 'is still being read',
   planned: 'has not been applied yet',
   applying: 'is being applied',
@@ -20,7 +20,7 @@ export const importRefusals = {
   },
   'import-state': {
     status: 409,
-    english: ({ uid, state }) => `Import ${uid} ${states[state]}.`,
+    english: ({ uid, state }) => `Import ${uid} ${statePhrases[state]}.`,
     chinese: '该导入当前状态不允许此操作',
     fields: ({ state }) => ({ state }),
   },

@@ -1,4 +1,4 @@
-// Refusals about the members of the cluster.
+// Status and messages for each refusal (rejected command) about cluster membership.
 import type { Refusals } from './refusal-table.js'
 
 export const memberRefusals = {

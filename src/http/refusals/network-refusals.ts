@@ -1,4 +1,4 @@
-// Refusals about VRFs and networks.
+// Status and messages for each refusal (rejected command) about VRFs and networks.
 import type { Refusal } from '../../ledger/index.js'
 import { counted, holderFields, holderText, type Refusals } from './refusal-table.js'
 
@@ -45,7 +45,7 @@ export const networkRefusals = {
   'network-in-use': {
     status: 409,
     english: (refusal, spell) =>
-      `Network ${spell.network(refusal.id)} has ${claimsText(refusal)}; release them first.`,
+      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; release them first.`,
     chinese: '网段中仍有已分配或保留的IP地址',
     fields: ({ allocations, reservations }) => ({
       allocations,
@@ -72,6 +72,7 @@ export const networkRefusals = {
     chinese: '已有的分配与该网段冲突',
     fields: ({ allocationId }, spell) => ({ allocation_id: spell.allocation(allocationId) }),
   },
+  // `facet` is the role that pins the network in place: pool or region.
   'network-fixed': {
     status: 409,
     english: ({ id, cidr, facet }, spell) =>
@@ -100,7 +101,7 @@ export const networkRefusals = {
   },
 } satisfies Refusals
 
-function claimsText({
+function usageText({
   allocations,
   reservations = 0,
 }: Extract<Refusal, { code: 'network-in-use' }>): string {

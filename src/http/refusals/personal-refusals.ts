@@ -1,4 +1,5 @@
-// Refusals about a user's own items. The "not found" messages use the ipam surface's wording.
+// Status and messages for each refusal (rejected command) about items that belong to one user, such as saved filters
+// and webhooks. The "not found" messages use the wording of the /ipam API.
 import type { ResourceType } from '../../ledger/index.js'
 import type { IdSpelling, OtherNoun, Refusals } from './refusal-table.js'
 

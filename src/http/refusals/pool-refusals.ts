@@ -1,4 +1,5 @@
-// Refusals about address and number pools. Messages start with the pools surface's wording, followed by details.
+// Status and messages for each refusal (rejected command) about address and number pools. Messages start with the
+// wording that clients of the pool API expect, followed by details.
 import type { PoolKind } from '../../ledger/index.js'
 import { counted, type Refusals } from './refusal-table.js'
 

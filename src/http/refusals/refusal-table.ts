@@ -1,9 +1,10 @@
-// Types and helpers for the refusal table, which gives each refusal a status, messages and machine-readable fields.
+// Types and helpers for the refusal table. A refusal is the state machine's reason for rejecting a command; the table
+// gives each one an HTTP status, messages and machine-readable fields.
 import type { ClaimHolder, PoolKind, Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 
-/** How a surface writes ids. */
+/** How an API formats ids, e.g. `net-12` or `12`. */
 export type IdSpelling = {
   vrf(id: number): string
   network(id: number): string | number
@@ -12,7 +13,7 @@ export type IdSpelling = {
   other(noun: OtherNoun, id: number): string | number
 }
 
-/** Entity types that only some surfaces have. */
+/** Entity types that only some APIs have. */
 export type OtherNoun =
   | 'user'
   | 'tag'
@@ -24,7 +25,7 @@ type RefusalEntry<Specific extends Refusal> = {
   readonly status: number
   /** Full sentences that name the value. */
   readonly english: (refusal: Specific, spell: IdSpelling) => string
-  /** Without values, which are in the fields. */
+  /** The Chinese message. It names no values; those are in `fields`. */
   readonly chinese: string
   /** Extra machine-readable fields. */
   readonly fields?: (refusal: Specific, spell: IdSpelling) => ErrorFields
@@ -39,6 +40,7 @@ export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 
+/** Describes what occupies an address, for an error message. */
 export function holderText(holder: ClaimHolder, spell: IdSpelling): string {
   const until = holder.until === null ? '' : ` until ${wholeSeconds(holder.until)}`
   const name = holder.hostname === null ? '' : ` (${holder.hostname})`

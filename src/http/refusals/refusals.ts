@@ -1,4 +1,5 @@
-// Every ledger refusal. A new code does not compile until it is listed here or in one of the per-topic tables.
+// HTTP status and messages for every refusal: a reason why the state machine rejects a command. A new code does not
+// compile until it is listed here or in one of the per-topic tables.
 import type { Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
@@ -71,7 +72,7 @@ export const refusals: RefusalTable = {
   ...memberRefusals,
 }
 
-/** Statuses of a surface that differ from the table. */
+/** Statuses that an API uses instead of those in the table. */
 export type StatusOverrides = { readonly [Code in Refusal['code']]?: number }
 
 /** A bulk operation takes the status of its refused step. */

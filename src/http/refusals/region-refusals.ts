@@ -1,4 +1,5 @@
-// Refusals about countries, regions and hosts. The "not found" messages start with the ipam surface's wording.
+// Status and messages for each refusal (rejected command) about countries, regions and hosts. A region is a network
+// 10.X.Y.0/24, and each country owns a range of X. The "not found" messages start with the wording of the /ipam API.
 import type { Refusals } from './refusal-table.js'
 
 export const regionRefusals = {

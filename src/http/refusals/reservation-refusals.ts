@@ -1,4 +1,4 @@
-// Refusals about reservations.
+// Status and messages for each refusal (rejected command) about reservations.
 import { holderFields, holderText, type Refusals } from './refusal-table.js'
 
 export const reservationRefusals = {

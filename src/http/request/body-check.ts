@@ -10,7 +10,7 @@ export class BodyCheck {
   /** Allows an empty update, for when every field was dropped. */
   readonly #checkAllowingEmpty: Check
 
-  /** @param shown null if the resource has no GET representation */
+  /** @param shown reads the resource as GET returns it; null if it has no GET representation */
   constructor(
     readonly schema: TSchema,
     readonly shown: Shown | null,
@@ -26,7 +26,7 @@ export class BodyCheck {
       return body
     } catch (error) {
       const cleaned = withoutNulls(this.schema, body)
-      const stripped = await this.#withoutSentBack(call, cleaned)
+      const stripped = await this.#withoutEchoedFields(call, cleaned)
       if (stripped !== null) {
         this.#checkAllowingEmpty(stripped.changed)
         return stripped.remaining
@@ -37,7 +37,7 @@ export class BodyCheck {
     }
   }
 
-  async #withoutSentBack(call: Call, body: unknown) {
+  async #withoutEchoedFields(call: Call, body: unknown) {
     if (this.shown === null || !isObject(body)) return null
     const invalidFields = wrongFields(this.schema, body)
     return withoutSentBack(call, body, invalidFields, this.shown, this.schema)
@@ -51,7 +51,7 @@ function isObject(value: unknown): value is JsonObject {
 }
 
 /**
- * Drops empty filters, and nulls in optional fields that are not nullable.
+ * Drops nulls in optional fields that are not nullable, and empty strings if the schema is marked as a set of filters.
  * @returns the same object if nothing was dropped
  */
 export function withoutNulls(schema: TSchema, value: unknown): unknown {

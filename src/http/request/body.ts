@@ -1,4 +1,4 @@
-// Reads a request's JSON body, of limited size and declared as JSON.
+// Reads a request's JSON body, checking its size and Content-Type.
 import { isUtf8 } from 'node:buffer'
 import type { IncomingMessage } from 'node:http'
 import { ApiError } from '../answer/api-error.js'
@@ -43,8 +43,8 @@ function checkType(request: IncomingMessage): void {
 const jsonTypes: ReadonlySet<string> = new Set(['application/json', 'application/merge-patch+json'])
 
 function isJsonType(type: string): boolean {
-  const [essence, ...parameters] = type.toLowerCase().split(';')
-  if (!jsonTypes.has(essence?.trim() ?? '')) return false
+  const [mediaType, ...parameters] = type.toLowerCase().split(';')
+  if (!jsonTypes.has(mediaType?.trim() ?? '')) return false
   return parameters.every(parameter => {
     const [name, value] = parameter.split('=')
     if (name?.trim() !== 'charset') return true

@@ -10,28 +10,30 @@ const TIME_OF_DAY = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2}
 const QUERY_TIME_OF_DAY = TIME_OF_DAY.replace('[+-]', '[+ -]')
 /** A time without a fraction covers the whole second. */
 const SECOND_MS = 1000
-const DAY_CLAUSE = 'it must be a day like 2024-01-31'
-const END_CLAUSE = 'it must be a time like 2026-12-31T23:59:59Z'
-const TIME_CLAUSE = 'it must be a day like 2024-01-31 or a time like 2024-01-31T23:59:59Z'
+const INVALID_DAY = 'it must be a day like 2024-01-31'
+const INVALID_EXPIRY = 'it must be a time like 2026-12-31T23:59:59Z'
+const INVALID_DAY_OR_TIME = 'it must be a day like 2024-01-31 or a time like 2024-01-31T23:59:59Z'
 
 export const dayText = Type.String({
   pattern: `^${DAY}$`,
-  [ERROR_CLAUSE]: DAY_CLAUSE,
+  [ERROR_CLAUSE]: INVALID_DAY,
   description: 'A date (UTC), inclusive.',
   examples: ['2024-01-31'],
 })
 
+/** Schema of a filter that takes a date or a time. */
 export const momentText = Type.String({
   pattern: `^${DAY}(?:${QUERY_TIME_OF_DAY})?$`,
-  [ERROR_CLAUSE]: TIME_CLAUSE,
+  [ERROR_CLAUSE]: INVALID_DAY_OR_TIME,
   description: 'A date (UTC) or time, inclusive.',
   examples: ['2024-01-31', '2024-01-31T23:59:59Z'],
 })
 
+/** Schema of an expiry time. */
 export const endText = (description: string) =>
   Type.String({
     pattern: `^${DAY}${TIME_OF_DAY}$`,
-    [ERROR_CLAUSE]: END_CLAUSE,
+    [ERROR_CLAUSE]: INVALID_EXPIRY,
     nullable: true,
     description,
     examples: ['2026-12-31T23:59:59Z'],
@@ -41,28 +43,29 @@ const TIME_MS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999)
 
 /** @throws ApiError 400 if the time is invalid or not in the future */
 export function parseFutureTime(field: string, text: string, nowMs: number): number {
-  midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), END_CLAUSE)
+  midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), INVALID_EXPIRY)
   const timeMs = Date.parse(text)
-  if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, END_CLAUSE)
+  if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, INVALID_EXPIRY)
   if (timeMs <= nowMs) throw invalid(field, text, 'it must be in the future')
   return timeMs
 }
 
 /** @returns days since 1970-01-01 @throws ApiError 400 when the calendar has no such day */
 export function dayOf(field: string, text: string): number {
-  return Math.floor(midnightOf(field, text, DAY_CLAUSE) / DAY_MS)
+  return Math.floor(midnightOf(field, text, INVALID_DAY) / DAY_MS)
 }
 
+/** Formats days since 1970-01-01 as YYYY-MM-DD. */
 export function dayName(day: number): string {
   return new Date(day * DAY_MS).toISOString().slice(0, 10)
 }
 
 /** @returns the first millisecond of the day or time @throws ApiError 400 */
 export function beginOf(field: string, text: string): number {
-  const dayMs = midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), TIME_CLAUSE)
+  const dayMs = midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), INVALID_DAY_OR_TIME)
   if (!text.includes('T')) return dayMs
   const timeMs = Date.parse(text.replace(' ', '+'))
-  if (Number.isNaN(timeMs)) throw invalid(field, text, TIME_CLAUSE)
+  if (Number.isNaN(timeMs)) throw invalid(field, text, INVALID_DAY_OR_TIME)
   return timeMs
 }
 
@@ -74,9 +77,9 @@ export function endOf(field: string, text: string): number {
 }
 
 /** Validates by round trip, as Date.parse accepts 2024-02-30 as a day in March. */
-function midnightOf(field: string, text: string, clause: string): number {
+function midnightOf(field: string, text: string, reason: string): number {
   const timeMs = Date.parse(`${text}T00:00:00Z`)
   if (Number.isNaN(timeMs) || new Date(timeMs).toISOString().slice(0, 10) !== text)
-    throw invalid(field, text, clause)
+    throw invalid(field, text, reason)
   return timeMs
 }

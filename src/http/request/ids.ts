@@ -1,4 +1,4 @@
-// The core surface's id format: the ledger's integer with a prefix, e.g. `net-12`, `alloc-7`, `vrf-1`.
+// Formats and parses ids. In /api/v1 an id is the internal integer with a prefix, e.g. `net-12`, `alloc-7`, `vrf-1`.
 import type { PoolKind } from '../../ledger/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { IdSpelling } from '../refusals/refusal-table.js'
@@ -11,7 +11,7 @@ export const spell = {
   other: (noun: string, id: number) => `${noun}-${id}`,
 } satisfies IdSpelling
 
-/** The office surface's id format: bare integers, except for VRFs. */
+/** The id format of /api: bare integers, except for VRFs. */
 export const plainIds: IdSpelling = {
   vrf: id => `vrf-${id}`,
   network: id => id,
@@ -22,8 +22,8 @@ export const plainIds: IdSpelling = {
 
 export const spellNumber = (id: number) => `num-${id}`
 
-type Noun = 'Network' | 'Allocation' | 'Reservation' | 'VRF'
-const prefixes: { readonly [noun in Noun]: string } = {
+type EntityName = 'Network' | 'Allocation' | 'Reservation' | 'VRF'
+const prefixes: { readonly [noun in EntityName]: string } = {
   Network: 'net-',
   Allocation: 'alloc-',
   Reservation: 'reservation-',
@@ -34,27 +34,31 @@ const prefixes: { readonly [noun in Noun]: string } = {
 const DIGITS = /^[1-9]\d{0,14}$/
 
 /** @returns null when the text cannot be an id of that kind. */
-export function parseId(noun: Noun, text: string): number | null {
-  const prefix = prefixes[noun]
+export function parseId(entity: EntityName, text: string): number | null {
+  const prefix = prefixes[entity]
   const digits = text.slice(prefix.length)
   return text.startsWith(prefix) && DIGITS.test(digits) ? Number(digits) : null
 }
 
 /** @throws ApiError 404 if the text is not an id of that kind */
-export function requireId(noun: Noun, text: string): number {
-  return parseId(noun, text) ?? notFound(noun, text)
+export function requireId(entity: EntityName, text: string): number {
+  return parseId(entity, text) ?? notFound(entity, text)
 }
 
 /** Parses an id, or passes through a reference to a transaction step. @throws ApiError 404 */
-export function idOrStep<Ref>(noun: Noun, id: string | Ref): number | Ref {
-  return typeof id === 'string' ? requireId(noun, id) : id
+export function idOrStep<Ref>(entity: EntityName, id: string | Ref): number | Ref {
+  return typeof id === 'string' ? requireId(entity, id) : id
 }
 
 /** @throws ApiError 404 */
-export function notFound(noun: Noun, text: string): never {
-  const shown = text.length <= 100 ? text : `${text.slice(0, 100)}…`
+export function notFound(entity: EntityName, text: string): never {
+  const truncated = text.length <= 100 ? text : `${text.slice(0, 100)}…`
   // VRFs have names, so no hint about ids.
-  const isNoId = noun !== 'VRF' && parseId(noun, text) === null
-  const hint = isNoId ? `; its id looks like ${prefixes[noun]}1` : ''
-  throw new ApiError(404, `${noun.toLowerCase()}-not-found`, `${noun} ${shown} not found${hint}.`)
+  const isMalformedId = entity !== 'VRF' && parseId(entity, text) === null
+  const hint = isMalformedId ? `; its id looks like ${prefixes[entity]}1` : ''
+  throw new ApiError(
+    404,
+    `${entity.toLowerCase()}-not-found`,
+    `${entity} ${truncated} not found${hint}.`,
+  )
 }

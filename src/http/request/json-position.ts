@@ -5,6 +5,7 @@ const LITERAL = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y
 const SPACE_CODE = 0x20
 
+/** The next token; 'after' is what may follow a value: a comma or a closing bracket. */
 type Expected = 'value' | 'key' | 'colon' | 'after'
 
 /** @returns the offset of the first invalid character, or the text's length if it ends too early */

@@ -51,13 +51,13 @@ function parseValue(name: string, text: string, schema: TSchema): string | numbe
     throw invalid(name, text, 'it must be true or false')
   }
   // Enum values are case-insensitive.
-  const words: readonly string[] = schema.enum ?? []
-  return words.find(word => word.toLowerCase() === text.trim().toLowerCase()) ?? text
+  const enumValues: readonly string[] = schema.enum ?? []
+  return enumValues.find(value => value.toLowerCase() === text.trim().toLowerCase()) ?? text
 }
 
 const levels: readonly ReadLevel[] = ['linearizable', 'weak', 'none']
 
-/** Parameters of every route that reads the ledger. */
+/** The read consistency parameters, accepted by every route that reads the replicated state. */
 export const readParameters = {
   level: Type.Optional(
     Type.String({

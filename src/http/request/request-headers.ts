@@ -46,7 +46,11 @@ export function timeoutMsOf(header: string | string[] | undefined): number | nul
   return seconds * 1000
 }
 
-/** Hashes the scoped Idempotency-Key and the request, for the ledger to store. @throws ApiError 400 */
+/**
+ * Hashes the Idempotency-Key and the request, to be stored with the command's result.
+ * @param scope keeps the keys of different users apart
+ * @throws ApiError 400
+ */
 export function idempotencyOf(call: Call, scope: string, body: unknown): IdempotencyKey | null {
   const key = call.header('idempotency-key')
   if (key === undefined) return null
@@ -86,10 +90,11 @@ export function canonicalJson(value: unknown): string {
   return `{${entries.map(([name, member]) => `${JSON.stringify(name)}:${canonicalJson(member)}`).join(',')}}`
 }
 
+/** A comma-separated list of quoted ETags, each optionally weak (`W/`). */
 const ENTITY_TAGS = /^(?:W\/)?"[\x21\x23-\x7e]*"(?:\s*,\s*(?:W\/)?"[\x21\x23-\x7e]*")*$/
 
-/** Our ETags: a revision, optionally followed by the revision of an embedded entity. */
-const OWN_TAG = /^"(\d{1,15})(?:-\d{1,15})?"$/
+/** Our ETags: a revision, optionally followed by that of a related entity, such as a network's VRF. */
+const REVISION_ETAG = /^"(\d{1,15})(?:-\d{1,15})?"$/
 
 /**
  * The first revision listed in If-Match (`submit` tries the others); null for `*` or no header.
@@ -116,9 +121,9 @@ export function ifMatchTags(call: Call): readonly string[] | null {
   return text.match(/(?:W\/)?"[^"]*"/g) ?? []
 }
 
-/** Strong comparison (RFC 9110, 13.1.1): a weak tag matches nothing, nor does one in a foreign format. */
+/** The revisions in these ETags. Skips weak tags (RFC 9110, 13.1.1) and tags that this server did not issue. */
 export function revisionsOf(tags: readonly string[]): number[] {
-  return tags.flatMap(tag => OWN_TAG.exec(tag)?.[1] ?? []).map(Number)
+  return tags.flatMap(tag => REVISION_ETAG.exec(tag)?.[1] ?? []).map(Number)
 }
 
 /** Whether the client already has the entity as of that revision (weak comparison, RFC 9110, 13.1.2). */

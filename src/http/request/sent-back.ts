@@ -6,9 +6,12 @@ import type { Route } from '../route.js'
 
 type Json = { readonly [field: string]: unknown }
 
+/** A resource as GET returns it: its schema, and how to read it. */
 export type Shown = {
   readonly schema: TSchema
-  /** @param body the request body; lists in the result need be no longer than those in it */
+  /**
+   * @param body the request body; `read` need only fetch enough of a long list to compare it with the one in the body
+   */
   readonly read: (call: Call, body: Json) => Promise<object> | object
 }
 
@@ -31,8 +34,8 @@ const READ_ONLY_CLAUSE = 'it cannot be changed: leave it out, or send it as it i
 /**
  * Drops read-only fields that were sent back unchanged.
  * @param invalidFields fields that the route's schema rejects
- * @returns `remaining`: the body without them; `changed`: the part still to validate, excluding unchanged map entries. null
- * if GET returns none of the rejected fields
+ * @returns `remaining`, the body without those fields, and `changed`, the part still to validate (without unchanged map
+ * entries); or null if GET returns none of the rejected fields
  * @throws ApiError 400 naming any read-only fields that were changed
  */
 export async function withoutSentBack(
@@ -59,11 +62,11 @@ export async function withoutSentBack(
 }
 
 /** The entries of a map that are new or changed. */
-function newEntries(given: unknown, shown: unknown): unknown {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) return given
-  const entries = Object.entries(given)
+function newEntries(sent: unknown, stored: unknown): unknown {
+  if (typeof sent !== 'object' || sent === null || Array.isArray(sent)) return sent
+  const entries = Object.entries(sent)
   return Object.fromEntries(
-    entries.filter(([name, value]) => !isSame(value, (shown as Json)?.[name])),
+    entries.filter(([name, value]) => !isSame(value, (stored as Json)?.[name])),
   )
 }
 
@@ -80,37 +83,37 @@ function readOnlyError(body: Json, fields: readonly string[]): ApiError {
   )
 }
 
-/** `updated_at` may be stale, as the client's own previous update has advanced it. */
+/** Accepts an outdated `updated_at`, as the client's own previous update may have advanced it. */
 function isUnchanged(field: string, body: Json, current: Json): boolean {
-  const [given, shown] = [body[field], current[field]]
-  if (isSame(given, shown)) return true
+  const [sent, stored] = [body[field], current[field]]
+  if (isSame(sent, stored)) return true
   if (field !== 'updated_at') return false
-  const sent = epochSecondsOf(given)
+  const sentSeconds = epochSecondsOf(sent)
   return (
-    sent !== null &&
-    sent >= (epochSecondsOf(current.created_at) ?? 0) &&
-    sent <= (epochSecondsOf(shown) ?? 0)
+    sentSeconds !== null &&
+    sentSeconds >= (epochSecondsOf(current.created_at) ?? 0) &&
+    sentSeconds <= (epochSecondsOf(stored) ?? 0)
   )
 }
 
 /** Deep JSON equality that compares timestamps by value, as clients parse and reformat them. */
-export function isSame(given: unknown, shown: unknown): boolean {
-  if (given === shown) return true
+export function isSame(sent: unknown, stored: unknown): boolean {
+  if (sent === stored) return true
   // Fields that GET omits may be sent as null.
-  if (given === null || given === undefined) return shown === null || shown === undefined
-  if (typeof given === 'string') {
-    const second = epochSecondsOf(given)
-    return second !== null && second === epochSecondsOf(shown)
+  if (sent === null || sent === undefined) return stored === null || stored === undefined
+  if (typeof sent === 'string') {
+    const second = epochSecondsOf(sent)
+    return second !== null && second === epochSecondsOf(stored)
   }
-  if (typeof given !== 'object' || typeof shown !== 'object' || shown === null) return false
-  if (Array.isArray(given) !== Array.isArray(shown)) return false
-  const names = new Set([...Object.keys(given), ...Object.keys(shown)])
-  return [...names].every(name => isSame((given as Json)[name], (shown as Json)[name]))
+  if (typeof sent !== 'object' || typeof stored !== 'object' || stored === null) return false
+  if (Array.isArray(sent) !== Array.isArray(stored)) return false
+  const names = new Set([...Object.keys(sent), ...Object.keys(stored)])
+  return [...names].every(name => isSame((sent as Json)[name], (stored as Json)[name]))
 }
 
 const TIME = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?(?:Z|[+-]\d{2}:\d{2})$/
 
-/** Epoch seconds, the precision at which times are shown. */
+/** Epoch seconds, the precision of times in responses. */
 function epochSecondsOf(value: unknown): number | null {
   if (typeof value !== 'string' || !TIME.test(value)) return null
   const timeMs = Date.parse(value)

@@ -3,7 +3,7 @@ import type { TSchema } from '@sinclair/typebox'
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
 import { ApiError, type Clauses, invalid, invalidSecret, quoted } from '../answer/api-error.js'
 
-/** Custom schema keyword: the error clause for a failed pattern or range. */
+/** Custom schema keyword: what to report if a pattern or range fails, as a clause like 'it must be a host name'. */
 export const ERROR_CLAUSE = 'says'
 /** Custom schema keyword: the fields are filters, so an empty string counts as absent. */
 export const FILTERS = 'filters'
@@ -24,7 +24,7 @@ ajv.addVocabulary([ERROR_CLAUSE, FILTERS])
 /** @throws ApiError 400 */
 export type Check = (value: unknown) => void
 
-/** Compiled on first use. @param rootName name of the value in errors: 'body' */
+/** Returns a validator, compiled on first use. @param rootName what errors call the value, e.g. 'body' */
 export function compileCheck(schema: TSchema, rootName: string): Check {
   let validate: ValidateFunction | null = null
   return value => {
@@ -44,12 +44,12 @@ function clausesOf(schema: TSchema, value: unknown): Clauses {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return {}
   const clauses: { [field: string]: string } = {}
   for (const field of required) if (!Object.hasOwn(value, field)) clauses[field] = MISSING
-  for (const [field, given] of Object.entries(value)) {
+  for (const [field, fieldValue] of Object.entries(value)) {
     if (!Object.hasOwn(properties, field)) {
       if (additionalProperties === false) clauses[field] = UNKNOWN
       continue
     }
-    const [error] = errorsOf(properties[field], given)
+    const [error] = errorsOf(properties[field], fieldValue)
     if (error !== undefined)
       clauses[fieldPathOf(error, pointerTo(field) + error.instancePath)] = clauseOf(error)
   }
@@ -59,20 +59,21 @@ function clausesOf(schema: TSchema, value: unknown): Clauses {
 /** The fields of an object that are unknown to its schema or invalid. */
 export function wrongFields(schema: TSchema, value: object): string[] {
   const { properties = {}, additionalProperties } = schema
-  return Object.entries(value).flatMap(([field, given]) => {
+  return Object.entries(value).flatMap(([field, fieldValue]) => {
     if (!Object.hasOwn(properties, field)) return additionalProperties === false ? [field] : []
-    return errorsOf(properties[field], given).length > 0 ? [field] : []
+    return errorsOf(properties[field], fieldValue).length > 0 ? [field] : []
   })
 }
 
 /** Path of the missing, unknown or wrong field. */
 function fieldPathOf({ keyword, params }: ErrorObject, pointer: string): string {
   const path = fieldName(pointer)
-  if (keyword === 'required') return joined(path, String(params.missingProperty))
-  if (keyword === 'additionalProperties') return joined(path, String(params.additionalProperty))
+  if (keyword === 'required') return joinPath(path, String(params.missingProperty))
+  if (keyword === 'additionalProperties') return joinPath(path, String(params.additionalProperty))
   return path
 }
 
+/** The field as a JSON Pointer (RFC 6901). */
 function pointerTo(field: string): string {
   return `/${field.replaceAll('~', '~0').replaceAll('/', '~1')}`
 }
@@ -146,11 +147,11 @@ function fieldName(pointer: string): string {
   let name = ''
   for (const part of pointer.split('/').slice(1)) {
     const key = part.replaceAll('~1', '/').replaceAll('~0', '~')
-    name = /^\d+$/.test(key) ? `${name}[${key}]` : joined(name, key)
+    name = /^\d+$/.test(key) ? `${name}[${key}]` : joinPath(name, key)
   }
   return name
 }
 
-function joined(prefix: string, name: string): string {
+function joinPath(prefix: string, name: string): string {
   return prefix === '' ? name : `${prefix}.${name}`
 }

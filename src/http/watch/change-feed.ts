@@ -1,4 +1,5 @@
-// Caches the newest changes, rendered once for all watchers. Older ones are read from the store, a page at a time.
+// Feeds the change stream. Caches the newest changes (the "tail"), rendered once for all watchers; older ones are read
+// from the store, a page at a time. A position is a revision plus `n`, the change's index within that revision.
 import type { ChangePosition, ChangeRow, StoreView } from '../../store/index.js'
 import { isAfter, WHOLE_REVISION } from './position.js'
 
@@ -8,7 +9,7 @@ const PAGE_ROWS = 256
 
 export type WatchEvent = { readonly id: string; readonly action: string; readonly json: string }
 
-/** null: not shown to watchers. */
+/** Returns null for a change that is hidden from watchers. */
 export type RenderChange = (change: ChangeRow) => { action: string; json: string } | null
 
 type TailRow = { readonly position: ChangePosition; readonly event: WatchEvent | null }
@@ -17,7 +18,7 @@ export type FeedPage = {
   readonly events: readonly WatchEvent[]
   /** Every change up to here has been returned or is hidden from watchers. */
   readonly position: ChangePosition
-  /** False when there was nothing more. */
+  /** Whether more changes may follow right away. */
   readonly more: boolean
 }
 
@@ -25,7 +26,7 @@ export class ChangeFeed {
   /** Every change after `#tailStart`, without gaps. Empty while nobody watches. */
   #tail: TailRow[] = []
   #tailStart: ChangePosition = { revision: 0, n: 0 }
-  #pulling = false
+  #isPullScheduled = false
   readonly #watchers = new Set<() => void>()
   readonly #unsubscribe: () => void
 
@@ -83,10 +84,10 @@ export class ChangeFeed {
 
   /** Many transactions may be applied in one turn; they are read together in the next. */
   #pullSoon(): void {
-    if (this.#pulling || this.#watchers.size === 0) return
-    this.#pulling = true
+    if (this.#isPullScheduled || this.#watchers.size === 0) return
+    this.#isPullScheduled = true
     setImmediate(() => {
-      this.#pulling = false
+      this.#isPullScheduled = false
       this.#pull()
     })
   }

@@ -1,4 +1,5 @@
-// A watch as server-sent events (WHATWG HTML, 9.2). Ids are `revision.n`, so browsers resume automatically.
+// Sends the change stream as server-sent events (WHATWG HTML, 9.2). An event id is `revision.n`, the n-th change of a
+// revision, so browsers resume automatically.
 import type { ChangePosition } from '../../store/index.js'
 import { headOf } from '../answer/send.js'
 import type { Call } from '../call.js'
@@ -15,7 +16,7 @@ export const WATCH_CLOSE_GRACE_MS = 1000
 export function openEventStream(call: Call, position: ChangePosition): WatchSink {
   const { response } = call
   const head = headOf(call)
-  // Proxies that buffer answers would hold events back.
+  // Proxies that buffer responses would hold events back.
   head.push('Content-Type', EVENT_STREAM, 'X-Accel-Buffering', 'no')
   response.writeHead(200, head)
   // An id without data fires no event, but browsers resume from it.

@@ -1,4 +1,5 @@
-// Where a watch begins: from a revision on, exactly after an event, or from now.
+// Where a watch (change stream) begins: at a revision, right after an event, or now. A position is a revision plus `n`,
+// the change's index within that revision; -1 means before its first change.
 
 import type { ChangePosition } from '../../store/index.js'
 import { ApiError, invalid } from '../answer/api-error.js'
@@ -10,7 +11,7 @@ export const WHOLE_REVISION = Number.MAX_SAFE_INTEGER
 export type WatchStart = {
   /** First revision wanted, inclusive. */
   readonly from: number | undefined
-  /** `revision.n` of the last event seen; it wins over `from`, as a reconnecting browser sends both. */
+  /** `revision.n` of the last event seen. Takes precedence over `from`, as a reconnecting browser sends both. */
   readonly after: string | undefined
 }
 

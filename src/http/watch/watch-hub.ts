@@ -1,4 +1,5 @@
-// Tracks a server's watchers: starts them, limits their number, and ends them on shutdown.
+// Tracks a server's watchers (clients of the change stream): starts them, limits their number, and ends them on
+// shutdown.
 import { GatewayError } from '../../gateway/index.js'
 import type { ChangePosition } from '../../store/index.js'
 import { ApiError } from '../answer/api-error.js'
@@ -21,7 +22,7 @@ export class WatchHub {
 
   /**
    * Runs all checks before `open`, so that a refusal is an ordinary HTTP response.
-   * @param open creates the sink; returns null if the connection is already closed
+   * @param open creates the sink that writes to the client; returns null if the connection is already closed
    * @param isAuthorized polled; false ends the watch
    * @returns a function to call when the connection closes
    * @throws ApiError 400, 410, 503

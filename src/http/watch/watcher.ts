@@ -1,4 +1,4 @@
-// One client's watch: moves events from the feed to its connection, with backpressure.
+// One client of the change stream: moves events from the shared feed to its connection, with backpressure.
 import type { ChangePosition } from '../../store/index.js'
 import type { App } from '../app.js'
 import type { ChangeFeed, WatchEvent } from './change-feed.js'

@@ -1,4 +1,5 @@
-// A watch over WebSocket: the same JSON as the event stream, one message per change. Client messages are ignored.
+// Sends the change stream over WebSocket: the same JSON as the server-sent events, one message per change. Client
+// messages are ignored.
 import { type WebSocket, WebSocketServer } from 'ws'
 import { countAnswer } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
@@ -14,10 +15,10 @@ const HISTORY_PRUNED = 4410
 const SIGNED_OUT = 4401
 const CLOSE_REASON_BYTES_MAX = 123
 
-/** Clients send nothing. */
+/** Small, as clients have nothing to send. */
 const INBOUND_BYTES_MAX = 1024
 
-const handshakes = new WebSocketServer({
+const webSocketServer = new WebSocketServer({
   noServer: true,
   clientTracking: false,
   perMessageDeflate: false,
@@ -36,7 +37,7 @@ export function acceptWebSocket(
   const opened: WebSocket[] = []
   const onClose = begin(() => {
     call.response.detachSocket(call.request.socket)
-    handshakes.handleUpgrade(call.request, socket, head, webSocket => opened.push(webSocket))
+    webSocketServer.handleUpgrade(call.request, socket, head, webSocket => opened.push(webSocket))
     const [webSocket] = opened
     return webSocket === undefined ? null : openSink(webSocket, call.app.clock)
   })

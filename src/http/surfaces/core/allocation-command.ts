@@ -1,4 +1,4 @@
-// Converts allocation requests to ledger commands.
+// Converts allocation requests to commands for the replicated state machine.
 import {
   type Address,
   type Command,
@@ -16,14 +16,14 @@ import { idOrStep, requireId } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
 /** In a transaction, `network_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
-type NewAllocationIn<Ref> = Omit<NewAllocation, 'network_id'> & { network_id: string | Ref }
+type NewAllocationInput<Ref> = Omit<NewAllocation, 'network_id'> & { network_id: string | Ref }
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
 export function allocationCommand<Ref extends StepReference>(
-  body: NewAllocationIn<Ref>,
+  body: NewAllocationInput<Ref>,
   prefix: string,
 ) {
-  const facts = readNewFacts(body)
+  const details = readNewFacts(body)
   return {
     type: 'allocation.create' as const,
     networkId: idOrStep<Ref>('Network', body.network_id),
@@ -34,18 +34,18 @@ export function allocationCommand<Ref extends StepReference>(
     tags: body.tags ?? [],
     ttlMs: ttlMs(body.ttl_hours ?? null),
     // Omitted when empty, so that older nodes understand the command.
-    ...(Object.keys(facts).length === 0 ? {} : { facts }),
+    ...(Object.keys(details).length === 0 ? {} : { facts: details }),
   }
 }
 
-type ReleaseIn<Ref> = {
+type ReleaseInput<Ref> = {
   readonly id: string | Ref
   readonly revision?: number
   readonly hold?: false
 }
 
 /** @throws ApiError 404 */
-export function releaseCommand<Ref extends StepReference>(body: ReleaseIn<Ref>) {
+export function releaseCommand<Ref extends StepReference>(body: ReleaseInput<Ref>) {
   return {
     type: 'allocation.release' as const,
     id: idOrStep<Ref>('Allocation', body.id),
@@ -88,6 +88,7 @@ export function renewCommand(
   return { type: 'allocation.renew', id: requireId('Allocation', id), ifRevision, ttlMs: ttl }
 }
 
+/** Which addresses to allocate: the next `count`, a block of `prefixLength`, one `ip`, or a range. */
 function placeOf(
   body: Omit<NewAllocation, 'network_id'>,
   prefix: string,
@@ -104,16 +105,16 @@ function placeOf(
   if (ip === undefined) return { prefixLength: prefixLength as number }
   if (prefixLength !== undefined)
     throw invalid(`${prefix}prefix_length`, prefixLength, 'it cannot be combined with ip')
-  const from = addressIn(`${prefix}ip`, ip)
+  const from = requireAddress(`${prefix}ip`, ip)
   const first = formatAddress(from.family, from.value)
   if (end === undefined) return { ip: first }
-  const to = addressIn(`${prefix}end_ip`, end)
+  const to = requireAddress(`${prefix}end_ip`, end)
   if (to.family !== from.family || to.value < from.value)
     throw invalid(`${prefix}end_ip`, end, `it must be ${first} or an address after it`)
   return { first, last: formatAddress(to.family, to.value) }
 }
 
-function addressIn(field: string, text: string): Address {
+function requireAddress(field: string, text: string): Address {
   const address = parseAddress(text)
   if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is not an address')
   return address

@@ -1,4 +1,4 @@
-// Converts the steps of POST /api/v1/allocations/bulk to a single ledger command.
+// Converts the steps of POST /api/v1/allocations/bulk to a single state machine command.
 import type { BulkCommand, Command, Result, TransactionStep } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { resultOf } from '../../commands/submit.js'
@@ -29,6 +29,7 @@ function commandOf(
   { allocate, release, restore, renew, update, reserve, unreserve }: Bulk['steps'][number],
   { nowMs, fieldPath }: { readonly nowMs: number; readonly fieldPath: string },
 ): TransactionStep {
+  // `<never>`: unlike a transaction's steps, these cannot refer to an earlier step.
   if (allocate !== undefined) return allocationCommand<never>(allocate, `${fieldPath}.allocate.`)
   if (reserve !== undefined)
     return reserveCommand<never>(reserve, { nowMs, prefix: `${fieldPath}.reserve.` })

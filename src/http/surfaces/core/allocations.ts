@@ -193,8 +193,8 @@ const listAllocations = defineRoute({
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
     if (query.ip !== undefined) {
       if (query.all === true) throw invalid('all', 'true', 'it cannot be combined with ip')
-      const found = await allocationsAt(call, query.ip, query.vrf)
-      const matching = found.filter(
+      const covering = await allocationsAt(call, query.ip, query.vrf)
+      const matching = covering.filter(
         allocation => query.network_id === undefined || allocation.networkId === networkId,
       )
       return { status: 200, body: `[${matching.map(views.Allocation.text).join(',')}]` }

@@ -39,7 +39,7 @@ const backup = defineRoute({
     app.backupUnderWay = true
     try {
       await call.awaitRead()
-      await sendCopy(call)
+      await sendSnapshot(call)
     } finally {
       app.backupUnderWay = false
     }
@@ -47,27 +47,28 @@ const backup = defineRoute({
   },
 })
 
-async function sendCopy(call: Call): Promise<void> {
+async function sendSnapshot(call: Call): Promise<void> {
   const { app, revision } = call
   const cluster = app.store.reads.cluster()
-  const copy = await takeSnapshot(call)
+  const snapshot = await takeSnapshot(call)
   try {
-    const { mark, bytes, sha256 } = copy.header
-    call.revision = Math.max(revision, mark.index)
+    const { mark: lastEntry, bytes, sha256 } = snapshot.header
+    call.revision = Math.max(revision, lastEntry.index)
     const header = {
       clusterId: cluster?.clusterId ?? app.cluster.clusterId,
       clusterUuid: cluster?.clusterUuid ?? '',
-      index: mark.index,
-      term: mark.term,
-      timeMs: mark.timeMs + (cluster?.time?.addedMs ?? 0),
+      index: lastEntry.index,
+      term: lastEntry.term,
+      // Cluster time is the log entry's timestamp plus any clock corrections.
+      timeMs: lastEntry.timeMs + (cluster?.time?.addedMs ?? 0),
       nodeId: app.cluster.nodeId,
       version: app.version,
       stateBytes: bytes,
       stateSha256: sha256,
     }
-    await stream(call, backupBytes(header), writeBackup(header, copy))
+    await stream(call, backupBytes(header), writeBackup(header, snapshot))
   } finally {
-    copy.release()
+    snapshot.release()
   }
 }
 

@@ -12,9 +12,13 @@ import { defineRoute, type Route } from '../../route.js'
 
 const tag = 'Cluster'
 /** Short, so that status requests return quickly even if the leader is unresponsive. */
-const LEADER_VIEW_MS = 500
+const LEADER_TIMEOUT_MS = 500
 
-const timeOf = ({ store }: App) => store.reads.cluster()?.time ?? NO_TIME
+/**
+ * `waitingMs` is the downtime for which expiries are deferred; `movingMs` is a shift still to be applied to expiry
+ * times.
+ */
+const clockStateOf = ({ store }: App) => store.reads.cluster()?.time ?? NO_TIME
 
 export const Clock = view<App, LeaderView | null>('Clock', {
   time: [
@@ -37,11 +41,11 @@ export const Clock = view<App, LeaderView | null>('Clock', {
       description:
         'How long the whole cluster was down, if leases that expired then await release; otherwise 0.',
     }),
-    app => Math.round(timeOf(app).waitingMs / 1000),
+    app => Math.round(clockStateOf(app).waitingMs / 1000),
   ],
   waiting: [
     Type.Integer({ description: 'Leases, holds and reservations awaiting release.' }),
-    app => (timeOf(app).waitingMs === 0 ? 0 : app.store.reads.endedCount(app.nowMs())),
+    app => (clockStateOf(app).waitingMs === 0 ? 0 : app.store.reads.endedCount(app.nowMs())),
   ],
   released_at: [
     Type.String({
@@ -49,8 +53,9 @@ export const Clock = view<App, LeaderView | null>('Clock', {
       description: 'When they will be released; null if there are none or effects are off.',
     }),
     app => {
-      const isOff = app.store.reads.cluster()?.effects === 'off'
-      return isOff ? null : timestampOrNull(graceEndMs(timeOf(app)))
+      // "Effects" are background work such as lease expiry; an admin can switch them off.
+      const effectsAreOff = app.store.reads.cluster()?.effects === 'off'
+      return effectsAreOff ? null : timestampOrNull(graceEndMs(clockStateOf(app)))
     },
   ],
   ends_moving: [
@@ -58,7 +63,7 @@ export const Clock = view<App, LeaderView | null>('Clock', {
       description:
         'Lease end times are being shifted after a clock change. None expires until that is done.',
     }),
-    app => timeOf(app).movingMs !== 0,
+    app => clockStateOf(app).movingMs !== 0,
   ],
 })
 
@@ -109,12 +114,12 @@ async function clockAnswer(call: Call) {
   return { status: 200, body: Clock.text(call.app, await tryLeaderView(call)) }
 }
 
-/** @returns null if there is no leader or it does not respond in time */
+/** Asks the leader for its view of the cluster. @returns null if there is no leader or it does not respond in time */
 export async function tryLeaderView(call: Call): Promise<LeaderView | null> {
   const { gateway, raft } = call.app
   if (raft.status().leaderId === 0) return null
   try {
-    return await gateway.leaderView(LEADER_VIEW_MS)
+    return await gateway.leaderView(LEADER_TIMEOUT_MS)
   } catch {
     return null
   }

@@ -12,7 +12,7 @@ import { MemberChange, memberChange } from './member-change.js'
 import { type Cluster, memberIds, memberSchema, membersOf } from './member-view.js'
 
 const tag = 'Cluster'
-const OLD_STATUS_PATH = '/cluster/status'
+const LEGACY_STATUS_PATH = '/cluster/status'
 
 const raftStates: { readonly [Role in RaftStatusView['role']]: string } = {
   leader: 'StateLeader',
@@ -21,7 +21,7 @@ const raftStates: { readonly [Role in RaftStatusView['role']]: string } = {
   'pre-candidate': 'StatePreCandidate',
 }
 
-const ChangeHead = view<ChangePosition & { readonly hash: Uint8Array }>(
+const LastChange = view<ChangePosition & { readonly hash: Uint8Array }>(
   null,
   {
     revision: [Type.Integer(), ({ revision }) => revision],
@@ -80,7 +80,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     Type.String({ nullable: true }),
     ({ app }) => app.store.reads.cluster()?.clusterUuid ?? null,
   ],
-  change_head: [ChangeHead.schema, ({ app }) => ChangeHead.show(app.store.reads.chainHead())],
+  change_head: [LastChange.schema, ({ app }) => LastChange.show(app.store.reads.chainHead())],
 })
 
 /** @throws ApiError 404 */
@@ -91,7 +91,7 @@ export function requireCluster(call: Call): void {
 
 const status = defineRoute({
   method: 'GET',
-  paths: ['/api/v1/cluster/status', OLD_STATUS_PATH],
+  paths: ['/api/v1/cluster/status', LEGACY_STATUS_PATH],
   id: 'clusterStatus',
   tag,
   summary: 'The cluster as this node sees it',
@@ -100,7 +100,7 @@ const status = defineRoute({
   answers: { 200: { description: 'Its members and their state.', schema: ClusterStatus.schema } },
   handle: async call => {
     // A standalone node returns 404 on the legacy path, as older clients expect.
-    if (call.request.url?.startsWith(OLD_STATUS_PATH)) requireCluster(call)
+    if (call.request.url?.startsWith(LEGACY_STATUS_PATH)) requireCluster(call)
     const { app } = call
     const raft = app.raft.status()
     const [leader, machines] = await Promise.all([
@@ -128,8 +128,8 @@ const stateHash = defineRoute({
     const onClose = () => controller.abort()
     call.response.once('close', onClose)
     try {
-      const found = await call.app.store.scans.stateHash(controller.signal)
-      return { status: 200, body: StateHash.text(found) }
+      const result = await call.app.store.scans.stateHash(controller.signal)
+      return { status: 200, body: StateHash.text(result) }
     } catch (error) {
       if (!controller.signal.aborted) throw error
       throw new ApiError(

@@ -1,4 +1,5 @@
-// /api/v1/effects: the switch for background work such as lease expiry. Stays off after a restore until re-enabled.
+// /api/v1/effects: the switch for "effects", which are background work such as lease expiry, mail and webhooks. They
+// stay off after a restore until re-enabled.
 import { Type } from '@sinclair/typebox'
 import { view } from '../../answer/view.js'
 import { submit } from '../../commands/submit.js'

@@ -1,4 +1,4 @@
-// Scans the state in time slices and yields export entries.
+// Scans the state in time slices and yields export entries, one per row of the exported file.
 import type { Entry, EntryKind } from '../../../export/index.js'
 import {
   type Cidr,
@@ -70,8 +70,8 @@ function* allEntries(
   if (cidr === null && selection.vrf === null) yield* numbers(reads, selection)
 }
 
-const claimKinds: readonly EntryKind[] = ['address', 'range', 'block']
-const networkKinds: readonly EntryKind[] = ['network', 'region', 'pool', ...claimKinds]
+const allocationKinds: readonly EntryKind[] = ['address', 'range', 'block']
+const networkKinds: readonly EntryKind[] = ['network', 'region', 'pool', ...allocationKinds]
 
 function* networks(
   reads: Reads,
@@ -79,7 +79,7 @@ function* networks(
   selection: ExportSelection,
 ): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = selection
-  const hasClaims = claimKinds.some(kind => kinds.has(kind))
+  const includesAllocations = allocationKinds.some(kind => kinds.has(kind))
   for (const network of reads.networksInTreeOrder(vrf.id)) {
     yield null
     if (cidr !== null && !overlaps(cidr, network)) continue
@@ -88,33 +88,34 @@ function* networks(
       yield* [networkEntry, regionEntry, ipPoolEntry]
         .map(entryOf => entryOf(vrf, network))
         .filter(entry => entry !== null && kinds.has(entry.entry))
-    if (hasClaims) yield* claims(reads, vrf, network, selection)
+    if (includesAllocations) yield* allocations(reads, vrf, network, selection)
   }
 }
 
-function* claims(
+function* allocations(
   reads: Reads,
   vrf: Vrf,
   network: Network,
   { kinds, cidr, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
-  const figures = reads.figures(network.id)
-  if (figures === null || figures.allocated === 0n) return
-  const within =
+  const usage = reads.figures(network.id)
+  if (usage === null || usage.allocated === 0n) return
+  const range =
     cidr === null || contains(cidr, network) ? networkRange(network) : networkRange(cidr)
-  const text = formatCidr(network)
-  let { first } = within
-  while (first <= within.last) {
-    const page = reads.occupants(network.id, first, within.last, PAGE_ROWS)
+  const networkCidr = formatCidr(network)
+  let { first } = range
+  while (first <= range.last) {
+    // Occupants are whatever takes up addresses: allocations, holds, reservations and the gateway.
+    const page = reads.occupants(network.id, first, range.last, PAGE_ROWS)
     yield null
     for (const occupant of page) {
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue
-      const entry = claimEntry(vrf, text, occupant.allocation)
+      const entry = claimEntry(vrf, networkCidr, occupant.allocation)
       if (kinds.has(entry.entry)) yield entry
     }
-    const end = page.at(-1)
-    if (end === undefined || page.length < PAGE_ROWS) return
-    first = rangeOfOccupant(end).last + 1n
+    const lastOccupant = page.at(-1)
+    if (lastOccupant === undefined || page.length < PAGE_ROWS) return
+    first = rangeOfOccupant(lastOccupant).last + 1n
   }
 }
 
@@ -123,9 +124,9 @@ function* reservations(
   vrfs: readonly Vrf[],
   { cidr, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
-  const names = new Map(vrfs.map(({ id, name }) => [id, name]))
+  const vrfNames = new Map(vrfs.map(({ id, name }) => [id, name]))
   for (const reservation of paged(page => reads.activeReservations(page))) {
-    const vrf = names.get(reservation.vrfId)
+    const vrf = vrfNames.get(reservation.vrfId)
     const isWithin = cidr === null || contains(cidr, reservation)
     const matches = isWithin && filter.occupant({ kind: 'reservation', reservation })
     yield vrf !== undefined && matches ? reservationEntry(reads, vrf, reservation) : null
@@ -140,18 +141,18 @@ function* numbers(reads: Reads, selection: ExportSelection): Generator<Entry | n
     const entry = poolEntry(pool)
     yield kinds.has('pool') && filter.other(entry) ? entry : null
     if (!kinds.has('number')) continue
-    for (const claim of paged(page => reads.numberPage(pool.id, page))) {
-      const number = numberEntry(pool, claim)
+    for (const allocatedNumber of paged(page => reads.numberPage(pool.id, page))) {
+      const number = numberEntry(pool, allocatedNumber)
       yield filter.other(number) ? number : null
     }
   }
 }
 
 function* paged<Row extends { readonly id: number }>(
-  pageOf: (page: PageRequest) => readonly Row[],
+  readPage: (page: PageRequest) => readonly Row[],
 ): Generator<Row, void, void> {
   for (let afterId = 0; ; ) {
-    const page = pageOf({ afterId, limit: PAGE_ROWS })
+    const page = readPage({ afterId, limit: PAGE_ROWS })
     yield* page
     const last = page.at(-1)
     if (last === undefined || page.length < PAGE_ROWS) return

@@ -34,6 +34,7 @@ type Conditions = Static<typeof Conditions>
 
 export type ExportFilter = {
   readonly network: (network: Network, vrf: Vrf) => boolean
+  /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
   readonly occupant: (occupant: Occupant) => boolean
   /** Filters VRFs, pools and numbers. */
   readonly other: (entry: Entry) => boolean
@@ -50,7 +51,7 @@ export function exportFilter({ q, tags, state, expires_before: before }: Conditi
   const addressesOnly = state !== undefined || before !== undefined
   const hasState = state === undefined ? matchAll : stateMatcher(state)
   const expiresBefore =
-    before === undefined ? matchAll : endMatcher(beginOf('expires_before', before))
+    before === undefined ? matchAll : expiryMatcher(beginOf('expires_before', before))
   return {
     network: (network, vrf) =>
       !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
@@ -69,7 +70,7 @@ function stateMatcher(text: string): (occupant: Occupant) => boolean {
   return occupant => states.has(presentTaken(occupant).state)
 }
 
-function endMatcher(beforeMs: number): (occupant: Occupant) => boolean {
+function expiryMatcher(beforeMs: number): (occupant: Occupant) => boolean {
   return occupant => {
     const { expiresMs } =
       occupant.kind === 'reservation'

@@ -1,4 +1,4 @@
-// Converts ledger entities to export entries.
+// Converts stored entities to export entries, one per row of the exported file.
 import type { Entry } from '../../../export/index.js'
 import {
   type Allocation,
@@ -18,7 +18,7 @@ import {
 import type { Reads } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 
-// The common entries are object literals without spreads, for speed: an export may have a million of them.
+// The most frequent entries are object literals without spreads, for speed: an export may have a million of them.
 
 export function vrfEntry({ name, description, details }: Vrf): Entry {
   return { entry: 'vrf', vrf: name, description: nonEmpty(description), ...detailsOf(details) }
@@ -46,19 +46,26 @@ export function regionEntry(vrf: Vrf, network: Network): Entry | null {
   const { region } = network
   if (region === null) return null
   const { name, owner, status } = region
-  const place = { vrf: vrf.name, network: formatCidr(network) }
-  return { entry: 'region', ...place, name, owner: nonEmpty(owner), status }
+  const networkFields = { vrf: vrf.name, network: formatCidr(network) }
+  return { entry: 'region', ...networkFields, name, owner: nonEmpty(owner), status }
 }
 
 /** @returns null if the network has no pool */
 export function ipPoolEntry(vrf: Vrf, network: Network): Entry | null {
   if (network.pool === null) return null
   const { name: pool, strategy, description } = network.pool
-  const place = { vrf: vrf.name, network: formatCidr(network) }
-  return { entry: 'pool', kind: 'ip', pool, ...place, strategy, description: nonEmpty(description) }
+  const networkFields = { vrf: vrf.name, network: formatCidr(network) }
+  return {
+    entry: 'pool',
+    kind: 'ip',
+    pool,
+    ...networkFields,
+    strategy,
+    description: nonEmpty(description),
+  }
 }
 
-/** @param network the network's CIDR */
+/** The entry for an allocated address, range or block. @param network the network's CIDR */
 export function claimEntry(vrf: Vrf, network: string, allocation: Allocation): Entry {
   const { family, first, last, prefixLength, details, expiresMs } = allocation
   const address = formatAddress(family, first)
@@ -115,8 +122,8 @@ export function poolEntry(pool: NumberPool): Entry {
   }
 }
 
-export function numberEntry(pool: NumberPool, claim: NumberClaim): Entry {
-  const { value, name, owner, description, details } = claim
+export function numberEntry(pool: NumberPool, allocatedNumber: NumberClaim): Entry {
+  const { value, name, owner, description, details } = allocatedNumber
   return {
     entry: 'number',
     pool: pool.name,
@@ -140,6 +147,7 @@ function nonEmpty<Value extends string | number | readonly string[] | CustomFiel
   value: Value | null | undefined,
 ): Value | undefined {
   if (value === null || value === undefined || value === '') return undefined
+  // The loop body runs only if the object or array has an entry.
   if (typeof value === 'object') for (const _ in value) return value
   return typeof value === 'object' ? undefined : value
 }

@@ -1,4 +1,4 @@
-// GET /api/v1/export: exports the data in the format of the target program.
+// GET /api/v1/export: exports the data as CSV, Excel or JSON, or as files for NetBox, DHCP and DNS servers.
 import { Type } from '@sinclair/typebox'
 import {
   type Entry,
@@ -89,7 +89,7 @@ const exportState = defineRoute({
   },
   handle: async (call, { query }) => {
     const { format: name = 'csv' } = query
-    const cidr = query.network === undefined ? null : cidrIn(query.network)
+    const cidr = query.network === undefined ? null : requireCidr(query.network)
     await call.awaitRead()
     if (name === XLSX) return sendWorkbook(call, query, cidr)
     const format = formats[name as FormatName]
@@ -106,7 +106,7 @@ const exportState = defineRoute({
     await stream(
       call,
       signal => exportChunks(call, selection, format.open(context), signal),
-      fileName(call, name, format.extension),
+      attachmentHeader(call, name, format.extension),
       format.mediaType,
     )
     return null
@@ -137,7 +137,7 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
   for await (const entries of entriesOf(call.app.store.reads, selection, slicer))
     for (const entry of entries) addTo(workbook, entry)
   const bytes = await workbook.bytes([...selection.kinds], controller.signal)
-  await stream(call, () => once(bytes), fileName(call, XLSX, XLSX), WORKBOOK_TYPE)
+  await stream(call, () => asSingleChunk(bytes), attachmentHeader(call, XLSX, XLSX), WORKBOOK_TYPE)
   return null
 }
 
@@ -152,7 +152,7 @@ function addTo(workbook: Workbook, entry: Entry): void {
   workbook.add(entry)
 }
 
-async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, void> {
+async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, void> {
   yield bytes
 }
 
@@ -168,25 +168,31 @@ function selectionOf(
   const { reads } = call.app.store
   const name = query.vrf ?? (format.isOfOneVrf ? DEFAULT_VRF_NAME : undefined)
   const vrf = name === undefined ? null : (reads.vrfNamed(name) ?? notFound('VRF', name))
-  const wanted = query.entries?.split(',') as EntryKind[] | undefined
-  const unsupported = wanted?.find(kind => !format.kinds.includes(kind))
+  const requestedKinds = query.entries?.split(',') as EntryKind[] | undefined
+  const unsupported = requestedKinds?.find(kind => !format.kinds.includes(kind))
   if (unsupported !== undefined)
     throw invalid('entries', unsupported, `this format has only ${format.kinds.join(', ')}`)
   const { pool = null } = query
-  return { kinds: new Set(wanted ?? format.kinds), vrf, cidr, pool, filter: exportFilter(query) }
+  return {
+    kinds: new Set(requestedKinds ?? format.kinds),
+    vrf,
+    cidr,
+    pool,
+    filter: exportFilter(query),
+  }
 }
 
 /** @throws ApiError 400 */
-function cidrIn(text: string): Cidr {
+function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
   if ('reason' in cidr) throw invalid('network', text, cidr.reason)
   return cidr
 }
 
-function fileName(call: Call, name: string, extension: string): readonly string[] {
+function attachmentHeader(call: Call, name: string, extension: string): readonly string[] {
   const day = timestamp(call.app.nowMs()).slice(0, 'YYYY-MM-DD'.length)
-  const part = name === extension ? '' : `-${name}`
-  return ['Content-Disposition', `attachment; filename="ipam${part}-${day}.${extension}"`]
+  const suffix = name === extension ? '' : `-${name}`
+  return ['Content-Disposition', `attachment; filename="ipam${suffix}-${day}.${extension}"`]
 }
 
 export const exportRoutes: readonly Route[] = [exportState]

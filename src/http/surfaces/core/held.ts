@@ -2,7 +2,7 @@
 import { describeRisk, type LeaderView, quorumRisk, riskWithout } from '../../../gateway/index.js'
 import type { Member } from '../../../ledger/index.js'
 
-/** @returns the reason as a clause, or null if the change is not blocked */
+/** @returns a phrase that says why the member's removal or promotion must wait, or null if it need not */
 export function heldReason(
   member: Member,
   members: readonly Member[],

@@ -1,4 +1,5 @@
-// Renders changes for `/api/v1/audit` and the watch stream.
+// Renders changes for `/api/v1/audit` and the change stream. An `Image` is an entity's fields before or after a change,
+// as the history stores them; `n` is a change's index within its revision.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import type { ChangeRow } from '../../../store/index.js'
@@ -63,32 +64,32 @@ export function auditEntry(change: Change): string | null {
 /** The human-readable subject of a change, for clients that build a translated version of `details`. */
 function subjectOf({ entity, entityId, before, after }: Change) {
   const image = after ?? before ?? {}
-  const empty = { subject: null, hostname: null, network_id: null }
+  const noSubject = { subject: null, hostname: null, network_id: null }
   const networkId = typeof image.network_id === 'number' ? spell.network(image.network_id) : null
   switch (entity) {
     case 'allocation':
       return { subject: claimOf(image), hostname: image.hostname ?? null, network_id: networkId }
     case 'reservation':
-      return { ...empty, subject: reservedOf(image), network_id: networkId }
+      return { ...noSubject, subject: reservedOf(image), network_id: networkId }
     case 'network': {
-      const exists = after !== null
+      const stillExists = after !== null
       return {
-        ...empty,
+        ...noSubject,
         subject: image.cidr,
-        network_id: exists ? spell.network(entityId) : null,
+        network_id: stillExists ? spell.network(entityId) : null,
       }
     }
     case 'number':
-      return { ...empty, subject: image.value }
+      return { ...noSubject, subject: image.value }
     case 'vrf':
     case 'number-pool':
-      return { ...empty, subject: image.name }
+      return { ...noSubject, subject: image.name }
     default:
-      return empty
+      return noSubject
   }
 }
 
-/** @returns the action name and the event as JSON, or null if this surface does not expose the action */
+/** @returns the action name and the event as JSON, or null if /api/v1 does not expose the action */
 export function watchEvent(change: ChangeRow): { action: string; json: string } | null {
   const { event } = actions[change.action]
   if (event === undefined) return null
@@ -118,7 +119,7 @@ function resourceOf({ entity, entityId }: Change): string {
   }
 }
 
-/** Before/after images mostly use this surface's field names, but their ids and times need reformatting. */
+/** Images mostly use the field names of /api/v1, but their ids and times need reformatting. */
 function presentImage(change: Change, image: Image | null): object | null {
   if (image === null) return null
   const presented = Object.entries(image).map(([field, value]) => [

@@ -1,4 +1,4 @@
-// Writes an import plan to the replicated state, part by part.
+// Writes an import plan to the replicated state. A large plan is split into parts, one command each.
 import { setTimeout as wait } from 'node:timers/promises'
 import { GatewayError } from '../../../gateway/index.js'
 import type { PlanParts } from '../../../import/index.js'
@@ -8,10 +8,11 @@ import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 
 /** Maximum number of parts in flight. */
-const AT_ONCE = 4
-const TRIES = 5
-const PAUSE_MS = 500
+const PARTS_IN_FLIGHT_MAX = 4
+const RETRIES_MAX = 5
+const RETRY_PAUSE_MS = 500
 
+/** `name` is the file name; `about` is JSON that describes the file. */
 type PlanHeader = { readonly uid: string; readonly name: string | null; readonly about: string }
 
 /** @throws GatewayError, Refused */
@@ -30,19 +31,19 @@ export async function storePlan(
     ...counts,
     ...parts.part(0),
   })
-  let next = 1
-  const fill = async () => {
-    while (next < partCount) {
-      const part = next++
+  let nextPart = 1
+  const sendRemainingParts = async () => {
+    while (nextPart < partCount) {
+      const part = nextPart++
       await submitWithRetry(call, { type: 'import.fill', uid, part, ...parts.part(part) })
     }
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, fill))
+  await Promise.all(Array.from({ length: PARTS_IN_FLIGHT_MAX }, sendRemainingParts))
 }
 
 /** Retries transient errors such as a leader election; the commands are idempotent. @throws GatewayError, Refused */
 async function submitWithRetry(call: Call, command: ImportsCommand): Promise<void> {
-  for (let left = TRIES; ; left--) {
+  for (let retriesLeft = RETRIES_MAX; ; retriesLeft--) {
     try {
       const outcome = await call.app.gateway.submit(command, {
         origin: originOf(call),
@@ -56,11 +57,15 @@ async function submitWithRetry(call: Call, command: ImportsCommand): Promise<voi
       call.revision = outcome.revision
       return
     } catch (error) {
-      const isTransient = error instanceof GatewayError && transient.has(error.code)
-      if (!isTransient || left === 0 || call.app.draining) throw error
-      await wait(PAUSE_MS)
+      const isTransient = error instanceof GatewayError && transientCodes.has(error.code)
+      if (!isTransient || retriesLeft === 0 || call.app.draining) throw error
+      await wait(RETRY_PAUSE_MS)
     }
   }
 }
 
-const transient: ReadonlySet<GatewayError['code']> = new Set(['no-leader', 'timeout', 'overloaded'])
+const transientCodes: ReadonlySet<GatewayError['code']> = new Set([
+  'no-leader',
+  'timeout',
+  'overloaded',
+])

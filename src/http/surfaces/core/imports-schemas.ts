@@ -5,19 +5,19 @@ import { importStates } from '../../../ledger/index.js'
 import { line, strict } from '../../answer/schema-parts.js'
 import { FILTERS } from '../../request/validation.js'
 
-const counted = Type.Integer({ minimum: 0 })
+const rowCount = Type.Integer({ minimum: 0 })
 const optionalText = Type.String({ nullable: true })
 const result = Type.String({
   enum: [...results],
   description:
     'add: new entry; change: updates an existing entry; same: nothing to do; left-out: skipped as not relevant; refused: cannot be imported.',
 })
-const use = Type.String({
+const columnMeaning = Type.String({
   enum: [...meaningNames, 'field', 'none'],
   description: 'field: a custom field of that name; none: left out.',
 })
 
-const choices = {
+const importOptions = {
   vrf: Type.Optional(
     Type.String({ ...line(1, 100), description: 'VRF for rows without one; default: `default`.' }),
   ),
@@ -44,15 +44,17 @@ const choices = {
 /** Query parameters for a file uploaded as the raw request body. */
 export const ImportQuery = Type.Object({
   name: Type.Optional(Type.String({ ...line(1, 200), description: 'File name, for the history.' })),
-  ...choices,
+  ...importOptions,
 })
 
-/** The `choices` part of a multipart upload. */
+/** The multipart field named `choices`: the import options, plus column mappings and corrected cells. */
 export const ImportChoices = Type.Object(
   {
-    ...choices,
+    ...importOptions,
     columns: Type.Optional(
-      Type.Record(Type.String(), use, { description: 'The meaning of each column, by header.' }),
+      Type.Record(Type.String(), columnMeaning, {
+        description: 'The meaning of each column, by header.',
+      }),
     ),
     cells: Type.Optional(
       Type.Array(
@@ -69,6 +71,7 @@ export const ImportChoices = Type.Object(
       ),
     ),
   },
+  // FILTERS makes an empty string count as an absent field.
   { ...strict, [FILTERS]: true },
 )
 
@@ -104,7 +107,7 @@ export const Import = Type.Object({
     { description: "The file's columns, up to 40." },
   ),
   state: Type.String({ enum: [...importStates.names] }),
-  summary: Type.Object(Object.fromEntries(results.map(name => [name, counted])), {
+  summary: Type.Object(Object.fromEntries(results.map(name => [name, rowCount])), {
     description: 'Number of rows per result.',
   }),
   steps: Type.Integer({ description: 'Number of planned changes.' }),

@@ -13,7 +13,7 @@ import {
 } from '../../../ledger/index.js'
 import type { Occupant, Reads, StoreView } from '../../../store/index.js'
 
-const PAGE = 1000
+const PAGE_ROWS = 1000
 
 /** Does not cache `store.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements State {
@@ -31,23 +31,26 @@ export class ImportState implements State {
 
   hasExactReservation(vrf: string, cidr: Cidr): boolean {
     const { reads } = this.store
-    const found = reads.vrfNamed(vrf)
-    return found !== null && reads.hasExactReservation(found.id, cidr)
+    const storedVrf = reads.vrfNamed(vrf)
+    return storedVrf !== null && reads.hasExactReservation(storedVrf.id, cidr)
   }
 
   network(vrf: string, text: string): Network | null {
     const { reads } = this.store
-    const found = reads.vrfNamed(vrf)
+    const storedVrf = reads.vrfNamed(vrf)
     const cidr = parseCidr(text)
-    return found === null || 'reason' in cidr ? null : reads.surroundings(found.id, cidr, 0).exact
+    return storedVrf === null || 'reason' in cidr
+      ? null
+      : reads.surroundings(storedVrf.id, cidr, 0).exact
   }
 
   networkAt(vrf: string, address: Address): Network | null {
     const { reads } = this.store
-    const found = reads.vrfNamed(vrf)
-    return found === null ? null : reads.networkAt(found.id, address)
+    const storedVrf = reads.vrfNamed(vrf)
+    return storedVrf === null ? null : reads.networkAt(storedVrf.id, address)
   }
 
+  /** What occupies the range: allocations, holds, reservations and the gateway. */
   holders({ id }: Network, { first, last }: AddressRange, limit: number): readonly Holder[] {
     return this.store.reads.occupants(id, first, last, limit).map(holderOf)
   }
@@ -57,7 +60,7 @@ export class ImportState implements State {
     if (numbers === undefined) {
       const { reads } = this.store
       const pools = allPages(page => reads.numberPoolPage([kind], page))
-      numbers = Array.from(pools, pool => new TakenNumbers(reads, pool))
+      numbers = Array.from(pools, pool => new NumberPoolSnapshot(reads, pool))
       this.#numbers.set(kind, numbers)
     }
     return numbers
@@ -68,9 +71,9 @@ function* allPages<Row extends { readonly id: number }>(
   read: (page: { afterId: number; limit: number }) => readonly Row[],
 ): Generator<Row> {
   for (let afterId = 0; ; ) {
-    const rows = read({ afterId, limit: PAGE })
+    const rows = read({ afterId, limit: PAGE_ROWS })
     yield* rows
-    if (rows.length < PAGE) return
+    if (rows.length < PAGE_ROWS) return
     afterId = rows.at(-1)?.id ?? 0
   }
 }
@@ -88,7 +91,7 @@ function holderOf(occupant: Occupant): Holder {
   }
 }
 
-class TakenNumbers implements Numbers {
+class NumberPoolSnapshot implements Numbers {
   readonly pool: string
   readonly first: number
   readonly last: number

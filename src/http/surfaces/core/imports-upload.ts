@@ -18,9 +18,9 @@ export type Upload = {
   readonly options: PlanOptions
 }
 
-type GivenChoices = Static<typeof ImportChoices>
+type RequestOptions = Static<typeof ImportChoices>
 const NAME_CHARACTERS_MAX = 200
-const PARTS: readonly string[] = ['file', 'choices']
+const FORM_FIELDS: readonly string[] = ['file', 'choices']
 /** Allowance for everything in a form other than the file. */
 const FORM_BYTES_MAX = 2 << 20
 
@@ -29,7 +29,7 @@ const checkChoices = compileCheck(ImportChoices, 'choices')
 /** @throws ApiError 400, 413 */
 export async function readUpload(
   call: Call,
-  { name, ...given }: Static<typeof ImportQuery>,
+  { name, ...requestOptions }: Static<typeof ImportQuery>,
 ): Promise<Upload> {
   const type = call.request.headers['content-type'] ?? ''
   const isForm = /^multipart\/form-data/i.test(type)
@@ -37,29 +37,34 @@ export async function readUpload(
   // Reject up front: receiving gigabytes would take longer than the request timeout.
   if (Number(call.header('content-length')) > bytesMax) throw bodyTooLarge(bytesMax, [])
   const body = await withTimeForFile(call, () => readBytes(call.request, bytesMax))
-  if (!isForm) return uploadOf(call, body, name ?? null, given)
+  if (!isForm) return uploadOf(call, body, name ?? null, requestOptions)
   const form = await readForm(body, type)
   for (const part of form.keys())
-    if (!PARTS.includes(part))
-      throw invalid(part, '', `a form has ${PARTS.join(' and ')}; the rest goes in choices`)
+    if (!FORM_FIELDS.includes(part))
+      throw invalid(part, '', `a form has ${FORM_FIELDS.join(' and ')}; the rest goes in choices`)
   const file = form.get('file')
   if (file === null || typeof file === 'string')
     throw invalid('file', '', 'the form must have a file of that name')
-  const more = choicesIn(form.get('choices'))
+  const formOptions = parseChoices(form.get('choices'))
   const bytes = Buffer.from(await file.arrayBuffer())
-  return uploadOf(call, bytes, name ?? (file.name || null), { ...given, ...more })
+  return uploadOf(call, bytes, name ?? (file.name || null), { ...requestOptions, ...formOptions })
 }
 
-function uploadOf({ app }: Call, bytes: Buffer, name: string | null, given: GivenChoices): Upload {
-  const { vrf = DEFAULT_VRF_NAME, existing = 'fill', columns = {}, cells = [] } = given
+function uploadOf(
+  { app }: Call,
+  bytes: Buffer,
+  name: string | null,
+  requestOptions: RequestOptions,
+): Upload {
+  const { vrf = DEFAULT_VRF_NAME, existing = 'fill', columns = {}, cells = [] } = requestOptions
   return {
     name: name?.slice(0, NAME_CHARACTERS_MAX) ?? null,
     bytes,
     choices: {
       ...noChoices,
-      encoding: (given.encoding ?? null) as Choices['encoding'],
-      dayOrder: (given.day_order ?? null) as Choices['dayOrder'],
-      leases: given.leases === true,
+      encoding: (requestOptions.encoding ?? null) as Choices['encoding'],
+      dayOrder: (requestOptions.day_order ?? null) as Choices['dayOrder'],
+      leases: requestOptions.leases === true,
       columns: columns as Choices['columns'],
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
       nowMs: app.nowMs(),
@@ -78,7 +83,7 @@ async function readForm(body: Buffer, type: string): Promise<FormData> {
 }
 
 /** @throws ApiError 400 */
-function choicesIn(text: ReturnType<FormData['get']>): GivenChoices {
+function parseChoices(text: ReturnType<FormData['get']>): RequestOptions {
   if (text === null || text === '') return {}
   let choices: unknown
   try {
@@ -87,5 +92,5 @@ function choicesIn(text: ReturnType<FormData['get']>): GivenChoices {
     throw invalid('choices', String(text).slice(0, 100), 'they must be JSON')
   }
   checkChoices(choices)
-  return choices as GivenChoices
+  return choices as RequestOptions
 }

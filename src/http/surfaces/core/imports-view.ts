@@ -1,4 +1,4 @@
-// Presents a stored import: its planned rows and their actual outcomes.
+// Presents a stored import: its planned rows and their actual outcomes. Rows are stored in parts of `PART_ROWS` each.
 import {
   type Counts,
   type FileColumn,
@@ -32,25 +32,29 @@ type RowOutcome = {
 }
 
 export class ImportView {
+  /** The file's metadata. */
   readonly about: ImportMetadata
-  readonly #news = new Map<number, RowOutcome>()
+  /** By row index; only rows that did not go as planned. */
+  readonly #outcomes = new Map<number, RowOutcome>()
 
   constructor(
     readonly reads: Reads,
-    readonly kept: Import,
+    readonly stored: Import,
   ) {
-    this.about = JSON.parse(kept.about) as ImportMetadata
+    this.about = JSON.parse(stored.about) as ImportMetadata
     // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
-    const isUnderWay = kept.state === 'applying' || kept.state === 'undoing'
-    if (isUnderWay || (kept.taken === kept.made && kept.refused + kept.kept === 0)) return
-    for (const text of reads.imports.news(kept.uid))
-      this.#learn(JSON.parse(text) as ImportExceptions)
+    const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
+    // `taken` counts the steps run, `made` those that changed something, and `kept` those that an undo skipped.
+    if (isUnderWay || (stored.taken === stored.made && stored.refused + stored.kept === 0)) return
+    // `news` returns each part's exceptions as JSON.
+    for (const text of reads.imports.news(stored.uid))
+      this.#recordOutcomes(JSON.parse(text) as ImportExceptions)
   }
 
   present() {
-    const { uid: id, name, state, stepCount, taken, made, kept, actor } = this.kept
+    const { uid: id, name, state, stepCount, taken, made, kept, actor } = this.stored
     const { kind, encoding, notes, columns } = this.about
-    const { createdMs, endedMs } = this.kept
+    const { createdMs, endedMs } = this.stored
     return {
       id,
       name,
@@ -74,49 +78,58 @@ export class ImportView {
   *rows(afterId: number, result: RowResult | null): Generator<NumberedRow> {
     const { counts } = this.about
     for (let part = Math.floor(afterId / PART_ROWS); part < counts.length; part++) {
-      if (result !== null && !this.#mayHave(part, result)) continue
-      const found = this.reads.imports.part(this.kept.uid, part)
+      if (result !== null && !this.#partMayHave(part, result)) continue
+      const storedPart = this.reads.imports.part(this.stored.uid, part)
       // The part has not been written yet, or the import has been deleted.
-      if (found === null) return
-      for (const [at, planned] of unpackRows(found.rows).entries()) {
-        const id = part * PART_ROWS + at + 1
-        const row = { ...planned, ...this.#told(id - 1) }
+      if (storedPart === null) return
+      for (const [index, planned] of unpackRows(storedPart.rows).entries()) {
+        const id = part * PART_ROWS + index + 1
+        const row = { ...planned, ...this.#actualResultOf(id - 1) }
         if (id > afterId && (result === null || row.result === result)) yield { id, row }
       }
     }
   }
 
-  #told(row: number): Partial<ShownRow> {
-    const news = this.#news.get(row)
-    return news === undefined ? {} : { result: news.result, reason: news.reason }
+  #actualResultOf(row: number): Partial<ShownRow> {
+    const outcome = this.#outcomes.get(row)
+    return outcome === undefined ? {} : { result: outcome.result, reason: outcome.reason }
   }
 
   /** Avoids unpacking parts that cannot match. For example, most parts have no refused rows. */
-  #mayHave(part: number, result: RowResult): boolean {
+  #partMayHave(part: number, result: RowResult): boolean {
     if ((this.about.counts[part]?.[results.indexOf(result)] ?? 0) > 0) return true
-    if (this.#news.size === 0) return false
+    if (this.#outcomes.size === 0) return false
     for (let row = part * PART_ROWS; row < (part + 1) * PART_ROWS; row++)
-      if (this.#news.get(row)?.result === result) return true
+      if (this.#outcomes.get(row)?.result === result) return true
     return false
   }
 
-  #learn({ refused, same, kept }: ImportExceptions): void {
+  /** `same`: the entity already existed when its step ran. `kept`: an undo could not revert the row. */
+  #recordOutcomes({ refused, same, kept }: ImportExceptions): void {
     const plannedAs = (type: string) => (type.endsWith('.update') ? 'change' : 'add')
     for (const [row, type, refusal] of refused)
-      this.#news.set(row, { result: 'refused', reason: why(refusal), planned: plannedAs(type) })
+      this.#outcomes.set(row, {
+        result: 'refused',
+        reason: refusalText(refusal),
+        planned: plannedAs(type),
+      })
     for (const [row, type] of same) {
       const reason = 'somebody had done it when its turn came'
-      this.#news.set(row, { result: 'same', reason, planned: plannedAs(type) })
+      this.#outcomes.set(row, { result: 'same', reason, planned: plannedAs(type) })
     }
     for (const [row, refusal] of kept)
-      this.#news.set(row, { result: 'add', reason: `it stays: ${whyKept(refusal)}`, planned: null })
+      this.#outcomes.set(row, {
+        result: 'add',
+        reason: `it stays: ${whyNotUndone(refusal)}`,
+        planned: null,
+      })
   }
 
   #summary(): Record<string, number> {
     const summary: Record<string, number> = {}
-    for (const [at, result] of results.entries())
-      summary[result] = this.about.counts.reduce((sum, counts) => sum + (counts[at] ?? 0), 0)
-    for (const { planned, result } of this.#news.values()) {
+    for (const [index, result] of results.entries())
+      summary[result] = this.about.counts.reduce((sum, counts) => sum + (counts[index] ?? 0), 0)
+    for (const { planned, result } of this.#outcomes.values()) {
       if (planned === null) continue
       summary[planned] = (summary[planned] ?? 0) - 1
       summary[result] = (summary[result] ?? 0) + 1
@@ -125,10 +138,12 @@ export class ImportView {
   }
 }
 
-function whyKept(refusal: Refusal): string {
-  return refusal.code === 'revision-mismatch' ? 'somebody has changed it since' : why(refusal)
+function whyNotUndone(refusal: Refusal): string {
+  return refusal.code === 'revision-mismatch'
+    ? 'somebody has changed it since'
+    : refusalText(refusal)
 }
 
-function why(refusal: Refusal): string {
+function refusalText(refusal: Refusal): string {
   return messageOf(refusal, spell).replace(/\.$/, '')
 }

@@ -33,7 +33,7 @@ import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
 /** Maximum number of files parsed at once. Each needs its own thread and memory. */
-const READING_MAX = 2
+const CONCURRENT_PARSES_MAX = 2
 const SLICE_ROWS = 500
 
 const writeImport = jsonWriter(Import)
@@ -56,8 +56,8 @@ const createImport = defineRoute({
     422: { description: 'The file cannot be imported.', schema: ErrorBody },
   },
   handle: async (call, { query }) => {
-    const uid = await whileReading(call.app, () => planUpload(call, query))
-    return importAnswer(find(call, uid), 201, ['Location', `/api/v1/imports/${uid}`])
+    const uid = await withParseSlot(call.app, () => planUpload(call, query))
+    return importAnswer(findImport(call, uid), 201, ['Location', `/api/v1/imports/${uid}`])
   },
 })
 
@@ -73,9 +73,9 @@ const listImports = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const { reads } = call.app.store
-    const own = reads.imports.newest().filter(one => isVisible(call, one.userId))
-    const shown = own.map(one => writeImport(new ImportView(reads, one).present()))
-    return { status: 200, body: `[${shown.join(',')}]` }
+    const visible = reads.imports.newest().filter(stored => isVisible(call, stored.userId))
+    const rendered = visible.map(stored => writeImport(new ImportView(reads, stored).present()))
+    return { status: 200, body: `[${rendered.join(',')}]` }
   },
 })
 
@@ -91,7 +91,7 @@ const readImport = defineRoute({
   answers: { 200: { description: 'The import.', schema: Import } },
   handle: async call => {
     await call.awaitRead()
-    return importAnswer(find(call), 200)
+    return importAnswer(findImport(call), 200)
   },
 })
 
@@ -110,10 +110,10 @@ const listImportRows = defineRoute({
   answers: { 200: { description: 'Rows in the order of the file.', schema: listOf(ImportRow) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const view = find(call)
+    const view = findImport(call)
     const result = (query.result as RowResult | undefined) ?? null
     return answerList(call, query, {
-      page: ({ afterId, limit }) => firstOf(view.rows(afterId, result), limit),
+      page: ({ afterId, limit }) => takeFirst(view.rows(afterId, result), limit),
       idOf: ({ id }) => id,
       render: ({ row }) => writeRow(row),
       scan: () => inSlices(view.rows(0, result)),
@@ -121,7 +121,7 @@ const listImportRows = defineRoute({
   },
 })
 
-const changes = { 202: { description: 'In progress, or already done.', schema: Import } }
+const acceptedAnswers = { 202: { description: 'In progress, or already done.', schema: Import } }
 
 const applyImport = defineRoute({
   method: 'POST',
@@ -132,8 +132,8 @@ const applyImport = defineRoute({
   description:
     'Returns at once; read the import for progress. It continues even if this node fails. Rows refused along the way show the reason.',
   permission: 'update',
-  answers: changes,
-  handle: call => change(call, 'import.apply'),
+  answers: acceptedAnswers,
+  handle: call => applyOrUndo(call, 'import.apply'),
 })
 
 const undoImport = defineRoute({
@@ -145,8 +145,8 @@ const undoImport = defineRoute({
   description:
     'Deletes what it created and reverts what it changed. Anything modified since is kept, and its row says so.',
   permission: 'update',
-  answers: changes,
-  handle: call => change(call, 'import.undo'),
+  answers: acceptedAnswers,
+  handle: call => applyOrUndo(call, 'import.undo'),
 })
 
 const deleteImport = defineRoute({
@@ -165,14 +165,14 @@ const deleteImport = defineRoute({
   },
 })
 
-async function change(call: Call, type: 'import.apply' | 'import.undo'): Promise<Answer> {
+async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Promise<Answer> {
   await submit(call, { type, uid: call.param('id') }, {})
-  return importAnswer(find(call), 202)
+  return importAnswer(findImport(call), 202)
 }
 
 /** @throws ApiError 422, 429 */
-async function whileReading(app: App, work: () => Promise<string>): Promise<string> {
-  if (app.importsRead >= READING_MAX)
+async function withParseSlot(app: App, work: () => Promise<string>): Promise<string> {
+  if (app.importsRead >= CONCURRENT_PARSES_MAX)
     throw new ApiError(
       429,
       'import-under-way',
@@ -194,34 +194,35 @@ async function whileReading(app: App, work: () => Promise<string>): Promise<stri
 /** Yields to other requests while planning. @returns the id of the import */
 async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<string> {
   const { name, bytes, choices, options } = await readUpload(call, query)
-  const { rows, ...reading } = await readInThread(bytes, choices)
+  const { rows, ...fileInfo } = await readInThread(bytes, choices)
   await call.awaitRead()
   const parts = new PlanParts(rows.roughCount)
   const plan = makePlan(rows, new ImportState(call.app.store), options)
   await visitInSlices(call, parts.fill(plan), () => {})
   const uid = randomBytes(6).toString('hex')
-  const about: ImportMetadata = { ...reading, counts: parts.counts }
+  const about: ImportMetadata = { ...fileInfo, counts: parts.counts }
   await storePlan(call, { uid, name, about: JSON.stringify(about) }, parts)
   return uid
 }
 
-/** Anonymous callers see only imports that were created anonymously. */
+/** Users see their own imports and admins see all. Anonymous callers see only imports that were created anonymously. */
 function isVisible({ caller }: Call, userId: number | null): boolean {
   return userId === (caller?.user.id ?? null) || caller?.user.role === 'admin'
 }
 
 /** @throws Refused import-not-found */
-function find(call: Call, uid = call.param('id')): ImportView {
+function findImport(call: Call, uid = call.param('id')): ImportView {
   const { reads } = call.app.store
-  const found = reads.imports.import(uid)
-  if (found !== null && isVisible(call, found.userId)) return new ImportView(reads, found)
+  const storedImport = reads.imports.import(uid)
+  if (storedImport !== null && isVisible(call, storedImport.userId))
+    return new ImportView(reads, storedImport)
   throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) }, [])
 }
 
-function firstOf<One>(all: Iterable<One>, limit: number): One[] {
-  const first: One[] = []
-  for (const one of all) {
-    first.push(one)
+function takeFirst<Item>(items: Iterable<Item>, limit: number): Item[] {
+  const first: Item[] = []
+  for (const item of items) {
+    first.push(item)
     if (first.length >= limit) break
   }
   return first

@@ -1,4 +1,4 @@
-// Networks and allocations by CIDR or address, in one VRF or all.
+// Looks up networks and allocations by CIDR or address, in one VRF or all.
 import {
   type Address,
   type Allocation,
@@ -30,7 +30,7 @@ export async function networksWithCidr(
   const cidr = parseCidr(text)
   if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
   const { reads } = call.app.store
-  return inVrfs(call, vrfName, vrf => {
+  return findInVrfs(call, vrfName, vrf => {
     const network = reads.surroundings(vrf.id, cidr, 0).exact
     return network === null ? null : { network, vrf }
   })
@@ -48,7 +48,7 @@ export async function allocationsAt(
   const address = parseAddress(text)
   if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is not an address')
   const { reads } = call.app.store
-  return inVrfs(call, vrfName, vrf => allocationAt(reads, vrf, address))
+  return findInVrfs(call, vrfName, vrf => allocationAt(reads, vrf, address))
 }
 
 function allocationAt(reads: Reads, vrf: Vrf, address: Address): Allocation | null {
@@ -58,7 +58,7 @@ function allocationAt(reads: Reads, vrf: Vrf, address: Address): Allocation | nu
   return occupant?.kind === 'allocation' ? occupant.allocation : null
 }
 
-async function inVrfs<Found>(
+async function findInVrfs<Found>(
   call: Call,
   name: string | undefined,
   find: (vrf: Vrf) => Found | null,

@@ -5,14 +5,15 @@ import type { ViewFields } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
 const RESPONSE_TIMEOUT_MS = 500
-/** First command version that supports this query. */
-const FACTS_VERSION = 7
+/** The first command version (a node's protocol level) that supports this query. */
+const MACHINE_QUERY_VERSION = 7
 /** Members that have been silent for longer are not queried. */
 const HEARD_WITHIN_MS = 3_000
 
 type Machine = {
-  /** undefined if the node did not respond. */
+  /** What the node reported about its machine; undefined if it did not respond. */
   readonly facts: NodeFacts | undefined
+  /** Time since this node last heard from it; null if never. */
   readonly heardMs: number | null
   /** Median clock offset across the nodes. */
   readonly medianMs: number
@@ -56,16 +57,16 @@ export async function machinesOf({ app }: Call, nodeIds: readonly number[]): Pro
   const heardMs = (nodeId: number) => (nodeId === cluster.nodeId ? 0 : cluster.heardMs(nodeId))
   const queriedIds = nodeIds.filter(nodeId => {
     if (nodeId === cluster.nodeId) return true
-    const supportsQuery = (cluster.programOf(nodeId)?.commandVersion ?? 0) >= FACTS_VERSION
+    const supportsQuery = (cluster.programOf(nodeId)?.commandVersion ?? 0) >= MACHINE_QUERY_VERSION
     return supportsQuery && (heardMs(nodeId) ?? Number.POSITIVE_INFINITY) <= HEARD_WITHIN_MS
   })
   const facts = await gateway.memberFacts(queriedIds, RESPONSE_TIMEOUT_MS)
-  const medianMs = median([...facts.values()])
+  const medianMs = medianClockOffset([...facts.values()])
   return { of: nodeId => ({ facts: facts.get(nodeId), heardMs: heardMs(nodeId), medianMs }) }
 }
 
 /** Offsets are relative to the median, so that a single wrong clock stands out. */
-function median(facts: readonly NodeFacts[]): number {
+function medianClockOffset(facts: readonly NodeFacts[]): number {
   const sorted = facts.map(({ clockAheadMs }) => clockAheadMs).sort((a, b) => a - b)
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? 0
 }

@@ -13,10 +13,13 @@ const SEARCH_TIMEOUT_MS = 500
 const REQUESTS_SEARCHED_MAX = 20
 
 type PendingChange = {
+  /** The member that is joining or leaving. */
   readonly member: Member
-  /** undefined if a member is being removed without a replacement. */
+  /** The member that is joining; undefined if one is being removed without a replacement. */
   readonly newcomer: Member | undefined
+  /** The newcomer's replication progress, as the leader sees it. */
   readonly peer: LeaderView['progress'][number] | undefined
+  /** The history entry that started the change. */
   readonly request: ChangeRow | null
   readonly leader: LeaderView | null
 }

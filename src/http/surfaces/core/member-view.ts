@@ -16,7 +16,7 @@ export type Cluster = {
 }
 
 /** Gathers a node's details from Raft, the address book, the leader and the node itself. */
-function lookUp({ app, raft, leader, machines }: Cluster, nodeId: number) {
+function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
   const { members = [], removed = [] } = app.store.reads.cluster() ?? {}
   return {
     // Raft's status is read before the leader is asked, so it may list a node that has been removed since.
@@ -33,7 +33,7 @@ function lookUp({ app, raft, leader, machines }: Cluster, nodeId: number) {
   }
 }
 
-type NodeInfo = ReturnType<typeof lookUp>
+type NodeInfo = ReturnType<typeof nodeInfoOf>
 
 const Member = view<NodeInfo>('Member', {
   node_id: [Type.Integer(), ({ nodeId }) => nodeId],
@@ -110,13 +110,21 @@ export const memberSchema = Member.schema
 
 /** All members, including those joining or leaving. */
 export function membersOf(cluster: Cluster): readonly object[] {
-  return memberIds(cluster.app, cluster.raft).map(nodeId => Member.show(lookUp(cluster, nodeId)))
+  return memberIds(cluster.app, cluster.raft).map(nodeId =>
+    Member.show(nodeInfoOf(cluster, nodeId)),
+  )
 }
 
 export function memberIds({ store }: App, { membership }: RaftStatusView): number[] {
   const { voters, votersOutgoing, learners, learnersNext } = membership
-  const listedIds = (store.reads.cluster()?.members ?? []).map(({ nodeId }) => nodeId)
-  const ids = new Set([...voters, ...votersOutgoing, ...learners, ...learnersNext, ...listedIds])
+  const registeredIds = (store.reads.cluster()?.members ?? []).map(({ nodeId }) => nodeId)
+  const ids = new Set([
+    ...voters,
+    ...votersOutgoing,
+    ...learners,
+    ...learnersNext,
+    ...registeredIds,
+  ])
   return [...ids].sort((left, right) => left - right)
 }
 

@@ -92,15 +92,21 @@ const replaceNode = defineRoute({
   handle: async (call, { body }) => {
     requireCluster(call)
     const { old_node_id: replaces } = body
-    const added = addMemberCommand(body)
-    const old = call.app.store.reads.cluster()?.members.find(({ nodeId }) => nodeId === replaces)
-    const isInPlace = old?.raftAddress === added.raftAddress
-    const command = { ...added, replaces, ...(isInPlace ? ({ inPlace: true } as const) : {}) }
+    const addCommand = addMemberCommand(body)
+    const oldMember = call.app.store.reads
+      .cluster()
+      ?.members.find(({ nodeId }) => nodeId === replaces)
+    const reusesAddress = oldMember?.raftAddress === addCommand.raftAddress
+    const command = {
+      ...addCommand,
+      replaces,
+      ...(reusesAddress ? ({ inPlace: true } as const) : {}),
+    }
     try {
       const { headers } = await submit(call, command, body)
       return { status: 204, body: null, headers }
     } catch (error) {
-      if (isInPlace && isVersionGate(error)) throw needsOtherAddress(command)
+      if (reusesAddress && isVersionGate(error)) throw addressNotReusableError(command)
       throw error
     }
   },
@@ -141,7 +147,7 @@ const transferLeadership = defineRoute({
   handle: async (call, { body }) => {
     requireCluster(call)
     const { raft } = call.app
-    const view = await viewAfterContact(call, body.node_id ?? null)
+    const view = await leaderViewAfterContact(call, body.node_id ?? null)
     const target = body.node_id ?? mostCaughtUp(view)
     if (target === view.leaderId) return { status: 204, body: null }
     requireMember(call, target)
@@ -162,16 +168,16 @@ const transferLeadership = defineRoute({
 })
 
 /** Waits briefly until the leader has heard from the target, or from any other voter if there is no target. */
-async function viewAfterContact(call: Call, target: number | null): Promise<LeaderView> {
+async function leaderViewAfterContact(call: Call, target: number | null): Promise<LeaderView> {
   const { clock } = call.app
   const untilMs = clock.monotonicMs() + Math.min(HEARD_WITHIN_MS, call.timeoutMs)
   for (;;) {
     const view = await leaderView(call)
     const { leaderId, voters, progress } = view
-    const awaited = (target === null ? voters : [target]).filter(id => id !== leaderId)
+    const candidates = (target === null ? voters : [target]).filter(id => id !== leaderId)
     const isHeard = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
-    const isEnough = awaited.some(isHeard) || !awaited.some(id => voters.includes(id))
-    if (isEnough || clock.monotonicMs() >= untilMs) return view
+    const isDoneWaiting = candidates.some(isHeard) || !candidates.some(id => voters.includes(id))
+    if (isDoneWaiting || clock.monotonicMs() >= untilMs) return view
     await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
   }
 }
@@ -184,12 +190,13 @@ function requireElectable({ voters, progress }: LeaderView, target: number): voi
   throw new ApiError(409, 'not-electable', `Node ${target} cannot lead now: it ${why}.`)
 }
 
+/** Whether the command was rejected because some member's software may be too old for it. */
 function isVersionGate(error: unknown): boolean {
   return error instanceof GatewayError && error.code === 'version-gate'
 }
 
 /** Reported as a conflict because retrying cannot help: the lost node's version will never be known. */
-function needsOtherAddress({ raftAddress, replaces }: AddMemberCommand): ApiError {
+function addressNotReusableError({ raftAddress, replaces }: AddMemberCommand): ApiError {
   return new ApiError(
     409,
     'member-address-taken',

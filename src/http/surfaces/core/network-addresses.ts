@@ -19,9 +19,12 @@ import { presentTaken, TakenAddress } from './taken-address.js'
 
 /** The size of an IPv4 /20. */
 const COUNT_MAX = 4096
+/**
+ * The response's `pages` counts the free addresses in each block of this size, in networks up to `PAGED_ADDRESSES_MAX`.
+ */
 const PAGE_ADDRESSES = 256n
 const PAGED_ADDRESSES_MAX = 65_536n
-const RANGES_AT_ONCE = 256
+const RANGES_PER_READ = 256
 
 const NetworkAddresses = Type.Object(
   {
@@ -69,14 +72,14 @@ export const networkAddresses = defineRoute({
     const text = call.param('id')
     const { reads } = call.app.store
     const network = reads.network(requireId('Network', text)) ?? notFound('Network', text)
-    const first = query.from === undefined ? network.first : addressIn(network, query.from)
+    const first = query.from === undefined ? network.first : requireAddressIn(network, query.from)
     const requestedLast = first + BigInt(query.count ?? 256) - 1n
     const last = requestedLast < lastAddress(network) ? requestedLast : lastAddress(network)
     const count = Number(last - first + 1n)
     const taken = reads.occupants(network.id, first, last, count).map(presentTaken)
     const from = formatAddress(network.family, first)
     const next = nextTaken(reads, network, last + 1n)
-    const pages = hasPageCounts(network) ? await freeByPage(call, network) : null
+    const pages = hasPageCounts(network) ? await freeCountsByPage(call, network) : null
     return { status: 200, body: write({ from, count, taken, next, pages }) }
   },
 })
@@ -96,7 +99,7 @@ function hasPageCounts(network: Network): boolean {
   return lastAddress(network) - network.first < PAGED_ADDRESSES_MAX
 }
 
-async function freeByPage(call: Call, network: Network): Promise<number[]> {
+async function freeCountsByPage(call: Call, network: Network): Promise<number[]> {
   const size = lastAddress(network) - network.first + 1n
   const pages = Array.from(
     { length: Number((size + PAGE_ADDRESSES - 1n) / PAGE_ADDRESSES) },
@@ -105,10 +108,10 @@ async function freeByPage(call: Call, network: Network): Promise<number[]> {
   await visitInSlices(call, freeRangesOf(call.app.store.reads, network), ({ first, last }) => {
     for (let address = first; address <= last; ) {
       const page = (address - network.first) / PAGE_ADDRESSES
-      const end = network.first + (page + 1n) * PAGE_ADDRESSES - 1n
-      const until = end < last ? end : last
-      pages[Number(page)] = (pages[Number(page)] ?? 0) + Number(until - address + 1n)
-      address = until + 1n
+      const pageEnd = network.first + (page + 1n) * PAGE_ADDRESSES - 1n
+      const overlapEnd = pageEnd < last ? pageEnd : last
+      pages[Number(page)] = (pages[Number(page)] ?? 0) + Number(overlapEnd - address + 1n)
+      address = overlapEnd + 1n
     }
   })
   return pages
@@ -117,16 +120,16 @@ async function freeByPage(call: Call, network: Network): Promise<number[]> {
 function* freeRangesOf(reads: Reads, network: Network): Iterable<AddressRange> {
   let from = network.first
   for (;;) {
-    const ranges = reads.freeRanges(network.id, from, RANGES_AT_ONCE)
+    const ranges = reads.freeRanges(network.id, from, RANGES_PER_READ)
     yield* ranges
     const last = ranges.at(-1)
-    if (last === undefined || ranges.length < RANGES_AT_ONCE) return
+    if (last === undefined || ranges.length < RANGES_PER_READ) return
     from = last.last + 1n
   }
 }
 
 /** @throws ApiError 400 */
-function addressIn(network: Network, text: string): bigint {
+function requireAddressIn(network: Network, text: string): bigint {
   const parsed = parseAddress(text)
   if (parsed === null) throw invalid('from', text, 'it must be an IP address')
   const isInside =

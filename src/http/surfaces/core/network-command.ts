@@ -1,4 +1,4 @@
-// Converts network requests to ledger commands.
+// Converts network requests to commands for the replicated state machine.
 import {
   type Command,
   DEFAULT_VRF_NAME,
@@ -10,13 +10,16 @@ import { idOrStep } from '../../request/ids.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
 /** In a transaction, `cidr` and `parent` may refer to an earlier step. Elsewhere `Ref` is `never`. */
-type NewNetworkIn<Ref> = Omit<NewNetwork, 'cidr' | 'parent'> & {
+type NewNetworkInput<Ref> = Omit<NewNetwork, 'cidr' | 'parent'> & {
   cidr?: string | Ref
   parent?: string | Ref
 }
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].create_network.' @throws ApiError 400, 404 */
-export function networkCommand<Ref extends StepReference>(body: NewNetworkIn<Ref>, prefix: string) {
+export function networkCommand<Ref extends StepReference>(
+  body: NewNetworkInput<Ref>,
+  prefix: string,
+) {
   return {
     type: 'network.create' as const,
     vrf: body.vrf ?? DEFAULT_VRF_NAME,
@@ -27,7 +30,7 @@ export function networkCommand<Ref extends StepReference>(body: NewNetworkIn<Ref
   }
 }
 
-function placeAt<Ref>(cidr: string | Ref, body: NewNetworkIn<Ref>, prefix: string) {
+function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body
   if (parent !== undefined)
     throw invalid(`${prefix}parent`, parent, 'it cannot be combined with cidr')
@@ -39,7 +42,7 @@ function placeAt<Ref>(cidr: string | Ref, body: NewNetworkIn<Ref>, prefix: strin
   return { cidr }
 }
 
-function placeInParent<Ref>(body: NewNetworkIn<Ref>, prefix: string) {
+function placeInParent<Ref>(body: NewNetworkInput<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body
   if (parent === undefined)
     throw invalid(`${prefix}cidr`, null, 'a network needs a cidr, or a parent and a prefix_length')
@@ -58,7 +61,7 @@ export function changeCommand(
   body: NetworkPatch,
 ): NetworkUpdate {
   const { description, tags, hold_hours: holdHours, gateway, vlan_id: vlanId, location } = body
-  const common = {
+  const networkFields = {
     ...(description === undefined ? {} : { description }),
     ...(tags === undefined ? {} : { tags: tags ?? [] }),
     ...(holdHours === undefined ? {} : { holdHours }),
@@ -68,11 +71,11 @@ export function changeCommand(
     ...(vlanId === undefined ? {} : { vlanId }),
     ...(location === undefined ? {} : { location: location || null }),
   }
-  const isPlain = Object.keys(subnetFields).length === 0
+  const hasNoSubnetFields = Object.keys(subnetFields).length === 0
   return {
-    type: isPlain ? 'network.update' : 'subnet.update',
+    type: hasNoSubnetFields ? 'network.update' : 'subnet.update',
     id,
     ifRevision,
-    set: { ...common, ...subnetFields },
+    set: { ...networkFields, ...subnetFields },
   }
 }

@@ -51,20 +51,20 @@ export const networkForecast = defineRoute({
   answers: { 200: { description: 'In request order.', schema: listOf(NetworkForecast) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const shown: string[] = []
-    for (const id of query.ids.split(',')) shown.push(write(await forecastFor(call, id)))
-    return { status: 200, body: `[${shown.join(',')}]` }
+    const rendered: string[] = []
+    for (const id of query.ids.split(',')) rendered.push(write(await forecastFor(call, id)))
+    return { status: 200, body: `[${rendered.join(',')}]` }
   },
 })
 
 async function forecastFor(call: Call, text: string) {
   const { reads, finder } = call.app.store
   const networkId = requireId('Network', text)
-  const figures = reads.statistics(networkId) ?? notFound('Network', text)
+  const statistics = reads.statistics(networkId) ?? notFound('Network', text)
   const today = Math.floor(call.app.nowMs() / DAY_MS)
   const dayQuery = { networkId, fromDay: today - FORECAST_DAYS + 1, toDay: today }
-  const days = (await withSignal(call, signal => finder.days(dayQuery, signal))).map(seriesDay)
-  const [capacity, available] = [Number(figures.total), Number(figures.available)]
+  const days = (await withSignal(call, signal => finder.days(dayQuery, signal))).map(toForecastDay)
+  const [capacity, available] = [Number(statistics.total), Number(statistics.available)]
   const forecast = forecastOf({ days, today, capacity, used: capacity - available })
   return {
     network_id: spell.network(networkId),
@@ -73,6 +73,6 @@ async function forecastFor(call: Call, text: string) {
   }
 }
 
-function seriesDay({ day, allocated, addressesAllocated, addressesReleased }: DayCount) {
+function toForecastDay({ day, allocated, addressesAllocated, addressesReleased }: DayCount) {
   return { day, hostsAllocated: allocated, addressesAllocated, addressesReleased }
 }

@@ -16,7 +16,7 @@ const refusalNote =
 
 type Target = { readonly id: number; readonly ifRevision: number | null }
 
-function bodyOf<Fields extends TProperties>(title: string, fields: Fields): TObject<Fields> {
+function bodySchema<Fields extends TProperties>(title: string, fields: Fields): TObject<Fields> {
   return Type.Object(fields, { title, ...strict })
 }
 
@@ -30,7 +30,7 @@ const resizeNetwork = defineRoute({
   permission: 'update',
   conditional: true,
   example: { cidr: '10.0.0.0/23' },
-  body: bodyOf('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
+  body: bodySchema('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) =>
     submitReshape(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
@@ -46,7 +46,7 @@ const splitNetwork = defineRoute({
   permission: 'update',
   conditional: true,
   example: { prefix_length: 24 },
-  body: bodyOf('Split', { prefix_length: Type.Integer({ minimum: 1, maximum: 128 }) }),
+  body: bodySchema('Split', { prefix_length: Type.Integer({ minimum: 1, maximum: 128 }) }),
   answers: {
     200: { description: 'The parts, in address order.', schema: listOf(views.Network.schema) },
   },
@@ -54,8 +54,8 @@ const splitNetwork = defineRoute({
     const command = { type: 'network.split', prefixLength: body.prefix_length } as const
     const { result, headers } = await submit(call, { ...command, ...(await targetOf(call)) }, body)
     const networks = resultOf(result, 'transaction').results.map(expectNetwork)
-    const shown = networks.map(network => networkText(call, network))
-    return { status: 200, body: `[${shown.join(',')}]`, headers }
+    const rendered = networks.map(network => networkText(call, network))
+    return { status: 200, body: `[${rendered.join(',')}]`, headers }
   },
 })
 
@@ -69,7 +69,7 @@ const mergeNetworks = defineRoute({
   permission: 'update',
   conditional: true,
   example: { with: ['net-2'] },
-  body: bodyOf('Merge', {
+  body: bodySchema('Merge', {
     with: Type.Array(Type.String({ examples: ['net-2'] }), {
       minItems: 1,
       maxItems: SPLIT_PARTS_MAX,
@@ -93,7 +93,7 @@ const moveNetwork = defineRoute({
   permission: 'update',
   conditional: true,
   example: { vrf: 'default' },
-  body: bodyOf('Move', { vrf: Type.String({ ...line(1, 100), examples: ['guest'] }) }),
+  body: bodySchema('Move', { vrf: Type.String({ ...line(1, 100), examples: ['guest'] }) }),
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: (call, { body }) =>
     submitReshape(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),

@@ -1,4 +1,5 @@
-// How full each part of a network is, as hex digits for the console.
+// Computes a network's usage "strip", which the web console draws as a bar: one hex digit per part of the network,
+// saying how full that part is.
 import { type AddressRange, lastAddress, type Network, usableRange } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
 
@@ -6,29 +7,33 @@ import type { Reads } from '../../../store/index.js'
 const PARTS = 32n
 /** 0 = free, f = full. */
 const LEVEL_MAX = 15n
-/** Below this many free ranges (true of any /24), one read gets them all. A request may cover thousands of networks. */
+/**
+ * Below this many free ranges (true of any /24), one read gets them all. Bounded, as one request may cover thousands of
+ * networks.
+ */
 const RANGES_MAX = 256
-/** Otherwise, this many ranges are read per part and the rest is extrapolated. */
+/** In a more fragmented network, this many free ranges are read per part and the rest is extrapolated. */
 const RANGES_PER_PART_MAX = 16
 
-/** 32 digits, fewer for small networks. */
+/** Returns 32 hex digits, or one per address in a smaller network. */
 export function stripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): string {
   const size = lastAddress(network) - network.first + 1n
   const parts = size < PARTS ? size : PARTS
   const usable = usableRange(network)
   const ranges = reads.freeRanges(network.id, usable.first, RANGES_MAX)
-  const isComplete = ranges.length < RANGES_MAX
+  const hasAllRanges = ranges.length < RANGES_MAX
   let strip = ''
-  let next = 0
+  let rangeIndex = 0
   for (let part = 0n; part < parts; part++) {
     const first = larger(network.first + (part * size) / parts, usable.first)
     const last = smaller(network.first + ((part + 1n) * size) / parts - 1n, usable.last)
     if (first > last) strip += '0'
-    else if (isComplete) {
-      while (next < ranges.length && (ranges[next] as AddressRange).last < first) next++
-      let end = next
+    else if (hasAllRanges) {
+      while (rangeIndex < ranges.length && (ranges[rangeIndex] as AddressRange).last < first)
+        rangeIndex++
+      let end = rangeIndex
       while (end < ranges.length && (ranges[end] as AddressRange).first <= last) end++
-      strip += levelOf(ranges.slice(next, end), { first, last })
+      strip += levelOf(ranges.slice(rangeIndex, end), { first, last })
     } else {
       const free = reads
         .freeRanges(network.id, first, RANGES_PER_PART_MAX)
@@ -41,7 +46,7 @@ export function stripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): str
   return strip
 }
 
-/** @param free the free ranges that overlap the part */
+/** How full the part is, as one hex digit. @param free the free ranges that overlap the part */
 function levelOf(free: readonly AddressRange[], { first, last }: AddressRange): string {
   const size = last - first + 1n
   const taken = free.reduce(

@@ -12,7 +12,7 @@ import { stripOf } from './network-strip.js'
 import * as schemas from './schemas.js'
 import { gatewayOf, networkCidr, networkId, networkVrf } from './views.js'
 
-const zeroFigures: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
+const noUsage: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
 
 type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: Figures }
 
@@ -65,11 +65,11 @@ export const networkTree = defineRoute({
     const { reads } = call.app.store
     const { vrf: name } = query
     const vrfs = name === undefined ? reads.vrfs() : [reads.vrfNamed(name) ?? notFound('VRF', name)]
-    const shown: string[] = []
+    const rendered: string[] = []
     await visitInSlices(call, networksOf(reads, vrfs), ([vrf, network]) => {
-      const figures = reads.figures(network.id) ?? zeroFigures
-      shown.push(NetworkInTree.text(network, { reads, vrf: vrf.name, figures }))
+      const figures = reads.figures(network.id) ?? noUsage
+      rendered.push(NetworkInTree.text(network, { reads, vrf: vrf.name, figures }))
     })
-    return compressed(call, `[${shown.join(',')}]`)
+    return compressed(call, `[${rendered.join(',')}]`)
   },
 })

@@ -48,9 +48,9 @@ const listNetworks = defineRoute({
     await call.awaitRead()
     const { reads, scans } = call.app.store
     if (query.cidr !== undefined) {
-      const found = await networksWithCidr(call, query.cidr, query.vrf)
-      const shown = found.map(({ network, vrf }) => views.Network.text(network, vrf.name))
-      return { status: 200, body: `[${shown.join(',')}]` }
+      const matches = await networksWithCidr(call, query.cidr, query.vrf)
+      const rendered = matches.map(({ network, vrf }) => views.Network.text(network, vrf.name))
+      return { status: 200, body: `[${rendered.join(',')}]` }
     }
     const name = query.vrf ?? DEFAULT_VRF_NAME
     const vrf = reads.vrfNamed(name)
@@ -97,8 +97,8 @@ const readNetwork = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const network = findNetwork(call)
-    const tag = etagOf(call, network)
-    if (isNotModified(call, tag)) return notModified(tag)
+    const etag = etagOf(call, network)
+    if (isNotModified(call, etag)) return notModified(etag)
     return networkAnswer(call, network, 200, [])
   },
 })
@@ -151,9 +151,9 @@ const readStatistics = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const network = findNetwork(call)
-    const figures = call.app.store.reads.statistics(network.id)
-    if (figures === null) return notFound('Network', call.param('id'))
-    return { status: 200, body: views.NetworkStats.text(network, figures) }
+    const statistics = call.app.store.reads.statistics(network.id)
+    if (statistics === null) return notFound('Network', call.param('id'))
+    return { status: 200, body: views.NetworkStats.text(network, statistics) }
   },
 })
 
@@ -172,7 +172,7 @@ function vrfOf({ app }: Call, { vrfId }: Network): Vrf | null {
   return app.store.reads.vrf(vrfId)
 }
 
-/** ETag: the network's revision, and its VRF's if that was renamed later. */
+/** The network's revision, plus its VRF's if that changed later, because the response includes the VRF's name. */
 function etagOf(call: Call, network: Network): string {
   const { revision } = network
   const vrfRevision = vrfOf(call, network)?.revision ?? 0
@@ -183,14 +183,14 @@ function etagOf(call: Call, network: Network): string {
 export async function ifMatchNetwork(call: Call): Promise<number | null> {
   const revision = ifMatchRevision(call)
   const tags = ifMatchTags(call) ?? []
-  if (!tags.some(tag => tag.includes('-'))) return revision
+  if (!tags.some(etag => etag.includes('-'))) return revision
   await call.awaitNewest()
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
-  // The network is gone or has another revision, perhaps because this is a retry. The ledger returns the stored result
-  // for a known idempotency key, and refuses otherwise.
+  // The network is gone or has another revision, perhaps because this is a retry. Submit the command anyway: the state
+  // machine replays the result for a known idempotency key, and refuses otherwise.
   if (network === null || !revisionsOf(tags).includes(network.revision)) return revision
-  const [tag, plain] = [etagOf(call, network), String(network.revision)]
-  if (tags.includes(`"${tag}"`) || tags.includes(`"${plain}"`)) return network.revision
+  const [etag, revisionOnly] = [etagOf(call, network), String(network.revision)]
+  if (tags.includes(`"${etag}"`) || tags.includes(`"${revisionOnly}"`)) return network.revision
   throw new Refused({
     code: 'revision-mismatch',
     expected: revision ?? 0,

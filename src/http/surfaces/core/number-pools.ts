@@ -133,12 +133,13 @@ export function findNumberPool(call: Call): NumberPool {
   return pool
 }
 
-type WithFigures = Pick<ResultOf<'number-pool'>, 'pool' | 'figures'> & {
+/** `figures` holds the pool's usage counts; `next` is its next free number. */
+type PoolWithUsage = Pick<ResultOf<'number-pool'>, 'pool' | 'figures'> & {
   readonly next?: number | null
 }
 
 function poolAnswer(
-  { pool, figures, next }: WithFigures,
+  { pool, figures, next }: PoolWithUsage,
   status: number,
   headers: string[],
 ): Answer {

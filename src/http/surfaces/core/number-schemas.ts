@@ -1,4 +1,5 @@
-// Schemas for number pools of all kinds and their allocations. Field names match the pools surface where they overlap.
+// Schemas for number pools of all kinds and their allocated numbers ("claims"). Field names match those of
+// /api/v1/rtrd-pools where they overlap.
 import { Type } from '@sinclair/typebox'
 import {
   type NumberClaim as Claim,
@@ -36,9 +37,9 @@ const formatOrNull = { ...formatType, nullable: true }
 const adminOrNull = { ...adminValue, nullable: true }
 
 /** `next` is the next free number. If it is absent, the response omits `next_free`. */
-type Figures = NumberFigures & { readonly next?: number | null }
+type Usage = NumberFigures & { readonly next?: number | null }
 
-export const NumberPool = view<Pool, Figures>('NumberPool', {
+export const NumberPool = view<Pool, Usage>('NumberPool', {
   id: [idText('numpool-1'), ({ id }) => spell.pool('number', id)],
   name: [Type.String(), ({ name }) => name],
   description: [stringOrNull, ({ description }) => description],

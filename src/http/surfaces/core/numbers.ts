@@ -72,8 +72,8 @@ const list = defineRoute({
     return answerList(call, query, {
       page: page => reads.numberPage(pool.id, page),
       scan: signal => rowsOf(scans.numbers(pool.id, signal)),
-      idOf: claim => claim.id,
-      render: claim => schemas.NumberClaim.text(claim, pool),
+      idOf: number => number.id,
+      render: number => schemas.NumberClaim.text(number, pool),
     })
   },
 })

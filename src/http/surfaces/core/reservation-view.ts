@@ -1,4 +1,4 @@
-// The core surface's reservation view, and the reserve and unreserve steps.
+// How /api/v1 renders a reservation, and the reserve and unreserve steps of bulk requests and transactions.
 import { randomUUID } from 'node:crypto'
 import { type Static, Type } from '@sinclair/typebox'
 import {
@@ -67,13 +67,14 @@ export const UnreserveStep = Type.Object(
   },
 )
 
-type ReserveIn<Ref> = Omit<Static<typeof ReserveStep>, 'network_id'> & {
+/** In a transaction, `network_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
+type ReserveInput<Ref> = Omit<Static<typeof ReserveStep>, 'network_id'> & {
   readonly network_id: string | Ref
 }
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].reserve.' @throws ApiError 400, 404 */
 export function reserveCommand<Ref extends StepReference>(
-  { network_id: networkId, ip, reason, until }: ReserveIn<Ref>,
+  { network_id: networkId, ip, reason, until }: ReserveInput<Ref>,
   { nowMs, prefix }: { readonly nowMs: number; readonly prefix: string },
 ) {
   return {

@@ -1,4 +1,4 @@
-// Request and error schemas of the core surface.
+// Request and error schemas of /api/v1.
 // `title` names a schema in the OpenAPI document; `nullable` is understood by Ajv and fast-json-stringify alike.
 import { type Static, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX, HOLD_HOURS_MAX } from '../../../ledger/index.js'

@@ -12,7 +12,7 @@ import { fold } from '../../../lib/index.js'
 
 export const searchText = Type.String({ minLength: 1, maxLength: 200 })
 
-/** A search for a network does not list its hosts. */
+/** Text that looks like a CIDR is a search for a network, not for an address. */
 const CIDR = /^\s*[\da-f.:]+\/\d+\s*$/i
 
 export const isCidr = (text: string): boolean => CIDR.test(text)
@@ -20,9 +20,9 @@ export const isCidr = (text: string): boolean => CIDR.test(text)
 /** Accepts a scheme, port, path or brackets around the address. @returns null for a CIDR or any other non-address */
 export function addressIn(text: string): Address | null {
   if (isCidr(text)) return null
-  const [, bare = ''] = /^(?:\w+:\/\/)?([^/\s]+)/.exec(text.trim()) ?? []
+  const [, authority = ''] = /^(?:\w+:\/\/)?([^/\s]+)/.exec(text.trim()) ?? []
   const withoutPort =
-    /^\[([^\]]+)\](?::\d+)?$/.exec(bare)?.[1] ?? bare.replace(/^([\d.]+):\d+$/, '$1')
+    /^\[([^\]]+)\](?::\d+)?$/.exec(authority)?.[1] ?? authority.replace(/^([\d.]+):\d+$/, '$1')
   return parseAddress(withoutPort)
 }
 
@@ -30,9 +30,10 @@ export function addressIn(text: string): Address | null {
 export function networkMatcher(text: string): (network: Network, vrf: Vrf) => boolean {
   const address = addressIn(text)
   if (address !== null) return network => containsAddress(network, address)
+  // `fold` lowercases and normalizes Unicode.
   const words = fold(text).split(/\s+/).filter(Boolean)
   return (network, vrf) => {
-    const haystack = textOf(network, vrf)
+    const haystack = searchableText(network, vrf)
     return words.every(word => haystack.includes(word))
   }
 }
@@ -41,7 +42,7 @@ function containsAddress(network: Network, { family, value }: Address): boolean 
   return network.family === family && network.first <= value && value <= lastAddress(network)
 }
 
-function textOf(network: Network, vrf: Vrf): string {
+function searchableText(network: Network, vrf: Vrf): string {
   const { description, subnet, tags } = network
   const fields = [formatCidr(network), vrf.name, description, subnet?.location, ...tags]
   if (subnet?.vlanId) fields.push(`vlan ${subnet.vlanId}`)

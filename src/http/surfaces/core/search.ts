@@ -1,4 +1,5 @@
-// GET /api/v1/search: by address, part of a name, MAC or network.
+// GET /api/v1/search: finds addresses and networks by address, part of a name, MAC or CIDR. An address's "occupant" is
+// whatever takes it up: an allocation, hold, reservation or gateway.
 import { Type } from '@sinclair/typebox'
 import {
   type Address,
@@ -23,7 +24,7 @@ import { presentTaken, TakenAddress } from './taken-address.js'
 import { networkCidr, networkId, networkVrf } from './views.js'
 
 const LIMIT_MAX = 100
-const LIMIT = 20
+const LIMIT_DEFAULT = 20
 
 const SearchResult = Type.Object(
   {
@@ -56,7 +57,7 @@ const search = defineRoute({
   query: Type.Object({
     q: searchText,
     limit: Type.Optional(
-      Type.Integer({ minimum: 1, maximum: LIMIT_MAX, description: `Default ${LIMIT}.` }),
+      Type.Integer({ minimum: 1, maximum: LIMIT_MAX, description: `Default ${LIMIT_DEFAULT}.` }),
     ),
     network: Type.Optional(
       Type.String({ maxLength: 30, description: 'Only addresses of the network with this id.' }),
@@ -65,25 +66,29 @@ const search = defineRoute({
   answers: { 200: { description: 'Best match first.', schema: listOf(SearchResult) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const limit = query.limit ?? LIMIT
+    const limit = query.limit ?? LIMIT_DEFAULT
     if (query.network !== undefined) {
       const networkId = requireId('Network', query.network)
-      return answer(await addressesWith(call, { text: query.q, networkId, limit }), [], limit)
+      return searchAnswer(
+        await matchingAddresses(call, { text: query.q, networkId, limit }),
+        [],
+        limit,
+      )
     }
     const address = addressIn(query.q)
-    const networks = await networksWith(call, query.q)
-    if (isCidr(query.q) && networks.length > 0) return answer([], networks, limit)
+    const networks = await matchingNetworks(call, query.q)
+    if (isCidr(query.q) && networks.length > 0) return searchAnswer([], networks, limit)
     const found = address === null ? [] : await exactMatches(call, address)
     const text = address === null ? query.q : formatAddress(address.family, address.value)
     // Also match by prefix: a user who typed .10 may be about to type .100.
     if (found.length === 0 || text === query.q.trim().toLowerCase())
-      found.push(...(await addressesWith(call, { text, networkId: null, limit }, address)))
-    return answer(found, networks, limit)
+      found.push(...(await matchingAddresses(call, { text, networkId: null, limit }, address)))
+    return searchAnswer(found, networks, limit)
   },
 })
 
 /** Shares the limit between addresses and networks, so that neither crowds out the other. */
-function answer(addresses: readonly string[], networks: readonly string[], limit: number) {
+function searchAnswer(addresses: readonly string[], networks: readonly string[], limit: number) {
   const addressesMax = Math.max(Math.ceil(limit / 2), limit - networks.length)
   const found = [...addresses.slice(0, addressesMax), ...networks]
   return { status: 200, body: `[${found.slice(0, limit).join(',')}]` }
@@ -105,13 +110,13 @@ async function exactMatches(call: Call, address: Address): Promise<string[]> {
 }
 
 /** @param exactMatch an address already in the results; occupants that cover it are skipped */
-async function addressesWith(
+async function matchingAddresses(
   call: Call,
   query: OtherVrfQuery,
   exactMatch: Address | null = null,
 ): Promise<string[]> {
   const { reads } = call.app.store
-  const rows = await withSignal(call, signal => occupantsWith(call.app.store, query, signal))
+  const rows = await withSignal(call, signal => matchingOccupants(call.app.store, query, signal))
   return rows.flatMap(row => {
     const { first, last } = rangeOfOccupant(row)
     if (exactMatch !== null && first <= exactMatch.value && exactMatch.value <= last) return []
@@ -123,8 +128,11 @@ async function addressesWith(
   })
 }
 
-/** Default VRF first. Skips gateways: they match on their network's text, and the network is already a result. */
-async function occupantsWith(
+/**
+ * Queries the search index: `finder.addresses` covers the default VRF and comes first, `finder.elsewhere` the others.
+ * `isClaimed` skips gateways: they match on their network's text, and the network is already a result.
+ */
+async function matchingOccupants(
   { finder, reads }: App['store'],
   query: OtherVrfQuery,
   signal: AbortSignal,
@@ -147,7 +155,7 @@ async function occupantsWith(
 }
 
 /** Networks that contain the address or match every word. */
-async function networksWith(call: Call, text: string): Promise<string[]> {
+async function matchingNetworks(call: Call, text: string): Promise<string[]> {
   const { reads } = call.app.store
   const matches = networkMatcher(text)
   const found: string[] = []

@@ -48,7 +48,7 @@ const readSession = defineRoute({
   summary: "Read this browser's session and what is allowed without sign-in",
   permission: 'open',
   answers: { 200: { description: 'The session.', schema: Session } },
-  handle: async call => answer(call, (await sessionCaller(call))?.user ?? null),
+  handle: async call => sessionAnswer(call, (await sessionCaller(call))?.user ?? null),
 })
 
 const beginSession = defineRoute({
@@ -68,7 +68,7 @@ const beginSession = defineRoute({
   },
   handle: async (call, { body }) => {
     const { user, token } = await signIn(call, body)
-    return answer(call, user, sessionHeaders(call, token))
+    return sessionAnswer(call, user, sessionHeaders(call, token))
   },
 })
 
@@ -95,7 +95,7 @@ const endSession = defineRoute({
   },
 })
 
-function answer(call: Call, user: User | null, headers: string[] = []) {
+function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
   const { options, version, cluster } = call.app
   const body: Static<typeof Session> = {
     user: user === null ? null : presentUser(user),

@@ -1,4 +1,4 @@
-// The main API, under /api/v1.
+// The main API, under /api/v1: its routes, id format and error format.
 
 import { spell } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'

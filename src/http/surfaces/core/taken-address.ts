@@ -1,4 +1,5 @@
-// A short summary of what occupies an address or range.
+// A short summary of an "occupant", which is whatever takes up an address or range: an allocation, hold, reservation or
+// gateway.
 import { Type } from '@sinclair/typebox'
 import { formatAddress, type Network } from '../../../ledger/index.js'
 import { type Occupant, rangeOfOccupant } from '../../../store/index.js'

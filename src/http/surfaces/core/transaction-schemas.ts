@@ -26,7 +26,10 @@ const StepReference = Type.Object(
   },
 )
 
-/** @param description describes the value in error messages, including the article, e.g. "a network's id" */
+/**
+ * Accepts the value, or a reference to an earlier step.
+ * @param description describes the value in error messages, including the article, e.g. "a network's id"
+ */
 const orStep = <Value extends TSchema>(value: Value, description: string) =>
   Type.Union([value, StepReference], {
     [ERROR_CLAUSE]: `it must be ${description}, or {"step": n} for what an earlier step made`,
@@ -36,9 +39,9 @@ const networkId = orStep(idText('net-123'), "a network's id")
 const cidr = orStep(Type.String({ minLength: 1, maxLength: 64 }), 'a CIDR')
 const pool = orStep(poolName, "a pool's name")
 
-const { cidr: _cidr, parent: _parent, ...networkRest } = NewNetwork.properties
-const { network_id: _networkId, ...allocationRest } = NewAllocation.properties
-const { cidr: _poolCidr, pool_type: poolType, ...poolRest } = NewIpPool.properties
+const { cidr: _cidr, parent: _parent, ...otherNetworkFields } = NewNetwork.properties
+const { network_id: _networkId, ...otherAllocationFields } = NewAllocation.properties
+const { cidr: _poolCidr, pool_type: poolType, ...otherPoolFields } = NewIpPool.properties
 
 const step = <Fields extends TProperties>(title: string, fields: Fields) =>
   Type.Object(fields, { title, ...strict })
@@ -47,11 +50,15 @@ const steps = {
   create_network: step('CreateNetworkStep', {
     cidr: Type.Optional(cidr),
     parent: Type.Optional(networkId),
-    ...networkRest,
+    ...otherNetworkFields,
   }),
-  create_pool: step('CreatePoolStep', { cidr, pool_type: Type.Optional(poolType), ...poolRest }),
+  create_pool: step('CreatePoolStep', {
+    cidr,
+    pool_type: Type.Optional(poolType),
+    ...otherPoolFields,
+  }),
   create_number_pool: NewNumberPool,
-  allocate: step('AllocateStep', { network_id: networkId, ...allocationRest }),
+  allocate: step('AllocateStep', { network_id: networkId, ...otherAllocationFields }),
   allocate_block: step('AllocateBlockStep', { pool, ...NewBlock.properties }),
   allocate_number: step('AllocateNumberStep', { pool, ...NewNumber.properties }),
   release: step('ReleaseStep', {
@@ -84,11 +91,11 @@ type Steps = typeof steps
 export type StepKind = keyof Steps
 export type StepBody<Kind extends StepKind> = Static<Steps[Kind]>
 
-const optional = Object.fromEntries(
+const optionalSteps = Object.fromEntries(
   Object.entries(steps).map(([kind, body]) => [kind, Type.Optional(body as TSchema)]),
 )
 
-const Step = Type.Object(optional, {
+const Step = Type.Object(optionalSteps, {
   title: 'TransactionStep',
   description: 'Exactly one operation.',
   minProperties: 1,

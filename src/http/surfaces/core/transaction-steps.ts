@@ -1,4 +1,4 @@
-// Maps each transaction step to its ledger command and the permission it requires.
+// Maps each transaction step to its state machine command and the permission it requires.
 import type { Permission, StepReference, TransactionStep } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { allocateNumber, createNumberPool } from '../../commands/number-commands.js'
@@ -101,6 +101,6 @@ export function planStep(
 ): PlannedStep {
   const [[kind, body] = ['', null]] = Object.entries(step)
   const { permission, command } = rules[kind as StepKind]
-  const run = command as (body: unknown, prefix: string, nowMs: number) => TransactionStep
-  return { permission, command: run(body, `steps[${index}].${kind}.`, nowMs) }
+  const buildCommand = command as (body: unknown, prefix: string, nowMs: number) => TransactionStep
+  return { permission, command: buildCommand(body, `steps[${index}].${kind}.`, nowMs) }
 }

@@ -44,13 +44,17 @@ const transact = defineRoute({
     const steps = planned.map(step => step.command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
     const { results } = resultOf(result, 'transaction')
-    const shown = results.map(stepResult => presentResult(call, stepResult))
+    const rendered = results.map(stepResult => presentResult(call, stepResult))
     const onlyReleases = planned.every(step => step.permission === 'release')
-    return { status: onlyReleases ? 200 : 201, body: `{"results":[${shown.join(',')}]}`, headers }
+    return {
+      status: onlyReleases ? 200 : 201,
+      body: `{"results":[${rendered.join(',')}]}`,
+      headers,
+    }
   },
 })
 
-/** @throws ApiError 400, 404, with the index in `step`, as in ledger refusals */
+/** Like `planStep`, but an error carries the step's index in its `step` field. @throws ApiError 400, 404 */
 function planStepWithIndex(
   step: { readonly [kind: string]: unknown },
   index: number,

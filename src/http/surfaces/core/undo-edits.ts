@@ -1,4 +1,5 @@
-// Edits that restore earlier fields of allocations and networks.
+// Builds the transaction steps that undo an edit of an allocation or network. An `Image` is the entity's fields before
+// or after the edit, as the history stores them.
 import type {
   CustomFieldChanges,
   CustomFields,
@@ -9,6 +10,7 @@ import { factNames } from '../../commands/address-facts.js'
 import type { NetChange } from './undo-steps.js'
 
 type EditOf<Type extends TransactionStep['type']> = Extract<TransactionStep, { type: Type }>
+/** Field name in the history → its name in commands. */
 type FieldNames = { readonly [field: string]: string }
 
 const allocationFields: FieldNames = {
@@ -46,6 +48,7 @@ export function allocationEdits(
     ...(Object.keys(host).length === 0 ? {} : { host }),
   } as EditOf<'allocation.update'>['set']
   const edits: TransactionStep[] = []
+  // Only the first step checks the revision, as that step changes it.
   const nextTarget = () => ({ id, ifRevision: edits.length === 0 ? revision : null })
   if (Object.keys(set).length > 0) edits.push({ type: 'allocation.update', ...nextTarget(), set })
   // Changing the MAC flags a conflict; setting it a second time clears the conflict.
@@ -53,19 +56,19 @@ export function allocationEdits(
   if (mac && after?.mac_address)
     edits.push({ type: 'allocation.update', ...nextTarget(), set: { mac } })
   if (before?.expires_at !== after?.expires_at) {
-    const end = before?.expires_at
-    const ttlMs = typeof end === 'string' ? Math.max(1, Date.parse(end) - nowMs) : null
+    const expiresAt = before?.expires_at
+    const ttlMs = typeof expiresAt === 'string' ? Math.max(1, Date.parse(expiresAt) - nowMs) : null
     edits.push({ type: 'allocation.renew', ...nextTarget(), ttlMs })
   }
   return edits
 }
 
-/** @returns the undo steps, or a clause explaining why the edit cannot be undone */
+/** @returns the undo steps, or a phrase explaining why the edit cannot be undone */
 export function networkEdits(change: NetChange): readonly TransactionStep[] | string {
   const { id, revision, before, after } = change
-  const known = { ...networkFields, ...subnetFields, custom_fields: 'customFields' }
+  const undoableFields = { ...networkFields, ...subnetFields, custom_fields: 'customFields' }
   const unsupported = changedFields(before, after).find(
-    field => !(field in known) && !DERIVED.has(field),
+    field => !(field in undoableFields) && !DERIVED.has(field),
   )
   if (unsupported !== undefined) return `its ${unsupported.split('_')[0]} was changed, too`
   const set: EditOf<'network.update'>['set'] = oldValues(before, after, networkFields)
@@ -86,7 +89,7 @@ function changedFields(before: Image | null, after: Image | null): string[] {
   )
 }
 
-/** Previous values of the changed fields, keyed by ledger name; null if a field was unset. */
+/** Previous values of the changed fields, keyed by their names in commands; null if a field was unset. */
 function oldValues(before: Image | null, after: Image | null, names: FieldNames): object {
   const fields = changedFields(before, after).filter(field => field in names)
   return Object.fromEntries(fields.map(field => [names[field], before?.[field] ?? null]))
@@ -98,6 +101,6 @@ function revertedCustomFields(
 ): { readonly customFields?: CustomFieldChanges } {
   if (!changedFields(before, after).includes('custom_fields')) return {}
   const [old, current] = [before, after].map(image => (image?.custom_fields ?? {}) as CustomFields)
-  const added = Object.keys(current ?? {}).map(name => [name, null])
-  return { customFields: { ...Object.fromEntries(added), ...old } }
+  const cleared = Object.keys(current ?? {}).map(name => [name, null])
+  return { customFields: { ...Object.fromEntries(cleared), ...old } }
 }

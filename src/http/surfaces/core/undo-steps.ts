@@ -1,4 +1,5 @@
-// Builds the steps that undo a change. Most are conditional on its revision, so later changes are not overwritten.
+// Builds the steps that undo a change. Most are conditional on its revision, so later changes are not overwritten. An
+// `Image` is an entity's fields as the history stores them.
 import { randomUUID } from 'node:crypto'
 import type {
   Change,
@@ -34,7 +35,7 @@ export type UndoContext = {
   readonly isFresh: boolean
 }
 
-/** @returns the undo steps, or a clause explaining why the change cannot be undone */
+/** @returns the undo steps, or a phrase explaining why the change cannot be undone */
 export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
   switch (change.entity) {
     case 'allocation':
@@ -52,11 +53,11 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
   }
 }
 
-/** Whether the console offers to undo it; later changes may still prevent it. */
+/** Whether the web console offers to undo the change; later changes may still prevent the undo. */
 export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'network') return before !== null && after !== null
-  if (entity === 'allocation') return isLive(before) || isLive(after)
-  if (entity === 'number') return isLive(before) !== isLive(after)
+  if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
+  if (entity === 'number') return isAllocated(before) !== isAllocated(after)
   if (entity !== 'reservation' || !isAddressInNetwork(after)) return false
   return after?.status === 'active' || after?.status === 'cancelled'
 }
@@ -70,17 +71,18 @@ function undoAllocation(
   { nowMs, isFresh }: UndoContext,
 ): readonly UndoStep[] | string {
   const { id, revision, before, after } = change
-  if (isLive(before) && isLive(after)) {
+  if (isAllocated(before) && isAllocated(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
     return asUpdateSteps(allocationEdits(change, nowMs))
   }
-  if (isLive(after)) {
+  if (isAllocated(after)) {
+    // Undoing one's own recent allocation skips the hold period, so the address is free at once.
     const hold = before === null && isFresh ? ({ hold: false } as const) : {}
     const command = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
     return [{ permission: 'release', command, frees: true }]
   }
-  if (!isLive(before)) return 'nobody had it before or after'
-  // No revision check, as the hold may have expired since.
+  if (!isAllocated(before)) return 'nobody had it before or after'
+  // No revision check, as the end of the address's hold period may have changed the revision since.
   const command = { type: 'allocation.restore', id, ifRevision: null } as const
   return [{ permission: 'allocate', command, frees: false }]
 }
@@ -99,8 +101,9 @@ function undoReservation(
     const command = { type: 'reservation.drop', ...place } as const
     return [{ permission: 'release', command, frees: true }]
   }
-  const isOwn = holderId === null ? context.userId === null : holderId === context.userId
-  if (!isOwn) return `only ${holder} can reserve it again`
+  const isCallersReservation =
+    holderId === null ? context.userId === null : holderId === context.userId
+  if (!isCallersReservation) return `only ${holder} can reserve it again`
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
   if (expiresMs !== null && expiresMs <= context.nowMs) return 'it has expired'
   const fields = {
@@ -113,7 +116,8 @@ function undoReservation(
 }
 
 function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[] | string {
-  if (isLive(before) === isLive(after)) return 'the number was neither allocated nor released'
+  if (isAllocated(before) === isAllocated(after))
+    return 'the number was neither allocated nor released'
   const [pool, value] = [String(after?.pool_name), String(after?.value)]
   if (after?.status === 'allocated') {
     const command = { type: 'number.release', pool, value, ifRevision: revision } as const
@@ -138,6 +142,6 @@ function asUpdateSteps(
   return commands.map(command => ({ permission: 'update', command, frees: false }))
 }
 
-function isLive(image: Image | null): boolean {
+function isAllocated(image: Image | null): boolean {
   return image?.status === 'allocated'
 }

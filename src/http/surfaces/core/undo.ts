@@ -13,8 +13,10 @@ import { TransactionResult } from './transaction-schemas.js'
 import { presentResult } from './transactions.js'
 import { type NetChange, type UndoStep, undoStepsOf } from './undo-steps.js'
 
-/** The ledger lets a release skip the hold for ten minutes; this leaves a margin for the request itself. */
-const FRESH_MS = 9 * 60_000
+/**
+ * For ten minutes, an allocation's creator may release it without a hold period; this leaves a margin for the request.
+ */
+const RECENT_MS = 9 * 60_000
 /** Upper bound on the number of changes that a single command can write. */
 const CHANGES_MAX = 4096
 
@@ -43,12 +45,12 @@ const undo = defineRoute({
       await demand(call, permission)
     const steps = planned.map(({ command }) => command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body).catch(
-      error => rethrowAsChanged(error, revision),
+      error => rethrowAsConflict(error, revision),
     )
-    const shown = resultOf(result, 'transaction').results.map(stepResult =>
+    const rendered = resultOf(result, 'transaction').results.map(stepResult =>
       presentResult(call, stepResult),
     )
-    return { status: 200, body: `{"results":[${shown.join(',')}]}`, headers }
+    return { status: 200, body: `{"results":[${rendered.join(',')}]}`, headers }
   },
 })
 
@@ -60,6 +62,7 @@ function revisionOf(text: string): number {
 
 /** @throws ApiError 404 */
 function changesOf(call: Call, revision: number): readonly Change[] {
+  // `n: -1` is the position just before the revision's first change.
   const rows = call.app.store.reads.changesAfter({ revision, n: -1 }, CHANGES_MAX)
   const changes = rows.filter(row => row.revision === revision)
   if (changes.length > 0) return changes
@@ -70,16 +73,17 @@ function changesOf(call: Call, revision: number): readonly Change[] {
 function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const [userId, nowMs] = [call.caller?.user.id ?? null, call.app.nowMs()]
   const [first] = changes
-  const isOwn = (first?.origin.userId ?? null) === userId
-  const isFresh = isOwn && nowMs - (first?.timeMs ?? 0) < FRESH_MS
+  const isCallersChange = (first?.origin.userId ?? null) === userId
+  const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const context = { userId, nowMs, isFresh }
   const steps = netChangesOf(changes).flatMap(change => {
-    // The undo step cancels by address, so it could hit a newer reservation of the same address.
-    if (isGoneOrReplaced(call, change)) throw changedError(change.revision)
+    // Undoing a reservation cancels by address, so it could hit a newer reservation of the same address.
+    if (isGoneOrReplaced(call, change)) throw changedSinceError(change.revision)
     const planned = undoStepsOf(change, context)
     if (typeof planned !== 'string') return planned
     throw new ApiError(409, 'not-undoable', `This cannot be undone: ${planned}.`)
   })
+  // Steps that free something run first, as the others may need it.
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
@@ -104,15 +108,15 @@ function netChangesOf(changes: readonly Change[]): NetChange[] {
 }
 
 /** @throws ApiError 409 if the entity has changed since; otherwise rethrows the error */
-function rethrowAsChanged(error: unknown, revision: number): Decided {
+function rethrowAsConflict(error: unknown, revision: number): Decided {
   if (!(error instanceof Refused)) throw error
   const { refusal } = error
   const code = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code
   if (code !== 'revision-mismatch' && code !== 'allocation-ended') throw error
-  throw changedError(revision)
+  throw changedSinceError(revision)
 }
 
-function changedError(revision: number): ApiError {
+function changedSinceError(revision: number): ApiError {
   return new ApiError(
     409,
     'changed-since',

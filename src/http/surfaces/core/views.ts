@@ -1,4 +1,4 @@
-// VRFs, networks and allocations as the core surface shows them.
+// How /api/v1 renders VRFs, networks and allocations. Each field is a pair of its schema and its getter.
 
 import { Type } from '@sinclair/typebox'
 import {
@@ -37,7 +37,7 @@ export const networkVrf = Type.String({ description: 'Name of its address space.
 const addressOrNull = (family: Family, address: bigint | null) =>
   address === null ? null : formatAddress(family, address)
 
-/** @returns undefined if the network has never had subnet fields set */
+/** @returns undefined if the network has never had a gateway, VLAN or other subnet field set */
 export function gatewayOf({ family, subnet }: NetworkRow): string | null | undefined {
   return subnet === null ? undefined : addressOrNull(family, subnet.gateway)
 }
@@ -140,7 +140,7 @@ export const Allocation = view<AllocationRow>('Allocation', {
   ],
 })
 
-/** Blocks show their owner under `/ip-pools` only. */
+/** undefined omits the field: a pool's blocks show their owner under `/ip-pools` only. */
 function ownerOf({ details, owner, blockId }: AllocationRow): string | null | undefined {
   return details === null && (owner === null || blockId !== null) ? undefined : owner
 }

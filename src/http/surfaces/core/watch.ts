@@ -1,4 +1,4 @@
-// GET /api/v1/watch: every change in order, as server-sent events here and over WebSocket by upgrade.
+// GET /api/v1/watch: streams every change in order, as server-sent events or over WebSocket.
 import { type Static, Type } from '@sinclair/typebox'
 import { isStillAuthorized } from '../../access/caller.js'
 import { countAnswer, sendText } from '../../answer/send.js'
@@ -50,6 +50,7 @@ const watchRoute: Route = defineRoute({
     const start = watchStart(call, query)
     const isAuthorized = () => isStillAuthorized(call)
     if (call.request.method === 'HEAD') {
+      // Only validates the start: throws 400 or 410, as GET would.
       startPosition(app, start)
       sendText(call, 200, '', EVENT_STREAM, undefined)
       return null

@@ -30,22 +30,25 @@ export async function listOwnOrAll<Item extends Created>(
   itemsOf: (userId: number) => readonly Item[],
 ): Promise<ListResult<Item>> {
   if (query.all === true) await demand(call, 'admin')
-  else refusePages(query)
+  else rejectPageParameters(query)
   await call.awaitRead()
   if (query.all !== true) return { items: itemsOf(callerIdOf(call)), page: {} }
   const { skip, limit } = windowOf(query)
-  const newest = new TopK<Item>(
+  const newestItems = new TopK<Item>(
     skip + limit,
     newestFirst(({ createdMs }) => createdMs),
   )
   await visitInSlices(call, itemsOfAllUsers(call, itemsOf), item => {
-    if (item !== null) newest.add(item)
+    if (item !== null) newestItems.add(item)
   })
-  return { items: newest.take(skip), page: { pagination: paginationOf(query, newest.count) } }
+  return {
+    items: newestItems.take(skip),
+    page: { pagination: paginationOf(query, newestItems.count) },
+  }
 }
 
 /** Pagination is only supported with `all=true`. @throws ApiError 400 */
-function refusePages({ page, page_size: size }: ListQuery): void {
+function rejectPageParameters({ page, page_size: size }: ListQuery): void {
   if (page !== undefined) throw invalid('page', page, 'it can only be used with all=true')
   if (size !== undefined) throw invalid('page_size', size, 'it can only be used with all=true')
 }

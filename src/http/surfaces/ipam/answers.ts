@@ -5,7 +5,7 @@ import type { Decided } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { Pagination } from './pages.js'
 
-/** @param title the OpenAPI component name */
+/** The schema of a page of items. @param title the OpenAPI component name */
 export const pageOf = <Item extends TSchema>(item: Item, title: string) =>
   Type.Object({ results: Type.Array(item), pagination: Pagination }, { title, ...strict })
 

@@ -1,4 +1,4 @@
-// Request and response schemas for bulk tagging.
+// Request and response schemas for tagging many regions (10.X.Y.0/24 networks) or hosts at once.
 import { Type } from '@sinclair/typebox'
 import {
   TAGGED_AT_ONCE_MAX,
@@ -64,6 +64,7 @@ export const BulkQueued = Type.Object(
   { title: 'BulkQueued', ...strict },
 )
 
+// `outcomes` has one entry per processed item: an error message, or null for success.
 const JobProgress = view<TagJob>('BulkProgress', {
   total: [count, ({ items }) => items.length],
   processed: [count, ({ outcomes }) => outcomes.length],

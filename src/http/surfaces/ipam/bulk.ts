@@ -1,4 +1,4 @@
-// /ipam/bulk: tags many regions or hosts, synchronously or as a background job.
+// /ipam/bulk: tags many regions (10.X.Y.0/24 networks) or hosts, synchronously or as a background job.
 import { type Static, Type } from '@sinclair/typebox'
 import { TAGGED_AT_ONCE_MAX, type TagItem, type TagWork } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
@@ -34,12 +34,12 @@ const bulkTags = defineRoute({
     202: { description: 'Running as a background job.', schema: schemas.BulkQueued },
   },
   handle: (call, { body }) => {
-    const work = workOf(body)
+    const operation = tagOperationOf(body)
     const items = itemsOf(call, body)
     if (body.operation !== 'remove') checkNewTags(call, body, items)
     return items.length > TAGGED_AT_ONCE_MAX
-      ? queue(call, work, items, body)
-      : tagNow(call, work, items, body)
+      ? queueJob(call, operation, items, body)
+      : tagNow(call, operation, items, body)
   },
 })
 
@@ -85,7 +85,7 @@ function checkNewTags(call: Call, body: Body, items: readonly TagItem[]): void {
   }
 }
 
-function workOf({ resource_type: resourceType, operation, tags }: Body): TagWork {
+function tagOperationOf({ resource_type: resourceType, operation, tags }: Body): TagWork {
   return { resourceType, operation, tags: tagListOf(tags) }
 }
 
@@ -93,6 +93,7 @@ function workOf({ resource_type: resourceType, operation, tags }: Body): TagWork
 function itemsOf(call: Call, body: Body): TagItem[] {
   const seen = new Set<number>()
   return body.resource_ids.map(key => {
+    // No resource has id 0, so an invalid id fails as a single item rather than failing the request.
     const id = idOf(call, body.resource_type, key) ?? 0
     if (id > 0 && seen.has(id)) throw invalid('resource_ids', key, 'it is listed twice')
     seen.add(id)
@@ -102,11 +103,11 @@ function itemsOf(call: Call, body: Body): TagItem[] {
 
 async function tagNow(
   call: Call,
-  work: TagWork,
+  operation: TagWork,
   items: readonly TagItem[],
   body: Body,
 ): Promise<Answer> {
-  const { result, headers } = await submit(call, { type: 'tags.apply', ...work, items }, body)
+  const { result, headers } = await submit(call, { type: 'tags.apply', ...operation, items }, body)
   const { outcomes } = resultOf(result, 'tagged')
   const results = outcomes.map(({ key, error }) =>
     error === null
@@ -114,26 +115,26 @@ async function tagNow(
       : { resource_id: key, success: false, error },
   )
   const successful = results.filter(({ success }) => success).length
-  const shown = {
+  const response = {
     job_id: null,
     total_requested: items.length,
     successful,
     failed: results.length - successful,
     results,
   }
-  return { status: 200, body: JSON.stringify(shown), headers }
+  return { status: 200, body: JSON.stringify(response), headers }
 }
 
-async function queue(
+async function queueJob(
   call: Call,
-  work: TagWork,
+  operation: TagWork,
   items: readonly TagItem[],
   body: Body,
 ): Promise<Answer> {
-  const { result, headers } = await submit(call, { type: 'job.create', ...work, items }, body)
+  const { result, headers } = await submit(call, { type: 'job.create', ...operation, items }, body)
   const job_id = uuidOf(call, 'job', resultOf(result, 'job').job.id)
   const path = `${IPAM_PATH}/bulk/jobs/${job_id}`
-  const shown = {
+  const response = {
     job_id,
     status: 'pending',
     total_requested: items.length,
@@ -141,7 +142,7 @@ async function queue(
     status_url: `${call.app.publicPath}${path}`,
   }
   headers.push('Location', path)
-  return { status: 202, body: JSON.stringify(shown), headers }
+  return { status: 202, body: JSON.stringify(response), headers }
 }
 
 export const bulkRoutes: readonly Route[] = [bulkTags, readJob]

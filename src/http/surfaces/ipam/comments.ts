@@ -1,4 +1,4 @@
-// Comment handlers shared by the region and host routes.
+// Comment handlers shared by the /ipam routes for regions (10.X.Y.0/24 networks) and hosts.
 import type { Comment } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'

@@ -1,4 +1,5 @@
-// /ipam/countries: the table of countries, which admins may edit.
+// /ipam/countries: the table of countries, which admins may edit. A country owns a range of values of X in 10.X.Y.0/24;
+// each such /24 is a "region".
 
 import type { Command, RegionCommand } from '../../../ledger/index.js'
 import { fold, omitUndefined } from '../../../lib/index.js'
@@ -163,14 +164,14 @@ const deleteCountry = defineRoute({
   },
 })
 
-/** Resolves the country in the path to its code. An unknown name is passed through for the ledger to handle. */
+/** Resolves the country in the path to its code. An unknown name is passed on for the state machine to handle. */
 async function codeOf(call: Call): Promise<string> {
   await call.awaitNewest()
   const nameOrCode = call.param('country')
   return countryNamed(call, nameOrCode)?.code ?? nameOrCode
 }
 
-/** Maps ledger field names to this surface's. */
+/** Maps the field names in the state machine's errors to those of this API. */
 const fieldNames: { readonly [field: string]: string } = {
   name: 'country',
   x_first: 'x_start',

@@ -1,4 +1,5 @@
-// Request and response schemas for countries.
+// Request and response schemas for countries. A country owns a range of values of X in 10.X.Y.0/24; each such /24 is a
+// "region". `RegionTotals` holds counts indexed by X.
 import { Type } from '@sinclair/typebox'
 import type { Country as CountryRow, RegionTotals } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -17,16 +18,16 @@ const code = Type.String({
 })
 const continent = Type.String({ ...line(2, 100), examples: ['North America'] })
 
-const regionsOf = ({ xFirst, xLast }: CountryRow, { regions }: RegionTotals) =>
+const regionCountOf = ({ xFirst, xLast }: CountryRow, { regions }: RegionTotals) =>
   regions.slice(xFirst, xLast + 1).reduce((sum, count) => sum + count, 0)
-const blocksOf = ({ xFirst, xLast }: CountryRow) => xLast - xFirst + 1
-const capacityOf = (country: CountryRow) => blocksOf(country) * REGIONS_PER_X
-const freeOf = (country: CountryRow, totals: RegionTotals) =>
-  capacityOf(country) - regionsOf(country, totals)
+const xCountOf = ({ xFirst, xLast }: CountryRow) => xLast - xFirst + 1
+const capacityOf = (country: CountryRow) => xCountOf(country) * REGIONS_PER_X
+const freeCapacityOf = (country: CountryRow, totals: RegionTotals) =>
+  capacityOf(country) - regionCountOf(country, totals)
 const utilizationOf = (country: CountryRow, totals: RegionTotals) =>
-  percentTenths(BigInt(regionsOf(country, totals)), BigInt(capacityOf(country)))
+  percentTenths(BigInt(regionCountOf(country, totals)), BigInt(capacityOf(country)))
 
-const names: ViewFields<CountryRow, unknown> = {
+const nameFields: ViewFields<CountryRow, unknown> = {
   country_code: [code, country => country.code],
   country: [countryName, country => country.name],
   continent: [continent, country => country.continent],
@@ -38,17 +39,17 @@ export const Country = view<CountryRow, RegionTotals>('IpamCountry', {
     Type.String({ description: 'Its code.', examples: ['US'] }),
     country => country.code,
   ],
-  ...names,
+  ...nameFields,
   x_start: [octet, country => country.xFirst],
   x_end: [octet, country => country.xLast],
   total_blocks: [
     Type.Integer({ description: 'Number of X octet values; each holds 256 regions.' }),
-    blocksOf,
+    xCountOf,
   ],
   is_reserved: [Type.Boolean(), () => false],
   total_capacity: [capacity, capacityOf],
-  allocated_regions: [Type.Integer(), regionsOf],
-  remaining_capacity: [Type.Integer(), freeOf],
+  allocated_regions: [Type.Integer(), regionCountOf],
+  remaining_capacity: [Type.Integer(), freeCapacityOf],
   utilization_percentage: [
     Type.Number({ description: 'Regions as a percentage of total_capacity.' }),
     utilizationOf,
@@ -64,15 +65,15 @@ const CountryBlock = view<number, RegionTotals>('IpamCountryBlock', {
 
 export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUtilization', {
   resource_id: [Type.String(), country => country.code],
-  ...names,
+  ...nameFields,
   total_capacity: [capacity, capacityOf],
-  allocated: [Type.Integer({ description: 'Regions.' }), regionsOf],
-  available: [Type.Integer(), freeOf],
+  allocated: [Type.Integer({ description: 'Regions.' }), regionCountOf],
+  available: [Type.Integer(), freeCapacityOf],
   utilization_percent: [Type.Number(), utilizationOf],
   breakdown: [
     Type.Array(CountryBlock.schema, { description: 'Per X (second octet).' }),
     (country, totals) =>
-      Array.from({ length: blocksOf(country) }, (_, offset) =>
+      Array.from({ length: xCountOf(country) }, (_, offset) =>
         CountryBlock.show(country.xFirst + offset, totals),
       ),
   ],

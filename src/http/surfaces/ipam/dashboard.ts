@@ -1,4 +1,5 @@
-// Computes the dashboard statistics.
+// Computes the statistics of the /ipam dashboard. A region is a network 10.X.Y.0/24, and each country owns a range of
+// X; `RegionTotals` holds counts indexed by X.
 import { HOSTS_OF_REGION, type RegionTotals } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -19,7 +20,7 @@ const writeDashboard = jsonWriter(schemas.Dashboard)
 export async function dashboardText(call: Call): Promise<string> {
   const { app } = call
   const nowMs = app.nowMs()
-  const recent = await recentCount(call, Math.floor(nowMs / DAY_MS))
+  const recent = await recentlyCreatedCount(call, Math.floor(nowMs / DAY_MS))
   const totals = regionTotals(call)
   const [regions, hosts] = [sum(totals.regions), sum(totals.hosts)]
   const countries = app.store.reads.regions.countries()
@@ -35,10 +36,10 @@ export async function dashboardText(call: Call): Promise<string> {
   })
 }
 
-async function recentCount(call: Call, today: number): Promise<number> {
+async function recentlyCreatedCount(call: Call, today: number): Promise<number> {
   const { finder } = call.app.store
-  const everywhere = { regionId: null, xFirst: 0, xLast: X_MAX }
-  const query = { ...everywhere, fromDay: today - RECENT_DAYS + 1, toDay: today }
+  const allRegions = { regionId: null, xFirst: 0, xLast: X_MAX }
+  const query = { ...allRegions, fromDay: today - RECENT_DAYS + 1, toDay: today }
   const days = await withSignal(call, signal => finder.regionDays(query, signal))
   return sum(days.map(({ regionsCreated, hostsAllocated }) => regionsCreated + hostsAllocated))
 }

@@ -1,4 +1,4 @@
-// The ipam surface's error format: a machine-readable code, a message and optional details.
+// The error format of /ipam: a machine-readable code, a message and optional details.
 import { Type } from '@sinclair/typebox'
 import type { ApiError, Clauses, ErrorFields } from '../../answer/api-error.js'
 import { strict } from '../../answer/schema-parts.js'
@@ -34,22 +34,23 @@ export function envelope(error: ApiError): string {
   const { status, reason, message } = error
   const code = codesByReason[reason] ?? codesByStatus[status] ?? reason.replaceAll('-', '_')
   const details = detailsOf(error)
-  const bare = { success: false, error: code, message }
-  return JSON.stringify(Object.keys(details).length === 0 ? bare : { ...bare, details })
+  const body = { success: false, error: code, message }
+  return JSON.stringify(Object.keys(details).length === 0 ? body : { ...body, details })
 }
 
 function detailsOf({ clause, clauses, fields }: ApiError): ErrorFields {
-  if (clause !== null) return sentences(clauses)
+  if (clause !== null) return asSentences(clauses)
   const { field, known, permission } = fields
-  if (known !== undefined) return sentences({ [String(field)]: 'it is not known here' })
+  // Only errors about an unknown field or parameter list the `known` ones.
+  if (known !== undefined) return asSentences({ [String(field)]: 'it is not known here' })
   return permission === undefined ? fields : { ...fields, permission: `ipam:${permission}` }
 }
 
-/** Formats clauses in the style of the API spec, e.g. `Must be between 0 and 255`. */
-function sentences(clauses: Clauses): Clauses {
+/** Rewords each field's error for this API: `it must be between 0 and 255` becomes `Must be between 0 and 255`. */
+function asSentences(clauses: Clauses): Clauses {
   const sentence = (clause: string) => {
-    const bare = clause.replace(/^it (?=must )/, '')
-    return bare.charAt(0).toUpperCase() + bare.slice(1)
+    const withoutSubject = clause.replace(/^it (?=must )/, '')
+    return withoutSubject.charAt(0).toUpperCase() + withoutSubject.slice(1)
   }
   return Object.fromEntries(
     Object.entries(clauses).map(([field, clause]) => [field, sentence(clause)]),

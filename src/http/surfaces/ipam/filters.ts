@@ -38,7 +38,7 @@ export const SavedFilter = view<Filter, Call>('SavedFilter', {
   ...summaryFields,
   criteria: [criteria, filter => JSON.parse(filter.criteria)],
 })
-const MadeFilter = view<Filter, Call>('MadeFilter', summaryFields)
+const CreatedFilter = view<Filter, Call>('MadeFilter', summaryFields)
 const NewFilter = Type.Object(
   { name: Type.String(nameLine(NAME_CHARS_MAX)), criteria },
   { title: 'NewFilter', ...strict },
@@ -54,7 +54,7 @@ const createFilter = defineRoute({
   permission: 'read',
   body: NewFilter,
   example: { name: 'Production', criteria: { tags: { environment: 'production' } } },
-  answers: { 201: { description: 'The filter.', schema: MadeFilter.schema } },
+  answers: { 201: { description: 'The filter.', schema: CreatedFilter.schema } },
   handle: async (call, { body }) => {
     const command = {
       type: 'filter.create',
@@ -63,7 +63,7 @@ const createFilter = defineRoute({
     } as const
     const { result, headers } = await submit(call, command, body)
     const { filter } = resultOf(result, 'filter')
-    return { status: 201, body: MadeFilter.text(filter, call), headers }
+    return { status: 201, body: CreatedFilter.text(filter, call), headers }
   },
 })
 
@@ -102,8 +102,8 @@ const deleteFilter = defineRoute({
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
     const text = call.param('id')
-    const isFilter = text.startsWith(ID_PREFIX)
-    const id = isFilter ? idOf(call, 'filter', text.slice(ID_PREFIX.length)) : null
+    const hasPrefix = text.startsWith(ID_PREFIX)
+    const id = hasPrefix ? idOf(call, 'filter', text.slice(ID_PREFIX.length)) : null
     if (id === null) throw notFound('Filter', text)
     const { headers } = await submit(call, { type: 'filter.delete', id }, null)
     return { status: 204, body: null, headers }
@@ -111,9 +111,9 @@ const deleteFilter = defineRoute({
 })
 
 /** @throws ApiError 400 */
-function criteriaText({ criteria: given }: { readonly criteria: unknown }): string {
-  if (isTooDeep(given)) throw invalid('criteria', '…', 'its objects are nested too deeply')
-  const text = JSON.stringify(given)
+function criteriaText({ criteria: value }: { readonly criteria: unknown }): string {
+  if (isTooDeep(value)) throw invalid('criteria', '…', 'its objects are nested too deeply')
+  const text = JSON.stringify(value)
   const bytes = Buffer.byteLength(text)
   if (bytes <= CRITERIA_BYTES_MAX) return text
   throw invalid(

@@ -1,9 +1,9 @@
-// Converts this surface's host fields to ledger fields.
+// Converts the host fields of an /ipam request to "facts": the optional details stored with an allocation.
 import type { AllocationFacts, HostFacts } from '../../../ledger/index.js'
 import { deviceTypes } from './host-schemas.js'
 import { type TagMap, tagListOf } from './tag-map.js'
 
-/** Text fields specific to this surface, mapped to their ledger names. */
+/** Text fields that only /ipam has, mapped to their internal names. */
 const hostTexts = {
   os_type: 'osType',
   application: 'application',
@@ -27,7 +27,7 @@ export function hostFacts(body: HostInput): AllocationFacts {
   const present = hostTextNames.filter(name => body[name] !== undefined)
   const host = Object.fromEntries(present.map(name => [hostTexts[name], body[name] || null]))
   return {
-    ...(device_type === undefined ? {} : { deviceType: deviceTypeOf(device_type) }),
+    ...(device_type === undefined ? {} : { deviceType: canonicalDeviceType(device_type) }),
     ...(owner === undefined ? {} : { owner: owner || null }),
     ...(present.length === 0 ? {} : { host }),
   }
@@ -42,6 +42,6 @@ export function newHost(body: HostInput) {
 }
 
 /** Returns the canonical capitalization of an already validated device type. */
-function deviceTypeOf(text: string | null): string | null {
+function canonicalDeviceType(text: string | null): string | null {
   return deviceTypes.find(type => type.toLowerCase() === text?.toLowerCase()) ?? null
 }

@@ -1,4 +1,4 @@
-// Request and response schemas for hosts.
+// Request and response schemas for hosts: addresses in use in a region, which is a network 10.X.Y.0/24.
 import { Type } from '@sinclair/typebox'
 import { line, strict } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
@@ -24,7 +24,7 @@ export const hostname = Type.String({
   examples: ['db-server-01'],
 })
 
-const minimumFlag = {
+const inexactTotalField = {
   total_is_minimum: Type.Optional(
     Type.Boolean({
       description: '`total_count` is a minimum: not all hosts were counted.',
@@ -33,10 +33,11 @@ const minimumFlag = {
 }
 const page = pageOf(hostSchema, 'IpamHostPage')
 export const HostPage = Type.Object(
-  { ...page.properties, ...minimumFlag },
+  { ...page.properties, ...inexactTotalField },
   { title: 'IpamHostPage', ...strict },
 )
 
+/** Query parameters of the host list. */
 export const Listed = Type.Object({
   region_id: Type.Optional(id),
   status: Type.Optional(
@@ -142,6 +143,7 @@ export const BulkReleased = Type.Object(
   { title: 'IpamHostsReleased', ...strict },
 )
 
+/** Query parameters for previewing a region's next host address. */
 export const OfRegion = Type.Object({ region_id: id })
 export const NextHost = Type.Object(
   { region_id: id, ip_address: Type.String(), x_octet: octet, y_octet: octet, z_octet: octet },

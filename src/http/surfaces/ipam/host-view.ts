@@ -1,4 +1,5 @@
-// Renders hosts. A host is any allocation of an address or range in a region, however it was created.
+// Renders hosts. A host is any allocation of an address or range in a region (a network 10.X.Y.0/24), whichever API
+// created it.
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress, type HostFacts } from '../../../ledger/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'

@@ -1,4 +1,4 @@
-// /ipam/hosts: list, read, bulk lookup and comments.
+// /ipam/hosts: list, read, bulk lookup and comments. A host is an address in use in a region (a network 10.X.Y.0/24).
 import {
   type Address,
   type AddressRange,
@@ -38,6 +38,7 @@ const writeNext = jsonWriter(schemas.NextHost)
 
 const defaultQuery: Omit<HostQuery, 'skip' | 'limit'> = {
   ranges: [],
+  // Text that the address must start with.
   beginning: null,
   hostname: null,
   deviceType: null,
@@ -65,7 +66,7 @@ const listHosts = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { region_id: regionId, status = 'Active' } = query
-    const ranges = regionId === undefined ? [] : rangesOf(call, regionId)
+    const ranges = regionId === undefined ? [] : regionRanges(call, regionId)
     const hostQuery: HostQuery = {
       ...defaultQuery,
       ...windowOf(query),
@@ -93,8 +94,8 @@ const listHosts = defineRoute({
   },
 })
 
-/** Empty for an unknown region. */
-function rangesOf(call: Call, regionId: string): AddressRange[] {
+/** The region's address range, as a list of one; empty for an unknown region. */
+function regionRanges(call: Call, regionId: string): AddressRange[] {
   const id = idOf(call, 'region', regionId)
   const network = id === null ? null : call.app.store.reads.network(id)
   return network === null || network.region === null ? [] : [networkRange(network)]
@@ -192,16 +193,16 @@ const lookup = defineRoute({
       throw invalid('host_ids', ids ?? null, 'give exactly one of host_ids and ip_addresses')
     const addresses = (ips ?? []).map((ip, index) => addressOf(`ip_addresses[${index}]`, ip))
     await call.awaitRead()
-    const found = ids?.map(id => liveHost(call, id)) ?? addresses.map(ip => hostAt(call, ip))
+    const found = ids?.map(id => activeHostById(call, id)) ?? addresses.map(ip => hostAt(call, ip))
     const requested = ids ?? ips ?? []
     const hosts = found.filter(host => host !== null)
     const missing = requested.filter((_text, index) => found[index] === null)
-    const shown = { results: presentHosts(call, hosts), not_found: missing }
-    return { status: 200, body: writeLookupResult(shown) }
+    const response = { results: presentHosts(call, hosts), not_found: missing }
+    return { status: 200, body: writeLookupResult(response) }
   },
 })
 
-function liveHost(call: Call, text: string): Allocation | null {
+function activeHostById(call: Call, text: string): Allocation | null {
   const id = idOf(call, 'host', text)
   const allocation = id === null ? null : call.app.store.reads.allocation(id)
   if (allocation?.status !== 'allocated') return null

@@ -1,5 +1,5 @@
-// /ipam/hosts: create, update and release. A release targets the allocation id, so that it cannot release a newer
-// allocation of the same address.
+// /ipam/hosts: create, update and release hosts, which are addresses in use in a region (a network 10.X.Y.0/24). A
+// release targets the allocation id, so that it cannot release a newer allocation of the same address.
 import {
   type Allocation,
   type Command,
@@ -70,7 +70,7 @@ const createHosts = defineRoute({
       { length: body.count },
       (_, index) => `${body.hostname_prefix}-${String(index + 1).padStart(NUMBER_DIGITS, '0')}`,
     )
-    const { result, headers } = await submitHosts(call, body, names).catch(rethrowForPrefix)
+    const { result, headers } = await submitHosts(call, body, names).catch(rethrowAsPrefixError)
     const { allocations } = resultOf(result, 'bulk')
     const hosts = allocations.map(host => presentHost(call, host))
     return { status: 201, body: writeCreated({ hosts, count: hosts.length }), headers }
@@ -78,7 +78,7 @@ const createHosts = defineRoute({
 })
 
 /** Rethrows the error, attributing an invalid hostname to `hostname_prefix`. */
-function rethrowForPrefix(error: unknown): never {
+function rethrowAsPrefixError(error: unknown): never {
   if (!(error instanceof Refused)) throw error
   const { refusal, headers } = error
   if (refusal.code !== 'invalid' || refusal.field !== 'hostname') throw error
@@ -124,7 +124,7 @@ const updateHost = defineRoute({
 type HostChange = HostInput & { readonly hostname?: string; readonly status?: string }
 
 /** @throws ApiError 400, 404 */
-async function isRelease(call: Call, { status, ...others }: HostChange): Promise<boolean> {
+async function isRelease(call: Call, { status, ...otherFields }: HostChange): Promise<boolean> {
   if (status === 'Reserved')
     throw invalid(
       'status',
@@ -132,14 +132,16 @@ async function isRelease(call: Call, { status, ...others }: HostChange): Promise
       'it must be Active or Released: a reserved address is not a host',
     )
   if (status !== 'Released') return false
-  if (Object.keys(others).length === 0) return true
+  if (Object.keys(otherFields).length === 0) return true
   // A client may send the host back as it read it, with this one field changed.
   await call.awaitNewest()
-  const shown = presentHost(call, findHostInAnyStatus(call, call.param('id')))
+  const current = presentHost(call, findHostInAnyStatus(call, call.param('id')))
   if (
     isSame(
-      others,
-      Object.fromEntries(Object.keys(others).map(name => [name, shown[name as keyof HostInput]])),
+      otherFields,
+      Object.fromEntries(
+        Object.keys(otherFields).map(name => [name, current[name as keyof HostInput]]),
+      ),
     )
   )
     return true
@@ -187,7 +189,7 @@ async function release(call: Call, options: ReleaseOptions, body: object): Promi
   const text = call.param('id')
   await call.awaitNewest()
   const { id } = findHostInAnyStatus(call, text)
-  return submitOrMissing(
+  return orNotFound(
     submit(call, { type: 'allocation.release', id, ...options }, body),
     notFound('host', text),
   )
@@ -204,36 +206,41 @@ const releaseHosts = defineRoute({
   example: uuid => ({ host_ids: [uuid('host', 10)], reason: 'Replaced' }),
   answers: { 200: { description: 'They are released.', schema: schemas.BulkReleased } },
   handle: async (call, { body }) => {
-    const { host_ids: texts, reason } = body
-    refuseRepeated(call, texts)
+    const { host_ids: hostIds, reason } = body
+    rejectDuplicates(call, hostIds)
     await call.awaitNewest()
-    const steps = texts.map(text => {
+    const steps = hostIds.map(text => {
       const { id } = findHostInAnyStatus(call, text)
       return { type: 'allocation.release', id, ifRevision: null, reason } as const
     })
-    const missing = (step: number) => notFound('host', texts[step] ?? '')
-    const { result, headers } = await submitOrMissing(
+    const notFoundError = (step: number) => notFound('host', hostIds[step] ?? '')
+    const { result, headers } = await orNotFound(
       submit(call, { type: 'bulk', steps }, body),
-      missing,
+      notFoundError,
     )
     const { length: count } = resultOf(result, 'bulk').allocations
     const message = `${count} ${count === 1 ? 'host was' : 'hosts were'} released.`
-    const shown = { status: 'success' as const, message, host_ids: texts, hosts_released: count }
-    return { status: 200, body: writeBulkReleased(shown), headers }
+    const response = {
+      status: 'success' as const,
+      message,
+      host_ids: hostIds,
+      hosts_released: count,
+    }
+    return { status: 200, body: writeBulkReleased(response), headers }
   },
 })
 
 /** @throws ApiError 400 */
-function refuseRepeated(call: Call, texts: readonly string[]): void {
-  const keys = texts.map(text => idOf(call, 'host', text) ?? text)
-  const duplicate = texts.find((_text, index) => keys.indexOf(keys[index] ?? '') !== index)
+function rejectDuplicates(call: Call, hostIds: readonly string[]): void {
+  const keys = hostIds.map(text => idOf(call, 'host', text) ?? text)
+  const duplicate = hostIds.find((_text, index) => keys.indexOf(keys[index] ?? '') !== index)
   if (duplicate !== undefined) throw invalid('host_ids', duplicate, 'it must be listed only once')
 }
 
-/** Reports released hosts as not found. @param missing the error, or a function from step index to error */
-async function submitOrMissing(
+/** Reports released hosts as not found. @param notFoundError the error, or a function from step index to error */
+async function orNotFound(
   submitted: Promise<Decided>,
-  missing: ApiError | ((step: number) => ApiError),
+  notFoundError: ApiError | ((step: number) => ApiError),
 ): Promise<Decided> {
   try {
     return await submitted
@@ -243,7 +250,7 @@ async function submitOrMissing(
     const [step, inner] =
       refusal.code === 'step-refused' ? [refusal.step, refusal.refusal] : [0, refusal]
     if (inner.code !== 'allocation-ended' && inner.code !== 'allocation-not-found') throw error
-    throw typeof missing === 'function' ? missing(step) : missing
+    throw typeof notFoundError === 'function' ? notFoundError(step) : notFoundError
   }
 }
 

@@ -1,4 +1,4 @@
-// /ipam/interpret: resolves a 10.X.Y.Z address to its continent, country, region and host.
+// /ipam/interpret: resolves an address 10.X.Y.Z to its continent and country (by X), region (10.X.Y.0/24) and host.
 import { Type } from '@sinclair/typebox'
 import { type Address, type Country, formatAddress } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
@@ -61,16 +61,18 @@ const interpret = defineRoute({
     const { x, y, z } = octetsOf({ first: address.value })
     const [country, region] = [regions.countryOfX(x), regions.regionAt(address)]
     const host = hostAt(call, address)
-    const shown = {
+    const response = {
       ip_address: formatAddress(address.family, address.value),
       x_octet: x,
       y_octet: y,
       z_octet: z,
-      ...(country === null ? {} : { continent: country.continent, country: shownCountry(country) }),
+      ...(country === null
+        ? {}
+        : { continent: country.continent, country: presentCountry(country) }),
       ...(region === null || !isRegion(region) ? {} : { region: presentRegion(call, region) }),
       ...(host === null ? {} : { host: presentHosts(call, [host])[0] }),
     }
-    return { status: 200, body: writeInterpretation(shown) }
+    return { status: 200, body: writeInterpretation(response) }
   },
 })
 
@@ -78,7 +80,7 @@ function isInTenSlashEight({ family, value }: Address): boolean {
   return family === 4 && value >> 24n === 10n
 }
 
-function shownCountry({ code, name, xFirst, xLast }: Country) {
+function presentCountry({ code, name, xFirst, xLast }: Country) {
   return { resource_id: code, country_code: code, country: name, x_start: xFirst, x_end: xLast }
 }
 

@@ -12,6 +12,7 @@ type Period = keyof typeof periods
 export type IpamLimit = {
   /** Also used in metrics. */
   readonly name: string
+  /** Requests allowed per period. */
   readonly points: number
   readonly period: Period
   readonly routes: LimitRule['routes']
@@ -34,13 +35,13 @@ export function limitTable({ ipam }: LimitOptions): readonly IpamLimit[] {
       name: 'ipam-dashboard',
       points: ipam.dashboardPerMinute,
       period: 'minute',
-      routes: only('GET', '/statistics/dashboard'),
+      routes: onlyRoute('GET', '/statistics/dashboard'),
     },
-    perHour('ipam-reservations', ipam.reservationsPerHour, only('POST', '/reservations')),
-    perHour('ipam-shares', ipam.sharesPerHour, only('POST', '/shares')),
-    perHour('ipam-rules', ipam.rulesPerHour, only('POST', '/notifications/rules')),
-    perHour('ipam-webhooks', ipam.webhooksPerHour, only('POST', '/webhooks')),
-    perHour('ipam-bulk', ipam.bulkPerHour, only('POST', '/bulk/tags')),
+    perHour('ipam-reservations', ipam.reservationsPerHour, onlyRoute('POST', '/reservations')),
+    perHour('ipam-shares', ipam.sharesPerHour, onlyRoute('POST', '/shares')),
+    perHour('ipam-rules', ipam.rulesPerHour, onlyRoute('POST', '/notifications/rules')),
+    perHour('ipam-webhooks', ipam.webhooksPerHour, onlyRoute('POST', '/webhooks')),
+    perHour('ipam-bulk', ipam.bulkPerHour, onlyRoute('POST', '/bulk/tags')),
     perHour('ipam-queries', ipam.queriesPerHour, isQuery),
   ]
 }
@@ -60,11 +61,11 @@ function ruleOf({ name, points, period, routes }: IpamLimit): LimitRule {
   }
 }
 
-function only(method: Route['method'], path: string) {
+function onlyRoute(method: Route['method'], path: string) {
   return (route: Route) => route.method === method && route.paths[0] === `${IPAM_PATH}${path}`
 }
 
-/** Excludes public links, which many users may open from behind one IP address. */
+/** GET routes that need sign-in. Excludes public links, which many users may open from behind one IP address. */
 function isQuery({ method, permission }: Route): boolean {
   return method === 'GET' && permission !== 'open'
 }

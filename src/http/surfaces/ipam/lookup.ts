@@ -1,4 +1,5 @@
-// Looks up the entities named in a path or body. Ids of another kind or cluster count as not found.
+// Looks up the countries, regions (10.X.Y.0/24 networks) and hosts (addresses in use in a region) named in an /ipam
+// request. The UUID of another entity type or cluster counts as not found.
 
 import {
   type Address,
@@ -13,6 +14,7 @@ import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { idOf, type UuidKind } from './uuids.js'
 
+/** A network that is a region; `region` holds its name, owner and status. */
 export type Region = Network & { readonly region: RegionFacet }
 
 const nouns = {
@@ -23,14 +25,14 @@ const nouns = {
 } as const
 type Noun = keyof typeof nouns
 
-const SHOWN_CHARS_MAX = 100
+const ECHOED_CHARS_MAX = 100
 
 export function notFound(noun: Noun, text: string): ApiError {
-  const shown = text.length <= SHOWN_CHARS_MAX ? text : `${text.slice(0, SHOWN_CHARS_MAX)}…`
-  return new ApiError(404, `${noun}-not-found`, `${nouns[noun]} not found: ${shown}.`)
+  const truncated = text.length <= ECHOED_CHARS_MAX ? text : `${text.slice(0, ECHOED_CHARS_MAX)}…`
+  return new ApiError(404, `${noun}-not-found`, `${nouns[noun]} not found: ${truncated}.`)
 }
 
-/** Converts a UUID to the ledger's numeric id. @throws ApiError 404 */
+/** Converts a UUID to the internal numeric id. @throws ApiError 404 */
 export function requireId(call: Call, noun: Noun & UuidKind, text: string): number {
   const id = idOf(call, noun, text)
   if (id === null) throw notFound(noun, text)

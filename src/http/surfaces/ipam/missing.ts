@@ -1,7 +1,7 @@
-// The error for a field that is optional in the schema but needed here.
+// The error for a field that is optional in the schema, but that this particular request needs.
 import { ApiError } from '../../answer/api-error.js'
 
-/** @param why why the field is required, e.g. "a host has one" */
+/** @param why the reason the field is required, appended to the message */
 export function missing(field: string, why: string | null = null): ApiError {
   const because = why === null ? '' : `: ${why}`
   const message = `Missing field ${field}${because}.`

@@ -1,4 +1,5 @@
-// Client-facing resource ids: the code for a country (requests may also use its name), a UUID for a region or host.
+// Resource ids as /ipam clients see them: the code for a country (requests may also use its name), and a UUID for a
+// region (a 10.X.Y.0/24 network) or host.
 
 import { type TSchema, Type } from '@sinclair/typebox'
 import { type Country, type ResourceType, resourceTypes } from '../../../ledger/index.js'
@@ -19,7 +20,7 @@ export const resourceId = Type.String({
   examples: ['US'],
 })
 
-/** null if the country has been deleted. */
+/** Schema of a resource id in responses; null if the country has been deleted. */
 export const shownResourceId = Type.String({ nullable: true }) as TSchema
 
 /** Call `awaitRead` first. @returns null if the text cannot be resolved */
@@ -34,14 +35,14 @@ export function requireResourceId(call: Call, type: ResourceType, text: string):
   return id
 }
 
-/** @returns null for a deleted country */
+/** The id that clients see. @returns null for a deleted country */
 export function resourceName(call: Call, type: ResourceType, id: number): string | null {
   return type === 'country' ? (countryOfId(call, id)?.code ?? null) : uuidOf(call, type, id)
 }
 
 const collections = { country: 'countries', region: 'regions', host: 'hosts' } as const
 
-/** Path of the resource on this surface. */
+/** The resource's URL path under /ipam. */
 export function resourceLink(call: Call, type: ResourceType, id: number): string | null {
   const name = resourceName(call, type, id)
   return name === null ? null : `${call.app.publicPath}${IPAM_PATH}/${collections[type]}/${name}`

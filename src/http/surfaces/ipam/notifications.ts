@@ -1,4 +1,4 @@
-// /ipam/notifications: the notifications raised by a user's rules.
+// /ipam/notifications: the notifications raised by a user's utilization rules.
 import { Type } from '@sinclair/typebox'
 import { notificationSeverities, type Notification as Row } from '../../../ledger/index.js'
 import { nameIn, strict, stringOrNull, timestampOrNull } from '../../answer/schema-parts.js'
@@ -15,7 +15,7 @@ import { uuidOf } from './uuids.js'
 
 const tag = 'Notifications'
 const itemPaths = at('/notifications/:id')
-const RECENT_SHOWN = 10
+const RECENT_MAX = 10
 
 export const severity = nameIn(notificationSeverities)
 
@@ -70,8 +70,8 @@ const listNotifications = defineRoute({
     await call.awaitRead()
     const { personal } = call.app.store.reads
     const userId = callerIdOf(call)
-    const { is_read: isRead = null, severity: wanted = null } = query
-    const filter = { userId, isRead, severity: wanted }
+    const { is_read: isRead = null, severity: wantedSeverity = null } = query
+    const filter = { userId, isRead, severity: wantedSeverity }
     const { rows, total } = personal.notificationPage(filter, windowOf(query))
     const body = {
       notifications: rows.map(row => Notification.show(row, call)),
@@ -92,7 +92,7 @@ const readUnread = defineRoute({
   reads: true,
   answers: {
     200: {
-      description: `The newest ${RECENT_SHOWN} at most.`,
+      description: `The newest ${RECENT_MAX} at most.`,
       schema: Type.Object(
         { unread_count, recent: Type.Array(Recent.schema) },
         { title: 'UnreadNotifications', ...strict },
@@ -104,7 +104,7 @@ const readUnread = defineRoute({
     const filter = { userId: callerIdOf(call), isRead: false, severity: null }
     const { rows, total } = call.app.store.reads.personal.notificationPage(filter, {
       skip: 0,
-      limit: RECENT_SHOWN,
+      limit: RECENT_MAX,
     })
     const body = { unread_count: total, recent: rows.map(row => Recent.show(row, call)) }
     return { status: 200, body: JSON.stringify(body) }

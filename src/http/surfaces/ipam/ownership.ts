@@ -1,4 +1,4 @@
-// Ownership checks and path id parsing for per-user resources.
+// Ownership checks and request parsing for resources that belong to one user.
 import { permits } from '../../../auth/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
@@ -13,10 +13,10 @@ export function callerIdOf({ caller }: Call): number {
   return caller.user.id
 }
 
-type Noun = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | 'Job'
+type ResourceName = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | 'Job'
 
 /** Parses the id in the path. @throws ApiError 404 if it is not an id of this kind */
-export function requirePathId(call: Call, noun: Noun, text = call.param('id')): number {
+export function requirePathId(call: Call, noun: ResourceName, text = call.param('id')): number {
   const id = idOf(call, noun.toLowerCase() as UuidKind, text)
   if (id === null) throw notFound(noun, text)
   return id
@@ -28,7 +28,7 @@ export function requirePathId(call: Call, noun: Noun, text = call.param('id')): 
  */
 export function requireOwn<Resource extends { readonly userId: number }>(
   call: Call,
-  noun: Noun,
+  noun: ResourceName,
   resource: Resource | null,
 ): Resource {
   const user = call.app.store.reads.identities().user(callerIdOf(call))
@@ -37,7 +37,7 @@ export function requireOwn<Resource extends { readonly userId: number }>(
   throw notFound(noun, call.param('id'))
 }
 
-export function notFound(noun: Noun, text: string): ApiError {
+export function notFound(noun: ResourceName, text: string): ApiError {
   return new ApiError(404, 'personal-not-found', `${noun} not found: ${text.slice(0, 100)}.`)
 }
 

@@ -1,4 +1,4 @@
-// Pagination on the ipam surface: pages are numbered from 1, and responses always have all six fields.
+// Pagination in /ipam: pages are numbered from 1, and responses always have all six pagination fields.
 import { Type } from '@sinclair/typebox'
 import type { Window } from '../../../store/index.js'
 import { strict } from '../../answer/schema-parts.js'

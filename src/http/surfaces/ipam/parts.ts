@@ -1,4 +1,4 @@
-// Schema fragments shared by the country, region, host and reservation routes.
+// Schema fragments shared by the /ipam routes for countries, regions (10.X.Y.0/24 networks), hosts and reservations.
 import { Type } from '@sinclair/typebox'
 import { line } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
@@ -44,7 +44,7 @@ const text = (minLength: number, maxLength: number, nullable: boolean) =>
 
 export const commentText = text(1, COMMENT_CHARS_MAX, false)
 
-/** A line that is not blank. */
+/** Options for one line of text that is not blank. */
 export const nameLine = (maxLength: number) => ({
   ...line(1, maxLength),
   pattern: '^(?=\\s*\\S)[^\\p{Cc}\\p{Cs}]*$',

@@ -29,11 +29,11 @@ const defaults: JsonObject = {
 }
 
 /** An object with arbitrary client-defined content. */
-const freeObject = (options: object) =>
+const freeFormObject = (options: object) =>
   Type.Object({}, { additionalProperties: true, ...options }) as TSchema
 const knownFields = {
-  dashboard_layout: freeObject({}),
-  notification_settings: freeObject({}),
+  dashboard_layout: freeFormObject({}),
+  notification_settings: freeFormObject({}),
   theme_preference: Type.String({ maxLength: THEME_CHARS_MAX }),
 }
 
@@ -48,11 +48,11 @@ const Preferences = Type.Object(
 
 const PreferencesChange = Type.Object(
   {
-    dashboard_layout: Type.Optional(freeObject({ nullable: true })),
-    notification_settings: Type.Optional(freeObject({ nullable: true })),
+    dashboard_layout: Type.Optional(freeFormObject({ nullable: true })),
+    notification_settings: Type.Optional(freeFormObject({ nullable: true })),
     theme_preference: Type.Optional({ ...knownFields.theme_preference, nullable: true }),
     saved_filters: Type.Optional(
-      // An unchanged value is stripped before validation, so anything left here is a change and is rejected.
+      // `not: {}` rejects every value. One echoed unchanged from GET is dropped instead, so only changes fail.
       Type.Unsafe<never>({
         not: {},
         [ERROR_CLAUSE]: `they are made and deleted at ${paths[0]}/filters`,

@@ -1,4 +1,5 @@
-// A region found by a search. Thousands are checked for a page, so values are computed only when needed.
+// A region (a network 10.X.Y.0/24) found by a search. One page may mean checking thousands of regions, so values are
+// computed only when needed.
 import type { RegionFigures } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import type { Region } from './lookup.js'
@@ -13,7 +14,7 @@ export class RegionHit implements Sortable {
   /** X · 256 + Y of the region 10.X.Y.0/24. */
   readonly key: number
   readonly #call: Call
-  #figures: RegionFigures | null = null
+  #cachedUsage: RegionFigures | null = null
 
   constructor(
     call: Call,
@@ -59,7 +60,7 @@ export class RegionHit implements Sortable {
 
   /** Read once, so that sorting stays consistent. */
   get #usage(): RegionFigures {
-    this.#figures ??= figuresOf(this.#call, this.region.id)
-    return this.#figures
+    this.#cachedUsage ??= figuresOf(this.#call, this.region.id)
+    return this.#cachedUsage
   }
 }

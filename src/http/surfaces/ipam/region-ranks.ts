@@ -1,4 +1,5 @@
-// Ranks regions, so that hosts can be sorted by their region. Ties share a rank.
+// Ranks regions (10.X.Y.0/24 networks) by a search's sort keys, so that hosts can be sorted by their region. Ties share
+// a rank.
 import type { HostQuery } from '../../../store/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -15,20 +16,20 @@ import {
 /** `ranks[i]` is the rank of value i; `count` is the number of distinct values. */
 type Ranking = { readonly ranks: readonly number[]; readonly count: number }
 
-/** @throws ClientGone */
+/** @returns each region's key (X · 256 + Y) and rank, as parallel arrays @throws ClientGone */
 export async function ranked(
   call: Call,
   hits: readonly RegionHit[],
   { keys }: SearchOrder,
 ): Promise<NonNullable<HostQuery['regions']>> {
-  const [first, ...rest] = keys
+  const [firstKey, ...laterKeys] = keys
   let ranking =
-    first === undefined
+    firstKey === undefined
       ? { ranks: hits.map(() => 0), count: 1 }
-      : await rankByKey(call, hits, first)
-  for (const key of rest) {
+      : await rankByKey(call, hits, firstKey)
+  for (const key of laterKeys) {
     const { ranks, count } = await rankByKey(call, hits, key)
-    // Combines two ranks into one number.
+    // Combines the two ranks into one number, in which the earlier sort key dominates.
     const combined = ranking.ranks.map((rank, index) => rank * count + (ranks[index] ?? 0))
     ranking = await rankValues(call, combined, compareValues)
   }

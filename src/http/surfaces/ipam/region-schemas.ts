@@ -1,4 +1,4 @@
-// Request and response schemas for regions and their comments.
+// Request and response schemas for regions (10.X.Y.0/24 networks) and their comments.
 import { Type } from '@sinclair/typebox'
 import type { Comment as CommentRow } from '../../../ledger/index.js'
 import { strict, stringOrNull } from '../../answer/schema-parts.js'
@@ -23,6 +23,7 @@ import { userIdText, uuidOf } from './uuids.js'
 
 export const RegionPage = pageOf(regionSchema, 'IpamRegionPage')
 
+/** Query parameters of the region list. */
 export const Listed = Type.Object({
   country: Type.Optional({
     ...countryNamed,
@@ -65,6 +66,7 @@ export const RegionChange = Type.Object(
   { minProperties: 1, ...strict },
 )
 
+/** Query parameters for retiring (deleting) a region. */
 export const Retirement = Type.Object({
   reason,
   cascade: Type.Optional(
@@ -85,6 +87,7 @@ export const Retired = Type.Object(
   { title: 'IpamRegionRetired', ...strict },
 )
 
+/** Query parameters for previewing a country's next region. */
 export const OfCountry = Type.Object({ country: countryNamed })
 
 export const NextRegion = Type.Object(

@@ -1,4 +1,4 @@
-// Regions as this surface shows them.
+// Renders regions for /ipam. A region is a network 10.X.Y.0/24, where X identifies the country.
 import { Type } from '@sinclair/typebox'
 import {
   type Country,
@@ -76,7 +76,7 @@ export function utilizationOf({ allocated }: RegionFigures): number {
   return percentTenths(BigInt(allocated), BigInt(CAPACITY))
 }
 
-/** Zeros for a region that was deleted meanwhile. */
+/** The region's usage counts; zeros if it was deleted meanwhile. */
 export function figuresOf({ app }: Call, id: number): RegionFigures {
   return app.store.reads.regions.regionFigures(id) ?? { hosts: 0, allocated: 0, available: 0 }
 }

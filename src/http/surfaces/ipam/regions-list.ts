@@ -1,4 +1,5 @@
-// Filters up to 65,536 regions in memory, in slices.
+// Filters regions (10.X.Y.0/24 networks, where X identifies the country) in memory. There may be 65,536 of them, so the
+// scan yields to other requests.
 
 import type { Network } from '../../../ledger/index.js'
 import { fold } from '../../../lib/index.js'

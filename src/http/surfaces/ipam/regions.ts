@@ -1,4 +1,4 @@
-// /ipam/regions: networks 10.X.Y.0/24 that are marked as regions.
+// /ipam/regions: networks 10.X.Y.0/24 that are marked as regions. X identifies the country.
 import { type Command, formatCidr, parseCidr, type RegionFacts } from '../../../ledger/index.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
@@ -69,12 +69,13 @@ const createRegion = defineRoute({
   example: { cidr: '10.5.23.0/24', region_name: 'Production' },
   answers: { 201: { description: 'The region.', schema: regionSchema } },
   handle: async (call, { body }) => {
-    await requireOneCountry(call, body)
+    await requireSameCountry(call, body)
     const command = { type: 'region.create', place: placeOf(body), region: factsOf(body) } as const
     return regionAnswer(call, await submit(call, command, body), 201)
   },
 })
 
+/** Where to create the region: anywhere in a country, or at a given CIDR or X and Y. */
 type PlaceInput = {
   readonly country?: string
   readonly country_code?: string
@@ -84,7 +85,7 @@ type PlaceInput = {
 }
 
 /** `country` and `country_code` must agree. @throws ApiError 400, 404 */
-async function requireOneCountry(call: Call, body: PlaceInput): Promise<void> {
+async function requireSameCountry(call: Call, body: PlaceInput): Promise<void> {
   const { country, country_code: code } = body
   if (country === undefined || code === undefined) return
   await call.awaitNewest()
@@ -198,7 +199,7 @@ const readUtilization = defineRoute({
     await call.awaitRead()
     const network = findRegion(call, call.param('id'))
     const { hosts, allocated, available } = figuresOf(call, network.id)
-    const shown = {
+    const response = {
       region_id: uuidOf(call, 'region', network.id),
       region_name: network.region.name,
       cidr: formatCidr(network),
@@ -208,7 +209,7 @@ const readUtilization = defineRoute({
       host_count: hosts,
       utilization_percentage: percentTenths(BigInt(allocated), BigInt(CAPACITY)),
     }
-    return { status: 200, body: writeUtilization(shown) }
+    return { status: 200, body: writeUtilization(response) }
   },
 })
 
@@ -242,7 +243,7 @@ const updateRegion = defineRoute({
   },
 })
 
-/** Validated by the schema. */
+/** Narrows the type of a status that the schema has already validated. */
 function statusOf(text: string): NonNullable<Command<'region.update'>['set']['status']> {
   return text === 'Reserved' ? 'Reserved' : 'Active'
 }

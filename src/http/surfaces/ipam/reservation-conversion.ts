@@ -1,4 +1,4 @@
-// Turns a reservation into a region or host.
+// Turns a reservation into a region (if it reserves a network 10.X.Y.0/24) or a host (if it reserves one address).
 import { type Command, formatAddress, type Reservation } from '../../../ledger/index.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
@@ -39,7 +39,7 @@ export function targetOf(
   return { host: { hostname, ...newHost(body) } }
 }
 
-/** This surface only shows hosts in regions, so the address must be in one. @throws ApiError 409 */
+/** /ipam only shows hosts in regions, so the reserved address must be in one. @throws ApiError 409 */
 export function checkRegionAround(call: Call, reservation: Reservation): void {
   const { status, networkId, family, first: value } = reservation
   if (status !== 'active' || networkId === null) return
@@ -60,12 +60,12 @@ export function convertedAnswer(
 
 function convertedRegion(call: Call, network: NonNullable<ResultOf<'conversion'>['network']>) {
   if (!isRegion(network)) throw new Error('The ledger converted a reservation to no region.')
-  const shown = presentRegion(call, network)
-  return { resource_id: shown.region_id, resource_type: 'region', allocation: shown }
+  const region = presentRegion(call, network)
+  return { resource_id: region.region_id, resource_type: 'region', allocation: region }
 }
 
 function convertedHost(call: Call, allocation: ResultOf<'conversion'>['allocation']) {
   if (allocation === null) throw new Error('The ledger converted a reservation to nothing.')
-  const shown = presentHost(call, allocation)
-  return { resource_id: shown.host_id, resource_type: 'host', allocation: shown }
+  const host = presentHost(call, allocation)
+  return { resource_id: host.host_id, resource_type: 'host', allocation: host }
 }

@@ -1,4 +1,4 @@
-// Request and response schemas for reservations.
+// Request and response schemas for /ipam reservations, each of a region (10.X.Y.0/24) or a host address (10.X.Y.Z).
 import { Type } from '@sinclair/typebox'
 import { formatAddress, formatCidr, type Reservation as Row } from '../../../ledger/index.js'
 import { strict, stringOrNull } from '../../answer/schema-parts.js'
@@ -52,6 +52,7 @@ function uuidOrNull(call: Call, kind: 'region' | 'host', id: number | null): str
 
 export const ReservationPage = pageOf(Reservation.schema, 'IpamReservationPage')
 
+/** Query parameters of the reservation list. */
 export const Listed = Type.Object({
   status: Type.Optional(status),
   resource_type: Type.Optional(resourceType),
@@ -83,7 +84,7 @@ export const NewReservation = Type.Object(
   strict,
 )
 
-/** Which fields are allowed depends on the reservation. */
+/** The body that converts a reservation. Which fields are allowed depends on whether it becomes a region or a host. */
 export const Conversion = Type.Object(
   {
     ...regionInputFields,

@@ -1,10 +1,10 @@
-// Finds reservations that the caller may see.
+// Finds the reservations that the caller may see in /ipam: those of a region (10.X.Y.0/24) or of one address in 10/8.
 import { permits } from '../../../auth/index.js'
 import { IPV4_BITS, type Reservation, type User } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import { notFound } from './lookup.js'
 
-const REGION_BITS = 24
+const REGION_PREFIX_LENGTH = 24
 /** First octet of 10.0.0.0/8. */
 const FIRST_OCTET = 10n
 const FIRST_OCTET_SHIFT = 24n
@@ -36,7 +36,7 @@ export function callerOf({ caller }: Call): User {
 }
 
 export function isRegionSized({ prefixLength }: Reservation): boolean {
-  return prefixLength === REGION_BITS
+  return prefixLength === REGION_PREFIX_LENGTH
 }
 
 function isRegionOrHost(reservation: Reservation): boolean {

@@ -1,4 +1,5 @@
-// /ipam/reservations: regions and addresses reserved for the caller until converted or cancelled.
+// /ipam/reservations: regions (10.X.Y.0/24 networks) and addresses reserved for the caller, until they are converted to
+// a real region or host, or cancelled.
 import { randomUUID } from 'node:crypto'
 import { type Command, DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import type { ReservationFilter } from '../../../store/index.js'

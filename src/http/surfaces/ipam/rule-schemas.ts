@@ -1,4 +1,4 @@
-// Request and response schemas for notification rules.
+// Request and response schemas for notification rules, which fire when a country or region reaches a given utilization.
 import { type TSchema, Type } from '@sinclair/typebox'
 import {
   channels,
@@ -23,7 +23,7 @@ const threshold = Type.Number({
   description: 'Percent, to two decimals.',
 })
 const watchedType = nameIn(watchedTypes)
-/** Not an enum, which would need null as a value. */
+/** Uses a pattern, as a nullable enum would have to list null among its values. */
 const watchedTypeOrNull = Type.Unsafe<NotificationRule['resourceType']>(
   Type.String({
     pattern: '^(?:country|region)$',
@@ -78,6 +78,7 @@ export const RuleChange = Type.Object(
 )
 
 const Conditions = view<NotificationRule, Call>('RuleConditions', {
+  // Stored in hundredths of a percent.
   utilization_threshold: [Type.Number(), rule => rule.threshold / 100],
   resource_type: [Type.Optional(watchedType), rule => rule.resourceType ?? undefined],
   resource_ids: [

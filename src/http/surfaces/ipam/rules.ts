@@ -1,4 +1,4 @@
-// /ipam/notifications/rules: notify at a given utilization.
+// /ipam/notifications/rules: rules that notify a user when a country or region reaches a given utilization.
 import type { Static } from '@sinclair/typebox'
 import type { Command, NotificationRule } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
@@ -110,15 +110,15 @@ function commandOf(call: Call, body: Static<typeof schemas.NewRule>): Command<'r
   return {
     type: 'rule.create',
     name: body.rule_name,
-    threshold: hundredths(conditions.utilization_threshold),
+    threshold: toHundredthsOfPercent(conditions.utilization_threshold),
     resourceType,
-    resourceIds: idsOf(call, resourceType, conditions.resource_ids ?? []),
+    resourceIds: resolveResourceIds(call, resourceType, conditions.resource_ids ?? []),
     channels: body.notification_channels ?? ['in_app'],
     severity: body.severity ?? 'warning',
   }
 }
 
-/** @param rule null if the caller has no rule with that id, in which case the ledger refuses the command */
+/** @param rule null if the caller has no rule with that id, in which case the command will be refused */
 function changeOf(
   call: Call,
   body: Static<typeof schemas.RuleChange>,
@@ -127,7 +127,7 @@ function changeOf(
   const { utilization_threshold: threshold, ...scope } = body.conditions ?? {}
   return {
     ...(body.rule_name === undefined ? {} : { name: body.rule_name }),
-    ...(threshold === undefined ? {} : { threshold: hundredths(threshold) }),
+    ...(threshold === undefined ? {} : { threshold: toHundredthsOfPercent(threshold) }),
     ...scopeChanges(call, scope, rule),
     ...omitUndefined({
       channels: body.notification_channels,
@@ -149,7 +149,7 @@ function scopeChanges(call: Call, scope: RuleScope, rule: NotificationRule | nul
   if (ids !== undefined)
     return {
       ...(type === undefined ? {} : { resourceType }),
-      resourceIds: idsOf(call, resourceType, ids ?? []),
+      resourceIds: resolveResourceIds(call, resourceType, ids ?? []),
     }
   if (type === undefined) return {}
   if (rule !== null && rule.resourceType !== type && rule.resourceIds.length > 0)
@@ -162,7 +162,7 @@ function scopeChanges(call: Call, scope: RuleScope, rule: NotificationRule | nul
 }
 
 /** @throws ApiError 400, 404 */
-function idsOf(
+function resolveResourceIds(
   call: Call,
   type: NotificationRule['resourceType'],
   texts: readonly string[],
@@ -173,7 +173,7 @@ function idsOf(
   return [...new Set(texts.map(text => requireResourceId(call, type, text)))]
 }
 
-function hundredths(percent: number): number {
+function toHundredthsOfPercent(percent: number): number {
   return Math.round(percent * 100)
 }
 

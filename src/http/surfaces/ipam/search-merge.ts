@@ -1,4 +1,5 @@
-// Merges a page from two sorted lists: regions in memory, hosts from the search index.
+// Builds one page of search results from two sorted lists: regions (networks), which are in memory, and hosts, which
+// are read from the search index.
 
 /** Returns up to `limit` hosts, starting at offset `skip`. */
 export type HostList<Host> = (skip: number, limit: number) => Promise<readonly Host[]>
@@ -15,10 +16,10 @@ export async function mergedPage<Region, Host>(
   { skip, limit }: { readonly skip: number; readonly limit: number },
 ): Promise<(Region | Host)[]> {
   const { regions, hostsAt, compare } = lists
-  const before = await regionsBefore(lists, skip)
-  const hosts = await hostsAt(skip - before, limit)
+  const skippedRegions = await countSkippedRegions(lists, skip)
+  const hosts = await hostsAt(skip - skippedRegions, limit)
   const page: (Region | Host)[] = []
-  let [regionIndex, hostIndex] = [before, 0]
+  let [regionIndex, hostIndex] = [skippedRegions, 0]
   while (page.length < limit) {
     const [nextRegion, nextHost] = [regions[regionIndex], hosts[hostIndex]]
     if (nextRegion === undefined && nextHost === undefined) break
@@ -32,16 +33,17 @@ export async function mergedPage<Region, Host>(
 }
 
 /** Counts the regions among the first `skip` merged rows, by binary search. */
-async function regionsBefore<Region, Host>(
+async function countSkippedRegions<Region, Host>(
   { regions, hostsAt, compare }: Merging<Region, Host>,
   skip: number,
 ): Promise<number> {
   let [low, high] = [0, Math.min(skip, regions.length)]
   while (low < high) {
     const middle = (low + high) >>> 1
-    const next = regions[middle] as Region
-    const [last] = await hostsAt(skip - middle - 1, 1)
-    if (last !== undefined && compare(next, last) > 0) high = middle
+    const firstUnskippedRegion = regions[middle] as Region
+    const [lastSkippedHost] = await hostsAt(skip - middle - 1, 1)
+    if (lastSkippedHost !== undefined && compare(firstUnskippedRegion, lastSkippedHost) > 0)
+      high = middle
     else low = middle + 1
   }
   return low

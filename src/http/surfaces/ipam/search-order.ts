@@ -1,4 +1,4 @@
-// Sorting and relevance of search results.
+// Sorting and relevance of /ipam search results, which mix regions (10.X.Y.0/24 networks) and the hosts in them.
 import { fold } from '../../../lib/index.js'
 import { invalid } from '../../answer/api-error.js'
 import type { SearchQuery } from './search-query.js'
@@ -16,11 +16,11 @@ const fields = [
 export type SortField = (typeof fields)[number]
 export type SortKey = { readonly field: SortField; readonly descending: boolean }
 export type SearchOrder = {
-  /** Set when sorting by type first. */
+  /** Which type of result comes first; null unless the first sort key is `type`. */
   readonly first: 'region' | 'host' | null
-  /** Sort keys of the region. */
+  /** The leading sort keys, whose values are the same for a region and all its hosts. */
   readonly keys: readonly SortKey[]
-  /** Sort key of hosts within a region; null = by address. */
+  /** The next sort key, which orders the hosts within a region; null = by address. */
   readonly column: SortKey | null
 }
 
@@ -59,7 +59,7 @@ export function regionRelevance(name: string, query: SearchQuery): number {
   return isFullAddress(query.address) ? SUBSTRING_SCORE : PREFIX_SCORE
 }
 
-/** Scores by hostname, else by region name (slightly lower), else by address. */
+/** Scores by hostname, else by region name (at 90%, so that the region ranks above its hosts), else by address. */
 export function hostRelevance(
   {
     hostname,
@@ -88,23 +88,23 @@ export function readOrder(text: string | undefined, query: SearchQuery): SearchO
     .map(part => readKey(part, text))
   const sortKeys: readonly SortKey[] =
     keys.length === 0 ? [{ field: 'relevance', descending: true }] : keys
-  const first = sortKeys[0]?.field === 'type' ? sortKeys[0] : null
-  const rest = first === null ? sortKeys : sortKeys.slice(1)
-  const column = rest.findIndex(({ field }) => variesByHost(field, query))
-  checkRelevance(rest, query, text)
+  const typeKey = sortKeys[0]?.field === 'type' ? sortKeys[0] : null
+  const otherKeys = typeKey === null ? sortKeys : sortKeys.slice(1)
+  const hostKeyIndex = otherKeys.findIndex(({ field }) => variesByHost(field, query))
+  checkRelevance(otherKeys, query, text)
   return {
-    first: first === null ? null : first.descending ? 'region' : 'host',
-    keys: column === -1 ? rest : rest.slice(0, column),
-    column: rest[column] ?? null,
+    first: typeKey === null ? null : typeKey.descending ? 'region' : 'host',
+    keys: hostKeyIndex === -1 ? otherKeys : otherKeys.slice(0, hostKeyIndex),
+    column: otherKeys[hostKeyIndex] ?? null,
   }
 }
 
 function readKey(part: string, text: string | undefined): SortKey {
-  const [rawName = '', rawDirection, ...more] = part.split(':')
+  const [rawName = '', rawDirection, ...extraParts] = part.split(':')
   const name = rawName === 'relevance_score' ? 'relevance' : rawName
   const direction = rawDirection ?? (name === 'relevance' ? 'desc' : 'asc')
   const field = fields.find(known => known === name)
-  if (field === undefined || more.length > 0)
+  if (field === undefined || extraParts.length > 0)
     throw invalid('sort_by', text, `fields are ${fields.join(', ')}`)
   if (direction !== 'asc' && direction !== 'desc')
     throw invalid('sort_by', text, 'a direction is asc or desc')
@@ -133,25 +133,25 @@ function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: stri
 /** Compares by the sort keys that hosts inherit from their region. */
 export function compareKeys(left: Sortable, right: Sortable, { keys }: SearchOrder): number {
   for (const { field, descending } of keys) {
-    const compared = compareIn(left, right, field)
+    const compared = compareField(left, right, field)
     if (compared !== 0) return descending ? -compared : compared
   }
   return 0
 }
 
-/** For two hosts, this matches the order used by the store's finder. */
+/** For two hosts, this matches the order of the store's search index. */
 export function compareHits(left: Sortable, right: Sortable, order: SearchOrder): number {
   const byKeys = compareKeys(left, right, order)
   if (byKeys !== 0) return byKeys
   const { field, descending } = order.column ?? byAddress
-  const compared = order.column === null ? 0 : compareIn(left, right, field)
+  const compared = order.column === null ? 0 : compareField(left, right, field)
   if (compared !== 0) return descending ? -compared : compared
   if (left.type !== right.type) return left.type === 'region' ? -1 : 1
-  const addressOrder = compareIn(left, right, 'ip_address')
+  const addressOrder = compareField(left, right, 'ip_address')
   return descending && field !== 'relevance' ? -addressOrder : addressOrder
 }
 
-function compareIn(left: Sortable, right: Sortable, field: SortField): number {
+function compareField(left: Sortable, right: Sortable, field: SortField): number {
   return compareValues(valueIn(left, field), valueIn(right, field))
 }
 

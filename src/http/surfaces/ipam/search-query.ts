@@ -1,4 +1,5 @@
-// Parses the search conditions, which are ANDed together.
+// Parses the conditions of an /ipam search, which are ANDed together. It finds regions (10.X.Y.0/24 networks) and
+// hosts.
 
 import {
   type AddressRange,
@@ -24,7 +25,7 @@ export type SearchQuery = {
   /** Lowercased, as is `regionName`. */
   readonly hostname: string | null
   readonly regionName: string | null
-  /** `hostname` and `regionName` come from one word: either may match. */
+  /** Whether `hostname` and `regionName` both come from the `q` parameter, in which case either may match. */
   readonly matchesEitherName: boolean
   /** null: any; empty: no country matches. */
   readonly countries: readonly Country[] | null
@@ -43,18 +44,18 @@ const RANGE = /^\s*([\d.]+)\s*-\s*([\d.]+)\s*$/
 export function readSearch(call: Call, params: AskedSearch): SearchQuery {
   const { q, tags, created_after: after, created_before: before } = params
   const isAddress = ADDRESS_PREFIX.test(q?.trim() ?? '')
-  if (wordOf(q) !== null) checkNoOverlapWithQ(params, isAddress)
-  const word = isAddress ? null : wordOf(q)
-  const hostname = word ?? wordOf(params.hostname)
+  if (searchTerm(q) !== null) checkNoOverlapWithQ(params, isAddress)
+  const term = isAddress ? null : searchTerm(q)
+  const hostname = term ?? searchTerm(params.hostname)
   return {
     address: addressOf(isAddress ? q : params.ip_address, isAddress ? 'q' : 'ip_address'),
     range: rangeOf(params),
     hostname,
-    regionName: word ?? wordOf(params.region_name),
-    matchesEitherName: word !== null,
+    regionName: term ?? searchTerm(params.region_name),
+    matchesEitherName: term !== null,
     countries: countriesOf(call, params),
     status: (params.status as RegionStatus | undefined) ?? null,
-    owner: wordOf(params.owner),
+    owner: searchTerm(params.owner),
     tags: tags === undefined || tags.trim() === '' ? { tags: [], any: false } : readTagQuery(tags),
     fromMs: after === undefined ? null : beginOf('created_after', after),
     beforeMs: before === undefined ? null : beginOf('created_before', before),
@@ -63,34 +64,35 @@ export function readSearch(call: Call, params: AskedSearch): SearchQuery {
 }
 
 /** Trims and case-folds the text. @returns null if it is missing or blank */
-function wordOf(text: string | undefined): string | null {
-  const word = fold(text?.trim() ?? '')
-  return word === '' ? null : word
+function searchTerm(text: string | undefined): string | null {
+  const term = fold(text?.trim() ?? '')
+  return term === '' ? null : term
 }
 
 function checkNoOverlapWithQ(params: AskedSearch, isAddress: boolean): void {
   const others = isAddress ? (['ip_address'] as const) : (['hostname', 'region_name'] as const)
-  const other = others.find(name => wordOf(params[name]) !== null)
+  const other = others.find(name => searchTerm(params[name]) !== null)
   if (other !== undefined) throw invalid('q', params.q, `it cannot be combined with ${other}`)
 }
 
 function addressOf(text: string | undefined, field: string): string | null {
-  const word = wordOf(text)
-  if (word === null || ADDRESS_PREFIX.test(word)) return word
+  const term = searchTerm(text)
+  if (term === null || ADDRESS_PREFIX.test(term)) return term
   throw invalid(field, text, 'it must be an IPv4 address, or its beginning')
 }
 
+/** The intersection of `cidr` and `ip_range`; `first` is above `last` if they do not overlap. */
 function rangeOf({ cidr, ip_range: range }: AskedSearch): AddressRange | null {
   const ranges = [readCidr(cidr), readRange(range)].filter(parsed => parsed !== null)
   const [left = null, right = left] = ranges
   if (left === null || right === null) return null
-  const first = left.first > right.first ? left : right
-  const last = left.last < right.last ? left : right
-  return { first: first.first, last: last.last }
+  const laterStart = left.first > right.first ? left : right
+  const earlierEnd = left.last < right.last ? left : right
+  return { first: laterStart.first, last: earlierEnd.last }
 }
 
 function readCidr(text: string | undefined): AddressRange | null {
-  if (wordOf(text) === null || text === undefined) return null
+  if (searchTerm(text) === null || text === undefined) return null
   const cidr = parseCidr(text.trim())
   if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
   if (cidr.family !== 4) throw invalid('cidr', text, 'it must be IPv4')
@@ -98,7 +100,7 @@ function readCidr(text: string | undefined): AddressRange | null {
 }
 
 function readRange(text: string | undefined): AddressRange | null {
-  if (wordOf(text) === null || text === undefined) return null
+  if (searchTerm(text) === null || text === undefined) return null
   const [, from = '', to = ''] = RANGE.exec(text) ?? []
   const [first, last] = [parseAddress(from), parseAddress(to)]
   if (first === null || last === null || first.family !== 4 || last.family !== 4)
@@ -109,11 +111,11 @@ function readRange(text: string | undefined): AddressRange | null {
 }
 
 function countriesOf(call: Call, { country, continent }: AskedSearch): readonly Country[] | null {
-  const [name, continentName] = [wordOf(country), wordOf(continent)]
+  const [name, continentName] = [searchTerm(country), searchTerm(continent)]
   if (name === null && continentName === null) return null
-  const named = name === null ? null : countryNamed(call, name)
+  const namedCountry = name === null ? null : countryNamed(call, name)
   const all = call.app.store.reads.regions.countries()
-  const countries = name === null ? all : all.filter(({ id }) => id === named?.id)
+  const countries = name === null ? all : all.filter(({ id }) => id === namedCountry?.id)
   return countries.filter(
     candidate => continentName === null || fold(candidate.continent) === continentName,
   )

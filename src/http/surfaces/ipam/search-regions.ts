@@ -1,4 +1,5 @@
-// Regions that match a search, and those whose hosts may match. Scans memory in slices.
+// Finds the regions (10.X.Y.0/24 networks) that match a search, and those whose hosts may match. Scans them in memory,
+// yielding to other requests.
 
 import {
   type AddressRange,
@@ -21,50 +22,59 @@ import type { SearchQuery } from './search-query.js'
 import { TopK } from './top-k.js'
 
 /** A region is 2^8 addresses. */
-const REGION_BITS = 8n
+const REGION_HOST_BITS = 8n
 /** Ranges of up to this many /24s are looked up directly instead of scanning all regions. */
 const CANDIDATES_MAX = 512n
 
-/** `hostRegions` is null if hosts are neither filtered nor sorted by region. */
+/** The regions that match a search, and what they imply for the search for hosts. */
 export type SearchedRegions = {
-  /** Sorted; enough for the page. */
+  /** The best matching regions, sorted; enough to fill the requested page. */
   readonly shown: readonly RegionHit[]
   /** Total number of matching regions. */
   readonly shownCount: number
+  /** Keys and ranks of the regions to search for hosts; null if hosts are neither filtered nor sorted by region. */
   readonly hostRegions: NonNullable<HostQuery['regions']> | null
   /** Only hosts in these regions can match; null means any region. */
   readonly hostScope: readonly RegionHit[] | null
 }
 
-/** Call `awaitRead` first. @param rows how many results are needed, counted from the first @throws ClientGone */
+/**
+ * Call `awaitRead` first.
+ * @param resultsNeeded the number of results up to the end of the requested page
+ * @throws ClientGone
+ */
 export async function searchRegions(
   call: Call,
   { query, order }: { readonly query: SearchQuery; readonly order: SearchOrder },
-  rows: number,
+  resultsNeeded: number,
 ): Promise<SearchedRegions> {
-  const showsRegions = query.type !== 'host' && (query.hostname === null || query.matchesEitherName)
-  const [isLimited, isOrdered] = [limitsHosts(query), ordersHosts(query, order)]
-  if (!showsRegions && !isLimited && !isOrdered)
+  const includesRegions =
+    query.type !== 'host' && (query.hostname === null || query.matchesEitherName)
+  const [filtersHosts, sortsHosts] = [filtersHostsByRegion(query), sortsHostsByRegion(query, order)]
+  if (!includesRegions && !filtersHosts && !sortsHosts)
     return { shown: [], shownCount: 0, hostRegions: null, hostScope: null }
   const compare = (left: RegionHit, right: RegionHit) => compareHits(left, right, order)
   const hostScope: RegionHit[] = []
-  const shown = new TopK<RegionHit>(rows, compare)
+  const bestHits = new TopK<RegionHit>(resultsNeeded, compare)
   const passesRegionFilter = regionFilter(query)
   await visitInSlices(call, candidates(call, query), network => {
     if (!isRegion(network) || !passesRegionFilter(network)) return
-    const isHit = showsRegions && matchesRegion(network, query)
-    if (!isHit && !isLimited && !isOrdered) return
+    const isHit = includesRegions && matchesRegion(network, query)
+    if (!isHit && !filtersHosts && !sortsHosts) return
     const hit = new RegionHit(call, network, query)
-    if (isLimited || isOrdered) hostScope.push(hit)
-    if (isHit) shown.add(hit)
+    if (filtersHosts || sortsHosts) hostScope.push(hit)
+    if (isHit) bestHits.add(hit)
   })
-  const found = { shown: await sortInSlices(call, shown.kept, compare), shownCount: shown.count }
-  if (!isLimited && !isOrdered) return { ...found, hostRegions: null, hostScope: null }
+  const matches = {
+    shown: await sortInSlices(call, bestHits.kept, compare),
+    shownCount: bestHits.count,
+  }
+  if (!filtersHosts && !sortsHosts) return { ...matches, hostRegions: null, hostScope: null }
   const hostRegions = await ranked(call, hostScope, order)
-  return { ...found, hostRegions, hostScope: isLimited ? hostScope : null }
+  return { ...matches, hostRegions, hostScope: filtersHosts ? hostScope : null }
 }
 
-function ordersHosts({ hostname, regionName }: SearchQuery, { keys }: SearchOrder): boolean {
+function sortsHostsByRegion({ hostname, regionName }: SearchQuery, { keys }: SearchOrder): boolean {
   const scoresByRegionName = regionName !== null && hostname === null
   return keys.some(({ field }) => field !== 'type' && (field !== 'relevance' || scoresByRegionName))
 }
@@ -74,11 +84,11 @@ function candidates(call: Call, query: SearchQuery): Iterable<Network> {
   const { regions } = call.app.store.reads
   const range = query.range ?? addressRange(query.address)
   if (range === null) return regions.regions()
-  const [first, last] = [range.first >> REGION_BITS, range.last >> REGION_BITS]
+  const [first, last] = [range.first >> REGION_HOST_BITS, range.last >> REGION_HOST_BITS]
   if (last - first >= CANDIDATES_MAX) return regions.regions()
   const found: Network[] = []
   for (let key = first; key <= last; key += 1n) {
-    const network = regions.regionAt({ family: 4, value: key << REGION_BITS })
+    const network = regions.regionAt({ family: 4, value: key << REGION_HOST_BITS })
     if (network !== null) found.push(network)
   }
   return found
@@ -91,7 +101,12 @@ function addressRange(text: string | null): AddressRange | null {
 }
 
 /** Whether conditions on regions also limit hosts. */
-function limitsHosts({ countries, status, regionName, matchesEitherName }: SearchQuery): boolean {
+function filtersHostsByRegion({
+  countries,
+  status,
+  regionName,
+  matchesEitherName,
+}: SearchQuery): boolean {
   return countries !== null || status !== null || (regionName !== null && !matchesEitherName)
 }
 
@@ -119,7 +134,7 @@ function matchesRegion(network: Region, query: SearchQuery): boolean {
     network.tags.some(networkTag => networkTag === tag || networkTag.startsWith(`${tag}=`))
   if (tags.tags.length > 0 && !(tags.any ? tags.tags.some(hasTag) : tags.tags.every(hasTag)))
     return false
-  return query.address === null || hasAddress(network, query.address)
+  return query.address === null || matchesAddress(network, query.address)
 }
 
 function overlap(left: AddressRange, right: AddressRange): boolean {
@@ -128,7 +143,7 @@ function overlap(left: AddressRange, right: AddressRange): boolean {
 }
 
 /** A full address must lie in the region; a partial one must match its beginning or end. */
-function hasAddress(region: Region, address: string): boolean {
+function matchesAddress(region: Region, address: string): boolean {
   const { x, y } = octetsOf(region)
   if (address.startsWith('.')) {
     const leadingOctets = address.slice(0, address.lastIndexOf('.') + 1)

@@ -1,4 +1,4 @@
-// Request and response schemas for search.
+// Request and response schemas for the /ipam search, which finds regions (10.X.Y.0/24 networks) and hosts.
 
 import { type Static, Type } from '@sinclair/typebox'
 import { regionStatuses } from '../../../ledger/index.js'

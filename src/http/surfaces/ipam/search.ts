@@ -1,4 +1,4 @@
-// GET /ipam/search: regions and hosts that meet all conditions.
+// GET /ipam/search: the regions (10.X.Y.0/24 networks) and hosts that meet all conditions.
 
 import {
   type Allocation,
@@ -34,8 +34,8 @@ import * as schemas from './search-schemas.js'
 import { regionTotals } from './totals.js'
 import { uuidOf } from './uuids.js'
 
-const SEARCH_AGE_MS = 5 * 60_000
-const searches = new AnswerCache(SEARCH_AGE_MS)
+const CACHE_TTL_MS = 5 * 60_000
+const searchCache = new AnswerCache(CACHE_TTL_MS)
 const writePage = jsonWriter(schemas.SearchPage)
 
 type HostHit = Sortable & {
@@ -49,7 +49,7 @@ type Search = {
   readonly query: SearchQuery
   readonly order: SearchOrder
   readonly regions: SearchedRegions
-  /** null if the finder has to count the hosts. */
+  /** The number of matching hosts; null if the search index has to count them. */
   readonly hostCount: number | null
 }
 
@@ -67,12 +67,12 @@ const search = defineRoute({
   answers: { 200: { description: 'A page of results.', schema: schemas.SearchPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const body = await searches.answer(call, query, () => searchText(call, query))
+    const body = await searchCache.answer(call, query, () => searchJson(call, query))
     return { status: 200, body }
   },
 })
 
-async function searchText(call: Call, params: schemas.AskedSearch): Promise<string> {
+async function searchJson(call: Call, params: schemas.AskedSearch): Promise<string> {
   const query = readSearch(call, params)
   const order = readOrder(params.sort_by, query)
   const window = windowOf(params)
@@ -93,12 +93,12 @@ type Window = { readonly skip: number; readonly limit: number }
 
 async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
   const { order, regions, hostCount } = search
-  const { shown, shownCount } = regions
-  const counted = { total: 0, isExact: true }
+  const { shown: regionHits, shownCount: regionCount } = regions
+  const hostTotal = { total: 0, isExact: true }
   const hostsAt = async (skip: number, limit: number): Promise<HostHit[]> => {
-    const found = await hostsOf(search, { skip, limit })
-    counted.total = Math.max(counted.total, found.total)
-    counted.isExact = found.totalIsExact
+    const found = await findHosts(search, { skip, limit })
+    hostTotal.total = Math.max(hostTotal.total, found.total)
+    hostTotal.isExact = found.totalIsExact
     return found.rows.flatMap(host => hostHit(search, host))
   }
   // When sorted by type, one list comes completely before the other.
@@ -106,24 +106,27 @@ async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
     if (order.first !== null) return order.first === 'region' ? -1 : 1
     return compareHits(region, host, order)
   }
-  const rows = await mergedPage<RegionHit, HostHit>({ regions: shown, hostsAt, compare }, window)
+  const rows = await mergedPage<RegionHit, HostHit>(
+    { regions: regionHits, hostsAt, compare },
+    window,
+  )
   return {
     rows,
-    total: shownCount + (hostCount ?? counted.total),
-    totalIsExact: hostCount !== null || counted.isExact,
+    total: regionCount + (hostCount ?? hostTotal.total),
+    totalIsExact: hostCount !== null || hostTotal.isExact,
   }
 }
 
-async function hostsOf(search: Search, window: Window): Promise<Found<Allocation>> {
+async function findHosts(search: Search, window: Window): Promise<Found<Allocation>> {
   const { call, query, regions } = search
   const matchesNothing = query.type === 'region' || regions.hostRegions?.keys.length === 0
-  if (matchesNothing || isEmpty(query)) return { rows: [], total: 0, totalIsExact: true }
+  if (matchesNothing || hasEmptyRange(query)) return { rows: [], total: 0, totalIsExact: true }
   const finderQuery = hostQuery(search, window)
   return withSignal(call, signal => call.app.store.finder.hosts(finderQuery, signal))
 }
 
 /** True if `cidr` and `ip_range` were both given and do not overlap. */
-function isEmpty({ range }: SearchQuery): boolean {
+function hasEmptyRange({ range }: SearchQuery): boolean {
   return range !== null && range.first > range.last
 }
 
@@ -164,7 +167,7 @@ async function knownHostCount(
   return count
 }
 
-/** Empty if the host's region has been deleted. */
+/** The host as a search result, in a list of one; empty if its region has been deleted. */
 function hostHit({ call, query }: Search, host: Allocation): HostHit[] {
   const region = regionHitAt(call, host.first, query)
   if (region === null) return []

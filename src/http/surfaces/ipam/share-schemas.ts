@@ -1,4 +1,4 @@
-// Request and response schemas for shares.
+// Request and response schemas for shares: public, expiring links to one country, region or host.
 import { Type } from '@sinclair/typebox'
 import { SHARE_TTL_MS_MAX, type Share as ShareRow } from '../../../ledger/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'

@@ -1,5 +1,5 @@
-// Counts share views. Views that arrive while a command is in flight are batched into the next one, so popular links
-// stay cheap.
+// Counts the views of shares (public links). Views that arrive while a command is in flight are batched into the next
+// one, so popular links stay cheap.
 import { VIEWS_OF_COMMAND_MAX } from '../../../ledger/index.js'
 import { type Deferred, deferred } from '../../../lib/index.js'
 import type { App } from '../../app.js'

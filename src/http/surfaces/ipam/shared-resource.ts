@@ -1,4 +1,4 @@
-// What a public link shows: no owners, internal ids or comments.
+// What a share (public link) reveals of a country, region (10.X.Y.0/24) or host: no owners, internal ids or comments.
 import { Type } from '@sinclair/typebox'
 import { formatAddress, formatCidr, type Share } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -55,8 +55,8 @@ function sharedCountry(call: Call, id: number): object | null {
   if (country === null) return null
   const { code, name, continent, xFirst, xLast } = country
   const totals = regionTotals(call)
-  const sum = (figures: readonly number[]) =>
-    figures.slice(xFirst, xLast + 1).reduce((left, right) => left + right, 0)
+  const sum = (countsByX: readonly number[]) =>
+    countsByX.slice(xFirst, xLast + 1).reduce((left, right) => left + right, 0)
   const regions = sum(totals.regions)
   return {
     country_code: code,
@@ -70,14 +70,14 @@ function sharedCountry(call: Call, id: number): object | null {
 
 function sharedRegion({ app }: Call, id: number): object | null {
   const network = app.store.reads.network(id)
-  const figures = app.store.reads.regions.regionFigures(id)
-  if (network === null || !isRegion(network) || figures === null) return null
+  const usage = app.store.reads.regions.regionFigures(id)
+  if (network === null || !isRegion(network) || usage === null) return null
   return {
     region_name: network.region.name,
     cidr: formatCidr(network),
     status: network.region.status,
-    utilization: percentTenths(BigInt(figures.allocated), HOSTS_OF_REGION),
-    host_count: figures.hosts,
+    utilization: percentTenths(BigInt(usage.allocated), HOSTS_OF_REGION),
+    host_count: usage.hosts,
     tags: tagMapOf(network.tags),
   }
 }

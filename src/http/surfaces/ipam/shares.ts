@@ -99,7 +99,7 @@ const openShare = defineRoute({
   },
   handle: async call => {
     await call.awaitNewest()
-    const share = findShared(call, call.param('share'))
+    const share = findValidShare(call, call.param('share'))
     const data = share === null ? null : presentShared(call, share)
     if (share === null || data === null)
       throw new ApiError(404, 'share-not-found', 'Share not found or expired.', {}, noStoreHeaders)
@@ -126,7 +126,7 @@ const revokeShare = defineRoute({
 })
 
 /** Finds an unexpired share whose owner is still active. */
-function findShared({ app }: Call, token: string): Share | null {
+function findValidShare({ app }: Call, token: string): Share | null {
   const share = app.store.reads.personal.shareByToken(token)
   if (share === null || share.expiresMs <= app.nowMs()) return null
   const owner = app.store.reads.identities().user(share.userId)

@@ -1,4 +1,5 @@
-// Formats ids in error messages: UUIDs for this surface's entities, the core surface's format for the rest.
+// Formats ids in the error messages of /ipam: UUIDs for its own entities, such as regions and hosts, and the format of
+// /api/v1 (`net-12`) for the rest.
 import type { Call } from '../../call.js'
 import type { IdSpelling } from '../../refusals/refusal-table.js'
 import { spell } from '../../request/ids.js'
@@ -11,6 +12,7 @@ export function spelling(call: Call): IdSpelling {
     ...spell,
     network: id => {
       const network = reads.network(id)
+      // An entity that no longer exists is assumed to be the region or host that the client named.
       const isRegion = network === null || network.region !== null
       return isRegion ? uuidOf(call, 'region', id) : spell.network(id)
     },

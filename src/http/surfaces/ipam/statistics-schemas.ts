@@ -1,4 +1,4 @@
-// Request and response schemas for statistics.
+// Request and response schemas for /ipam statistics on countries, their regions (10.X.Y.0/24 networks) and hosts.
 
 import { Type } from '@sinclair/typebox'
 import { resourceTypes } from '../../../ledger/index.js'
@@ -41,7 +41,7 @@ const resourceFields = {
   resource_id: Type.String({ description: 'As given in the request.' }),
 }
 
-/** One schema for forecasts and for "not enough data". */
+/** Covers both a forecast and the "not enough data" response. */
 export const Forecast = Type.Object(
   {
     ...resourceFields,

@@ -1,4 +1,5 @@
-// /ipam/statistics: the dashboard, forecasts and trends.
+// /ipam/statistics: the dashboard, forecasts and trends. A region is a network 10.X.Y.0/24, and each country owns a
+// range of X.
 import { HOSTS_OF_REGION } from '../../../ledger/index.js'
 import type { RegionDay } from '../../../store/index.js'
 import { invalid } from '../../answer/api-error.js'
@@ -25,13 +26,13 @@ import { regionTotals } from './totals.js'
 import { periodOf, trendsText } from './trends.js'
 
 const tag = 'Statistics'
-const DASHBOARD_AGE_MS = 5 * 60_000
-const FORECAST_AGE_MS = DAY_MS
+const DASHBOARD_CACHE_MS = 5 * 60_000
+const FORECAST_CACHE_MS = DAY_MS
 const REGIONS_PER_X = 256
 const X_MAX = 255
 
-const dashboards = new AnswerCache(DASHBOARD_AGE_MS)
-const forecasts = new AnswerCache(FORECAST_AGE_MS)
+const dashboardCache = new AnswerCache(DASHBOARD_CACHE_MS)
+const forecastCache = new AnswerCache(FORECAST_CACHE_MS)
 const writeForecast = jsonWriter(schemas.Forecast)
 
 const readDashboard = defineRoute({
@@ -46,7 +47,7 @@ const readDashboard = defineRoute({
   answers: { 200: { description: 'Overall statistics.', schema: schemas.Dashboard } },
   handle: async call => {
     await call.awaitRead()
-    const body = await dashboards.answer(call, 'dashboard', () => dashboardText(call))
+    const body = await dashboardCache.answer(call, 'dashboard', () => dashboardText(call))
     return { status: 200, body }
   },
 })
@@ -70,7 +71,7 @@ const readForecast = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const resource = [call.param('resource_type'), call.param('resource_id')] as const
-    const body = await forecasts.answer(call, resource, () => forecastText(call, ...resource))
+    const body = await forecastCache.answer(call, resource, () => forecastText(call, ...resource))
     return { status: 200, body }
   },
 })
@@ -116,10 +117,10 @@ async function forecastText(call: Call, type: string, id: string): Promise<strin
   const nowMs = call.app.nowMs()
   const today = Math.floor(nowMs / DAY_MS)
   const { scope, capacity, used } = usageOf(call, type, id)
-  const days = scope === null ? [] : await daysOf(call, scope, today)
+  const days = scope === null ? [] : await dailyCounts(call, scope, today)
   const resourceFields = { resource_type: type, resource_id: id }
   const forecast = forecastOf({ days, today, capacity, used })
-  if (forecast === null) return writeForecast({ ...resourceFields, ...insufficient(days) })
+  if (forecast === null) return writeForecast({ ...resourceFields, ...insufficientData(days) })
   return writeForecast({
     ...resourceFields,
     current_utilization: percentTenths(BigInt(used), BigInt(capacity)),
@@ -128,12 +129,12 @@ async function forecastText(call: Call, type: string, id: string): Promise<strin
   })
 }
 
-function daysOf(call: Call, scope: NonNullable<Usage['scope']>, today: number) {
+function dailyCounts(call: Call, scope: NonNullable<Usage['scope']>, today: number) {
   const query = { ...scope, fromDay: today - FORECAST_DAYS + 1, toDay: today }
   return withSignal(call, signal => call.app.store.finder.regionDays(query, signal))
 }
 
-function insufficient(days: readonly RegionDay[]) {
+function insufficientData(days: readonly RegionDay[]) {
   return {
     status: 'insufficient_data',
     message: 'Need at least 10 allocations over 7 days for accurate forecast',

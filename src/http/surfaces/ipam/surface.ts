@@ -1,4 +1,5 @@
-// The API under /ipam: countries, regions and hosts, with their reservations, shares and webhooks.
+// The API under /ipam: countries, regions (10.X.Y.0/24 networks) and hosts, with their reservations, shares (public
+// links) and webhooks.
 import type { Surface } from '../../surface.js'
 import { bulkRoutes } from './bulk.js'
 import { countryRoutes } from './countries.js'
@@ -45,7 +46,7 @@ export const ipamSurface: Surface = {
   signIn: 'always',
   limits: ipamLimits,
   speaksLanguages: false,
-  // Only reservation conversions return this error.
+  // Here this error only arises when converting a reservation, so it is a conflict rather than a 404.
   statuses: { 'address-in-no-network': 409 },
   errorSchema: ErrorBody,
   envelope,

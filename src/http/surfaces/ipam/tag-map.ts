@@ -1,4 +1,4 @@
-// The ipam surface represents tags as a key-value map. The ledger stores them as `key` or `key=value`.
+// /ipam represents tags as a key-value map. They are stored as a list of `key` or `key=value`.
 import { Type } from '@sinclair/typebox'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 
@@ -26,12 +26,12 @@ export const tagMap = Type.Unsafe<TagMap>(
   ),
 )
 
-/** Tags to remove. Unrestricted, as other surfaces allow any characters. */
+/** Tags to remove. Unrestricted, as the other APIs allow any characters. */
 export const anyTagMap = Type.Unsafe<TagMap>(
   Type.Object({}, { maxProperties: TAGS_MAX, additionalProperties: Type.String() }),
 )
 
-/** Tags in responses. Unrestricted, as other surfaces allow any characters. */
+/** Tags in responses. Unrestricted, as the other APIs allow any characters. */
 export const shownTags = Type.Unsafe<TagMap>(
   Type.Object({}, { additionalProperties: Type.String(), description: 'Key and value.' }),
 )

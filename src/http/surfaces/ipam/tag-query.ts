@@ -2,7 +2,7 @@
 import { invalid } from '../../answer/api-error.js'
 
 export type TagQuery = {
-  /** In ledger format: `key=value`, or just `key` to match any value. */
+  /** Each is `key=value`, or just `key` to match any value. */
   readonly tags: readonly string[]
   /** Match any of the tags instead of all of them. */
   readonly any: boolean
@@ -10,6 +10,7 @@ export type TagQuery = {
 
 const TAGS_MAX = 50
 const DEPTH_MAX = 8
+/** One JSON token: punctuation, a string, a number or a literal. */
 const TOKEN = /\s*([{}[\]:,]|"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*|true|false|null)/y
 
 /** Objects are stored as lists of pairs to preserve duplicate keys. */
@@ -19,7 +20,7 @@ type Pairs = { readonly pairs: readonly (readonly [string, Value])[] }
 /** Parses `{"logic":"AND","tags":{…}}`. A value may be a list; `logic` defaults to AND. @throws ApiError 400 */
 export function readTagQuery(text: string): TagQuery {
   const refuse = (why: string) => invalid('tags', text, why)
-  const value = new Reader(text).read()
+  const value = new JsonReader(text).read()
   if (value === undefined) throw refuse('it must be JSON')
   if (!isPairs(value)) throw refuse('it must be an object with logic and tags')
   const unknown = value.pairs.find(([name]) => name !== 'logic' && name !== 'tags')
@@ -39,6 +40,7 @@ function isPairs(value: Value): value is Pairs {
   return typeof value === 'object' && value !== null && 'pairs' in value
 }
 
+/** One tag per value; null for a value of an invalid type. */
 function tagsOf(key: string, value: Value): (string | null)[] {
   const values = Array.isArray(value) ? (value as readonly Value[]) : [value]
   return values.map(item => {
@@ -48,7 +50,7 @@ function tagsOf(key: string, value: Value): (string | null)[] {
   })
 }
 
-class Reader {
+class JsonReader {
   readonly #tokens: string[] | null
 
   constructor(text: string) {
@@ -102,7 +104,7 @@ class Reader {
   }
 }
 
-/** null = invalid. */
+/** Splits JSON text into tokens; null if it contains anything else. */
 function tokensOf(text: string): string[] | null {
   const tokens: string[] = []
   const end = text.trimEnd().length

@@ -1,4 +1,4 @@
-// Region totals, cached per applied index.
+// Counts of regions (10.X.Y.0/24 networks) and their hosts for each X, cached per applied index.
 import type { RegionTotals } from '../../../ledger/index.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'

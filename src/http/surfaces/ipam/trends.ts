@@ -1,4 +1,5 @@
-// Allocations and releases by day, week or month.
+// Allocations and releases by day, week or month. A region is a network 10.X.Y.0/24, and each country owns a range of
+// X.
 import type { Static } from '@sinclair/typebox'
 import type { Country } from '../../../ledger/index.js'
 import type { RegionDay } from '../../../store/index.js'
@@ -15,9 +16,9 @@ import * as schemas from './statistics-schemas.js'
 const DAYS_DEFAULT = 30
 const DAYS_MAX = 3660
 const X_MAX = 255
-/** 1970-01-01 was a Thursday. */
-const MONDAY = 4
-const WEEK = 7
+/** The day number of the first Monday: day 0, 1970-01-01, was a Thursday. */
+const FIRST_MONDAY = 4
+const DAYS_PER_WEEK = 7
 
 export type TrendsAsked = Static<typeof schemas.AskedTrends>
 /** An inclusive range of days since 1970-01-01. */
@@ -42,7 +43,7 @@ export function periodOf({ start_date: start, end_date: end }: TrendsAsked, toda
 export async function trendsText(call: Call, params: TrendsAsked, period: Period): Promise<string> {
   const series = seriesOf(period, params.group_by ?? 'day')
   const countsOf = counterFor(params.resource_type)
-  for (const range of rangesOf(call, params)) {
+  for (const range of xRangesOf(call, params)) {
     const query = { regionId: null, ...range, fromDay: period.from, toDay: period.to }
     const days = await withSignal(call, signal => call.app.store.finder.regionDays(query, signal))
     for (const day of days) series.add(day.day, countsOf(day))
@@ -73,14 +74,14 @@ function withNetGrowth({ allocations, releases }: Counts) {
 }
 
 function counterFor(type: TrendsAsked['resource_type']): (day: RegionDay) => Counts {
-  const [regions, hosts] = [type === 'host' ? 0 : 1, type === 'region' ? 0 : 1]
+  const [regionWeight, hostWeight] = [type === 'host' ? 0 : 1, type === 'region' ? 0 : 1]
   return day => ({
-    allocations: regions * day.regionsCreated + hosts * day.hostsAllocated,
-    releases: regions * day.regionsRetired + hosts * day.hostsReleased,
+    allocations: regionWeight * day.regionsCreated + hostWeight * day.hostsAllocated,
+    releases: regionWeight * day.regionsRetired + hostWeight * day.hostsReleased,
   })
 }
 
-function rangesOf(call: Call, { country_code: code, resource_type: type }: TrendsAsked): XRange[] {
+function xRangesOf(call: Call, { country_code: code, resource_type: type }: TrendsAsked): XRange[] {
   if (code !== undefined)
     return [findCountry(call, code)].map(({ xFirst, xLast }) => ({ xFirst, xLast }))
   return type === 'country'
@@ -101,7 +102,7 @@ function mergedRanges(countries: readonly Country[]): XRange[] {
 
 /** Buckets keyed by their first day, including empty ones. */
 function seriesOf({ from, to }: Period, unit: string) {
-  const bucketOf = (day: number) => firstDay(day, unit)
+  const bucketOf = (day: number) => bucketStart(day, unit)
   const byDay = new Map<number, { allocations: number; releases: number }>()
   for (let day = from; day <= to; day++) byDay.set(bucketOf(day), { allocations: 0, releases: 0 })
   return {
@@ -115,8 +116,9 @@ function seriesOf({ from, to }: Period, unit: string) {
   }
 }
 
-function firstDay(day: number, unit: string): number {
-  if (unit === 'week') return day - ((((day - MONDAY) % WEEK) + WEEK) % WEEK)
+function bucketStart(day: number, unit: string): number {
+  if (unit === 'week')
+    return day - ((((day - FIRST_MONDAY) % DAYS_PER_WEEK) + DAYS_PER_WEEK) % DAYS_PER_WEEK)
   if (unit === 'day') return day
   const date = new Date(day * DAY_MS)
   return Date.UTC(date.getUTCFullYear(), date.getUTCMonth(), 1) / DAY_MS

@@ -1,4 +1,4 @@
-// Converts between the ipam surface's UUIDs and the ledger's numeric ids (see src/lib/uuids.ts).
+// Converts between the UUIDs of /ipam and the internal numeric ids (see src/lib/uuids.ts).
 import type { HistoryPosition } from '../../../ledger/index.js'
 import { deliveryUuid, idIn, type UuidKind, uuidIn } from '../../../lib/index.js'
 import type { Call } from '../../call.js'
@@ -20,6 +20,7 @@ export function deliveryOf(call: Call, webhookId: number, position: HistoryPosit
   return deliveryUuid(idSpaceOf(call), webhookId, position)
 }
 
+/** The namespace of the UUIDs: the original cluster's UUID, so that they survive a restore. */
 function idSpaceOf({ app }: Call): string {
   const cluster = app.store.reads.cluster()
   return cluster?.idSpace ?? cluster?.clusterUuid ?? ''

@@ -47,9 +47,9 @@ export const WebhookChange = Type.Object(
   { title: 'WebhookChange', minProperties: 1, ...strict },
 )
 
-type ShownWebhook = Omit<WebhookRow, 'secret'>
+type WebhookWithoutSecret = Omit<WebhookRow, 'secret'>
 
-const webhookFields: ViewFields<ShownWebhook, Call> = {
+const webhookFields: ViewFields<WebhookWithoutSecret, Call> = {
   webhook_id: [Type.String(), ({ id }, call) => uuidOf(call, 'webhook', id)],
   webhook_url: [Type.String(), ({ url }) => url],
   events: [Type.Array(event), ({ events }) => events],
@@ -72,8 +72,9 @@ const webhookFields: ViewFields<ShownWebhook, Call> = {
   ],
 }
 
-export const Webhook = view<ShownWebhook, Call>('Webhook', webhookFields)
+export const Webhook = view<WebhookWithoutSecret, Call>('Webhook', webhookFields)
 
+/** The response to creating a webhook. */
 export const MadeWebhook = Type.Object(
   {
     ...Webhook.schema.properties,
@@ -108,6 +109,7 @@ export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
 
 type TestResult = Awaited<ReturnType<TrialsView['webhook']>>
 
+/** The result of sending a test event. */
 export const TriedWebhook = view<TestResult>('TriedWebhook', {
   status_code: [statusCode, result => result.statusCode],
   response_time_ms: [responseMs, result => result.responseMs],

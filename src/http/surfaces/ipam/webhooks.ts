@@ -1,4 +1,4 @@
-// /ipam/webhooks: URLs that get events, and their deliveries.
+// /ipam/webhooks: URLs that receive events, and the log of delivery attempts.
 
 import { Type } from '@sinclair/typebox'
 import { type RandomBytes, WEBHOOK_SECRET } from '../../../auth/index.js'
@@ -50,8 +50,11 @@ const createWebhook = defineRoute({
       body,
     )
     const { webhook } = resultOf(result, 'webhook')
-    const shown = { ...schemas.Webhook.show(webhook, call), secret_key: secretOf(call, webhook.id) }
-    return { status: 201, body: JSON.stringify(shown), headers: [...headers, ...noStoreHeaders] }
+    const response = {
+      ...schemas.Webhook.show(webhook, call),
+      secret_key: secretOf(call, webhook.id),
+    }
+    return { status: 201, body: JSON.stringify(response), headers: [...headers, ...noStoreHeaders] }
   },
 })
 
@@ -68,8 +71,11 @@ const listWebhooks = defineRoute({
   handle: async (call, { query }) => {
     const { webhooks } = call.app.store.reads
     const { items, page } = await listOwnOrAll(call, query, id => webhooks.webhooksOf(id))
-    const shown = { webhooks: items.map(webhook => schemas.Webhook.show(webhook, call)), ...page }
-    const body = JSON.stringify(shown)
+    const response = {
+      webhooks: items.map(webhook => schemas.Webhook.show(webhook, call)),
+      ...page,
+    }
+    const body = JSON.stringify(response)
     return { status: 200, body }
   },
 })
@@ -126,7 +132,7 @@ const listDeliveries = defineRoute({
     await call.awaitRead()
     const { webhooks } = call.app.store.reads
     requireOwn(call, 'Webhook', webhooks.webhook(id))
-    return { status: 200, body: JSON.stringify(pageOf(call, id, query)) }
+    return { status: 200, body: JSON.stringify(deliveryPage(call, id, query)) }
   },
 })
 
@@ -181,8 +187,8 @@ function newSecret(random: RandomBytes): string {
  * @throws ApiError 409 when it cannot be decrypted any more
  */
 function secretOf({ app }: Call, id: number): string {
-  const sealed = app.store.reads.webhooks.webhook(id)?.secret ?? null
-  const secret = sealed === null ? null : app.identity.sealer.open(sealed, WEBHOOK_SECRET)
+  const encrypted = app.store.reads.webhooks.webhook(id)?.secret ?? null
+  const secret = encrypted === null ? null : app.identity.sealer.open(encrypted, WEBHOOK_SECRET)
   if (secret !== null) return secret
   throw new ApiError(
     409,
@@ -191,7 +197,7 @@ function secretOf({ app }: Call, id: number): string {
   )
 }
 
-function pageOf(call: Call, id: number, query: PageAsked) {
+function deliveryPage(call: Call, id: number, query: PageAsked) {
   const { rows, total } = call.app.store.reads.webhooks.attemptPage(id, windowOf(query))
   const deliveries = rows.map(attempt => schemas.Delivery.show(attempt, call))
   return { deliveries, pagination: paginationOf(query, total) }

@@ -1,4 +1,5 @@
-// Addresses as `/api` shows them.
+// Renders addresses for `/api`. An "occupant" is whatever takes up an address or range: an allocation, a hold (the
+// waiting period after a release), a reservation or a gateway.
 import {
   type AddressRange,
   type Allocation,
@@ -12,7 +13,7 @@ import { linesOf } from '../../commands/address-facts.js'
 import type { Status } from './ips-schemas.js'
 
 /** Looks up a revision's time, as long as it is still in history. */
-type Times = Pick<Reads, 'revisionTimeMs'>
+type RevisionTimes = Pick<Reads, 'revisionTimeMs'>
 
 /** Defaults for fields that a presenter does not set. */
 const defaults = {
@@ -44,28 +45,28 @@ export function presentFree(network: Network, address: bigint) {
 }
 
 /** Renders an occupant as a single entry, even if it covers a range. */
-export function presentOccupant(reads: Times, occupant: Occupant) {
+export function presentOccupant(reads: RevisionTimes, occupant: Occupant) {
   switch (occupant.kind) {
     case 'allocation': {
       const { family, first, last } = occupant.allocation
-      const shown = presentClaim(reads, occupant.allocation, first)
-      return first === last ? shown : { ...shown, end_ip_address: formatAddress(family, last) }
+      const entry = presentAllocation(reads, occupant.allocation, first)
+      return first === last ? entry : { ...entry, end_ip_address: formatAddress(family, last) }
     }
     case 'hold': {
       const { family, first, last } = occupant.allocation
-      const shown = presentHold(occupant.allocation, first)
-      return first === last ? shown : { ...shown, end_ip_address: formatAddress(family, last) }
+      const entry = presentHold(occupant.allocation, first)
+      return first === last ? entry : { ...entry, end_ip_address: formatAddress(family, last) }
     }
     case 'reservation':
-      return presentReserved(reads, occupant.reservation, rangeOfOccupant(occupant))
+      return presentReservedRange(reads, occupant.reservation, rangeOfOccupant(occupant))
     case 'gateway':
       return presentGateway(occupant.network, occupant.address)
   }
 }
 
-/** One address of an occupant. */
-export function presentTaken(reads: Times, occupant: Occupant, address: bigint) {
-  if (occupant.kind === 'allocation') return presentClaim(reads, occupant.allocation, address)
+/** Renders one address out of those that an occupant covers. */
+export function presentTaken(reads: RevisionTimes, occupant: Occupant, address: bigint) {
+  if (occupant.kind === 'allocation') return presentAllocation(reads, occupant.allocation, address)
   if (occupant.kind === 'hold') return presentHold(occupant.allocation, address)
   if (occupant.kind === 'reservation') {
     return presentReservation(reads, occupant.reservation, address)
@@ -93,13 +94,14 @@ export function revisionOf(occupant: Occupant): number {
     : occupant.allocation.revision
 }
 
+/** An address is in conflict if it has been seen with more than one MAC address. */
 export function isConflict({ details }: Allocation): boolean {
   return details !== null && details.formerMacs.length > 0
 }
 
-function presentClaim(reads: Times, allocation: Allocation, address: bigint) {
+function presentAllocation(reads: RevisionTimes, allocation: Allocation, address: bigint) {
   const { details, expiresMs, allocatedMs, revision } = allocation
-  const former = details?.formerMacs ?? []
+  const formerMacs = details?.formerMacs ?? []
   return {
     id: allocation.id,
     ip_address: formatAddress(allocation.family, address),
@@ -116,7 +118,7 @@ function presentClaim(reads: Times, allocation: Allocation, address: bigint) {
     custom_fields: details?.customFields ?? {},
     created_at: timestamp(allocatedMs),
     updated_at: timestamp(reads.revisionTimeMs(revision) ?? allocatedMs),
-    ...(former.length === 0 ? {} : { former_mac_addresses: former }),
+    ...(formerMacs.length === 0 ? {} : { former_mac_addresses: formerMacs }),
     ...(expiresMs === null ? {} : { expires_at: timestamp(expiresMs) }),
   }
 }
@@ -135,14 +137,22 @@ function presentHold(allocation: Allocation, address: bigint) {
   }
 }
 
-function presentReserved(reads: Times, reservation: Reservation, { first, last }: AddressRange) {
-  const shown = presentReservation(reads, reservation, first)
-  if (first === last) return shown
-  return { ...shown, end_ip_address: formatAddress(reservation.family, last) }
+function presentReservedRange(
+  reads: RevisionTimes,
+  reservation: Reservation,
+  { first, last }: AddressRange,
+) {
+  const entry = presentReservation(reads, reservation, first)
+  if (first === last) return entry
+  return { ...entry, end_ip_address: formatAddress(reservation.family, last) }
 }
 
 /** @param address an address within the reservation */
-export function presentReservation(reads: Times, reservation: Reservation, address: bigint) {
+export function presentReservation(
+  reads: RevisionTimes,
+  reservation: Reservation,
+  address: bigint,
+) {
   const { family, networkId, reason, holder, createdMs, expiresMs, revision } = reservation
   return {
     ...defaults,

@@ -12,7 +12,8 @@ export function findSubnet(call: Call, id: number): Network {
 }
 
 /**
- * @returns null if the network is missing even from the latest state; the request may still be an idempotent retry
+ * Finds the subnet for a write.
+ * @returns null if it is missing even from the latest state; the request may still be an idempotent retry
  * @throws ApiError 404 for a network of another VRF
  */
 export async function subnetToChange(call: Call, id: number): Promise<Network | null> {

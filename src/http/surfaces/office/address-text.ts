@@ -1,4 +1,4 @@
-// Reads addresses in requests; invalid ones are INVALID_IP_FORMAT.
+// Parses the IP addresses in requests to /api. Invalid ones get the error code INVALID_IP_FORMAT.
 import { type Address, explainAddress, formatAddress, parseAddress } from '../../../ledger/index.js'
 import { ApiError, quoted } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'

@@ -3,6 +3,7 @@ import type { Alert } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Language } from '../../request/language.js'
 
+/** `figure` is hundredths of a percent for utilization, a time for expiry, and a number of MACs for a conflict. */
 export function alertMessage(alert: Alert, language: Language): string {
   const { kind, subject, figure } = alert
   switch (kind) {

@@ -11,11 +11,11 @@ import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
 import { numberedPage, pageFields, paginationOf, windowOf } from './numbered-pages.js'
 
-const ROWS_AT_ONCE = 200
+const ROWS_PER_READ = 200
 
 const severity = nameIn(severities)
 
-const ShownAlert = view<Alert, Call>('Alert', {
+const AlertView = view<Alert, Call>('Alert', {
   id: [Type.Integer(), ({ id }) => id],
   type: [nameIn(alertKinds), ({ kind }) => kind],
   severity: [severity, ({ severity }) => severity],
@@ -37,7 +37,7 @@ const ShownAlert = view<Alert, Call>('Alert', {
       description:
         'utilization: percent; expiry: days left from now; conflict: number of MAC addresses.',
     }),
-    figureOf,
+    valueOfAlert,
   ],
   is_resolved: [Type.Boolean(), ({ resolvedMs }) => resolvedMs !== null],
   resolved_at: timeOrNull(({ resolvedMs }) => resolvedMs),
@@ -69,7 +69,7 @@ const listAlerts = defineRoute({
     200: {
       description: 'A page of results.',
       schema: Type.Object(
-        { data: Type.Array(ShownAlert.schema), ...pageFields },
+        { data: Type.Array(AlertView.schema), ...pageFields },
         { title: 'Alerts', ...strict },
       ),
     },
@@ -79,7 +79,7 @@ const listAlerts = defineRoute({
     const { alerts, total } = await pageOf(call, query)
     const { pagination } = paginationOf(query, total)
     const body = {
-      data: alerts.map(alert => ShownAlert.show(alert, call)),
+      data: alerts.map(alert => AlertView.show(alert, call)),
       pagination: { ...pagination, pages: Number(pagination.pages) },
     }
     return { status: 200, body: JSON.stringify(body) }
@@ -106,6 +106,7 @@ async function pageOf(call: Call, query: Filters) {
 function countOf(reads: Reads, { status = 'open' }: Filters): number {
   const open = reads.alertCount({ open: true })
   if (status === 'open') return open
+  // `open: false` counts all alerts, not only the resolved ones.
   const all = reads.alertCount({ open: false })
   return status === 'all' ? all : all - open
 }
@@ -121,19 +122,19 @@ function* matching(reads: Reads, query: Filters, max: number | null): Generator<
   }
 }
 
-function* newestFirst(reads: Reads, open: boolean): Generator<Alert, void, void> {
+function* newestFirst(reads: Reads, openOnly: boolean): Generator<Alert, void, void> {
   let afterId = 0
   for (;;) {
-    const page = reads.alertPage({ open }, { afterId, limit: ROWS_AT_ONCE })
+    const page = reads.alertPage({ open: openOnly }, { afterId, limit: ROWS_PER_READ })
     yield* page
     const last = page.at(-1)
-    if (last === undefined || page.length < ROWS_AT_ONCE) return
+    if (last === undefined || page.length < ROWS_PER_READ) return
     afterId = last.id
   }
 }
 
-function matches(alert: Alert, { status = 'open', severity: wanted }: Filters): boolean {
-  if (wanted !== undefined && alert.severity !== wanted) return false
+function matches(alert: Alert, { status = 'open', severity: wantedSeverity }: Filters): boolean {
+  if (wantedSeverity !== undefined && alert.severity !== wantedSeverity) return false
   return status === 'all' || (status === 'open') === (alert.resolvedMs === null)
 }
 
@@ -142,7 +143,8 @@ function cidrOf({ networkId }: Alert, { app }: Call): string | null {
   return network === null ? null : formatCidr(network)
 }
 
-function figureOf({ kind, figure }: Alert, { app }: Call): number {
+/** `figure` is hundredths of a percent for utilization, a time for expiry, and a number of MACs for a conflict. */
+function valueOfAlert({ kind, figure }: Alert, { app }: Call): number {
   switch (kind) {
     case 'utilization':
       return figure / 100

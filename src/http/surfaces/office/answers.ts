@@ -1,4 +1,4 @@
-// Helpers shared by the office surface's handlers: messages, responses with an ETag, and user lookup.
+// Helpers shared by the handlers of /api: messages, responses with an ETag, and user lookup.
 import type { User } from '../../../ledger/index.js'
 import type { Caller } from '../../access/caller.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -18,11 +18,11 @@ export function messageAnswer(call: Call, wording: Wording, headers: readonly st
 
 type WithRevision = { readonly revision: number }
 
-/** An entity with its ETag, or 304 when the client has it. */
-export function readAnswer(call: Call, { revision }: WithRevision, shown: object): Answer {
+/** The response to a read: the entity with its ETag, or 304 if the client already has it. */
+export function readAnswer(call: Call, { revision }: WithRevision, body: object): Answer {
   const headers = ['ETag', `"${revision}"`]
   if (isNotModified(call, revision)) return { status: 304, body: null, headers }
-  return { status: 200, body: JSON.stringify(shown), headers }
+  return { status: 200, body: JSON.stringify(body), headers }
 }
 
 /** The response to a command that created or changed a user. */
@@ -35,11 +35,11 @@ export function changedUserAnswer(decided: Decided, view: View<User>, status = 2
 export function changedAnswer(
   { headers }: Decided,
   { revision }: WithRevision,
-  shown: object,
+  body: object,
   status = 200,
 ): Answer {
   headers.push('ETag', `"${revision}"`)
-  return { status, body: JSON.stringify(shown), headers }
+  return { status, body: JSON.stringify(body), headers }
 }
 
 /** Only for authenticated routes, which always have a caller. */

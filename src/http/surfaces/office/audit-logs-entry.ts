@@ -1,4 +1,5 @@
-// Renders a change as an audit log entry: who did what from where, with the old and new values.
+// Renders a change as an entry of the audit log of /api (the "office" API): who did what from where, with the old and
+// new values. An `Image` is an entity's fields as the history stores them.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
@@ -9,8 +10,8 @@ import { mayBeUndone } from '../core/undo-steps.js'
 import { actionWords, entityWords } from './audit-logs-words.js'
 import { changeId } from './change-id.js'
 
-/** Maps history field names to this surface's, where they differ. */
-const names: { readonly [field: string]: string } = {
+/** Maps history field names to this API's, where they differ. */
+const apiFieldNames: { readonly [field: string]: string } = {
   cidr: 'network',
   ip: 'ip_address',
   end_ip: 'end_ip_address',
@@ -60,7 +61,7 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
   ],
 })
 
-/** Reservations are identified by their uid. */
+/** Reservations are identified by their UUID, everything else by its numeric id. */
 function entityIdOf({ entity, entityId, before, after }: Change): number | string {
   const uid = entity === 'reservation' ? (after ?? before)?.uid : undefined
   return typeof uid === 'string' ? uid : entityId
@@ -69,7 +70,7 @@ function entityIdOf({ entity, entityId, before, after }: Change): number | strin
 function presentImage(image: Image | null) {
   if (image === null) return null
   const values = Object.entries(image).map(([field, value]) => [
-    names[field] ?? field,
+    apiFieldNames[field] ?? field,
     typeof value === 'string' && isTime(field, value) ? wholeSeconds(value) : value,
   ])
   return Object.fromEntries(values)

@@ -1,4 +1,4 @@
-// Maps the audit log's action and entity names back to those used in history.
+// Maps the action and entity names in the audit log of /api (the "office" API) back to those stored in the history.
 import type { ChangeAction, EntityKind } from '../../../ledger/index.js'
 import { actions, officeEntities } from '../../history/actions.js'
 
@@ -8,8 +8,8 @@ export const actionWords: readonly string[] = [
 export const entityWords: readonly string[] = [...new Set(Object.values(officeEntities))]
 
 /** @returns all actions with this name (case-insensitive); empty if it is unknown */
-export function actionsCalled(word: string): ChangeAction[] {
-  const normalized = word.toUpperCase()
+export function actionsCalled(auditName: string): ChangeAction[] {
+  const normalized = auditName.toUpperCase()
   return [normalized, ...(alsoMatches[normalized] ?? [])].flatMap(officeName =>
     (Object.keys(actions) as ChangeAction[]).filter(name => actions[name].office === officeName),
   )
@@ -21,8 +21,8 @@ const alsoMatches: { readonly [word: string]: readonly string[] } = {
   DELETE: ['RELEASE', 'REVOKE'],
 }
 
-export function entitiesCalled(word: string): EntityKind[] {
-  const normalized = word.toLowerCase()
+export function entitiesCalled(auditName: string): EntityKind[] {
+  const normalized = auditName.toLowerCase()
   return (Object.keys(officeEntities) as EntityKind[]).filter(
     kind => officeEntities[kind] === normalized,
   )

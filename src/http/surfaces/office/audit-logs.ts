@@ -12,19 +12,19 @@ import { AuditEntry } from './audit-logs-entry.js'
 import { actionsCalled, actionWords, entitiesCalled, entityWords } from './audit-logs-words.js'
 import { numberedPage, pageFields, paginationOf, windowOf } from './numbered-pages.js'
 
-const WORD_CHARS_MAX = 64
+const NAME_CHARS_MAX = 64
 
 const filters = Type.Object({
   user_id: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })),
   action: Type.Optional(
     Type.String({
-      maxLength: WORD_CHARS_MAX,
+      maxLength: NAME_CHARS_MAX,
       description: `One of ${actionWords.join(', ')}; case is ignored.`,
     }),
   ),
   entity_type: Type.Optional(
     Type.String({
-      maxLength: WORD_CHARS_MAX,
+      maxLength: NAME_CHARS_MAX,
       description: `One of ${entityWords.join(', ')}; ip includes reservations.`,
     }),
   ),
@@ -37,7 +37,7 @@ const filters = Type.Object({
   ),
   vrf: Type.Optional(
     Type.String({
-      maxLength: WORD_CHARS_MAX,
+      maxLength: NAME_CHARS_MAX,
       description: 'The VRF of `network`; default: `default`.',
     }),
   ),
@@ -75,7 +75,7 @@ const listAuditLogs = defineRoute({
       data: found.rows.map(AuditEntry.show),
       ...paginationOf(query, found.total, found.totalIsExact),
     }
-    return { status: 200, body: JSON.stringify(body, plainIntegers) }
+    return { status: 200, body: JSON.stringify(body, bigintsAsNumbers) }
   },
 })
 
@@ -107,16 +107,16 @@ function requireCidr(text: string): Cidr {
 
 function resolveNames<Name>(
   field: string,
-  word: string,
-  lookUp: (word: string) => readonly Name[],
-  words: readonly string[],
+  name: string,
+  lookUp: (name: string) => readonly Name[],
+  validNames: readonly string[],
 ): readonly Name[] {
-  const found = lookUp(word)
-  if (found.length === 0) throw invalid(field, word, `it must be one of ${words.join(', ')}`)
+  const found = lookUp(name)
+  if (found.length === 0) throw invalid(field, name, `it must be one of ${validNames.join(', ')}`)
   return found
 }
 
-function plainIntegers(_key: string, value: unknown): unknown {
+function bigintsAsNumbers(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value
 }
 

@@ -8,6 +8,7 @@ import { callerOf, currentUserRecord, messageAnswer, noStoreHeaders } from './an
 import { AccessToken, Credentials, ErrorBody, Message, SignedIn } from './schemas.js'
 
 export const AUTH_TAG = 'Sign-in'
+/** Documents the 429 response of routes that check a password. */
 export const tooMany = {
   description: 'Too many failed logins for this name from this address, or for this account.',
   schema: ErrorBody,
@@ -45,6 +46,7 @@ const logout = defineRoute({
     const { principal, expiresMs } = callerOf(call)
     const { headers } = await submit(
       call,
+      // 'api' is a permanent token; 'access' is a short-lived token from signing in.
       principal.kind === 'api'
         ? { type: 'api-token.revoke', id: principal.apiTokenId }
         : {

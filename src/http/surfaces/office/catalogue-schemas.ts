@@ -160,6 +160,7 @@ export const SystemConfigChange = Type.Object(
   { title: 'SystemConfigChange', minProperties: 1, ...strict },
 )
 
+/** The result of sending a test mail. */
 export const TriedMail = Type.Object(
   {
     error_message: Type.String({

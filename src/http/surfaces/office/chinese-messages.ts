@@ -1,9 +1,10 @@
-// Chinese error messages, covering every ledger and gateway error.
+// Chinese error messages, by error code. Errors from the state machine, tokens and the cluster have theirs in their own
+// tables; the rest are listed here.
 import { tokenErrors } from '../../access/token-errors.js'
 import { gatewayErrors } from '../../answer/gateway-errors.js'
 import { refusals } from '../../refusals/refusals.js'
 
-const others: { readonly [reason: string]: string } = {
+const httpMessages: { readonly [reason: string]: string } = {
   unauthorized: '需要身份认证',
   'invalid-credentials': '用户名或密码错误',
   'rate-limited': '请求过于频繁，请稍后再试',
@@ -40,6 +41,6 @@ const tables: readonly { readonly [reason: string]: { readonly chinese: string }
 
 /** @param english used where there is no translation */
 export function chineseMessage(reason: string, english: string): string {
-  if (Object.hasOwn(others, reason)) return others[reason] ?? english
+  if (Object.hasOwn(httpMessages, reason)) return httpMessages[reason] ?? english
   return tables.find(table => Object.hasOwn(table, reason))?.[reason]?.chinese ?? english
 }

@@ -68,8 +68,8 @@ const checkConflicts = defineRoute({
       readAddress(`ip_addresses[${index}]`, text),
     )
     await call.awaitRead()
-    const data: ReturnType<typeof check>[] = []
-    await visitInSlices(call, addresses, address => data.push(check(call, address)))
+    const data: ReturnType<typeof checkAddress>[] = []
+    await visitInSlices(call, addresses, address => data.push(checkAddress(call, address)))
     const conflicts = data.filter(({ conflict }) => conflict)
     return { status: 200, body: JSON.stringify({ data, conflicts }) }
   },
@@ -85,21 +85,28 @@ const unoccupied = {
   is_gateway: false,
 }
 
-function check({ app }: Call, address: Address) {
+function checkAddress({ app }: Call, address: Address) {
   const { reads } = app.store
   const { value } = address
   const ip_address = canonicalAddress(address)
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
   if (subnet === null)
     return { ip_address, status: 'outside', subnet_id: null, network: null, ...unoccupied }
-  const found = { ip_address, subnet_id: subnet.id, network: formatCidr(subnet), ...unoccupied }
+  const baseFields = {
+    ip_address,
+    subnet_id: subnet.id,
+    network: formatCidr(subnet),
+    ...unoccupied,
+  }
   const [occupant] = reads.occupants(subnet.id, value, value, 1)
-  if (occupant !== undefined) return { ...found, status: statusOf(occupant), ...holderOf(occupant) }
+  if (occupant !== undefined)
+    return { ...baseFields, status: statusOf(occupant), ...occupantFields(occupant) }
   const { first, last } = usableRange(subnet)
-  return { ...found, status: first <= value && value <= last ? 'free' : 'unusable' }
+  return { ...baseFields, status: first <= value && value <= last ? 'free' : 'unusable' }
 }
 
-function holderOf(occupant: Occupant): object {
+/** The fields that describe what takes up the address. A `hold` is the waiting period after a release. */
+function occupantFields(occupant: Occupant): object {
   switch (occupant.kind) {
     case 'gateway':
       return { is_gateway: true }
@@ -111,10 +118,10 @@ function holderOf(occupant: Occupant): object {
       return { allocation_id: occupant.allocation.id }
     case 'allocation': {
       const { id, hostname, details } = occupant.allocation
-      const [mac, former] = [details?.mac ?? null, details?.formerMacs ?? []]
+      const [mac, formerMacs] = [details?.mac ?? null, details?.formerMacs ?? []]
       const fields = { allocation_id: id, hostname, mac_address: mac }
-      if (former.length === 0) return fields
-      const mac_addresses = mac === null ? former : [mac, ...former]
+      if (formerMacs.length === 0) return fields
+      const mac_addresses = mac === null ? formerMacs : [mac, ...formerMacs]
       return { ...fields, conflict: true, mac_addresses }
     }
   }

@@ -34,12 +34,12 @@ const listCustomFields = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    const { entity_type: wanted } = query
+    const { entity_type: wantedType } = query
     await call.awaitRead()
     const fields = call.app.store.reads
       .catalogue()
       .customFields()
-      .filter(({ entityType }) => wanted === undefined || entityType === wanted)
+      .filter(({ entityType }) => wantedType === undefined || entityType === wantedType)
     return { status: 200, body: JSON.stringify({ data: fields.map(schemas.CustomField.show) }) }
   },
 })

@@ -1,10 +1,10 @@
-// The office surface's error format: a machine-readable code, a localized message and details.
+// The error format of /api: a machine-readable code, a localized message and details.
 import type { ApiError } from '../../answer/api-error.js'
 import type { Language } from '../../request/language.js'
 import { chineseClause } from './chinese-clauses.js'
 import { chineseMessage } from './chinese-messages.js'
 
-/** Codes from the API spec. Any other error uses its reason in upper case. */
+/** The error codes that clients of /api expect. Any other error uses its reason in upper case. */
 const codes: { readonly [reason: string]: string } = {
   invalid: 'INVALID_REQUEST',
   'body-missing': 'INVALID_REQUEST',
@@ -36,6 +36,7 @@ const codes: { readonly [reason: string]: string } = {
 
 export function envelope(error: ApiError, language: Language): string {
   const { reason, message, fields, clause } = error
+  // `clause` says what is wrong with one field, e.g. 'it must be a whole number'.
   const details =
     clause === null
       ? fields

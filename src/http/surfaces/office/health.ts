@@ -1,4 +1,4 @@
-// GET /api/health.
+// GET /api/health: the readiness and machine load of this node.
 import { Type } from '@sinclair/typebox'
 import { strict, timestamp as timestampText } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -69,9 +69,10 @@ const health = defineRoute({
     const { clock } = app
     const checks = app.readiness()
     const failed = checks.find(({ why }) => why !== null)
-    const database = checks.find(({ name }) => name === DATABASE_CHECK)?.why ?? null
+    const databaseProblem = checks.find(({ name }) => name === DATABASE_CHECK)?.why ?? null
     const probeStartMs = clock.monotonicMs()
-    if (database === null) app.store.reads.changesBefore(null, 1)
+    // A minimal query, only to measure the database's response time.
+    if (databaseProblem === null) app.store.reads.changesBefore(null, 1)
     const response_time = Math.round((clock.monotonicMs() - probeStartMs) * 1000) / 1000
     const body = {
       status: failed === undefined ? 'healthy' : 'unhealthy',
@@ -79,7 +80,7 @@ const health = defineRoute({
       version: app.version,
       ...(failed === undefined ? {} : { reason: `${failed.name}: ${failed.why}` }),
       components: componentsOf({
-        status: database === null ? 'healthy' : 'unhealthy',
+        status: databaseProblem === null ? 'healthy' : 'unhealthy',
         response_time,
       }),
       metrics: metricsOf(probeStartMs - app.startedMs),

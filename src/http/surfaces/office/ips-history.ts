@@ -1,4 +1,5 @@
-// Renders an address's history using the office surface's field names.
+// Renders an address's history with the field names of /api. An `Image` is an entity's fields before or after a change,
+// as the history stores them.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
@@ -7,8 +8,8 @@ import { factNames } from '../../commands/address-facts.js'
 import { actions } from '../../history/actions.js'
 import { changeId } from './change-id.js'
 
-/** Maps history field names to this surface's. Unlisted fields are omitted. */
-const names: { readonly [field: string]: string } = {
+/** Maps history field names to this API's. Unlisted fields are omitted. */
+const apiFieldNames: { readonly [field: string]: string } = {
   ip: 'ip_address',
   end_ip: 'end_ip_address',
   network_id: 'subnet_id',
@@ -32,7 +33,7 @@ const names: { readonly [field: string]: string } = {
 }
 
 /** Timestamps that history stores with millisecond precision. */
-const times: ReadonlySet<string> = new Set(['allocated_at', 'expires_at'])
+const timeFields: ReadonlySet<string> = new Set(['allocated_at', 'expires_at'])
 
 type Values = { readonly [field: string]: Image[string] }
 
@@ -57,20 +58,21 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   created_at: time(({ timeMs }) => timeMs),
 })
 
-/** The fields of a before/after image that this surface exposes. */
+/** The fields of an image that this API exposes. */
 export function valuesOf({ entity }: Pick<Change, 'entity'>, image: Image | null): Values {
   if (image === null) return {}
   const expiryField = entity === 'reservation' ? 'reserved_until' : 'expires_at'
   const values: { [field: string]: Image[string] } = {}
   for (const [field, value] of Object.entries(image)) {
-    const name = field === 'expires_at' ? expiryField : names[field]
+    const name = field === 'expires_at' ? expiryField : apiFieldNames[field]
     if (name === undefined || isEmpty(value)) continue
     if (field === 'status') values[name] = statusOf(image)
-    else values[name] = times.has(field) ? wholeSeconds(String(value)) : value
+    else values[name] = timeFields.has(field) ? wholeSeconds(String(value)) : value
   }
   return values
 }
 
+/** 'active' and 'converted' are statuses of a reservation. A released address counts as reserved while on hold. */
 function statusOf({ status, held_until, former_macs }: Image): string {
   switch (status) {
     case 'active':

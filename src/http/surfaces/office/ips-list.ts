@@ -1,4 +1,5 @@
-// Lists of addresses: taken ones come from the search index, free ones are computed for the page.
+// Lists addresses for /api: taken ones come from the search index, free ones are computed for the page. An "occupant"
+// is whatever takes up an address: an allocation, hold, reservation or gateway.
 import {
   type AddressRange,
   type Allocation,
@@ -42,6 +43,7 @@ export type AskedAddresses = Window & {
 }
 
 export type FoundAddresses = {
+  /** The entries of the requested page. */
   readonly shown: readonly ShownAddress[]
   readonly total: number | bigint
   readonly totalIsExact: boolean
@@ -64,7 +66,7 @@ export async function findAddresses(call: Call, request: AskedAddresses): Promis
     )
   }
   if (status === 'available') {
-    return subnet === null ? freeEverywhere(call, request) : freeOf(call, subnet, request)
+    return subnet === null ? freeInAllSubnets(call, request) : freeInSubnet(call, subnet, request)
   }
   if (status === 'conflict') return conflicts(call, request)
   if (subnet === null || status !== null || isSearch) return takenAddresses(call, request, status)
@@ -98,10 +100,10 @@ async function takenThenFree(
   const found = await takenAddresses(call, request, null)
   const { reads } = call.app.store
   const total = BigInt(found.total) + (reads.figures(subnet.id)?.available ?? 0n)
-  const missing = request.limit - found.shown.length
-  if (missing === 0 || !found.totalIsExact) return { ...found, total }
+  const slotsLeft = request.limit - found.shown.length
+  if (slotsLeft === 0 || !found.totalIsExact) return { ...found, total }
   const skip = BigInt(Math.max(request.skip - found.total, 0))
-  const free = addressesIn(reads.freeAddresses(subnet.id, skip, missing))
+  const free = addressesIn(reads.freeAddresses(subnet.id, skip, slotsLeft))
   return {
     ...found,
     shown: [...found.shown, ...free.map(address => presentFree(subnet, address))],
@@ -109,23 +111,23 @@ async function takenThenFree(
   }
 }
 
-/** All addresses of a subnet, free or taken. */
+/** All addresses of a subnet, free or taken, except those of subnets inside it. */
 function allAddresses({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.total ?? 0n
   const { skip, limit } = ascendingWindow(request, total)
-  const shown = reads
+  const entries = reads
     .ownAddresses(subnet.id, skip, limit)
     .flatMap(range => presentRange(reads, subnet, range))
-  return { shown: request.descending ? shown.reverse() : shown, total, totalIsExact: true }
+  return { shown: request.descending ? entries.reverse() : entries, total, totalIsExact: true }
 }
 
 function presentRange(reads: Reads, subnet: Network, range: AddressRange): ShownAddress[] {
   const occupants = reads.occupants(subnet.id, range.first, range.last, Number(rangeSize(range)))
   let next = 0
   return addressesIn([range]).map(address => {
-    const isPast = (occupant: Occupant) => rangeOfOccupant(occupant).last < address
-    while (next < occupants.length && isPast(occupants[next] as Occupant)) next += 1
+    const endsBeforeAddress = (occupant: Occupant) => rangeOfOccupant(occupant).last < address
+    while (next < occupants.length && endsBeforeAddress(occupants[next] as Occupant)) next += 1
     const occupant = occupants[next]
     return occupant === undefined || rangeOfOccupant(occupant).first > address
       ? presentFree(subnet, address)
@@ -133,17 +135,17 @@ function presentRange(reads: Reads, subnet: Network, range: AddressRange): Shown
   })
 }
 
-function freeOf({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
+function freeInSubnet({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.available ?? 0n
   const { skip, limit } = ascendingWindow(request, total)
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, limit))
-  const shown = free.map(address => presentFree(subnet, address))
-  return { shown: request.descending ? shown.reverse() : shown, total, totalIsExact: true }
+  const entries = free.map(address => presentFree(subnet, address))
+  return { shown: request.descending ? entries.reverse() : entries, total, totalIsExact: true }
 }
 
 /** Free addresses of all subnets, in order. */
-async function freeEverywhere(call: Call, request: AskedAddresses): Promise<FoundAddresses> {
+async function freeInAllSubnets(call: Call, request: AskedAddresses): Promise<FoundAddresses> {
   const { reads } = call.app.store
   const subnets: { readonly subnet: Network; readonly available: bigint }[] = []
   let total = 0n
@@ -153,35 +155,35 @@ async function freeEverywhere(call: Call, request: AskedAddresses): Promise<Foun
     subnets.push({ subnet, available })
     total += available
   })
-  const shown: ShownAddress[] = []
+  const entries: ShownAddress[] = []
   let skip = BigInt(request.skip)
   for (const { subnet, available } of request.descending ? subnets.reverse() : subnets) {
-    if (shown.length === request.limit) break
+    if (entries.length === request.limit) break
     if (skip < available) {
-      const window = { ...request, skip: Number(skip), limit: request.limit - shown.length }
-      shown.push(...freeOf(call, subnet, window).shown)
+      const window = { ...request, skip: Number(skip), limit: request.limit - entries.length }
+      entries.push(...freeInSubnet(call, subnet, window).shown)
     }
     skip = skip < available ? 0n : skip - available
   }
-  return { shown, total, totalIsExact: true }
+  return { shown: entries, total, totalIsExact: true }
 }
 
 function conflicts({ app }: Call, request: AskedAddresses): FoundAddresses {
   const { reads } = app.store
-  const allConflicts = conflictsOf(reads)
+  const allConflicts = readConflicts(reads)
   const found = allConflicts.filter(
     ({ networkId, vrfId }) =>
       vrfId === DEFAULT_VRF_ID && (request.subnet === null || request.subnet.id === networkId),
   )
   found.sort(inAddressOrder)
   if (request.descending) found.reverse()
-  const shown = found
+  const entries = found
     .slice(request.skip, request.skip + request.limit)
     .map(allocation => presentOccupant(reads, { kind: 'allocation', allocation }))
-  return { shown, total: found.length, totalIsExact: allConflicts.length < CONFLICTS_MAX }
+  return { shown: entries, total: found.length, totalIsExact: allConflicts.length < CONFLICTS_MAX }
 }
 
-function conflictsOf(reads: Reads): Allocation[] {
+function readConflicts(reads: Reads): Allocation[] {
   const found: Allocation[] = []
   while (found.length < CONFLICTS_MAX) {
     const afterId = found.at(-1)?.id ?? 0

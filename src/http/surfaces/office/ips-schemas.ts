@@ -106,8 +106,10 @@ export const listedInSubnet = {
   order: Type.Optional(order),
 }
 
+/** Query parameters of the address list. */
 export const Listed = Type.Object({ subnet_id: Type.Optional(subnetId), ...listedInSubnet })
 
+/** Query parameters of the address search. */
 export const Searched = Type.Object({
   q: Type.Optional(text('Words that must all be found.')),
   fields: Type.Optional(

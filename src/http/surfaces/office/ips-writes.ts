@@ -1,5 +1,5 @@
-// /api/ips: allocate, reserve, release. A release first finds the address's occupant with a linearizable read, then
-// targets it by id, so that it cannot release a newer allocation.
+// /api/ips: allocate, reserve, release. A release first finds the address's occupant (allocation, reservation, hold or
+// gateway) with a linearizable read, then targets it by id, so that it cannot release a newer allocation.
 import { randomUUID } from 'node:crypto'
 import {
   type Address,
@@ -62,10 +62,10 @@ const allocateIp = defineRoute({
     const decided = await submit(call, command, body)
     const allocation = expectAllocation(decided.result)
     const occupant = { kind: 'allocation', allocation } as const
-    const shown = presentOccupant(call.app.store.reads, occupant)
-    decided.headers.push('Location', `${IPS_PATH}/${shown.ip_address}`)
+    const entry = presentOccupant(call.app.store.reads, occupant)
+    decided.headers.push('Location', `${IPS_PATH}/${entry.ip_address}`)
     const message = localize(call, 'The IP address was allocated.', 'IP地址分配成功')
-    return changedAnswer(decided, allocation, { ...shown, message })
+    return changedAnswer(decided, allocation, { ...entry, message })
   },
 })
 
@@ -101,9 +101,9 @@ const reserveIp = defineRoute({
     } as const
     const decided = await submit(call, command, body)
     const { reservation } = resultOf(decided.result, 'reservation')
-    const shown = presentReservation(call.app.store.reads, reservation, reservation.first)
+    const entry = presentReservation(call.app.store.reads, reservation, reservation.first)
     const message = localize(call, 'The IP address was reserved.', 'IP地址保留成功')
-    return changedAnswer(decided, reservation, { ...shown, message })
+    return changedAnswer(decided, reservation, { ...entry, message })
   },
 })
 
@@ -124,17 +124,18 @@ const releaseIp = defineRoute({
   handle: async (call, { body }) => {
     const [address, ifRevision] = [addressOf(call), ifMatchRevision(call)]
     const { result, headers } = await release(call, address, ifRevision, body)
-    const shown =
+    const entry =
       result.type === 'reservation'
         ? presentUnreserved(result.reservation)
         : presentReleased(expectAllocation(result))
     const message = localize(call, 'The IP address was released.', 'IP地址释放成功')
-    return { status: 200, body: JSON.stringify({ ...shown, message }), headers }
+    return { status: 200, body: JSON.stringify({ ...entry, message }), headers }
   },
 })
 
 type ReleaseBody = { readonly reason?: string | null }
 
+/** No allocation has this id. */
 const DUMMY_ID = 0
 
 /** @throws Refused, ApiError 404, 422 */
@@ -146,9 +147,9 @@ async function release(
 ): Promise<Decided> {
   const mayBeRetry = call.header('idempotency-key') !== undefined
   await call.awaitNewest()
-  const commandOrError = releaseOf(call, address, ifRevision, body.reason || null)
+  const commandOrError = releaseCommandOrError(call, address, ifRevision, body.reason || null)
   if (commandOrError instanceof ApiError && !mayBeRetry) throw commandOrError
-  // Submit a dummy release anyway: the ledger may have a stored result for this Idempotency-Key.
+  // Submit a dummy release anyway: the state machine may have a stored result for this Idempotency-Key.
   const command = commandOrError instanceof ApiError ? dummyRelease : commandOrError
   try {
     return await submit(call, command, body)
@@ -165,7 +166,7 @@ function isDummyRefusal({ refusal }: Refused): boolean {
 }
 
 /** @returns the release command, or an error if there is nothing to release */
-function releaseOf(
+function releaseCommandOrError(
   call: Call,
   address: Address,
   ifRevision: number | null,
@@ -192,8 +193,8 @@ function releaseOf(
     case 'allocation': {
       const { id, kind, first, last } = occupant.allocation
       if (kind === 'block' || first !== last) return inRangeError(address, occupant.allocation)
-      const why = reason === null ? {} : { reason }
-      return { type: 'allocation.release', id, ifRevision, ...why }
+      const reasonField = reason === null ? {} : { reason }
+      return { type: 'allocation.release', id, ifRevision, ...reasonField }
     }
   }
 }

@@ -26,7 +26,7 @@ export const oneIp = `${IPS_PATH}/:ip_address`
 const writePage = jsonWriter(schemas.IpPage)
 const writeHistory = jsonWriter(schemas.IpHistory)
 
-const pageAnswer = { 200: { description: 'A page of results.', schema: schemas.IpPage } }
+const pageAnswers = { 200: { description: 'A page of results.', schema: schemas.IpPage } }
 
 const listIps = defineRoute({
   method: 'GET',
@@ -39,7 +39,7 @@ const listIps = defineRoute({
   permission: 'read',
   reads: true,
   query: schemas.Listed,
-  answers: pageAnswer,
+  answers: pageAnswers,
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { subnet_id: id } = query
@@ -67,8 +67,8 @@ export function listAnswer(
 }
 
 async function answerPage(call: Call, page: PageAsked, request: AskedAddresses): Promise<Answer> {
-  const { shown, total, totalIsExact } = await findAddresses(call, request)
-  const body = writePage({ data: shown, ...paginationOf(page, total, totalIsExact) })
+  const { shown: entries, total, totalIsExact } = await findAddresses(call, request)
+  const body = writePage({ data: entries, ...paginationOf(page, total, totalIsExact) })
   return { status: 200, body }
 }
 
@@ -83,7 +83,7 @@ const searchIps = defineRoute({
   limit: 'search',
   reads: true,
   query: schemas.Searched,
-  answers: pageAnswer,
+  answers: pageAnswers,
   handle: async (call, { query }) => {
     const fields = fieldsOf(query.fields)
     await call.awaitRead()

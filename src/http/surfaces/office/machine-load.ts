@@ -1,4 +1,4 @@
-// CPU and memory usage for the office surface's health endpoint.
+// CPU and memory usage for GET /api/health.
 import { cpus, freemem, totalmem } from 'node:os'
 
 type Ticks = { readonly busy: number; readonly all: number }

@@ -1,4 +1,4 @@
-// Pagination on the office surface: pages are numbered from 1, and responses include row and page totals.
+// Pagination in /api: pages are numbered from 1, and responses include row and page totals.
 import { Type } from '@sinclair/typebox'
 import { strict } from '../../answer/schema-parts.js'
 

@@ -58,7 +58,8 @@ const createToken = defineRoute({
     )
     const { token } = resultOf(result, 'api-token')
     const id = tokenId(token.id)
-    if (token.hash !== hash) throw shownBefore(id)
+    // A different hash means the result was replayed for a repeated Idempotency-Key.
+    if (token.hash !== hash) throw tokenAlreadyShownError(id)
     headers.push('Location', `${PATH}/${id}`, ...noStoreHeaders)
     return { status: 201, body: MadePermanentToken.text(token, text), headers }
   },
@@ -83,9 +84,9 @@ const listTokens = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    const ownId = callerOf(call).user.id
-    const { user_id: id = ownId } = query
-    if (id !== ownId) await demand(call, 'admin')
+    const callerId = callerOf(call).user.id
+    const { user_id: id = callerId } = query
+    if (id !== callerId) await demand(call, 'admin')
     await call.awaitRead()
     const tokens = call.app.store.reads.identities().apiTokensOf(findUser(call, id).id)
     return { status: 200, body: JSON.stringify({ data: tokens.map(PermanentToken.show) }) }
@@ -114,19 +115,19 @@ async function findToken(call: Call, text: string): Promise<number> {
   await call.awaitNewest()
   const id = parseTokenId(text)
   const token = id === null ? null : call.app.store.reads.identities().apiToken(id)
-  const isOwn = token?.userId === user.id
-  if (token === null || !(isOwn || permits(user.role, 'admin')))
+  const isCallersToken = token?.userId === user.id
+  if (token === null || !(isCallersToken || permits(user.role, 'admin')))
     throw new ApiError(404, 'api-token-not-found', `Token ${text.slice(0, 100)} not found.`)
-  if (!isOwn) await demand(call, 'admin')
+  if (!isCallersToken) await demand(call, 'admin')
   return token.id
 }
 
 /** Also accepts a single address, as a /32 or /128. @throws ApiError 422 */
 function requireCidr(text: string): string {
   const address = parseAddress(text)
-  const withLength = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
-  const cidr = parseCidr(withLength)
-  if (!('reason' in cidr)) return withLength
+  const cidrText = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
+  const cidr = parseCidr(cidrText)
+  if (!('reason' in cidr)) return cidrText
   throw invalid('ip_restrictions', text, 'it must be an address or a CIDR')
 }
 
@@ -137,7 +138,7 @@ function expiryOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanen
 }
 
 /** The error for a retried request: only the first response contained the token. */
-function shownBefore(tokenId: string): ApiError {
+function tokenAlreadyShownError(tokenId: string): ApiError {
   return new ApiError(
     409,
     'token-shown-before',

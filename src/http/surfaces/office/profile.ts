@@ -78,12 +78,12 @@ const changePassword = defineRoute({
     const set = { passwordHash }
     const command = { type: 'user.update', id: user.id, ifRevision: null, set } as const
     const { result, headers } = await submit(call, command, body)
-    const changed = resultOf(result, 'user').user
+    const updatedUser = resultOf(result, 'user').user
     const token =
-      callerOf(call).principal.kind === 'access' ? await issueToken(call, changed) : null
-    const wording = { en: 'The password was changed.', zh: '密码修改成功' }
-    const shown = { message: wording[call.language], ...(token && AccessToken.show(token)) }
-    return { status: 200, body: JSON.stringify(shown), headers: [...headers, ...noStoreHeaders] }
+      callerOf(call).principal.kind === 'access' ? await issueToken(call, updatedUser) : null
+    const messages = { en: 'The password was changed.', zh: '密码修改成功' }
+    const response = { message: messages[call.language], ...(token && AccessToken.show(token)) }
+    return { status: 200, body: JSON.stringify(response), headers: [...headers, ...noStoreHeaders] }
   },
 })
 

@@ -32,9 +32,9 @@ import {
 } from './reports-utilization.js'
 import { wordsIn } from './reports-words.js'
 
-const FULLEST_SHOWN = 10
+const FULLEST_SUBNETS_MAX = 10
 
-const types: { readonly [F in Format]: string } = {
+const contentTypes: { readonly [F in Format]: string } = {
   json: 'application/json; charset=utf-8',
   csv: 'text/csv; charset=utf-8; header=present',
   pdf: 'application/pdf',
@@ -64,14 +64,14 @@ function utilizationChunks(call: Call, report: Utilization, format: Format): Chu
       return csvOf(() => report.rows(), utilizationColumns, options)
     }
     case 'pdf':
-      return pdfOf(call, () => utilizationPages(call, report), report.slicer.signal)
+      return pdfOf(call, () => utilizationPdfContent(call, report), report.slicer.signal)
   }
 }
 
 /** Collects the rows first, as the summary's totals accumulate while they are read. */
-async function utilizationPages(call: Call, report: Utilization) {
-  const slices = report.rows()
-  const { rows, cutAt } = await gather(call, slices, { cells: utilizationCells })
+async function utilizationPdfContent(call: Call, report: Utilization) {
+  const batches = report.rows()
+  const { rows, cutAt } = await gather(call, batches, { cells: utilizationCells })
   return {
     document: utilizationDocument(report, documentContextOf(call, report.params, cutAt)),
     rows,
@@ -95,31 +95,32 @@ export function sendInventory(
       case 'csv':
         return csvOf(rows, inventoryColumns, { cells: inventoryCells, language: call.language })
       case 'pdf':
-        return pdfOf(call, () => inventoryPages(call, params, rows()), signal)
+        return pdfOf(call, () => inventoryPdfContent(call, params, rows()), signal)
     }
   })
 }
 
-async function inventoryPages(
+async function inventoryPdfContent(
   call: Call,
   params: InventoryAsked,
-  slices: AsyncIterable<readonly InventoryRow[]>,
+  batches: AsyncIterable<readonly InventoryRow[]>,
 ) {
-  const words = wordsIn(call.language)
+  const labels = wordsIn(call.language)
   const counts: InventoryCounts = { allocated: 0, reserved: 0, conflict: 0 }
-  const fullest = new Fullest(FULLEST_SHOWN)
+  const fullest = new Fullest(FULLEST_SUBNETS_MAX)
   const { reads } = call.app.store
-  let networkId = 0
-  const { rows, cutAt } = await gather(call, slices, {
-    cells: row => inventoryPageCells(row, words),
+  let previousNetworkId = 0
+  const { rows, cutAt } = await gather(call, batches, {
+    cells: row => inventoryPageCells(row, labels),
     onItem: ({ entry, network }) => {
       counts[entry.status] += 1
-      const figures = network.id === networkId ? null : reads.figures(network.id)
-      if (figures !== null) fullest.add(network, figures)
-      networkId = network.id
+      // Rows arrive grouped by network, so each network is added only once.
+      const usage = network.id === previousNetworkId ? null : reads.figures(network.id)
+      if (usage !== null) fullest.add(network, usage)
+      previousNetworkId = network.id
     },
   })
-  const status = params.status === null ? null : words.statuses[params.status]
+  const status = params.status === null ? null : labels.statuses[params.status]
   const context = { ...documentContextOf(call, params, cutAt), status }
   return { document: inventoryDocument(counts, fullest, context), rows }
 }
@@ -151,6 +152,6 @@ async function sendReport(
     'Content-Disposition',
     `${disposition}; filename="ipam-${name}-${day}.${format}"`,
   ]
-  await stream(call, chunks, isAttachment || format !== 'json' ? headers : [], types[format])
+  await stream(call, chunks, isAttachment || format !== 'json' ? headers : [], contentTypes[format])
   return null
 }

@@ -7,10 +7,10 @@ import { TimeSlicer } from '../../lists/time-slicer.js'
 import { Fullest, Sums } from './reports-figures.js'
 import { Activity, Dashboard, SubnetUtilization, Summary } from './reports-schemas.js'
 
-const FULLEST_SHOWN = 10
-const ACTIVITIES_SHOWN = 10
+const FULLEST_SUBNETS_MAX = 10
+const ACTIVITIES_MAX = 10
 /** Batch size and overall limit when scanning history for recent activity. */
-const CHANGES_AT_ONCE = 100
+const CHANGES_PER_READ = 100
 const CHANGES_MAX = 1000
 /** Subnets between checks of whether to yield to other requests. */
 const SUBNETS_PER_CHECK = 64
@@ -38,22 +38,22 @@ export function dashboardText(app: App): Promise<string> {
 async function dashboardOf(app: App): Promise<string> {
   const { reads } = app.store
   const slicer = new TimeSlicer(app.clock, new AbortController().signal)
-  const { sums, fullest } = await subnetsIn(reads, slicer)
+  const { sums, fullest } = await summarizeSubnets(reads, slicer)
   return writeDashboard({
     summary: Summary.show(sums),
     subnet_utilization: fullest.subnets.map(SubnetUtilization.show),
-    recent_activities: activitiesIn(reads),
+    recent_activities: recentActivities(reads),
   })
 }
 
-async function subnetsIn(reads: Reads, slicer: TimeSlicer) {
-  const [sums, fullest] = [new Sums(), new Fullest(FULLEST_SHOWN)]
+async function summarizeSubnets(reads: Reads, slicer: TimeSlicer) {
+  const [sums, fullest] = [new Sums(), new Fullest(FULLEST_SUBNETS_MAX)]
   let visited = 0
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID)) {
-    const figures = reads.figures(network.id)
-    if (figures !== null) {
-      sums.add(network, figures)
-      fullest.add(network, figures)
+    const usage = reads.figures(network.id)
+    if (usage !== null) {
+      sums.add(network, usage)
+      fullest.add(network, usage)
     }
     visited += 1
     const pause = visited % SUBNETS_PER_CHECK === 0 ? slicer.pauseIfDue() : null
@@ -62,18 +62,18 @@ async function subnetsIn(reads: Reads, slicer: TimeSlicer) {
   return { sums, fullest }
 }
 
-function activitiesIn(reads: Reads) {
+function recentActivities(reads: Reads) {
   const activities: object[] = []
   let position: ChangePosition | null = null
-  for (let read = 0; read < CHANGES_MAX; read += CHANGES_AT_ONCE) {
-    const changes: readonly ChangeRow[] = reads.changesBefore(position, CHANGES_AT_ONCE)
+  for (let scanned = 0; scanned < CHANGES_MAX; scanned += CHANGES_PER_READ) {
+    const changes: readonly ChangeRow[] = reads.changesBefore(position, CHANGES_PER_READ)
     for (const change of changes) {
       if (!isActivity(change)) continue
       activities.push(Activity.show(change))
-      if (activities.length === ACTIVITIES_SHOWN) return activities
+      if (activities.length === ACTIVITIES_MAX) return activities
     }
     const last = changes.at(-1)
-    if (last === undefined || changes.length < CHANGES_AT_ONCE) break
+    if (last === undefined || changes.length < CHANGES_PER_READ) break
     position = last
   }
   return activities

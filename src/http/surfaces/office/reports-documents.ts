@@ -17,7 +17,9 @@ import { type DetailRow, rateOf, trendsOf, type Utilization } from './reports-ut
 import { grouped, type Words } from './reports-words.js'
 
 export type DocumentContext = {
+  /** The localized labels. */
   readonly words: Words
+  /** When the report was generated. */
   readonly madeMs: number
   /** null: all subnets. */
   readonly subnet: string | null
@@ -25,12 +27,13 @@ export type DocumentContext = {
   readonly cutAt: number | null
 }
 
-type Frame = Pick<ReportDocument, 'lines' | 'emptyText' | 'notes' | 'lostText' | 'madeMs'>
+/** The text that every report has. `lostText` is shown if characters had to be replaced for lack of a font. */
+type CommonText = Pick<ReportDocument, 'lines' | 'emptyText' | 'notes' | 'lostText' | 'madeMs'>
 
-function frameOf(
+function commonTextOf(
   { words, madeMs, subnet, cutAt }: DocumentContext,
   extraLines: readonly string[],
-): Frame {
+): CommonText {
   const scopeLine = subnet === null ? words.allSubnets : words.subnet(subnet)
   return {
     lines: [words.generatedAt(timestamp(madeMs)), scopeLine, ...extraLines],
@@ -47,7 +50,7 @@ export function utilizationDocument(report: Utilization, context: DocumentContex
   const { sums } = report
   const rate = percentHundredths(sums.allocated, sums.total)
   return {
-    ...frameOf(context, [words.period(dayName(fromDay), dayName(toDay))]),
+    ...commonTextOf(context, [words.period(dayName(fromDay), dayName(toDay))]),
     title: words.utilizationTitle,
     summary: [
       { label: words.subnets, value: grouped(sums.subnets) },
@@ -86,17 +89,22 @@ function trendsChart({ movements }: Utilization, words: Words): Chart {
   }
 }
 
+/** `weight` is a column's relative width. */
 function utilizationColumns({ columns }: Words): Column[] {
-  const right = (heading: string, weight: number): Column => ({ heading, weight, align: 'right' })
+  const rightAligned = (heading: string, weight: number): Column => ({
+    heading,
+    weight,
+    align: 'right',
+  })
   return [
     { heading: columns.network, weight: 26, align: 'left' },
-    right(columns.total, 15),
-    right(columns.allocated, 13),
-    right(columns.reserved, 12),
-    right(columns.available, 15),
-    right(columns.utilization, 13),
-    right(columns.allocatedInPeriod, 13),
-    right(columns.releasedInPeriod, 13),
+    rightAligned(columns.total, 15),
+    rightAligned(columns.allocated, 13),
+    rightAligned(columns.reserved, 12),
+    rightAligned(columns.available, 15),
+    rightAligned(columns.utilization, 13),
+    rightAligned(columns.allocatedInPeriod, 13),
+    rightAligned(columns.releasedInPeriod, 13),
   ]
 }
 
@@ -113,7 +121,7 @@ export function utilizationCells({ network, figures, periodCounts }: DetailRow):
   ]
 }
 
-/** Counts only the rows included in the PDF. */
+/** Entries by status, including rows that are cut from the PDF's table. */
 export type InventoryCounts = { allocated: number; reserved: number; conflict: number }
 
 export function inventoryDocument(
@@ -124,7 +132,7 @@ export function inventoryDocument(
   const { words, status } = context
   const { allocated, reserved, conflict } = counts
   return {
-    ...frameOf(context, status === null ? [] : [words.status(status)]),
+    ...commonTextOf(context, status === null ? [] : [words.status(status)]),
     title: words.inventoryTitle,
     summary: [
       { label: words.entries, value: grouped(allocated + reserved + conflict) },
@@ -139,18 +147,22 @@ export function inventoryDocument(
 }
 
 function inventoryPageColumns({ columns }: Words): Column[] {
-  const left = (heading: string, weight: number): Column => ({ heading, weight, align: 'left' })
+  const leftAligned = (heading: string, weight: number): Column => ({
+    heading,
+    weight,
+    align: 'left',
+  })
   return [
-    left(columns.address, 15),
-    left(columns.network, 12),
-    left(columns.status, 8),
-    left(columns.mac, 12),
-    left(columns.hostname, 14),
-    left(columns.device, 9),
-    left(columns.location, 10),
-    left(columns.assigned, 11),
-    left(columns.description, 18),
-    left(columns.allocatedAt, 12),
+    leftAligned(columns.address, 15),
+    leftAligned(columns.network, 12),
+    leftAligned(columns.status, 8),
+    leftAligned(columns.mac, 12),
+    leftAligned(columns.hostname, 14),
+    leftAligned(columns.device, 9),
+    leftAligned(columns.location, 10),
+    leftAligned(columns.assigned, 11),
+    leftAligned(columns.description, 18),
+    leftAligned(columns.allocatedAt, 12),
   ]
 }
 
@@ -165,10 +177,10 @@ export function inventoryPageCells({ entry, range }: InventoryRow, { statuses }:
     entry.location ?? '',
     entry.assigned_to ?? '',
     entry.description ?? '',
-    minuteOf(entry.allocated_at),
+    formatToMinute(entry.allocated_at),
   ]
 }
 
-function minuteOf(time: string | null): string {
+function formatToMinute(time: string | null): string {
   return time === null ? '' : time.slice(0, 'YYYY-MM-DDTHH:MM'.length).replace('T', ' ')
 }

@@ -1,4 +1,4 @@
-// Subnet usage totals and rankings for reports.
+// Subnet usage totals and rankings for reports. `Figures` are a network's address counts.
 import { DEFAULT_VRF_ID, isLink, type Network } from '../../../ledger/index.js'
 import type { Figures } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -37,15 +37,15 @@ export class Fullest {
 
   add(network: Network, figures: Figures): void {
     const subnets = this.#subnets
-    const isFull = subnets.length === this.limit
-    if (isFull && figures.allocated === 0n) return
+    const isAtLimit = subnets.length === this.limit
+    if (isAtLimit && figures.allocated === 0n) return
     const subnet = {
       network,
       figures,
       percent: percentHundredths(figures.allocated, figures.total),
     }
-    const index = subnets.findIndex(other => isFuller(subnet, other))
-    if (isFull && index < 0) return
+    const index = subnets.findIndex(other => ranksAbove(subnet, other))
+    if (isAtLimit && index < 0) return
     subnets.splice(index < 0 ? subnets.length : index, 0, subnet)
     if (subnets.length > this.limit) subnets.pop()
   }
@@ -55,9 +55,9 @@ export class Fullest {
   }
 }
 
-function isFuller(candidate: FullSubnet, other: FullSubnet): boolean {
-  const isOtherLink = isLink(other.network)
-  return isLink(candidate.network) === isOtherLink ? candidate.percent > other.percent : isOtherLink
+function ranksAbove(candidate: FullSubnet, other: FullSubnet): boolean {
+  const otherIsLink = isLink(other.network)
+  return isLink(candidate.network) === otherIsLink ? candidate.percent > other.percent : otherIsLink
 }
 
 /** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */

@@ -1,4 +1,5 @@
-// The inventory: one entry for each allocation, reservation and gateway.
+// The inventory report: one entry for each "occupant" of a subnet's addresses, which is an allocation, a hold (the
+// waiting period after a release), a reservation or a gateway.
 import {
   formatAddress,
   formatCidr,
@@ -15,7 +16,7 @@ import { subnetsOf } from './reports-figures.js'
 import type { InventoryStatus } from './reports-schemas.js'
 
 /** Reading one batch takes about half a millisecond. */
-const ROWS_AT_ONCE = 64
+const ROWS_PER_BATCH = 64
 /** Subnets between checks of whether to yield to other requests, even if they produce no rows. */
 const SUBNETS_PER_CHECK = 64
 
@@ -43,10 +44,10 @@ export async function* inventoryRows(
   for (const network of subnetsOf(call, params.subnetId)) {
     for (const occupants of occupantsOf(call, network)) {
       for (const occupant of occupants)
-        if (params.status === null || statusOf(occupant) === params.status)
+        if (params.status === null || filterStatus(occupant) === params.status)
           rows.push(rowOf(network, occupant))
       const pause = slicer.pauseIfDue()
-      if (pause === null && rows.length < ROWS_AT_ONCE) continue
+      if (pause === null && rows.length < ROWS_PER_BATCH) continue
       yield rows
       rows = []
       if (pause !== null) await pause
@@ -65,21 +66,22 @@ function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant
   const last = lastAddress(network)
   let first = network.first
   for (;;) {
-    const page = reads.occupants(network.id, first, last, ROWS_AT_ONCE)
+    const page = reads.occupants(network.id, first, last, ROWS_PER_BATCH)
     yield page
-    const end = page.at(-1)
-    if (end === undefined || page.length < ROWS_AT_ONCE) return
-    first = rangeOfOccupant(end).last + 1n
+    const lastOccupant = page.at(-1)
+    if (lastOccupant === undefined || page.length < ROWS_PER_BATCH) return
+    first = rangeOfOccupant(lastOccupant).last + 1n
     if (first > last) return
   }
 }
 
 /** Uses the counters only. Zero counts are not conclusive if the network is a pool or has children. */
 function isEmpty(reads: Reads, network: Network): boolean {
-  const figures = reads.figures(network.id)
-  if (figures === null) return true
-  const isPlain = network.pool === null && figures.total === rangeSize(usableRange(network))
-  return isPlain && figures.allocated === 0n && figures.reserved === 0n
+  const usage = reads.figures(network.id)
+  if (usage === null) return true
+  const countsAreConclusive =
+    network.pool === null && usage.total === rangeSize(usableRange(network))
+  return countsAreConclusive && usage.allocated === 0n && usage.reserved === 0n
 }
 
 function rowOf(network: Network, occupant: Occupant): InventoryRow {
@@ -94,7 +96,7 @@ function presentEntry(network: Network, occupant: Occupant) {
     end_ip_address: first === last ? null : formatAddress(family, last),
     subnet_id: network.id,
     subnet_network: formatCidr(network),
-    status: shownStatus(occupant),
+    status: displayStatus(occupant),
     ...detailsOf(network, occupant),
   }
 }
@@ -111,7 +113,7 @@ const defaults = {
   allocated_at: null as string | null,
 }
 
-/** A held address has no owner. */
+/** An address on hold shows no details of its former allocation. */
 function detailsOf(network: Network, occupant: Occupant) {
   switch (occupant.kind) {
     case 'allocation': {
@@ -141,14 +143,14 @@ function detailsOf(network: Network, occupant: Occupant) {
   }
 }
 
-function statusOf({ kind }: Occupant): InventoryStatus {
+function filterStatus({ kind }: Occupant): InventoryStatus {
   return kind === 'hold' || kind === 'reservation' ? 'reserved' : 'allocated'
 }
 
-function shownStatus(occupant: Occupant): InventoryStatus | 'conflict' {
-  if (occupant.kind !== 'allocation') return statusOf(occupant)
-  const former = occupant.allocation.details?.formerMacs ?? []
-  return former.length > 0 ? 'conflict' : 'allocated'
+function displayStatus(occupant: Occupant): InventoryStatus | 'conflict' {
+  if (occupant.kind !== 'allocation') return filterStatus(occupant)
+  const formerMacs = occupant.allocation.details?.formerMacs ?? []
+  return formerMacs.length > 0 ? 'conflict' : 'allocated'
 }
 
 /** `10.0.0.5`, `10.0.0.5-10.0.0.9` or `10.0.0.64/26`. */
@@ -182,10 +184,10 @@ export function inventoryCells({ entry, range }: InventoryRow): (string | null)[
 
 /** The count is written last, as it is only known after all rows have been read. */
 export async function* inventoryJson(
-  slices: AsyncIterable<readonly InventoryRow[]>,
+  batches: AsyncIterable<readonly InventoryRow[]>,
 ): AsyncGenerator<string, void, void> {
   let count = 0
-  for await (const rows of slices) {
+  for await (const rows of batches) {
     if (rows.length === 0) continue
     const text = rows.map(({ entry }) => JSON.stringify(entry)).join(',')
     yield (count === 0 ? '{"ip_addresses":[' : ',') + text

@@ -4,22 +4,23 @@ import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 
-const ROWS_AT_ONCE = 200
+const ROWS_PER_BATCH = 200
 /** Number of PDFs being generated on each server. */
 const pdfsInProgress = new WeakMap<App, number>()
 
+/** `cutAt` is the row count at which the table was truncated; null if it is complete. */
 export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
 
 /** Reads all items, so that the summary also counts rows that are not printed. @param onItem called for every item */
 export async function gather<Item>(
   call: Call,
-  slices: AsyncIterable<readonly Item[]>,
+  batches: AsyncIterable<readonly Item[]>,
   { cells, onItem }: { cells: (item: Item) => Row; onItem?: (item: Item) => void },
 ): Promise<Gathered> {
   const { pdfRowsMax } = call.app.options.reports
   const rows: Row[] = []
   let count = 0
-  for await (const items of slices) {
+  for await (const items of batches) {
     for (const item of items) {
       if (++count <= pdfRowsMax) rows.push(cells(item))
       onItem?.(item)
@@ -31,7 +32,7 @@ export async function gather<Item>(
 /** @throws ApiError 503 if too many PDFs are being generated */
 export async function* pdfOf(
   call: Call,
-  make: () => Promise<{ document: ReportDocument; rows: readonly Row[] }>,
+  buildContent: () => Promise<{ document: ReportDocument; rows: readonly Row[] }>,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, void> {
   const { app } = call
@@ -46,10 +47,10 @@ export async function* pdfOf(
     )
   pdfsInProgress.set(app, inProgress + 1)
   try {
-    const { document, rows } = await make()
+    const { document, rows } = await buildContent()
     yield* makePdf({
       document,
-      rows: inSlices(rows),
+      rows: inBatches(rows),
       fontPath: app.options.reports.fontPath,
       signal,
       onDone: outcome => logFontProblems(call, outcome),
@@ -59,11 +60,12 @@ export async function* pdfOf(
   }
 }
 
-async function* inSlices(rows: readonly Row[]): AsyncGenerator<readonly Row[], void, void> {
-  for (let offset = 0; offset < rows.length; offset += ROWS_AT_ONCE)
-    yield rows.slice(offset, offset + ROWS_AT_ONCE)
+async function* inBatches(rows: readonly Row[]): AsyncGenerator<readonly Row[], void, void> {
+  for (let offset = 0; offset < rows.length; offset += ROWS_PER_BATCH)
+    yield rows.slice(offset, offset + ROWS_PER_BATCH)
 }
 
+/** `lost` counts the characters that no font could render. */
 type FontOutcome = { readonly lost: number; readonly fontFailure: string | null }
 
 function logFontProblems({ app, requestId }: Call, { lost, fontFailure }: FontOutcome): void {

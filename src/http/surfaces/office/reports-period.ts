@@ -23,10 +23,10 @@ export function periodOf(call: Call, { start_date, end_date }: PeriodQuery): Per
   const toDay = end_date === undefined ? today : dayOf('end_date', end_date)
   const fromDay =
     start_date === undefined ? toDay - DAYS_DEFAULT + 1 : dayOf('start_date', start_date)
-  const begin = start_date ?? ''
-  if (fromDay > toDay) throw invalid('start_date', begin, 'it must not be after end_date')
+  const startText = start_date ?? ''
+  if (fromDay > toDay) throw invalid('start_date', startText, 'it must not be after end_date')
   if (toDay - fromDay >= DAYS_MAX)
-    throw invalid('start_date', begin, `it must be less than ${DAYS_MAX} days before end_date`)
+    throw invalid('start_date', startText, `it must be less than ${DAYS_MAX} days before end_date`)
   return { fromDay, toDay }
 }
 
@@ -48,9 +48,9 @@ export class Movements {
   }
 
   add(networkId: number, day: number, counts: Counts): void {
-    const ofNetwork = this.of(networkId)
-    this.#networks.set(networkId, ofNetwork)
-    for (const sum of [this.all, ofNetwork, this.days[day - this.period.fromDay]]) {
+    const networkCounts = this.of(networkId)
+    this.#networks.set(networkId, networkCounts)
+    for (const sum of [this.all, networkCounts, this.days[day - this.period.fromDay]]) {
       if (sum === undefined) continue
       sum.allocated += counts.allocated
       sum.released += counts.released

@@ -175,6 +175,7 @@ export const ReportExportRequest = Type.Object(
         {
           title: 'ExportFilters',
           description: 'start_date and end_date apply to utilization, status to inventory.',
+          // Makes an empty string count as an absent field.
           [FILTERS]: true,
           ...strict,
         },

@@ -10,7 +10,7 @@ import { Fullest, Sums, subnetsOf } from './reports-figures.js'
 import { type Counts, type Movements, movementsOf, type Period } from './reports-period.js'
 import { SubnetDetail, Summary, Trend, UtilizationSummary } from './reports-schemas.js'
 
-const FULLEST_SHOWN = 15
+const FULLEST_SUBNETS_MAX = 15
 /** Maximum rows per batch. */
 const ROWS_MAX = 200
 
@@ -27,7 +27,7 @@ export type DetailRow = {
 /** `sums` is complete only after all rows have been read. */
 export class Utilization {
   readonly sums = new Sums()
-  readonly fullest = new Fullest(FULLEST_SHOWN)
+  readonly fullest = new Fullest(FULLEST_SUBNETS_MAX)
   #movements: Movements | null = null
 
   constructor(
@@ -36,10 +36,11 @@ export class Utilization {
     readonly slicer: TimeSlicer,
   ) {}
 
-  /** @throws what the finder throws; ApiError 404 */
+  /** Loads the period's allocation and release counts. @throws ApiError 404, or an error from the search index */
   async begin(): Promise<this> {
     const { call, params, slicer } = this
     const { subnetId: networkId, period } = params
+    // Called only to throw for an unknown subnet.
     subnetsOf(call, networkId)
     this.#movements = await movementsOf(call, { networkId, period, slicer })
     return this
@@ -85,6 +86,7 @@ export async function* utilizationJson(report: Utilization): AsyncGenerator<stri
     yield separator + rows.map(row => SubnetDetail.text(row)).join(',')
     separator = ','
   }
+  // Without any rows, the opening text has not been sent yet.
   const opening = separator === ',' ? '' : separator
   const trends = trendsOf(report.movements).map(trend => writeTrend(trend))
   const summary = writeSummary(summaryOf(report))

@@ -106,7 +106,7 @@ export function wordsIn(language: Language): Words {
   return language === 'zh' ? chinese : english
 }
 
-/** 1234567 as 1,234,567. */
+/** Formats 1234567 as 1,234,567. */
 export function grouped(count: bigint | number): string {
   return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 }

@@ -10,7 +10,7 @@ import { periodOf } from './reports-period.js'
 import * as schemas from './reports-schemas.js'
 
 const tag = 'Reports'
-const files = ['text/csv', 'application/pdf']
+const fileTypes = ['text/csv', 'application/pdf']
 
 const dashboard = defineRoute({
   method: 'GET',
@@ -39,7 +39,11 @@ const utilization = defineRoute({
   reads: true,
   query: Type.Object({ ...schemas.utilizationFilters, format: schemas.formatAsked }),
   answers: {
-    200: { description: 'The report, streamed.', schema: schemas.UtilizationReport, files },
+    200: {
+      description: 'The report, streamed.',
+      schema: schemas.UtilizationReport,
+      files: fileTypes,
+    },
   },
   handle: async (call, { query }) => {
     const params = utilizationParams(call, query)
@@ -60,7 +64,11 @@ const inventory = defineRoute({
   reads: true,
   query: Type.Object({ ...schemas.inventoryFilters, format: schemas.formatAsked }),
   answers: {
-    200: { description: 'The report, streamed.', schema: schemas.InventoryReport, files },
+    200: {
+      description: 'The report, streamed.',
+      schema: schemas.InventoryReport,
+      files: fileTypes,
+    },
   },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -83,7 +91,7 @@ const exportReport = defineRoute({
     200: {
       description: 'The file, streamed; its name is in Content-Disposition.',
       schema: Type.Unsafe(Type.Object({}, { additionalProperties: true })),
-      files,
+      files: fileTypes,
     },
   },
   handle: async (call, { body }) => {

@@ -187,6 +187,7 @@ const tokenFields: ViewFields<ApiToken, unknown> = {
 
 export const PermanentToken = view<ApiToken>('PermanentToken', tokenFields)
 
+/** The response to creating a token. The second argument is the token's secret text. */
 export const MadePermanentToken = view<ApiToken, string>('MadePermanentToken', {
   token: [Type.String({ description: 'Shown only once.' }), (_, token) => token],
   ...tokenFields,

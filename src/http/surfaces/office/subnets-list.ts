@@ -1,4 +1,4 @@
-// Filters subnets in memory, in slices.
+// Filters and pages subnets in memory, yielding to other requests during the scan.
 import { DEFAULT_VRF_ID, formatCidr, type Network } from '../../../ledger/index.js'
 import { fold } from '../../../lib/index.js'
 import type { Call } from '../../call.js'

@@ -74,9 +74,9 @@ function gatewayOf({ family, subnet }: Network): string | null {
 
 function netmaskOf({ family, prefixLength }: Network): string | null {
   if (family === 6) return null
-  const all = (1n << BigInt(addressBits(family))) - 1n
-  const hosts = (1n << BigInt(hostBits(family, prefixLength))) - 1n
-  return formatAddress(family, all - hosts)
+  const allBits = (1n << BigInt(addressBits(family))) - 1n
+  const hostMask = (1n << BigInt(hostBits(family, prefixLength))) - 1n
+  return formatAddress(family, allBits - hostMask)
 }
 
 export const SubnetPage = Type.Object(
@@ -106,6 +106,7 @@ export const SubnetChange = Type.Object(
   { title: 'SubnetChange', minProperties: 1, ...strict },
 )
 
+/** Query parameters of the subnet list. */
 export const Listed = Type.Object({
   ...numberedPage,
   search: Type.Optional(

@@ -6,7 +6,7 @@ import type { Wording } from '../../request/language.js'
 import { defineRoute } from '../../route.js'
 import * as schemas from './subnets-schemas.js'
 
-const INSIDE_MAX = 100
+const CHILD_NETWORKS_MAX = 100
 
 export const validateSubnet = defineRoute({
   method: 'POST',
@@ -23,15 +23,16 @@ export const validateSubnet = defineRoute({
   handle: async (call, { body }) => {
     await call.awaitRead()
     const cidr = parseCidr(body.network.trim())
-    if ('reason' in cidr) return verdict(call, false, malformedMessage, [])
-    const surroundings = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, INSIDE_MAX)
+    if ('reason' in cidr) return verdictAnswer(call, false, malformedMessage, [])
+    const surroundings = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, CHILD_NETWORKS_MAX)
     const { exact } = surroundings
-    if (exact === null) return verdict(call, true, validMessage, overlapping(surroundings))
-    const exists = exact.subnet !== null
-    return verdict(
+    if (exact === null) return verdictAnswer(call, true, validMessage, overlapping(surroundings))
+    // A network becomes a subnet once it has subnet fields, such as gateway and VLAN.
+    const isSubnet = exact.subnet !== null
+    return verdictAnswer(
       call,
-      !exists,
-      exists ? subnetExistsMessage : networkExistsMessage,
+      !isSubnet,
+      isSubnet ? subnetExistsMessage : networkExistsMessage,
       overlapping(surroundings),
     )
   },
@@ -48,7 +49,12 @@ const networkExistsMessage: Wording = {
 }
 const validMessage: Wording = { en: 'A subnet can be made of this network.', zh: '网段验证通过' }
 
-function verdict(call: Call, is_valid: boolean, wording: Wording, overlapping_subnets: object[]) {
+function verdictAnswer(
+  call: Call,
+  is_valid: boolean,
+  wording: Wording,
+  overlapping_subnets: object[],
+) {
   const body = { is_valid, message: wording[call.language], overlapping_subnets }
   return { status: 200, body: JSON.stringify(body) }
 }

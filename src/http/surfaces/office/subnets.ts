@@ -1,4 +1,4 @@
-// /api/subnets: the networks of the default VRF, presented as office subnets.
+// /api/subnets: the networks of the default VRF, which this API calls subnets.
 import { Type } from '@sinclair/typebox'
 import {
   type Command,
@@ -50,8 +50,8 @@ const listSubnets = defineRoute({
     const { reads } = call.app.store
     // Skip subnets deleted since the scan, which have no statistics.
     const data = page.flatMap(network => {
-      const figures = reads.statistics(network.id)
-      return figures === null ? [] : [schemas.Subnet.show(network, figures)]
+      const statistics = reads.statistics(network.id)
+      return statistics === null ? [] : [schemas.Subnet.show(network, statistics)]
     })
     return { status: 200, body: writePage({ data, ...paginationOf(query, total) }) }
   },
@@ -87,7 +87,7 @@ const createSubnet = defineRoute({
     } as const
     const decided = await submit(call, command, body)
     decided.headers.push('Location', `${PATH}/${expectNetwork(decided.result).id}`)
-    return changedSubnet(call, decided, 201)
+    return changedSubnetAnswer(call, decided, 201)
   },
 })
 
@@ -127,7 +127,7 @@ const updateSubnet = defineRoute({
     const network = await subnetToChange(call, id)
     if (body.network !== undefined && network !== null) requireSameCidr(network, body.network)
     const decided = await submit(call, { type: 'subnet.update', id, ifRevision, set }, body)
-    return changedSubnet(call, decided, 200)
+    return changedSubnetAnswer(call, decided, 200)
   },
 })
 
@@ -186,18 +186,18 @@ const listSubnetIps = defineRoute({
   },
 })
 
-function changedSubnet(call: Call, { result, headers }: Decided, status: number): Answer {
+function changedSubnetAnswer(call: Call, { result, headers }: Decided, status: number): Answer {
   return subnetAnswer(call, expectNetwork(result), status, headers)
 }
 
 function subnetAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
-  const figures = call.app.store.reads.statistics(network.id) ?? noFigures(network.id)
+  const statistics = call.app.store.reads.statistics(network.id) ?? zeroStatistics(network.id)
   headers.push('ETag', `"${network.revision}"`)
-  return { status, body: schemas.Subnet.text(network, figures), headers }
+  return { status, body: schemas.Subnet.text(network, statistics), headers }
 }
 
 /** Used when replaying a response for a subnet that has since been deleted. */
-function noFigures(networkId: number): NetworkStatistics {
+function zeroStatistics(networkId: number): NetworkStatistics {
   const counts = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
   return { networkId, ...counts, firstAvailable: null, lastAllocated: null }
 }

@@ -1,4 +1,4 @@
-// The API under /api: subnets, addresses, users and reports.
+// The API under /api, known in the code as "office": subnets, addresses, users and reports.
 import { plainIds } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { alertRoutes } from './alerts.js'
@@ -46,7 +46,7 @@ export const officeSurface: Surface = {
   signIn: 'always',
   limits: officeLimits,
   speaksLanguages: true,
-  // This surface reports "already exists" errors as 422, not 409.
+  // This API reports invalid input and these conflicts as 422, not 400, 403 or 409.
   statuses: {
     invalid: 422,
     'user-exists': 422,

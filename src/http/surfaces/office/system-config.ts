@@ -44,7 +44,7 @@ const updateConfig = defineRoute({
   answers: { 200: { description: 'All settings, after the change.', schema: SystemConfig.schema } },
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
-    const set = sealed(changesOf(body), call)
+    const set = withEncryptedPassword(changesOf(body), call)
     const decided = await submit(call, { type: 'settings.update', ifRevision, set }, body)
     const { settings } = resultOf(decided.result, 'settings')
     return changedAnswer(decided, settings, SystemConfig.show(settings))
@@ -81,16 +81,16 @@ const settingNames: { readonly [Field in keyof Change]-?: SettingName } = {
 }
 
 function changesOf(body: Change): Settings {
-  const given = Object.entries(body).filter(
+  const changedFields = Object.entries(body).filter(
     ([field, value]) => field !== 'smtp_password' || value !== PASSWORD_MASK,
   )
   return Object.fromEntries(
-    given.map(([field, value]) => [settingNames[field as keyof Change], value]),
+    changedFields.map(([field, value]) => [settingNames[field as keyof Change], value]),
   )
 }
 
 /** Encrypts the SMTP password, as commands end up in logs and backups. */
-function sealed(set: Settings, { app }: Call): Settings {
+function withEncryptedPassword(set: Settings, { app }: Call): Settings {
   const { smtpPassword } = set
   if (typeof smtpPassword !== 'string') return set
   return { ...set, smtpPassword: app.identity.sealer.seal(smtpPassword, SMTP_PASSWORD) }

@@ -1,4 +1,4 @@
-// /api/tags: the catalogue that gives colours to tags.
+// /api/tags: the tag catalogue, which gives tags a colour and description. A tag can be used without being listed here.
 import { Type } from '@sinclair/typebox'
 import type { Tag } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -95,8 +95,8 @@ const updateTag = defineRoute({
   handle: async (call, { body: set }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
     const decided = await submit(call, { type: 'tag.update', id, ifRevision, set }, set)
-    const changed = resultOf(decided.result, 'tag').tag
-    return changedAnswer(decided, changed, present(changed))
+    const updated = resultOf(decided.result, 'tag').tag
+    return changedAnswer(decided, updated, present(updated))
   },
 })
 

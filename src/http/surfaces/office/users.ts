@@ -102,12 +102,14 @@ const updateUser = defineRoute({
   answers: { 200: { description: 'The updated user.', schema: schemas.User.schema } },
   handle: async (call, { body }) => {
     const id = userIdOf(call)
-    if (body.is_active === false) refuseSelf(call, id)
-    const { is_active: isActive, password, ...rest } = body
+    if (body.is_active === false) rejectOwnAccount(call, id)
+    const { is_active: isActive, password, ...otherFields } = body
     const set = {
-      ...rest,
+      ...otherFields,
       ...(isActive === undefined ? {} : { isActive }),
-      ...(password === undefined ? {} : { passwordHash: await hashFor(call, id, password) }),
+      ...(password === undefined
+        ? {}
+        : { passwordHash: await validateAndHash(call, id, password) }),
     }
     return submitUpdate(call, { id, set }, body)
   },
@@ -145,7 +147,7 @@ const deleteUser = defineRoute({
   },
   handle: async call => {
     const id = userIdOf(call)
-    refuseSelf(call, id)
+    rejectOwnAccount(call, id)
     const ifRevision = ifMatchRevision(call)
     const { headers } = await submit(call, { type: 'user.delete', id, ifRevision }, null)
     return messageAnswer(call, { en: 'The user was deleted.', zh: '用户删除成功' }, headers)
@@ -195,14 +197,14 @@ async function submitUpdate(call: Call, { id, set }: UserChange, body: unknown) 
   return changedUserAnswer(await submit(call, command, body), schemas.User)
 }
 
-async function hashFor(call: Call, id: number, password: string): Promise<string> {
+async function validateAndHash(call: Call, id: number, password: string): Promise<string> {
   await call.awaitNewest()
   requireValidPassword('password', password, findUser(call, id).username)
   return call.app.identity.hasher.hash(password)
 }
 
 /** Admins cannot lock themselves out. @throws ApiError 409 */
-function refuseSelf(call: Call, id: number): void {
+function rejectOwnAccount(call: Call, id: number): void {
   if (id !== callerOf(call).user.id) return
   throw new ApiError(409, 'own-account', 'You cannot delete or deactivate yourself.')
 }

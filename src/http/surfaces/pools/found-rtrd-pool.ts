@@ -1,4 +1,4 @@
-// Looks up the RT/RD pool named in the path, and lists its values.
+// Looks up the route target / route distinguisher (RT/RD) pool named in the path, and lists its allocated values.
 import type { NumberClaim, NumberKind, NumberPool } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import type { InnerListSource } from '../../lists/lists.js'
@@ -19,12 +19,14 @@ export function findRtrdPool(call: Call): NumberPool {
 }
 
 /**
- * The pool name for a write. An unknown name is passed on to the ledger, as the request may be an idempotent retry.
- * @throws Refused when the pool is of another kind
+ * The pool name for a write. An unknown name is passed on to the state machine, as the request may be an idempotent
+ * retry.
+ * @throws Refused if the pool is of another kind
  */
 export async function rtrdNameToWrite(call: Call): Promise<string> {
   const name = poolNameOf(call, 'number')
   const { reads } = call.app.store
+  // This node may be behind, so catch up before concluding that the pool is unknown.
   if (reads.numberPool(name) === null) {
     call.readContext = { ...call.readContext, timeoutMs: call.timeoutMs }
     await call.awaitRead()
@@ -40,7 +42,7 @@ export function valuesOf(call: Call, pool: NumberPool): Omit<InnerListSource<Num
     count: () => reads.numberFigures(pool.id)?.allocated ?? 0,
     page: page => reads.numberPage(pool.id, page),
     scan: signal => scans.numbers(pool.id, signal),
-    idOf: claim => claim.id,
-    render: claim => RtrdValue.text(claim, pool),
+    idOf: number => number.id,
+    render: number => RtrdValue.text(number, pool),
   }
 }

@@ -1,4 +1,4 @@
-// /api/v1/ip-pools: pools of addresses.
+// /api/v1/ip-pools: pools, which are networks that hand out aligned blocks of addresses.
 import { Type } from '@sinclair/typebox'
 import { listOf } from '../../answer/schema-parts.js'
 import { checkedCidr, createPool } from '../../commands/pool-commands.js'
@@ -50,8 +50,8 @@ const listIpPools = defineRoute({
       scan: signal => scans.pools(signal),
       idOf: network => schemas.facetOf(network).id,
       render: network => {
-        const figures = reads.poolFigures(network.id)
-        return figures === null ? null : schemas.IpPool.text(network, figures)
+        const usage = reads.poolFigures(network.id)
+        return usage === null ? null : schemas.IpPool.text(network, usage)
       },
     })
   },
@@ -70,10 +70,10 @@ const readIpPool = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const network = findIpPool(call)
-    const figures = call.app.store.reads.poolFigures(network.id)
-    if (figures === null) throw poolNotFound('ip', call.param('name'))
-    const head = withAllocations(schemas.IpPool.text(network, figures))
-    // For If-Match only. Allocations do not change the pool's revision, so this route never returns 304.
+    const usage = call.app.store.reads.poolFigures(network.id)
+    if (usage === null) throw poolNotFound('ip', call.param('name'))
+    const head = withAllocations(schemas.IpPool.text(network, usage))
+    // The ETag is for If-Match only. Allocations do not change the pool's revision, so this route never returns 304.
     const headers = ['ETag', `"${network.revision}"`]
     return answerInnerList(call, {}, { ...blocksOf(call, network), head: () => head }, headers)
   },
@@ -92,9 +92,9 @@ const updateIpPool = defineRoute({
   shown: shownWithAllocations(schemas.IpPoolDetail, async call => {
     await call.awaitNewest()
     const network = findIpPool(call)
-    const figures = call.app.store.reads.poolFigures(network.id)
-    if (figures === null) throw poolNotFound('ip', call.param('name'))
-    return { pool: schemas.IpPool.text(network, figures), allocations: blocksOf(call, network) }
+    const usage = call.app.store.reads.poolFigures(network.id)
+    if (usage === null) throw poolNotFound('ip', call.param('name'))
+    return { pool: schemas.IpPool.text(network, usage), allocations: blocksOf(call, network) }
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.IpPool.schema } },
   handle: async (call, { body }) => {

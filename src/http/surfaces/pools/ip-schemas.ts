@@ -43,7 +43,7 @@ const nullForIpv6 = Type.String({ nullable: true, description: 'Null for IPv6.' 
 const exactCount = Type.Integer({ description: 'Exact, even above 2^53.' })
 const cidrText = Type.String({ minLength: 1, maxLength: 64, examples: ['10.100.0.0/24'] })
 
-/** The network must have a pool. */
+/** The pool settings of a network, which must be a pool. */
 export function facetOf(network: Network): PoolFacet {
   assert(network.pool !== null, `network ${network.id} has a pool`)
   return network.pool
@@ -95,7 +95,7 @@ export const Block = view<Allocation, Network>(
       Type.Array(Type.String(), {
         description: `Every address, if the block has at most ${ADDRESSES_LISTED_MAX}.`,
       }),
-      block => (isListed(block) ? addresses(block) : []),
+      block => (isSmallEnoughToList(block) ? addresses(block) : []),
     ],
     ip_addresses_truncated: [
       Type.Optional(
@@ -103,7 +103,7 @@ export const Block = view<Allocation, Network>(
           description: 'True when there are too many to list; ip_addresses is empty then.',
         }),
       ),
-      block => (isListed(block) ? undefined : true),
+      block => (isSmallEnoughToList(block) ? undefined : true),
     ],
     block_size: [exactCount, sizeOf],
     pool_name: [Type.String(), (_, network) => facetOf(network).name],
@@ -136,7 +136,7 @@ function sizeOf(block: Allocation): bigint {
   return networkSize(blockCidr(block))
 }
 
-function isListed(block: Allocation): boolean {
+function isSmallEnoughToList(block: Allocation): boolean {
   return sizeOf(block) <= BigInt(ADDRESSES_LISTED_MAX)
 }
 

@@ -1,9 +1,9 @@
-// The pools surface's reference tables, as the documentation shows them.
+// Markdown reference tables for the API documentation of IP pools and route target / route distinguisher pools.
 
-const names =
+const generalNote =
   'Percent-encode names in paths (`/` as `%2F`). Pools allocate and count every address in their range, including the first and last.'
 
-export const ipReference = `${names}
+export const ipReference = `${generalNote}
 
 | IPv4 prefix | Block size | Subnet mask | Typical use |
 |---|---|---|---|

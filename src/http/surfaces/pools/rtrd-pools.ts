@@ -65,8 +65,8 @@ const listRtrdPools = defineRoute({
       scan: signal => scans.numberPools(RTRD_KINDS, signal),
       idOf: pool => pool.id,
       render: pool => {
-        const figures = reads.numberFigures(pool.id)
-        return figures === null ? null : schemas.RtrdPool.text(pool, figures)
+        const usage = reads.numberFigures(pool.id)
+        return usage === null ? null : schemas.RtrdPool.text(pool, usage)
       },
     })
   },
@@ -85,9 +85,9 @@ const readRtrdPool = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const pool = findRtrdPool(call)
-    const figures = call.app.store.reads.numberFigures(pool.id)
-    if (figures === null) throw poolNotFound('number', pool.name)
-    const head = withAllocations(schemas.RtrdPool.text(pool, figures))
+    const usage = call.app.store.reads.numberFigures(pool.id)
+    if (usage === null) throw poolNotFound('number', pool.name)
+    const head = withAllocations(schemas.RtrdPool.text(pool, usage))
     const headers = ['ETag', `"${pool.revision}"`]
     return answerInnerList(call, {}, { ...valuesOf(call, pool), head: () => head }, headers)
   },
@@ -106,9 +106,9 @@ const updateRtrdPool = defineRoute({
   shown: shownWithAllocations(schemas.RtrdPoolDetail, async call => {
     await call.awaitNewest()
     const pool = findRtrdPool(call)
-    const figures = call.app.store.reads.numberFigures(pool.id)
-    if (figures === null) throw poolNotFound('number', pool.name)
-    return { pool: schemas.RtrdPool.text(pool, figures), allocations: valuesOf(call, pool) }
+    const usage = call.app.store.reads.numberFigures(pool.id)
+    if (usage === null) throw poolNotFound('number', pool.name)
+    return { pool: schemas.RtrdPool.text(pool, usage), allocations: valuesOf(call, pool) }
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {

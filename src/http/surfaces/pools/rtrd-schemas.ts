@@ -33,30 +33,30 @@ export const RtrdPool = view<NumberPool, NumberFigures>('RtrdPool', {
   format_display: [Type.String({ examples: ['65000:{1000-1999}'] }), rangeText],
   range_start: [Type.Integer(), pool => pool.rangeStart],
   range_end: [Type.Integer(), pool => pool.rangeEnd],
-  total_values: [Type.Integer(), (_, figures) => figures.total],
-  allocated_count: [Type.Integer(), (_, figures) => figures.allocated],
+  total_values: [Type.Integer(), (_, usage) => usage.total],
+  allocated_count: [Type.Integer(), (_, usage) => usage.allocated],
   available_count: [
     Type.Integer({
       description:
         'Numbers taken by other pools of the same kind, format and admin_value are not available.',
     }),
-    (_, figures) => figures.available,
+    (_, usage) => usage.available,
   ],
   created_at: time(pool => pool.createdMs),
 })
 
 export const RtrdValue = view<NumberClaim, NumberPool>('RtrdValue', {
-  id: [Type.Integer(), claim => claim.id],
+  id: [Type.Integer(), number => number.id],
   value: [
     Type.String({ examples: ['65000:1000'] }),
-    (claim, pool) => formatNumber(pool, claim.value),
+    (number, pool) => formatNumber(pool, number.value),
   ],
   pool_name: [Type.String(), (_, pool) => pool.name],
   pool_type: [rtrdPoolType, (_, pool) => pool.kind],
-  description: [stringOrNull, claim => claim.description],
-  allocated_to: [stringOrNull, claim => claim.owner],
-  status: [Type.String({ enum: ['allocated', 'released'] }), claim => claim.status],
-  allocated_at: time(claim => claim.allocatedMs),
+  description: [stringOrNull, number => number.description],
+  allocated_to: [stringOrNull, number => number.owner],
+  status: [Type.String({ enum: ['allocated', 'released'] }), number => number.status],
+  allocated_at: time(number => number.allocatedMs),
 })
 
 export const RtrdPoolDetail = Type.Object(

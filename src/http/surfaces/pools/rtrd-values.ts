@@ -1,4 +1,4 @@
-// /api/v1/rtrd-pools/{name}/allocate, release, allocations: the values of a pool.
+// /api/v1/rtrd-pools/{name}/allocate, release, allocations: the route targets or route distinguishers of a pool.
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
 import { allocateNumber } from '../../commands/number-commands.js'

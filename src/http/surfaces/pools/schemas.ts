@@ -1,4 +1,4 @@
-// Response schemas and helpers shared by IP pools and RT/RD pools.
+// Response schemas and helpers shared by IP pools and route target / route distinguisher pools.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { errorFields, strict } from '../../answer/schema-parts.js'
 
@@ -25,7 +25,7 @@ export const allocationsOf = <Item extends TSchema>(item: Item, title: string) =
     },
     { title, ...strict },
   )
-/** The pool's JSON up to the `[` of its allocations. */
+/** Reopens the pool's JSON object and starts its `allocations` list, which the caller continues. */
 export function withAllocations(pool: string): string {
   return `${pool.slice(0, -1)},"allocations":[`
 }

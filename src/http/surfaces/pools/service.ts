@@ -39,14 +39,14 @@ const root = defineRoute({
   },
   whileStarting: ({ why, version }) => ({
     status: 503,
-    body: JSON.stringify(serviceFacts(`node: ${why}`, version)),
+    body: JSON.stringify(serviceInfo(`node: ${why}`, version)),
   }),
   handle: call => {
     const { app } = call
     const why = app.notReady()
     const code = why === null ? 200 : 503
     const headers = ['Vary', 'Accept', ...retryAfter(why)]
-    const facts = serviceFacts(why, app.version)
+    const info = serviceInfo(why, app.version)
     if (prefersHtml(call.header('accept'))) {
       if (why === null)
         return { status: 302, body: null, headers: [...headers, 'Location', '/ui/'] }
@@ -54,20 +54,20 @@ const root = defineRoute({
       sendText(
         call,
         code,
-        linkedPage(servicePage(facts), app.publicPath),
+        linkedPage(servicePage(info), app.publicPath),
         type,
         headers,
         app.fixedPageHeaders,
       )
       return null
     }
-    return { status: code, body: JSON.stringify(facts), headers }
+    return { status: code, body: JSON.stringify(info), headers }
   },
 })
 
-function serviceFacts(why: string | null, version: string) {
-  const { status, ...rest } = healthOf(why)
-  return { service: SERVICE, status, version, ...rest }
+function serviceInfo(why: string | null, version: string) {
+  const { status, ...reasonField } = healthOf(why)
+  return { service: SERVICE, status, version, ...reasonField }
 }
 
 const health = defineRoute({
@@ -82,17 +82,20 @@ const health = defineRoute({
     503: { description: 'Not ready; see /readyz.', schema: DatabaseHealth },
   },
   whileStarting: ({ why }) => {
-    const { status, ...rest } = healthOf(`node: ${why}`)
-    return { status: 503, body: JSON.stringify({ status, database: 'disconnected', ...rest }) }
+    const { status, ...reasonField } = healthOf(`node: ${why}`)
+    return {
+      status: 503,
+      body: JSON.stringify({ status, database: 'disconnected', ...reasonField }),
+    }
   },
   handle: ({ app }) => {
     const checks = app.readiness()
     const failed = checks.find(check => check.why !== null)
     const why = failed === undefined ? null : `${failed.name}: ${failed.why}`
     const isReadable = checks.every(check => check.name !== DATABASE_CHECK || check.why === null)
-    const { status, ...rest } = healthOf(why)
+    const { status, ...reasonField } = healthOf(why)
     const database = isReadable ? 'connected' : 'disconnected'
-    const body = JSON.stringify({ status, database, ...rest })
+    const body = JSON.stringify({ status, database, ...reasonField })
     return { status: why === null ? 200 : 503, body, headers: retryAfter(why) }
   },
 })

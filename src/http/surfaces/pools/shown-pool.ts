@@ -1,4 +1,5 @@
-// Rebuilds a pool's GET response, including allocations, for updates that send the whole object back.
+// Rebuilds a pool's GET response, including allocations. An update that sends the whole object back is compared with
+// it, to check that its read-only fields are unchanged.
 import type { TSchema } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
 import { type InnerListSource, listedText } from '../../lists/lists.js'

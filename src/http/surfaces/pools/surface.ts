@@ -25,7 +25,7 @@ export const poolsSurface: Surface = {
     ...rtrdPoolRoutes,
     ...serviceRoutes,
   ],
-  // This API's spec uses integer pool ids. Network and allocation ids use the core surface's format.
+  // This API uses integer pool ids. Network and allocation ids use the format of /api/v1, such as `net-12`.
   spell: { ...spell, pool: (_kind, id) => id },
   signIn: 'as-configured',
   speaksLanguages: false,
