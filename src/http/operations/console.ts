@@ -64,9 +64,7 @@ export const consoleRoutes: readonly Route[] = [
 async function sendPage(call: Call): Promise<void> {
   const { plain } = await fileNamed(INDEX_PAGE)
   const { publicPath, fixedPageHeaders } = call.app
-  const html = uncompressed
-    .toString()
-    .replace('<base href="/ui/"', `<base href="${publicPath}/ui/"`)
+  const html = plain.toString().replace('<base href="/ui/"', `<base href="${publicPath}/ui/"`)
   sendText(call, 200, html, HTML, ['Cache-Control', 'no-store'], fixedPageHeaders)
 }
 
