@@ -9,7 +9,7 @@ export type AccessClaims = {
   readonly userId: number
   /** `jti`: the UUID that a logout revokes. */
   readonly tokenId: string
-  /** The user's epoch when the token was issued. */
+  /** The user's epoch at issue time. Raising that counter, as a password change does, invalidates older tokens. */
   readonly epoch: number
   readonly issuedMs: number
   /** The token is invalid from this millisecond on. */
@@ -43,6 +43,7 @@ export function readClaims(payload: Uint8Array, keyId: string): AccessClaims | n
   if (claims === null) return null
   const { iss, sub, jti, epoch, iat, exp, aud } = claims
   if (iss !== ISSUER || typeof jti !== 'string' || typeof aud !== 'string') return null
+  // The subject is a user id; at most 15 digits keep it a safe integer.
   if (typeof sub !== 'string' || !/^[1-9]\d{0,14}$/.test(sub)) return null
   if (!isCount(epoch) || !isCount(iat) || !isCount(exp)) return null
   return {
@@ -57,7 +58,7 @@ export function readClaims(payload: Uint8Array, keyId: string): AccessClaims | n
 }
 
 /** Allowed clock skew; far more than nodes ever disagree about cluster time. */
-const ISSUED_AHEAD_MS = 5 * 60_000
+const CLOCK_SKEW_MS_MAX = 5 * 60_000
 
 /**
  * Checks the claims of a correctly signed token. A token from the future was issued while the clocks were ahead, and
@@ -71,7 +72,7 @@ export function claimsFailure(
   if (verifyingKey(trust.keys, claims.keyId, nowMs) === null) return { code: 'unknown-key' }
   // A restored cluster has the original's keys but a new UUID.
   if (claims.clusterUuid !== trust.clusterUuid) return { code: 'other-cluster' }
-  if (claims.issuedMs - nowMs > ISSUED_AHEAD_MS) return { code: 'from-the-future' }
+  if (claims.issuedMs - nowMs > CLOCK_SKEW_MS_MAX) return { code: 'from-the-future' }
   return nowMs >= claims.expiresMs ? { code: 'expired' } : null
 }
 

@@ -19,8 +19,8 @@ const ALGORITHM = 'HS256'
 const TYPE = 'JWT'
 /** Three unpadded base64url parts; the last may be empty. Stricter than jose, which skips whitespace. */
 const TOKEN_PATTERN = /^[\w-]+\.[\w-]+\.[\w-]*$/
-/** 32 bytes in canonical base64url: the two spare bits are zero, so the encoding is unique (RFC 4648, 3.5). */
-const SIGNATURE = /\.[\w-]{42}[AEIMQUYcgkosw048]$/
+/** 32 bytes in canonical base64url (RFC 4648, 3.5): the last character must be one whose two spare bits are zero. */
+const SIGNATURE_PATTERN = /\.[\w-]{42}[AEIMQUYcgkosw048]$/
 
 export type AccessTokenRequest = {
   readonly user: Pick<User, 'id' | 'epoch'>
@@ -69,7 +69,7 @@ export async function verifyAccessToken(
   const header = readHeader(text)
   if (header === null) return { code: 'malformed' }
   if (header.alg !== ALGORITHM) return { code: 'wrong-algorithm' }
-  if (header.typ !== TYPE || !SIGNATURE.test(text)) return { code: 'malformed' }
+  if (header.typ !== TYPE || !SIGNATURE_PATTERN.test(text)) return { code: 'malformed' }
   const key = verifyingKey(trust.keys, header.kid, nowMs)
   if (key === null) return { code: 'unknown-key' }
   const claims = await verifySignature(text, key)

@@ -10,7 +10,7 @@ const RANDOM_BYTES = 32
 const RANDOM_CHARS = 43
 const CHECKSUM_CHARS = 6
 const HINT_CHARS = API_TOKEN_PREFIX.length + 4
-const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
+const BASE62_DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const TOKEN_PATTERN = new RegExp(
   `^${API_TOKEN_PREFIX}([0-9A-Za-z]{${RANDOM_CHARS}})([0-9A-Za-z]{${CHECKSUM_CHARS}})$`,
 )
@@ -31,8 +31,8 @@ export function makeApiToken(random: RandomBytes): MadeApiToken {
 }
 
 /**
- * The ledger keeps this hash instead of the token. A fast hash without salt is right here, unlike for passwords: 256
- * random bits cannot be guessed (OWASP ASVS 5, 6.5.2).
+ * The replicated state keeps this hash instead of the token. A fast hash without salt is right here, unlike for
+ * passwords: 256 random bits cannot be guessed (OWASP ASVS 5, 6.5.2).
  */
 export function hashApiToken(text: string): string {
   return sha256(text)
@@ -52,6 +52,7 @@ function checksumOf(secret: string): string {
 /** Most significant digit first, zero-padded. */
 function base62(value: bigint, length: number): string {
   let text = ''
-  for (let rest = value; text.length < length; rest /= 62n) text = DIGITS[Number(rest % 62n)] + text
+  for (let rest = value; text.length < length; rest /= 62n)
+    text = BASE62_DIGITS[Number(rest % 62n)] + text
   return text
 }

@@ -12,13 +12,13 @@ export const argon2Defaults: Argon2Parameters = { memoryKib: 19_456, passes: 2, 
 
 /** Runs on libuv's thread pool, never on the main thread. */
 export interface Argon2 {
-  /** Returns a PHC string with a fresh 16-byte salt. */
+  /** Returns a PHC string (`$argon2id$v=19$...`) with a fresh 16-byte salt. */
   hash(password: string, parameters: Argon2Parameters): Promise<string>
   /** Uses the parameters stored in the hash. @throws if it is not an Argon2 PHC string */
   verify(hash: string, password: string): Promise<boolean>
 }
 
-// Values of the package's enums, which exist only at compile time.
+// Values of the package's enums, which exist only at compile time. The version is 0x13 (1.3).
 const ARGON2ID = 2
 const VERSION_13 = 1
 

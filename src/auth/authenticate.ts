@@ -9,7 +9,7 @@ import type { VerifiedTokens } from './verified-tokens.js'
 /** Longer than any valid token. Longer input is rejected before hashing. */
 export const BEARER_CHARS_MAX = 1024
 
-/** A node's view of users and keys, at the read consistency level that the caller waited for. */
+/** This node's copy of the users and keys. The caller must first wait until it is fresh enough. */
 export interface IdentityView {
   readonly clusterUuid: string
   user(id: number): User | null
@@ -28,12 +28,12 @@ export type Bearer = {
 
 type WithoutPermission<P> = P extends Principal ? Omit<P, 'permission'> : never
 
-/** A `Principal` before the route's permission is known. */
+/** A `Principal` (user and token) without the permission that the route requires, which is added later. */
 export type BarePrincipal = WithoutPermission<Principal>
 
 export type Authenticated = {
   readonly user: User
-  /** For an access token it contains the id that a logout revokes. */
+  /** For an access token, this includes the id that a logout revokes. */
   readonly principal: BarePrincipal
   /** null if the token never expires. */
   readonly expiresMs: number | null
@@ -61,7 +61,7 @@ export type AuthenticationFailure =
 
 /**
  * `'code' in result` indicates failure. Users are looked up only for a valid token, so neither the response nor its
- * timing reveals which users exist. The ledger checks again when it applies a command.
+ * timing reveals which users exist. The state machine checks the token again when it applies a command.
  */
 export async function authenticate(
   bearer: Bearer,

@@ -32,7 +32,7 @@ type Waiter = { readonly slot: Deferred<void>; readonly cancelDeadline: () => vo
 export class ConcurrencyLimiter {
   readonly #options: ConcurrencyLimiterOptions
   readonly #timer: Timer
-  /** At most `runningMax`. The queue is empty whenever it is lower. */
+  /** At most `runningMax`. Jobs are queued only while it is at that limit. */
   #running = 0
   /** In arrival order. */
   readonly #waiting = new Set<Waiter>()

@@ -8,7 +8,7 @@ export const FIRST_ADMIN_VARIABLE = 'IPAM_ADMIN_PASSWORD'
 /** Omits look-alikes (0 O o, 1 I l i, 2 Z, 5 S, 8 B). 20 of these 49 characters give 112 bits. */
 const ALPHABET = '34679ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrstuvwxyz'
 const GENERATED_CHARS = 20
-/** In UTF-8 bytes, including the newline. */
+/** Enough for the longest allowed password in UTF-8, plus a newline. */
 const FILE_BYTES_MAX = PASSWORD_UNITS_MAX * 4
 /** World-readable or world-writable. */
 const MODE_OTHERS = 0o006
@@ -67,7 +67,7 @@ function validatePassword(supplied: SuppliedPassword, source: string): FirstAdmi
 /** Strips one trailing newline, which editors tend to add. */
 function readPasswordFile(path: string): SuppliedPassword {
   try {
-    const { text, mode } = readStart(path)
+    const { text, mode } = readFileStart(path)
     return {
       password: text.replace(/\r?\n$/, ''),
       warning: (mode & MODE_OTHERS) === 0 ? null : worldReadableWarning(path),
@@ -87,7 +87,7 @@ function worldReadableWarning(path: string): string {
 }
 
 /** Reads at most FILE_BYTES_MAX. A truncated password is still too long, so it is refused. */
-function readStart(path: string): { readonly text: string; readonly mode: number } {
+function readFileStart(path: string): { readonly text: string; readonly mode: number } {
   const descriptor = openSync(path, 'r')
   try {
     const buffer = Buffer.alloc(FILE_BYTES_MAX)

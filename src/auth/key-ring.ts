@@ -8,8 +8,8 @@ import { makeSigningKey } from './signing-key.js'
 export class KeyRing {
   readonly #sealer: Sealer
   readonly #random: RandomBytes
-  /** Keyed by the ledger's key list, which is replaced on every change. Saves decrypting on each request. */
-  readonly #opened = new WeakMap<readonly SigningKey[], readonly SigningKey[]>()
+  /** Keyed by the stored list of keys, which is replaced on every change. Saves decrypting on each request. */
+  readonly #decrypted = new WeakMap<readonly SigningKey[], readonly SigningKey[]>()
 
   constructor(sealer: Sealer, random: RandomBytes) {
     this.#sealer = sealer
@@ -24,15 +24,16 @@ export class KeyRing {
 
   /** Returns the decrypted keys in order. The same input list always yields the same list and key objects. */
   opened(keys: readonly SigningKey[]): readonly SigningKey[] {
-    const cached = this.#opened.get(keys)
+    const cached = this.#decrypted.get(keys)
     if (cached !== undefined) return cached
-    const opened = keys.map(key => this.#open(key)).filter(key => key !== null)
-    this.#opened.set(keys, opened)
+    const opened = keys.map(key => this.#decrypt(key)).filter(key => key !== null)
+    this.#decrypted.set(keys, opened)
     return opened
   }
 
+  /** Whether this node's secret can decrypt the key. */
   canOpen(key: SigningKey): boolean {
-    return this.#open(key) !== null
+    return this.#decrypt(key) !== null
   }
 
   /** Whether the key is unencrypted even though there is a cluster secret. */
@@ -40,7 +41,7 @@ export class KeyRing {
     return this.#sealer.hasSecret && !isSealed(secret)
   }
 
-  #open(key: SigningKey): SigningKey | null {
+  #decrypt(key: SigningKey): SigningKey | null {
     const secret = this.#sealer.open(key.secret, signingKeyPurpose(key.id))
     return secret === null ? null : { ...key, secret }
   }

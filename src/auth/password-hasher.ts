@@ -45,7 +45,7 @@ export class PasswordHasher {
     this.#dummyHash = dummyHash
   }
 
-  /** Takes as long as one hash. */
+  /** Computes the dummy hash, so it takes as long as hashing one password. */
   static async open(
     options: PasswordHasherOptions,
     dependencies: Dependencies,
@@ -59,7 +59,7 @@ export class PasswordHasher {
     return this.#limiter.waitingCount
   }
 
-  /** Returns a PHC string. @param password must have passed `explainPassword` @throws TooBusyError */
+  /** Returns the hash in PHC string format. @param password must have passed `explainPassword` @throws TooBusyError */
   hash(password: string): Promise<string> {
     assert(password.length <= PASSWORD_UNITS_MAX, 'a password was checked before it is hashed')
     const normalized = normalizePassword(password)

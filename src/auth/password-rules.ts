@@ -14,7 +14,7 @@ export type PasswordReason =
   /** Contains a lone surrogate, which UTF-8 cannot encode. */
   | 'not-text'
 
-/** Clauses for error messages to clients. */
+/** The text for each reason, to be embedded in an error message. */
 export const passwordSentences: { readonly [R in PasswordReason]: string } = {
   'too-short': `a password has at least ${PASSWORD_CHARS_MIN} characters`,
   'too-long': `a password has at most ${PASSWORD_CHARS_MAX} characters`,

@@ -10,6 +10,7 @@ export const systemRandom: RandomBytes = byteCount => randomBytes(byteCount)
 /** A version 4 UUID: 122 random bits (RFC 9562, 5.4). */
 export function randomUuid(random: RandomBytes): string {
   const bytes = Buffer.from(random(16))
+  // Set the version (4) and variant (binary 10) bits.
   bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x40, 6)
   bytes.writeUInt8((bytes.readUInt8(8) & 0x3f) | 0x80, 8)
   const hex = bytes.toString('hex')

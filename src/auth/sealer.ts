@@ -1,5 +1,6 @@
-// Encrypts values stored in the log, state and backups with the cluster secret, which none of them contains. Uses
-// AES-256-GCM (NIST SP 800-38D) with a key derived by HKDF-SHA256 (RFC 5869).
+// Encrypts ("seals") and decrypts ("opens") values with the cluster secret, so that the log, state and backups hold
+// only ciphertext, and never the secret itself. Uses AES-256-GCM (NIST SP 800-38D) with a key derived by HKDF-SHA256
+// (RFC 5869).
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto'
 import { isSealed, SEALED_PREFIX } from '../ledger/index.js'
 import type { RandomBytes } from './random.js'
@@ -12,7 +13,7 @@ const TAG_BYTES = 16
 /** The nonce, then the ciphertext with its tag appended. */
 const SEALED_PATTERN = /^([\w-]{16})\.([\w-]{22,})$/
 
-/** A value encrypted for one purpose cannot be used for another. */
+/** Purposes are authenticated with the value, so a value encrypted for one purpose cannot be used for another. */
 export const SMTP_PASSWORD = 'smtp-password'
 export const WEBHOOK_SECRET = 'webhook-secret'
 

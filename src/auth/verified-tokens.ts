@@ -8,7 +8,7 @@ import {
 import { verifyAccessToken } from './access-token.js'
 import { sha256 } from './sha256.js'
 
-/** About 500 bytes each. */
+/** Each entry takes about 500 bytes. */
 export const VERIFIED_TOKENS_MAX = 4_096
 
 /**
@@ -28,7 +28,7 @@ export class VerifiedTokens {
     return this.#entries.size
   }
 
-  /** Always returns the same result as `verifyAccessToken`. */
+  /** A cached `verifyAccessToken`, with identical results. */
   async verify(
     text: string,
     trust: AccessTrust,

@@ -11,7 +11,7 @@ export const HEADER_BYTES_MAX = 4096
 export type BackupFacts = {
   readonly clusterId: number
   readonly clusterUuid: string
-  /** Index, term and time (cluster time, Unix ms) of the last entry included. */
+  /** Index, term and time (cluster time, Unix ms) of the last Raft log entry included. */
   readonly index: number
   readonly term: number
   readonly timeMs: number

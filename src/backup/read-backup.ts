@@ -33,11 +33,11 @@ export class BackupReader {
   push(bytes: Uint8Array): Uint8Array {
     const afterHeader = this.header === null ? this.#readHeader(bytes) : bytes
     if (this.header === null) return afterHeader
-    const missing = this.header.stateBytes - this.#stateBytes
-    const state = afterHeader.subarray(0, missing)
+    const remainingStateBytes = this.header.stateBytes - this.#stateBytes
+    const state = afterHeader.subarray(0, remainingStateBytes)
     this.#readState(state)
-    const rest = afterHeader.subarray(missing)
-    if (rest.length > 0) this.#readTrailer(this.header, rest)
+    const trailerPart = afterHeader.subarray(remainingStateBytes)
+    if (trailerPart.length > 0) this.#readTrailer(this.header, trailerPart)
     return state
   }
 
@@ -47,6 +47,7 @@ export class BackupReader {
     if (header === null) {
       if (this.#lineBytes === 0) throw new BackupDamagedError('no-backup', 'The backup is empty.')
       const line = this.#takeLine()
+      // `decodeHeader` throws the "not a backup" error.
       if (!beginsAsBackup(line)) return decodeHeader(line)
       throw new BackupDamagedError(
         'truncated',
@@ -94,8 +95,8 @@ export class BackupReader {
     this.#chunkBytes = 0
   }
 
-  #readTrailer(header: BackupHeader, rest: Uint8Array): void {
-    this.#addToLine(rest)
+  #readTrailer(header: BackupHeader, trailerPart: Uint8Array): void {
+    this.#addToLine(trailerPart)
     if (this.#lineBytes <= trailerBytes(chunkCount(header))) return
     throw new BackupDamagedError(
       'damaged',

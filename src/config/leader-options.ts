@@ -1,4 +1,4 @@
-// Options of the leader's jobs; part of the option table.
+// Options for the background jobs that the Raft leader runs. They are included in option-table.ts.
 import type { OptionSpec } from './option-table.js'
 
 const DAY = 24 * 60 * 60 * 1000

@@ -56,7 +56,7 @@ export type Config = {
   readonly watchersMax: number
   readonly drainMs: number
   readonly corsOrigins: readonly string[]
-  /** Names under which clients reach the nodes. */
+  /** Host names that clients use to reach the nodes. */
   readonly hosts: readonly string[]
   /** Addresses and CIDRs. */
   readonly trustedProxies: readonly string[]
@@ -107,7 +107,7 @@ export type ConfigSources = {
   readonly flags: { readonly [Key in OptionKey]?: unknown }
 }
 
-/** Checked values by key, before they become a Config; also what `--check` prints. */
+/** Validated values by option key, before they become a Config; also what `--check` prints. */
 export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
 /** Long enough for five health checks at the interval in deploy/haproxy.cfg. */
@@ -130,7 +130,7 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
     } else values[spec.key] = parseOption(spec, spec.default, spec.key)
   }
   const complete = values as OptionValues
-  const config = assemble(complete, portOf(sources.environment.PORT))
+  const config = buildConfig(complete, defaultPortFrom(sources.environment.PORT))
   return { config, values: withDerivedValues(complete, config) }
 }
 
@@ -260,7 +260,7 @@ function formatValue({ type }: OptionSpec, value: number): string {
 }
 
 /** PORT is set by hosting platforms; our own options take precedence over it. */
-function portOf(variable: string | undefined): number {
+function defaultPortFrom(variable: string | undefined): number {
   return variable === undefined || variable === '' ? DEFAULT_PORT : readPort(variable, 'PORT')
 }
 
@@ -274,7 +274,7 @@ export function readPort(text: string, name: string): number {
   throw new ConfigError(`${name} must be a port such as 8090, not ${JSON.stringify(text)}`)
 }
 
-function assemble(values: OptionValues, port: number): Config {
+function buildConfig(values: OptionValues, port: number): Config {
   const nodes = (values.nodes ?? []) as readonly NodeSpec[]
   const nodeId = values.node as number
   const self = nodes.find(node => node.nodeId === nodeId)
@@ -385,7 +385,7 @@ function readPublicUrl(text: string | null): string | null {
   )
 }
 
-/** Open by default on loopback only: to listen elsewhere, auth.core must be set. */
+/** Whether /api/v1 needs a token. Defaults to `open` (no token) on loopback; otherwise auth.core must be set. */
 function coreAuthentication(
   chosen: Config['authCore'] | null,
   listen: readonly HostPort[],

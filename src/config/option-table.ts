@@ -1,5 +1,5 @@
 // Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables and cluster.example.yaml
-// follow this table.
+// are derived from this table.
 
 import { leaderOptions } from './leader-options.js'
 

@@ -98,7 +98,7 @@ export function parseRange(text: string): string | null {
   return length === undefined || Number(length) <= (family === 4 ? 32 : 128) ? range : null
 }
 
-/** Whether only this machine can reach an address. Names other than localhost are taken as reachable. */
+/** Whether only this machine can reach the host. Any name other than localhost counts as externally reachable. */
 export function isLoopbackHost(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host)
 }

@@ -1,4 +1,5 @@
-// Reviews alerts on the leader: the job proposes candidates and the ledger decides. It scans in batches with pauses, as
+// Keeps alerts up to date, on the leader. Each review finds networks and allocations whose alerts may need to change
+// and submits their ids; the state machine then raises or resolves the alerts. The job scans in batches with pauses, as
 // there may be a million rows. A new leader starts over.
 import type { GatewayView } from '../gateway/index.js'
 import { type Command, ENDS_SOON_MS, REVIEW_SUBJECTS_MAX } from '../ledger/index.js'
@@ -17,7 +18,7 @@ export const alertJobDefaults = { pollMs: 1_000 } as const
 
 export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
   readonly gateway: Pick<GatewayView, 'submit'>
-  /** Do not cache: installing a snapshot may replace this object. */
+  /** Queries on the state. Do not cache: installing a snapshot may replace this object. */
   readonly reads: AlertReads & {
     /** Counts only open alerts if `filter.open` is set, otherwise all alerts. */
     alertCount(filter: { readonly open: boolean }): number
@@ -44,6 +45,7 @@ type Schedule = {
   reviewAtMs: number
   fullScanAtMs: number
   deleteAtMs: number
+  /** Leases that expire up to this cluster time have been checked; null before the first review. */
   expiriesCheckedToMs: number | null
 }
 
@@ -96,7 +98,10 @@ export class AlertJob {
     if (isFullScan) schedule.fullScanAtMs = startMs + FULL_SCAN_EVERY_MS
   }
 
-  /** Every review also deletes old alerts. This sends an empty one daily, in case there is nothing to review. */
+  /**
+   * Every review command also deletes old alerts. This submits an empty review daily, in case there is nothing to
+   * review.
+   */
   async #deleteOldAlerts(): Promise<void> {
     const { gateway, reads, clock } = this.#dependencies
     const schedule = this.#schedule
@@ -122,13 +127,13 @@ function reviewCommand(
   subjects: readonly AlertSubject[],
   forgetBeforeMs: number,
 ): Command<'alerts.review'> {
-  const idsOf = (wanted: AlertSubject['kind']) => [
+  const idsOfKind = (wanted: AlertSubject['kind']) => [
     ...new Set(subjects.filter(({ kind }) => kind === wanted).map(({ id }) => id)),
   ]
   return {
     type: 'alerts.review',
-    networkIds: idsOf('network'),
-    allocationIds: idsOf('allocation'),
+    networkIds: idsOfKind('network'),
+    allocationIds: idsOfKind('allocation'),
     forgetBeforeMs,
   }
 }

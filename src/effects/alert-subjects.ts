@@ -1,5 +1,5 @@
-// Finds networks and allocations whose alerts are out of date. Only these are proposed, so a quiet cluster writes
-// nothing to its log.
+// Finds networks and allocations whose alerts are out of date. Only these "subjects" are submitted for review, so a
+// quiet cluster writes nothing to its Raft log. A claim is an allocation that occupies addresses.
 import {
   type Alert,
   type AlertCondition,
@@ -26,17 +26,20 @@ export type AlertReads = {
   utilization(networkId: number): number
   allocation(id: number): Allocation | null
   openAlertPage(page: Page): readonly Alert[]
+  /** Leases that expire by `untilMs`, in (expiresMs, id) order, starting after the cursor `after`. */
   endingPage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
   ): readonly Allocation[]
+  /** Allocations that have had more than one MAC address. */
   conflictPage(page: Page): readonly Allocation[]
+  /** When that log entry was written; null if its history was pruned. */
   revisionTimeMs(revision: number): number | null
 }
 
 export type ReviewWindow = {
-  /** Time stamp that the next entry would get. */
+  /** The cluster's current time, ms since 1970. */
   readonly nowMs: number
   /** The last review covered leases expiring up to this time; null to check all of them. */
   readonly expiriesCheckedToMs: number | null
@@ -141,7 +144,8 @@ function* expiringClaims(
 }
 
 /**
- * Detects short leases that keep being renewed: after a week, an hourly lease looks like a long one about to expire.
+ * Detects short leases that keep being renewed, which need no alert: after a week of renewals, an hourly lease would
+ * look like a long one about to expire.
  * The last write counts as the last renewal, so leases edited in their final week are skipped too.
  */
 function isShortRenewal(reads: AlertReads, { expiresMs, revision }: Allocation): boolean {

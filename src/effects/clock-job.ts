@@ -1,12 +1,12 @@
-// Maintains cluster time on the leader. It records whole-cluster downtime, steps the time to the voters' clocks when
-// they stay far from it, and shifts all pending expiry times to match.
+// Maintains cluster time on the leader. The job records whole-cluster downtime. If the voters' wall clocks stay far
+// from cluster time, it makes the time jump ("step") to them, and shifts all pending expiry times to match.
 import type { GatewayView } from '../gateway/index.js'
 import { type ClusterTime, type Command, DOWNTIME_GRACE_MS, graceEndMs } from '../ledger/index.js'
 import { deferred, roughDuration } from '../lib/index.js'
 import { attempt, submitStep } from './step.js'
 
 export type ClockJobOptions = {
-  /** Smaller differences are corrected without this job. */
+  /** Clock differences up to this size are corrected without this job, ms. */
   readonly stepMs: number
   /** Polling interval, ms. */
   readonly everyMs: number
@@ -18,14 +18,18 @@ export const clockJobDefaults = { everyMs: 1_000, steadyMs: 60_000 } as const
 
 /** The difference counts as stable while it varies by no more than this. */
 const TOLERANCE_MS = 30_000
+/** How long history is not pruned by age after expiry times were shifted. */
 const AGE_PRUNING_PAUSE_MS = 7 * 86_400_000
 /** Expiry times shifted per command, to keep each apply short. */
 const BATCH_ROWS_MAX = 250
 
-/** What the leader knows about time (src/raft/ledger-clock.ts). */
+/** The leader's comparison of cluster time with the wall clocks. */
 type ClockReading = {
+  /** The voters' clocks minus cluster time; null while unknown. */
   readonly differenceMs: number | null
+  /** How long the whole cluster was down before this node became leader; 0 if it was not. */
   readonly standstillMs: number
+  /** This node became leader after a restart, without hearing from another leader. */
   readonly isStart: boolean
 }
 
@@ -40,6 +44,7 @@ export type ClockJobDependencies = {
   readonly time: () => ClusterTime | null
   /** The cluster's time, ms since 1970. */
   readonly timeMs: () => number
+  /** True after a restore, until `ipam effects on`. Nothing expires meanwhile. */
   readonly effectsOff: () => boolean
   /** How many leases, holds and reservations have expired by that time. */
   readonly expiredCountAt: (timeMs: number) => number
@@ -56,7 +61,9 @@ type TermState = {
   readonly sinceMs: number
   hasRecordedDowntime: boolean
   hasComparedClocks: boolean
+  /** Whether we have logged that a member's version is too old for `clock.set`. */
   hasLoggedVersionGate: boolean
+  /** The clock difference being watched, and since when it has been stable. */
   observed: { readonly differenceMs: number; readonly sinceMs: number } | null
   /** How many expiry times were shifted since the last `clock.set`, and by how much. */
   shifted: { count: number; readonly byMs: number } | null
@@ -99,7 +106,7 @@ export class ClockJob {
     const termState = this.#currentTermState()
     if (termState === null || termState.hasRecordedDowntime || (reading()?.standstillMs ?? 0) === 0)
       return false
-    // If a member is too old for `clock.set`, the leader enforces the waiting period locally.
+    // If a member's version is too old for `clock.set`, the leader enforces the grace period after downtime locally.
     return clock.monotonicMs() - termState.sinceMs < DOWNTIME_GRACE_MS
   }
 
@@ -138,6 +145,7 @@ export class ClockJob {
     const termState = this.#currentTermState()
     const [clockReading, clusterTime] = [reading(), time()]
     if (termState === null || clockReading === null || clusterTime === null) return
+    // A non-zero `movingMs` means that a shift of expiry times is unfinished.
     if (clusterTime.movingMs !== 0) await this.#shiftExpiries(termState)
     else if (clockReading.standstillMs > 0 && !termState.hasRecordedDowntime)
       await this.#recordDowntime(termState, clusterTime, clockReading.standstillMs)

@@ -3,7 +3,7 @@
 import type { Command, IdentityView } from '../ledger/index.js'
 
 const USERNAME = 'admin'
-/** Never receives mail. */
+/** A placeholder; no mail is ever sent to it. */
 const EMAIL = 'admin@localhost'
 
 export type FirstAdminDependencies = {

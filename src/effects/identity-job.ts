@@ -1,5 +1,6 @@
-// On the leader: creates and rotates token signing keys, creates the first admin, and deletes expired records. It also
-// runs with effects off, because someone must be able to sign in to turn them on.
+// On the leader: creates and rotates token signing keys, creates the first admin, and deletes expired records. Unlike
+// other jobs it also runs while background effects are off after a restore, because someone must be able to sign in to
+// turn them on.
 import type { GatewayView } from '../gateway/index.js'
 import type { Command, IdentityView, Outcome, SigningKey } from '../ledger/index.js'
 import { type FirstAdminDependencies, FirstAdminMaker } from './first-admin-maker.js'
@@ -31,10 +32,10 @@ export type IdentityJobDependencies = Omit<FirstAdminDependencies, 'submit'> & {
   }
   /** null before the cluster's first command. */
   readonly state: () => IdentityView | null
-  /** Time stamp that the next entry would get. */
+  /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
   readonly keys: {
-    /** Encrypted if there is a secret. */
+    /** Generates a signing key, encrypted if the cluster has a secret. */
     make(): Pick<SigningKey, 'id' | 'secret'>
     /** Whether this node's secret can decrypt the key. */
     canOpen(key: SigningKey): boolean
@@ -76,9 +77,9 @@ export class IdentityJob {
       { isDue: state => this.#isKeyMissing(state), run: state => this.#rotate(state) },
       { isDue: state => state.userCount === 0, run: () => this.#firstAdmin.create() },
       { isDue: state => state.hasOver(this.#cutoffs()), run: () => this.#deleteExpired() },
-      // Runs after the tasks above, because it is blocked while any member is too old for encrypted keys.
+      // Runs after the tasks above, because it is blocked while any member's version lacks encrypted keys.
       { isDue: state => this.#isRotationDue(state), run: state => this.#rotate(state) },
-      { isDue: () => dependencies.secretToSeal() !== null, run: () => this.#seal() },
+      { isDue: () => dependencies.secretToSeal() !== null, run: () => this.#reencryptSecrets() },
     ]
     this.#unsubscribe = dependencies.raft.onStatus(() => {
       if (dependencies.raft.isLeader()) void this.#poll()
@@ -163,7 +164,7 @@ export class IdentityJob {
     if (newest !== undefined && !keys.canOpen(newest)) log.warn({ keyId: key.id }, LOST_KEY_WARNING)
   }
 
-  async #seal(): Promise<void> {
+  async #reencryptSecrets(): Promise<void> {
     const { gateway, secretToSeal } = this.#dependencies
     for (let next = secretToSeal(); next !== null; next = secretToSeal())
       await submitStep(gateway, next)

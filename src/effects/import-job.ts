@@ -1,5 +1,5 @@
-// Advances imports on the leader, a few steps per command. Progress is replicated, so a new leader resumes at the same
-// step.
+// Advances imports on the leader, a few steps per command. An import is split into parts, each a list of steps.
+// Progress is replicated, so a new leader resumes at the same step.
 import type { GatewayView } from '../gateway/index.js'
 import type { Import } from '../ledger/index.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
@@ -26,7 +26,7 @@ const IMPORTS_MAX = 8
  * writes, since other writers would queue behind all of them.
  */
 const DEPTH_MAX = 4
-/** How much the pipeline deepens per round without other writers. One quiet round is weak evidence. */
+/** Added to the pipeline depth after each round without other writers. A fraction, as one quiet round proves little. */
 const DEPTH_GROWTH = 0.25
 
 export class ImportJob {
@@ -53,8 +53,9 @@ export class ImportJob {
     }
   }
 
-  /** Commands apply in order. If a part needs a second command, those pipelined after it are no-ops. */
+  /** Commands apply in order. If a part needs a second command, the commands pipelined after it are no-ops. */
   async #advance({ uid, state, part, step }: Import): Promise<void> {
+    // An undo goes through the parts backwards.
     const direction = state === 'applying' ? 1 : -1
     const positions = Array.from({ length: Math.floor(this.#pipelineDepth) }, (_, ahead) => ({
       part: part + ahead * direction,
@@ -68,6 +69,7 @@ export class ImportJob {
         ),
     )
     const revision = outcomes.at(-1)?.revision ?? 0
+    // The revision is the log index, so any other write would have raised it further.
     const wasOnlyWriter = revision - this.#lastRevision === outcomes.length
     this.#pipelineDepth = wasOnlyWriter
       ? Math.min(DEPTH_MAX, this.#pipelineDepth + DEPTH_GROWTH)

@@ -1,5 +1,5 @@
-// Holds back a new leader's external deliveries until its predecessor has had time to record what it sent, and those
-// records are applied locally.
+// Holds back a new leader's external deliveries (mail, webhooks) until its predecessor has had time to record what it
+// sent, and those records are applied locally.
 import type { GatewayView } from '../gateway/index.js'
 import { STEP_TIMEOUT_MS } from './step.js'
 
@@ -15,7 +15,7 @@ export class LeaderGracePeriod {
   readonly #dependencies: LeaderGracePeriodDependencies
   #leadership: { readonly term: number; readonly sinceMs: number; hasRead: boolean } | null = null
 
-  /** @param settleMs how long a new leader waits for the one before it */
+  /** @param settleMs how long a new leader waits for its predecessor */
   constructor(settleMs: number, dependencies: LeaderGracePeriodDependencies) {
     this.#settleMs = settleMs
     this.#dependencies = dependencies

@@ -1,6 +1,6 @@
-// Expires leases and holds, cleans up deleted pools, advances tag jobs, prunes history and idempotency keys, and
-// deletes old personal data. Each job reads a row or two first, to avoid proposing no-ops. If two leaders run the same
-// job, the second finds nothing to do.
+// Expires leases and holds, cleans up deleted pools, advances bulk tagging jobs, prunes history and idempotency keys,
+// and deletes old per-user ("personal") data. Each job reads a row or two first, to avoid proposing no-ops. If two
+// leaders run the same job, the second finds nothing to do.
 import type { GatewayView } from '../gateway/index.js'
 import {
   type Command,
@@ -36,7 +36,7 @@ export const leaderJobsDefaults = {
 } as const
 
 const DAY_MS = 86_400_000
-/** Retention periods. For shares and jobs they start when the share or job ends. */
+/** Retention periods of per-user data. For share links and tag jobs they start on expiry or completion. */
 const RETENTION_MS = {
   notifications: 90 * DAY_MS,
   shares: 30 * DAY_MS,
@@ -59,12 +59,13 @@ export type LeaderJobsDependencies = {
   readonly hasPendingDeletions: () => boolean
   /** Tag jobs that are not completed, in id order. */
   readonly openJobs: (limit: number) => readonly TagJob[]
-  /** Whether `personal.tidy` would delete anything. */
+  /** Whether the `personal.tidy` command would delete anything. */
   readonly hasDataToTidy: (cutoffs: TidyCutoffs) => boolean
-  /** Finds ended allocations that history no longer mentions. */
+  /** Finds released or expired allocations whose history has been pruned, so that they can be deleted too. */
   readonly past: {
     /** Whether every member runs a version that can delete them. */
     readonly canDelete: () => boolean
+    /** The oldest revision that history still contains. */
     readonly oldestRevision: () => number
     readonly search: (range: PastRange, limit: number) => PastSearch
     /** Lets other work run. */
@@ -72,9 +73,9 @@ export type LeaderJobsDependencies = {
   }
   /** How much history and how many idempotency keys this node currently stores. */
   readonly kept: () => { readonly changes: Kept; readonly idempotency: Kept }
-  /** Defaults to true. False for a while after the time was stepped, so that history is not pruned by age. */
+  /** Defaults to true. False for a while after cluster time jumped, so that history is not pruned by age. */
   readonly mayForgetByAge?: () => boolean
-  /** The time used for expiry: cluster time minus any downtime that has not been counted yet. */
+  /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
   readonly entryTimeMs: () => number
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }
@@ -82,7 +83,7 @@ export type LeaderJobsDependencies = {
 
 /** How often all ended allocations are checked, instead of the new ones only. */
 const FULL_SCAN_EVERY_MS = 3_600_000
-/** Rows checked per turn, a microsecond or two each. */
+/** Rows checked between pauses, a microsecond or two each. */
 const SCAN_ROWS_MAX = 1_000
 
 type TidyCutoffs = Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>
@@ -152,7 +153,7 @@ export class LeaderJobs {
     }
   }
 
-  /** Runs even with effects off: a user deleted the pool, and its numbers would otherwise stay allocated. */
+  /** Ignores `effectsOff`: a user deleted the pool, and its numbers would otherwise stay allocated. */
   async #sweepDeletedPools(): Promise<void> {
     if (!this.#dependencies.hasPendingDeletions()) return
     await this.#submitUntilDone({ type: 'sweep', rowsMax: BATCH_ROWS_MAX })
@@ -160,7 +161,7 @@ export class LeaderJobs {
 
   async #prune(table: 'changes' | 'idempotency', retention: Retention): Promise<void> {
     const { effectsOff, kept, entryTimeMs } = this.#dependencies
-    // Idempotency keys are only for recent retries, so they are pruned in any case.
+    // Idempotency keys are only for recent retries, so they are pruned even with `effectsOff`.
     if (table === 'changes' && effectsOff()) return
     const byAge = table === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
     const nowMs = byAge ? entryTimeMs() : 0
@@ -173,26 +174,27 @@ export class LeaderJobs {
     await this.#submitUntilDone({ ...PRUNE_NOTHING, ...limits })
   }
 
-  /** Deletes ended allocations together with their history. */
+  /** Deletes released or expired allocations once their history has been pruned. */
   async #deletePastAllocations(): Promise<void> {
     const { effectsOff, past, entryTimeMs } = this.#dependencies
     const beforeRevision = past.oldestRevision()
     if (effectsOff() || !past.canDelete() || beforeRevision <= this.#pastScan.revision) return
     const nowMs = entryTimeMs()
-    // Pools that reuse the least recently used block retain some rows, so rescan everything now and then.
+    // Pools that reuse the least recently released block still need some of these rows. The scan skips them, so it
+    // starts over now and then.
     if (nowMs - this.#pastScan.fullScanMs > FULL_SCAN_EVERY_MS)
       this.#pastScan = { revision: 0, fullScanMs: nowMs }
     let range = { fromRevision: this.#pastScan.revision, fromId: 0, beforeRevision }
     for (let isDone = false; !isDone && this.#isActive(); ) {
-      const found = past.search(range, SCAN_ROWS_MAX)
-      range = found.range
-      if (found.state === 'under-way') await past.pause()
+      const scan = past.search(range, SCAN_ROWS_MAX)
+      range = scan.range
+      if (scan.state === 'under-way') await past.pause()
       else {
         const { result } = await submitStep(this.#dependencies.gateway, {
           ...PRUNE_NOTHING,
           past: range,
         })
-        isDone = found.state === 'end' && !(result.type === 'slice' && result.more)
+        isDone = scan.state === 'end' && !(result.type === 'slice' && result.more)
       }
     }
     if (this.#isActive()) this.#pastScan = { ...this.#pastScan, revision: beforeRevision }
@@ -229,6 +231,7 @@ export class LeaderJobs {
     return this.#dependencies.isLeader() && !this.#closed
   }
 
+  /** Repeats a command that handles one batch of rows (a `slice` result) until no rows are left. */
   async #submitUntilDone(command: Command): Promise<void> {
     const { gateway } = this.#dependencies
     let more = true

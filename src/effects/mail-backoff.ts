@@ -19,7 +19,7 @@ export class MailBackoff {
   readonly #random: () => number
   #serverBackoff = noBackoff
   #refusedInARow = 0
-  /** Keyed by alert id and mail number. */
+  /** Backoff of each refused mail, keyed by alert id and mail number. */
   readonly #refused = new Map<string, Backoff>()
 
   /** @param random uniform in [0, 1) */
@@ -46,9 +46,9 @@ export class MailBackoff {
    */
   choose(waiting: readonly Alert[], nowMs: number): Alert | null {
     if (nowMs < this.#serverBackoff.untilMs) return null
-    const neverRefused = waiting.find(alert => !this.#refused.has(keyOf(alert)))
+    const neverRefused = waiting.find(alert => !this.#refused.has(mailKey(alert)))
     if (neverRefused !== undefined) return neverRefused
-    const untilMs = (alert: Alert) => this.#refused.get(keyOf(alert))?.untilMs ?? 0
+    const untilMs = (alert: Alert) => this.#refused.get(mailKey(alert))?.untilMs ?? 0
     const [next] = waiting
       .filter(alert => untilMs(alert) <= nowMs)
       .sort((left, right) => untilMs(left) - untilMs(right))
@@ -58,7 +58,7 @@ export class MailBackoff {
   accepted(alert: Alert): void {
     this.#serverBackoff = noBackoff
     this.#refusedInARow = 0
-    this.#refused.delete(keyOf(alert))
+    this.#refused.delete(mailKey(alert))
   }
 
   serverFailed(nowMs: number): void {
@@ -70,7 +70,7 @@ export class MailBackoff {
    * @returns whether this was the mail's first refusal
    */
   refused(alert: Alert, nowMs: number): boolean {
-    const key = keyOf(alert)
+    const key = mailKey(alert)
     const previous = this.#refused.get(key)
     this.#refused.delete(key)
     this.#refused.set(key, this.#nextBackoff(previous ?? noBackoff, REFUSED_WAIT_MS, nowMs))
@@ -91,7 +91,7 @@ export class MailBackoff {
   }
 }
 
-/** Includes the mail number, because each rise in severity triggers a new mail. */
-function keyOf({ id, mails }: Alert): string {
+/** Includes the mail number (`mails`), because each rise in severity triggers a new mail. */
+function mailKey({ id, mails }: Alert): string {
   return `${id}-${mails}`
 }

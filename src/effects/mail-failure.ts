@@ -20,7 +20,7 @@ const MESSAGE_ERROR_CODES: readonly string[] = ['EENVELOPE', 'EMESSAGE']
 /** Errors about the login; the server's text may repeat the password. */
 const LOGIN_ERROR_CODES: readonly string[] = ['EAUTH', 'ENOAUTH']
 
-/** Classifies a nodemailer error. 4yz replies are transient and 5yz replies permanent (RFC 5321, 4.2.1). */
+/** Classifies a nodemailer error. 4xx replies are transient and 5xx replies permanent (RFC 5321, 4.2.1). */
 export function failureOf(error: unknown): MailFailure {
   const {
     code: rawCode,
@@ -31,7 +31,7 @@ export function failureOf(error: unknown): MailFailure {
   const responseCode = typeof rawResponseCode === 'number' ? rawResponseCode : null
   const isTransient = responseCode !== null && responseCode < 500
   const kind = MESSAGE_ERROR_CODES.includes(code) && !isTransient ? 'refused' : 'server'
-  return { kind, code, responseCode, reason: reasonOf(code, message) }
+  return { kind, code, responseCode, reason: loggableReason(code, message) }
 }
 
 type SmtpError = {
@@ -40,7 +40,7 @@ type SmtpError = {
   readonly message: string
 }
 
-function reasonOf(code: string, message: string): string {
+function loggableReason(code: string, message: string): string {
   if (LOGIN_ERROR_CODES.includes(code)) return 'the server refused the user name or the password'
   return message.slice(0, REASON_CHARACTERS_MAX)
 }

@@ -1,5 +1,6 @@
-// Sends alert mails on the leader, oldest first and one at a time, retrying until the server accepts each and that is
-// recorded in the log. If the leader dies in between, the next one resends the mail with the same Message-ID.
+// Sends alert mails on the leader, oldest first and one at a time, retrying until the server accepts each. The delivery
+// is then recorded in the Raft log. If the leader dies in between, the next leader resends the mail with the same
+// Message-ID.
 import type { GatewayView } from '../gateway/index.js'
 import type { Alert, Settings } from '../ledger/index.js'
 import { LeaderGracePeriod } from './leader-grace-period.js'
@@ -14,7 +15,7 @@ import { stepContext } from './step.js'
 export type MailJobOptions = {
   /** Polling interval, ms. */
   readonly everyMs: number
-  /** How long a new leader waits for the one before it to record what it has just sent, ms. */
+  /** How long a new leader waits for its predecessor to record what it has just sent, ms. */
   readonly settleMs: number
   /** How long a stopping node waits for the current mail, ms. */
   readonly stopMs: number
@@ -38,7 +39,7 @@ export type MailJobDependencies = {
   /** Reads from local state; null if the alert was deleted. */
   readonly alert: (id: number) => Alert | null
   readonly openMailer: (server: MailServer) => Mailer
-  /** Time stamp that the next entry would get. */
+  /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
   readonly clock: {
     monotonicMs(): number
@@ -53,7 +54,7 @@ export type MailJobDependencies = {
   readonly metrics: { sent(): void; failed(): void }
 }
 
-/** A mail that the server has accepted. */
+/** A mail that the server has accepted: the alert's id, and which of that alert's mails it was. */
 type SentMail = { readonly id: number; readonly number: number }
 
 const UNUSABLE_PASSWORD =
@@ -95,16 +96,16 @@ export class MailJob {
   }
 
   async #sendPending(): Promise<void> {
-    await this.#record()
+    await this.#recordSentMail()
     if (!(await this.#gracePeriod.hasElapsed())) return
-    for (let next = this.#next(); next !== null; next = this.#next()) {
+    for (let next = this.#nextMail(); next !== null; next = this.#nextMail()) {
       await this.#send(next.alert, next.route)
-      await this.#record()
+      await this.#recordSentMail()
     }
   }
 
   /** The mail to send now; null when there is none. */
-  #next(): { readonly alert: Alert; readonly route: MailRoute } | null {
+  #nextMail(): { readonly alert: Alert; readonly route: MailRoute } | null {
     const { effectsOff, settings, openPassword, alertsToMail, clock, log } = this.#dependencies
     if (this.#rounds.isClosed || effectsOff() || this.#gracePeriod.term === null) return null
     const route = routeOf(settings(), openPassword)
@@ -190,14 +191,14 @@ export class MailJob {
    * Records an accepted mail. Any node may do this, so it works after losing leadership.
    * @throws GatewayError
    */
-  async #record(): Promise<void> {
+  async #recordSentMail(): Promise<void> {
     const { gateway, alert } = this.#dependencies
     if (this.#unrecorded === null) return
     const { id, number } = this.#unrecorded
     const stored = alert(id)
     if (stored !== null && stored.mailed < number)
       await gateway.submit({ type: 'alert.mailed', id, number }, stepContext)
-    // A refusal only means that the alert was deleted.
+    // The outcome is ignored: the command is refused only if the alert was deleted.
     this.#unrecorded = null
   }
 }

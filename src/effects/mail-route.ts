@@ -4,7 +4,7 @@ import type { MailSettings } from './mail-text.js'
 import type { MailServer } from './mail-transport.js'
 
 export type MailRoute = {
-  /** Changes with any of the settings. */
+  /** A fingerprint that changes whenever any of the mail settings does. */
   readonly key: string
   readonly server: MailServer
   readonly settings: MailSettings

@@ -14,17 +14,18 @@ export type Mail = {
   readonly headers: Readonly<Record<string, string>>
 }
 
-/** Settings with which mail can be sent. */
+/** The sender and recipient, once a recipient is configured. */
 export type MailSettings = Pick<Settings, 'smtpFrom'> & { readonly alertEmail: string }
 
 export type MailContext = {
   readonly settings: MailSettings
   readonly clusterUuid: string
   readonly locale: MailLocale
-  /** Time stamp that the next entry would get: this node's own clock may be hours off. */
+  /** The cluster's current time, as this node's own clock may be hours off. */
   readonly nowMs: number
 }
 
+/** In `sentences`, an alert's `figure` is hundredths of a percent, an expiry time or a count of MACs, by kind. */
 type Translation = {
   readonly severities: Readonly<Record<AlertSeverity, string>>
   readonly kinds: Readonly<Record<AlertKind, string>>
@@ -89,7 +90,7 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
     messageId: `<alert-${id}-${mails}.${clusterUuid}@ipam>`,
     dateMs: nowMs,
     subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}`,
-    text: textOf(alert, clusterUuid, translations[locale]),
+    text: bodyText(alert, clusterUuid, translations[locale]),
     headers: {
       'X-IPAM-Alert': `${id}; kind=${kind}; severity=${severity}; mail=${mails}`,
       // Keeps out-of-office replies away (RFC 3834).
@@ -99,9 +100,9 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
 }
 
 export const senderOf = ({ smtpFrom, alertEmail }: MailSettings): string =>
-  smtpFrom ?? `ipam@${hostOf(alertEmail)}`
+  smtpFrom ?? `ipam@${domainOf(alertEmail)}`
 
-function textOf(alert: Alert, clusterUuid: string, translation: Translation): string {
+function bodyText(alert: Alert, clusterUuid: string, translation: Translation): string {
   const { labels, severities, kinds, sentences, resolvedNote, closing } = translation
   const { kind, severity, subject, raisedMs, resolvedMs } = alert
   const rows = [
@@ -123,7 +124,7 @@ function textOf(alert: Alert, clusterUuid: string, translation: Translation): st
   ].join('\n')
 }
 
-function hostOf(address: string): string {
+function domainOf(address: string): string {
   return address.slice(address.lastIndexOf('@') + 1)
 }
 

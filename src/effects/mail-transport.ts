@@ -13,7 +13,7 @@ export type MailServer = {
 export interface Mailer {
   /**
    * Resolves when the server has accepted the mail.
-   * @throws nodemailer's errors; see `failureOf`
+   * @throws nodemailer's errors; `failureOf` in mail-failure.ts classifies them
    */
   send(mail: Mail, signal: AbortSignal): Promise<void>
   close(): void
@@ -35,7 +35,7 @@ export type PasswordPolicy = {
   readonly onPlaintextLogin: () => void
 }
 
-/** Connects with the first mail, and keeps the connection between mails. */
+/** Connects when the first mail is sent, and keeps the connection between mails. */
 export function openMailer(
   server: MailServer,
   { needsTls, onPlaintextLogin }: PasswordPolicy,
@@ -46,7 +46,9 @@ export function openMailer(
   const send = async (mail: Mail, signal: AbortSignal): Promise<void> => {
     transport ??= openTransport(server, requireTls)
     const transporter = await transport
-    await withDeadline(signal, deadline => transporter.sendMail(messageOf(mail, deadline)))
+    await withDeadline(signal, deadline =>
+      transporter.sendMail(toNodemailerMessage(mail, deadline)),
+    )
   }
   return {
     async send(mail, signal) {
@@ -75,9 +77,12 @@ function isTlsFailure(error: unknown): boolean {
   return code === 'ETLS' || (code === 'ESOCKET' && syscall === undefined)
 }
 
-function messageOf({ dateMs, from, to, ...rest }: Mail, signal: AbortSignal): SendMailOptions {
+function toNodemailerMessage(
+  { dateMs, from, to, ...otherFields }: Mail,
+  signal: AbortSignal,
+): SendMailOptions {
   return {
-    ...rest,
+    ...otherFields,
     // Objects, so that an address is not parsed as a list.
     from: { name: '', address: from },
     to: { name: '', address: to },
@@ -120,7 +125,7 @@ async function openTransport(
     pool: true,
     maxConnections: 1,
     idleTimeout: IDLE_MS,
-    // The job does its own retries, since it knows what was recorded.
+    // The caller does its own retries, since it knows which mails were already delivered.
     maxRequeues: 0,
     ...(user === null ? {} : { auth: { user, pass: password ?? '' } }),
     // Without a password, opportunistic TLS with any certificate still stops passive eavesdropping (RFC 7435). With a

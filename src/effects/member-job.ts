@@ -1,4 +1,5 @@
-// Reconciles the Raft configuration with the address book, one step at a time, on the leader.
+// Reconciles the Raft configuration with the address book (the replicated list of desired members), one step at a time,
+// on the leader.
 import { describeRisk, type GatewayView } from '../gateway/index.js'
 import type { Member, MemberCommand, Origin } from '../ledger/index.js'
 import {
@@ -75,7 +76,7 @@ export class MemberJob {
   readonly #caughtUpSince = new Map<number, number>()
   #transfersTried = 0
   /** The reason last logged for a blocked removal. */
-  #lastLoggedHold = ''
+  #lastLoggedBlock = ''
   #cancel: () => void
   #closed = false
 
@@ -151,7 +152,7 @@ export class MemberJob {
 
   async #execute(step: MemberStep): Promise<void> {
     const { raft, clock, log } = this.#dependencies
-    if (step.type !== 'hold') this.#lastLoggedHold = ''
+    if (step.type !== 'hold') this.#lastLoggedBlock = ''
     switch (step.type) {
       case 'update':
         return this.#submit({ type: 'member.update', nodeId: step.nodeId, set: step.set })
@@ -163,7 +164,7 @@ export class MemberJob {
         return raft.changeMembership(change, clock.monotonicMs() + STEP_TIMEOUT_MS)
       }
       case 'hold':
-        return this.#logHold(step.nodeId, describeRisk(step.risk))
+        return this.#logBlockedRemoval(step.nodeId, describeRisk(step.risk))
       case 'transfer': {
         const [target] = step.to.slice(this.#transfersTried % step.to.length)
         this.#transfersTried += 1
@@ -175,10 +176,10 @@ export class MemberJob {
     }
   }
 
-  #logHold(nodeId: number, reason: string): void {
+  #logBlockedRemoval(nodeId: number, reason: string): void {
     const key = `${nodeId}: ${reason}`
-    if (key === this.#lastLoggedHold) return
-    this.#lastLoggedHold = key
+    if (key === this.#lastLoggedBlock) return
+    this.#lastLoggedBlock = key
     this.#dependencies.log.warn(
       { nodeId, reason },
       'removing a node is on hold; the removal can be cancelled',

@@ -6,10 +6,13 @@ import type { Member } from '../ledger/index.js'
 /** A connected node, as it describes itself. */
 export type ConnectedNode = {
   readonly nodeId: number
+  /** Identifies the node's data directory. */
   readonly dataUuid: string
   readonly raftAddress: string
   readonly apiAddress: string
-  /** True if the addresses come from its own `nodes` list, false if they are just its listen addresses. */
+  /**
+   * True if the addresses come from the `nodes` list in its configuration, false if they are just its listen addresses.
+   */
   readonly named: boolean
 }
 
@@ -40,6 +43,7 @@ export type MemberStep =
       readonly nodeId: number
       readonly set: { raftAddress?: string; apiAddress?: string; dataUuid?: string }
     }
+  /** Drops a node that has left the Raft configuration from the address book. */
   | { readonly type: 'forget'; readonly nodeId: number }
   | { readonly type: 'change'; readonly changes: readonly MemberChange[] }
   | { readonly type: 'transfer'; readonly to: readonly number[] }
@@ -86,7 +90,7 @@ function changedAddress(
   return isTaken ? {} : { [field]: address }
 }
 
-/** An address like 0.0.0.0 is of no use to others. */
+/** Whether the host is 0.0.0.0, [::], * or empty, which other nodes cannot connect to. */
 function isWildcard(address: string): boolean {
   return /^(0\.0\.0\.0|\[::\]|\*)?:/.test(address)
 }

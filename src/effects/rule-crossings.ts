@@ -1,5 +1,6 @@
-// Finds notification rules whose threshold was crossed in either direction. It uses the same functions as the ledger,
-// so an idle cluster writes nothing to its log.
+// Finds notification rules whose threshold was crossed in either direction. A rule watches the utilization of regions
+// (10.X.Y.0/24 networks) or countries (ranges of X). The test is the same one that the state machine applies, so an
+// idle cluster writes nothing to its log.
 import {
   type Country,
   type Crossing,
@@ -17,12 +18,14 @@ export type RuleReads = {
       readonly afterId: number
       readonly limit: number
     }): readonly NotificationRule[]
+    /** The resources for which the rule has already fired. */
     crossingsOf(ruleId: number): readonly Crossing[]
   }
   readonly regions: {
     countries(): readonly Country[]
     regions(): Iterable<Network>
     regionFigures(networkId: number): { readonly allocated: number } | null
+    /** The number of regions and of allocated addresses, each indexed by X. */
     regionTotals(): { readonly regions: readonly number[]; readonly allocated: readonly number[] }
   }
 }
@@ -84,15 +87,15 @@ function* scan(
 ): Generator<Crossing | null, void> {
   const ofKind = watchedRules.filter(({ rule }) => appliesToKind(rule, kind))
   for (const { id, utilization } of usages) {
-    let found = false
+    let hasYielded = false
     for (const { rule, notified } of ofKind) {
       if (!watches(rule, kind, id)) continue
       const wasNotified = notified[kind].delete(id)
       if (isCrossed(rule, utilization) === wasNotified) continue
-      found = true
+      hasYielded = true
       yield crossingOf(rule, kind, id)
     }
-    if (!found) yield null
+    if (!hasYielded) yield null
   }
 }
 
@@ -107,7 +110,7 @@ function* countryUsages(
   for (const { id, xFirst, xLast } of regions.countries()) {
     const sum = (list: readonly number[]) =>
       list.slice(xFirst, xLast + 1).reduce((total, count) => total + count, 0)
-    yield { id, utilization: utilizationOf(sum(totals.allocated), sum(totals.regions)) }
+    yield { id, utilization: utilizationBasisPoints(sum(totals.allocated), sum(totals.regions)) }
   }
 }
 
@@ -122,7 +125,7 @@ function* regionUsages(
   const wantsAll = rules.some(({ resourceIds }) => resourceIds.length === 0)
   for (const id of wantsAll ? idsOf(regions.regions()) : listedIds) {
     const figures = regions.regionFigures(id)
-    if (figures !== null) yield { id, utilization: utilizationOf(figures.allocated, 1) }
+    if (figures !== null) yield { id, utilization: utilizationBasisPoints(figures.allocated, 1) }
   }
 }
 
@@ -130,8 +133,8 @@ function* idsOf(networks: Iterable<Network>): Generator<number, void> {
   for (const { id } of networks) yield id
 }
 
-/** In hundredths of a percent, rounded down as in the ledger. */
-function utilizationOf(allocated: number, regions: number): number {
+/** Utilization in hundredths of a percent, rounded down as in the state machine. */
+function utilizationBasisPoints(allocated: number, regions: number): number {
   return regions === 0
     ? 0
     : Math.floor((FULL_UTILIZATION * allocated) / (HOSTS_OF_REGION * regions))

@@ -1,5 +1,5 @@
-// Reviews notification rules on the leader: the job proposes candidates and the ledger decides. There may be tens of
-// thousands of regions.
+// Checks notification rules on the leader. The job submits the utilization thresholds that appear to be crossed, and
+// the state machine decides whom to notify. It works in batches, as rules may watch tens of thousands of networks.
 import type { GatewayView } from '../gateway/index.js'
 import { CROSSINGS_OF_REVIEW_MAX } from '../ledger/index.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
@@ -14,7 +14,7 @@ export type RuleJobOptions = {
 export type RuleJobDependencies = Required<LeaderWorkDependencies> & {
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly appliedIndex: () => number
-  /** Do not cache: installing a snapshot may replace this object. */
+  /** Queries on the state. Do not cache: installing a snapshot may replace this object. */
   readonly reads: RuleReads
   readonly hasUser: (id: number) => boolean
 }

@@ -4,7 +4,7 @@ import { Packr } from 'msgpackr'
 
 export type StateComparisonOptions = {
   readonly nodeId: number
-  /** Schema of the state file: hashes of different schemas cannot be compared. */
+  /** Schema version of the state database: hashes of different schemas cannot be compared. */
   readonly schema: number
   readonly everyMs: number
   /** Response timeout. Slower nodes are left out of the round. */
@@ -25,7 +25,7 @@ export type StateComparisonDependencies = {
     }
     sendApplication(to: number, frame: Uint8Array): void
   }
-  /** The state's hash at exactly this index, once applied; null when it was missed. */
+  /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
   readonly hashAt: (index: number) => Promise<string | null>
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: {
@@ -42,9 +42,9 @@ export type StateComparisonDependencies = {
 }
 
 const packr = new Packr({ useRecords: false })
-/** Frame types. The gateway uses the lower numbers, starting at 1. */
-const ASK = 10
-const ANSWER = 11
+/** Frame types. Lower numbers belong to the gateway module, which shares the peer links. */
+const HASH_REQUEST = 10
+const HASH_RESPONSE = 11
 const VERDICT = 12
 
 type Round = {
@@ -74,8 +74,9 @@ export class StateComparison {
     const frame = decode(bytes)
     if (frame === null) return false
     const [type, index, body] = frame
-    if (type === ASK) void this.#answer(from, index)
-    else if (type === ANSWER) this.#onAnswer(from, index, typeof body === 'string' ? body : null)
+    if (type === HASH_REQUEST) void this.#answer(from, index)
+    else if (type === HASH_RESPONSE)
+      this.#onAnswer(from, index, typeof body === 'string' ? body : null)
     else this.#onVerdict(from, index, Array.isArray(body) ? (body as unknown[]) : [])
     return true
   }
@@ -108,7 +109,7 @@ export class StateComparison {
     // Lost requests and responses are not retried; the next round covers them.
     const cancelTimeout = clock.after(Math.min(answerMs, everyMs), () => this.#finishRound())
     this.#round = { index, asked, voters, answers: new Map(), cancelTimeout }
-    const frame = packr.pack([ASK, index, null])
+    const frame = packr.pack([HASH_REQUEST, index, null])
     for (const nodeId of asked)
       if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, frame)
     void this.#answer(this.#options.nodeId, index)
@@ -125,7 +126,7 @@ export class StateComparison {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
     }
     if (to === nodeId) this.#onAnswer(nodeId, index, hash)
-    else raft.sendApplication(to, packr.pack([ANSWER, index, hash]))
+    else raft.sendApplication(to, packr.pack([HASH_RESPONSE, index, hash]))
   }
 
   #onAnswer(from: number, index: number, hash: string | null): void {
@@ -147,7 +148,7 @@ export class StateComparison {
     const nodes = [...groups.values()]
     if (nodes.flat().length < 2) return
     const { index } = round
-    const diverged = divergedFrom(groups, round.voters)
+    const diverged = divergedNodes(groups, round.voters)
     if (hasMismatch(groups)) this.#logMismatch(index, groups, diverged)
     const { raft } = this.#dependencies
     const verdict = packr.pack([VERDICT, index, diverged])
@@ -187,7 +188,7 @@ export class StateComparison {
 }
 
 /** Nodes whose state differs from that of a majority of the voters with the same schema. */
-function divergedFrom(
+function divergedNodes(
   groups: ReadonlyMap<string, readonly number[]>,
   voters: readonly number[],
 ): number[] {
@@ -212,7 +213,7 @@ function schemaOf(hash: string): string {
   return hash.slice(0, hash.indexOf(':'))
 }
 
-/** A clause for use inside a longer message. */
+/** Text to embed in a longer message. */
 export function divergedReason(index: number): string {
   return `the state of this node differs from that of the majority at entry ${index}`
 }
@@ -226,7 +227,7 @@ function decode(bytes: Uint8Array): readonly [type: number, index: number, body:
   }
   if (!Array.isArray(value) || value.length !== 3) return null
   const [type, index, body] = value as unknown[]
-  if (type !== ASK && type !== ANSWER && type !== VERDICT) return null
+  if (type !== HASH_REQUEST && type !== HASH_RESPONSE && type !== VERDICT) return null
   if (typeof index !== 'number' || !Number.isSafeInteger(index) || index < 0) return null
   return [type, index, body]
 }

@@ -1,4 +1,4 @@
-// Helpers for jobs to propose a command and to handle failures.
+// Helpers for the leader's background jobs: submitting one command (a step), and handling failures.
 import { GatewayError, type GatewayView, type SubmitContext } from '../gateway/index.js'
 import type { Command, Origin, Outcome } from '../ledger/index.js'
 
@@ -10,7 +10,7 @@ export const stepContext: SubmitContext = {
   timeoutMs: STEP_TIMEOUT_MS,
 }
 
-/** @throws GatewayError, or an Error for a refusal, which is a bug */
+/** @throws GatewayError, or an Error if the state machine refuses the command, which indicates a bug */
 export async function submitStep(
   gateway: Pick<GatewayView, 'submit'>,
   command: Command,
@@ -20,7 +20,7 @@ export async function submitStep(
   throw new Error(`${command.type} was refused: ${JSON.stringify(outcome.refusal)}`)
 }
 
-/** Runs `work`, leaving retries to the next check. Logs `warning` for any error except a GatewayError. */
+/** Runs `work`, leaving retries to the job's next round. Logs `warning` for any error except a GatewayError. */
 export async function attempt(
   work: () => Promise<unknown>,
   log: { warn(fields: object, message: string): void },

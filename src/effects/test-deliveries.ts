@@ -9,7 +9,7 @@ import { headersOf } from './webhooks/webhook-body.js'
 import type { WebhookTransport } from './webhooks/webhook-transport.js'
 
 export type TestDeliveriesDependencies = {
-  /** Decrypts a sealed value; null if it was sealed with another cluster secret. */
+  /** Both decrypt a stored value, and return null if it was encrypted with another cluster secret. */
   readonly openSecret: (sealed: string) => string | null
   readonly openPassword: (sealed: string) => string | null
   readonly openTransport: () => WebhookTransport
@@ -24,7 +24,7 @@ export type WebhookTestResult = {
   /** null if there was no response. */
   readonly statusCode: number | null
   readonly responseMs: number | null
-  /** The failure reason as a clause; null on success. */
+  /** A short failure reason; null on success. */
   readonly error: string | null
 }
 
@@ -66,7 +66,7 @@ export class TestDeliveries {
 
   /**
    * Mails the alert recipient.
-   * @returns the failure reason as a clause, or null if the server accepted the mail
+   * @returns a short failure reason, or null if the server accepted the mail
    */
   async mail(signal: AbortSignal): Promise<string | null> {
     const { settings, openPassword, openMailer, timeMs, uuid } = this.#dependencies

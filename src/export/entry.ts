@@ -29,7 +29,7 @@ export const fieldsOf = {
     'tags',
     'custom_fields',
   ],
-  /** Extra data for a network that is a region, in which hosts are placed by country. */
+  /** Extra data for a network that is a region: a 10.X.Y.0/24, where X identifies the country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
   address: ['vrf', 'network', 'address', ...allocationFields],
   range: [...range, ...allocationFields],
@@ -58,7 +58,7 @@ export type EntryField = (typeof fieldsOf)[EntryKind][number]
 export const entryKinds = Object.keys(fieldsOf) as readonly EntryKind[]
 
 type Value = string | number | readonly string[] | { readonly [name: string]: unknown }
-/** Unset fields are undefined. */
+/** `entry` is the kind of record. Unset fields are undefined. */
 export type Entry = { readonly entry: EntryKind } & {
   readonly [Field in EntryField]?: Value | undefined
 }

@@ -12,6 +12,7 @@ export type ExportContext = {
   readonly reverseZone: string | null
 }
 
+/** The file consists of `head`, then the output of each `write`, then `end`. */
 export type Writer = {
   readonly head: string
   write(entries: readonly Entry[]): string

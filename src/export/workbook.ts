@@ -6,7 +6,7 @@ import { type Cells, cellsOf, headerOf } from './formats/table.js'
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 export const WORKBOOK_ROWS_MAX = 100_000
 
-const ENTRY = new URL('./workbook-worker.js', import.meta.url)
+const WORKER_URL = new URL('./workbook-worker.js', import.meta.url)
 const sheetNames: { readonly [Kind in EntryKind]: string } = {
   vrf: 'VRFs',
   network: 'Networks',
@@ -38,13 +38,14 @@ export class Workbook {
   }
 
   async bytes(kinds: readonly EntryKind[], signal: AbortSignal): Promise<Uint8Array> {
+    // Empty sheets are left out, except the first: a workbook needs at least one.
     const sheets = kinds
       .filter((kind, index) => this.#sheets.has(kind) || index === 0)
       .map(kind => ({
         name: sheetNames[kind],
         rows: [headerOf([kind]), ...(this.#sheets.get(kind) ?? [])],
       }))
-    const worker = startWorker(ENTRY, sheets)
+    const worker = startWorker(WORKER_URL, sheets)
     const stop = () => void worker.terminate()
     signal.addEventListener('abort', stop, { once: true })
     try {

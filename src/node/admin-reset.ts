@@ -29,7 +29,7 @@ export function watchForReset(directory: string, dependencies: AdminResetDepende
   let cancel = (): void => {}
   const poll = async (): Promise<void> => {
     try {
-      if (isWritten(path)) await reset(path, dependencies)
+      if (hasContent(path)) await reset(path, dependencies)
     } catch (error) {
       const reason = (error as Error).message
       log.error(
@@ -50,11 +50,11 @@ export function watchForReset(directory: string, dependencies: AdminResetDepende
 }
 
 /** An empty file is assumed to be still being written. */
-function isWritten(path: string): boolean {
+function hasContent(path: string): boolean {
   return (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0
 }
 
-/** Deletes the file first: a later start must not set an old password again. */
+/** Deletes the file first, so that a later restart cannot set the old password again. */
 async function reset(path: string, dependencies: AdminResetDependencies): Promise<void> {
   const { gateway, identities, hash, log } = dependencies
   const password = takePassword(path)

@@ -1,4 +1,4 @@
-// Verifies a backup: every byte of the file, and the state as `ipam check` does.
+// Verifies a backup: every byte of the file, and then the state inside it, as `ipam check` does.
 import { mkdtemp, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'

@@ -1,4 +1,5 @@
-// Verifies the data directory of a stopped node: identity, log and state, each alone and against the others.
+// Verifies the data directory of a stopped node: its identity file, Raft log and state database, each alone and against
+// the others.
 import { join } from 'node:path'
 import {
   DataDirectoryError,
@@ -32,6 +33,7 @@ export async function checkDirectory(directory: string): Promise<DirectoryReport
     const state = checkState(directory)
     const findings = fault === null ? findingsOf(identity, log, state) : [fault]
     const ok = log.state === 'sound' && state.ok && findings.length === 0
+    // A divergence with a stated reason is a conflict of Raft histories rather than damage, so it is only a note.
     const reason = identity?.diverged?.why
     return { ok, findings, notes: reason === undefined ? [] : [reason], log, state }
   } finally {
@@ -85,7 +87,7 @@ function inconsistencies(identity: Identity | null, log: LogReport, state: Check
 
 const noData = new Uint8Array(0)
 
-/** Index and term of the log's entries, to compare with the identity and the state. */
+/** Entries without data, rebuilt from the log's terms, to compare with the identity and the state. */
 function entryStubsOf({ terms, lastIndex }: LogReport & { readonly state: 'sound' }): Entry[] {
   return terms.flatMap(({ firstIndex, term }, position) => {
     const end = terms[position + 1]?.firstIndex ?? lastIndex + 1

@@ -1,5 +1,5 @@
-// Sets up state comparison. A node that differs from the majority transfers leadership, stops serving, and records the
-// divergence on disk.
+// Sets up the periodic comparison of the nodes' state hashes. A node that differs from the majority transfers
+// leadership, stops serving, and records the divergence on disk.
 import type { Config } from '../config/index.js'
 import {
   divergedReason,
@@ -26,7 +26,7 @@ export type ComparisonDependencies = {
 export type Comparison = {
   /** Handles a peer's frame. Returns false if it is for another module. */
   onFrame(from: number, frame: Uint8Array): boolean
-  /** Why this node's state has diverged, as a clause; null if no divergence is known. */
+  /** Why this node's state has diverged, for messages; null if no divergence is known. */
   diverged(): string | null
   close(): void
 }
@@ -74,7 +74,7 @@ export function startComparison(config: Config, dependencies: ComparisonDependen
         reason = divergedReason(index)
         gateway.setAvailability('diverged')
         directory.recordDiverged(index).catch(fail)
-        // Stay a follower from now on, so that the bad state cannot spread. This node's log still counts.
+        // Stay a follower from now on, so that the bad state cannot spread. Its log still counts toward the quorum.
         void handOver(config, { raft, clock: systemClock }).then(() => raft.retire())
       },
     },

@@ -6,7 +6,7 @@ import { type BackupHeader, BackupReader } from '../backup/index.js'
 const READ_BYTES = 1 << 20
 
 /**
- * @param outputPath the output path, which is deleted on failure
+ * @param outputPath where to write the SQLite database; deleted on failure
  * @throws BackupDamagedError, or an I/O error
  */
 export async function extractBackup(file: string, outputPath: string): Promise<BackupHeader> {

@@ -39,6 +39,7 @@ function waitForNewLeader(
 ): Promise<boolean> {
   return new Promise(resolve => {
     const check = ({ role, leaderId }: { role: string; leaderId: NodeId }): void => {
+      // Leader id 0 means that no leader is known.
       if (role === 'leader' || leaderId === 0) return
       finish(true)
     }

@@ -9,12 +9,13 @@ import {
 } from '../raft/index.js'
 import type { Store } from '../store/index.js'
 
-/** The first command version whose nodes understand history reports. */
-const REPORTS_SINCE = 7
+/** The first command version whose nodes understand the peer messages that detect a rolled-back disk. */
+const HISTORY_REPORTS_VERSION = 7
 
 export type HistoryConflicts = {
   /** Passed to the Raft driver. */
   readonly history: {
+    /** Whether that peer's version understands those messages. */
     readonly reports: (nodeId: number) => boolean
     readonly onConflict: (conflict: HistoryConflict) => void
   }
@@ -37,7 +38,8 @@ export function historyConflicts(dependencies: HistoryConflictsDependencies): Hi
   let reason: string | null = null
   return {
     history: {
-      reports: nodeId => (peerVersions().get(nodeId)?.commandVersion ?? 0) >= REPORTS_SINCE,
+      reports: nodeId =>
+        (peerVersions().get(nodeId)?.commandVersion ?? 0) >= HISTORY_REPORTS_VERSION,
       onConflict: conflict => {
         const { index, membership } = store.applied
         const { nodeId } = directory.identity

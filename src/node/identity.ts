@@ -17,7 +17,7 @@ import { systemClock } from '../raft/index.js'
 import type { NodeEnvironment } from './opened.js'
 import { ownSecret, readOwnSecret } from './own-secret.js'
 
-/** Takes as long as one hash. */
+/** Takes as long as hashing one password. */
 export async function openIdentity({
   secret,
   dataDirectory,
@@ -25,7 +25,8 @@ export async function openIdentity({
   const random = systemRandom
   const hashing = { argon2: nativeArgon2, timer: systemClock, random }
   const hasher = await PasswordHasher.open(passwordHasherDefaults, hashing)
-  // A node that got its `secret_file` later still decrypts what it encrypted with its own secret.
+  // Without `secret_file`, a node generates a local secret. If `secret_file` is added later, the local secret is kept
+  // to decrypt older values.
   const localSecret =
     secret === null ? await ownSecret(dataDirectory) : await readOwnSecret(dataDirectory)
   const sealer = new Sealer(

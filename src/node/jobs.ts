@@ -1,4 +1,4 @@
-// Starts the jobs that a member runs, mostly while it leads.
+// Starts a cluster member's background jobs. Most of them work only while it is the leader.
 import { setImmediate } from 'node:timers/promises'
 import { SMTP_PASSWORD, WEBHOOK_SECRET } from '../auth/index.js'
 import {
@@ -33,7 +33,7 @@ import { mailerFactory, webhookTransportFactory } from './ways-out.js'
 /** Keys and failed logins are kept this much longer than needed, as clocks and options may differ between nodes. */
 const SLACK_MS = 5 * 60_000
 
-/** @returns a promise that resolves once this node has led and set the time */
+/** @returns a promise that resolves once this node has become leader and checked the cluster time */
 export function startJobs(opened: Opened, member: RunningMember): Promise<void> {
   const { closing } = opened
   closing.add('cluster identity', bindDirectory(opened))
@@ -95,7 +95,7 @@ function startClockJob(opened: Opened, { gateway, driver }: RunningMember): Cloc
   )
 }
 
-/** The time used for expiry: cluster time minus any downtime that has not been counted yet. */
+/** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
 function expiryTimeMs(opened: Opened, { driver }: RunningMember): number {
   return driver.entryTimeMs() - (clusterTimeOf(opened)?.waitingMs ?? 0)
 }
@@ -127,6 +127,7 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
       kept: () => store.reads.kept(),
       mayForgetByAge: () => mayForgetByAge(clusterTimeOf(opened), driver.entryTimeMs()),
       past: {
+        // Command version 7 introduced the deletion of ended allocations.
         canDelete: () => (store.reads.cluster()?.commandVersion ?? 1) >= 7,
         oldestRevision: () => store.reads.oldestRevision(),
         search: (range, limit) => store.reads.searchPast(range, limit),
@@ -177,7 +178,7 @@ function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
   )
 }
 
-/** True also before the cluster's first command: there is nothing to do yet. */
+/** Whether expiry, pruning and deliveries are suspended: after a restore, and before the cluster's first command. */
 function effectsOff({ state: { store } }: Opened): boolean {
   const cluster = store.reads.cluster()
   return cluster === null || cluster.effects === 'off'

@@ -25,7 +25,7 @@ export type Joining = {
   connected(): readonly ConnectedNode[]
   /** Software versions of this node and of every peer seen since startup, by node id. */
   peerVersions(): ReadonlyMap<number, ProgramVersion>
-  /** Why this node is no longer a member, as a sentence; null if it knows of no removal. */
+  /** Why this node is no longer a member; null if it knows of no removal. */
   removed(): string | null
   /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
   useState(state: MembersState): () => void
@@ -37,7 +37,7 @@ export type MembersState = {
   onApplied(listener: () => void): () => void
 }
 
-/** Creates the transport without starting it: the driver sets its handlers. */
+/** Creates the transport without starting it: the Raft driver sets its handlers. */
 export function prepareJoining(
   config: Config,
   { directory, empty }: NodeLog,
@@ -99,8 +99,8 @@ export function prepareJoining(
     bootstrap,
     connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
-      const own = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
-      return [own, ...bootstrap.met()]
+      const thisNode = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
+      return [thisNode, ...bootstrap.met()]
     },
     peerVersions: () => {
       return new Map(
@@ -121,7 +121,7 @@ export function prepareJoining(
         cluster = state.reads.cluster()
         if (cluster === previous) return
         setPeers()
-        // Revalidates all links, so that a removed member learns of its removal.
+        // Rechecks all peer links, so that a removed member learns of its removal.
         transport.announce()
       }
       check()
@@ -131,8 +131,8 @@ export function prepareJoining(
 }
 
 /**
- * Takes peer addresses from the address book, falling back to configured or discovered ones. Those are also tried as
- * alternatives: if many nodes move at once, there is no leader to update the book.
+ * Takes peer addresses from the replicated member list, falling back to configured or discovered addresses. The
+ * fallbacks are also tried as alternatives: if many nodes move at once, there is no leader to update the list.
  */
 function peerAddresses(
   listedOrDiscovered: readonly PeerAddress[],
@@ -202,7 +202,7 @@ export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Pr
 }
 
 /**
- * Why a listening node cannot serve requests yet, as a clause.
+ * Why a listening node cannot serve requests yet, as text for a longer message.
  * @param isStateLoaded whether its state has been loaded
  */
 export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean): string {
@@ -219,6 +219,7 @@ export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean
   return `waiting for node ${state.missing.join(' and node ')} of the new cluster`
 }
 
+/** Uses getters, so that new connections pick up reloaded certificates. */
 function currentTls(certificates: CertificateFiles): PeerTls {
   return {
     get cert() {

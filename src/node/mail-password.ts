@@ -8,6 +8,6 @@ export function passwordNeedsTls(
 ): boolean {
   if (mailTls !== 'auto') return mailTls === 'required'
   // A password stored by an older release may still be sent without TLS, as it was before.
-  const since = reads.cluster()?.mailTlsSince ?? Number.POSITIVE_INFINITY
-  return (reads.catalogue().settings().smtpPasswordRevision ?? 0) >= since
+  const tlsRequiredSince = reads.cluster()?.mailTlsSince ?? Number.POSITIVE_INFINITY
+  return (reads.catalogue().settings().smtpPasswordRevision ?? 0) >= tlsRequiredSince
 }

@@ -1,4 +1,4 @@
-// The metrics of Raft, the gateway and the store, under the names that operators see.
+// The metrics of Raft, the store, mail, webhooks and pending commands, under their Prometheus names.
 import type { MailJobDependencies, WebhookJobDependencies } from '../effects/index.js'
 import {
   addCounter,

@@ -1,4 +1,5 @@
-// Opens the identity, the log and the state in that order, so that each can be checked against the earlier ones.
+// Opens the identity file, the Raft log and the state database in that order, so that each can be checked against the
+// earlier ones.
 import { join } from 'node:path'
 import type { Config } from '../config/index.js'
 import {
@@ -78,6 +79,7 @@ export async function openState(
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? null
   const startupState = { loaded, identity: directory.identity, applied, clusterUuid }
   const verdict = verifyLogAtStartup(startupState)
+  // The node crashed after installing a snapshot, but before compacting the log.
   if (verdict === 'finish-install') await levelStore.compact(applied)
   await directory.recordInstalling(null)
   const logStore = await DurableLogStore.open(levelStore, directory, loaded.hardState)

@@ -88,7 +88,7 @@ export async function openNode(
   }
 }
 
-/** Logged once, at the start. */
+/** Warns at startup if other machines can reach this node without TLS. */
 function warnOfPlainHttp({ httpTls, listen, publicUrl }: Config, log: Log): void {
   const exposed = listen.filter(({ host }) => !isLoopbackHost(host)).map(formatHostPort)
   if (httpTls !== null || exposed.length === 0 || publicUrl?.startsWith('https:')) return
@@ -103,6 +103,7 @@ async function join(
   closing: Closing,
   abort: AbortSignal,
 ): Promise<readonly BootstrapMember[]> {
+  // Messages are dropped until the Raft driver installs its own handlers.
   transport.handlers = { onMessages: () => {}, onApplication: () => {}, onPeer: () => {} }
   await transport.start()
   closing.add('peer link', () => transport.close())
@@ -124,7 +125,7 @@ async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'relo
   http.serve(dependencies)
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
-  // Added last so that requests finish before the parts they use are closed.
+  // Added last, and so closed first, so that requests finish before the parts they use are closed.
   closing.add('http', () => http.close())
   return {
     failed,

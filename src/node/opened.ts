@@ -23,11 +23,15 @@ export type Opened = {
   readonly config: Config
   readonly nodeEnvironment: NodeEnvironment
   readonly log: Log
+  /** Collects cleanup steps, which run in reverse order on shutdown. */
   readonly closing: Closing
   readonly nodeLog: NodeLog
+  /** The peer transport and the bootstrap state. */
   readonly joining: Joining
+  /** The cluster's initial members. */
   readonly members: readonly BootstrapMember[]
   readonly state: NodeState
+  /** Password hashing, token verification and encryption. */
   readonly identity: IdentityTools
   /** Already listening; holds requests until the node can serve them. */
   readonly http: HttpServer
@@ -40,8 +44,11 @@ export type Opened = {
 /** A node that takes part in its cluster. */
 export type RunningMember = {
   readonly driver: RaftDriver
+  /** Submits commands to the leader, and waits for consistent reads. */
   readonly gateway: Gateway
+  /** Detects that this node's state differs from the majority's. */
   readonly comparison: Comparison
+  /** Detects that this node's disk was rolled back. */
   readonly conflicts: HistoryConflicts
   readonly registry: ReturnType<typeof createRegistry>
 }

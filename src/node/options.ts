@@ -33,6 +33,7 @@ export function driverOptions(config: Config): RaftDriverOptions {
   return {
     nodeId: config.nodeId,
     tickMs: tickMs(config),
+    // A longer gap between ticks counts as an event loop stall.
     stallTicksMax: 2 * TICKS_PER_HEARTBEAT,
     applyEntriesMax: APPLY_ENTRIES_MAX,
     compactEntries: config.compactEntries,
@@ -46,6 +47,7 @@ function tickMs(config: Config): number {
   return config.heartbeatMs / TICKS_PER_HEARTBEAT
 }
 
+/** @param sessionStart how often this node has started, which tells its requests apart from those of earlier runs */
 export function gatewayOptions(config: Config, sessionStart: number): GatewayOptions {
   return { nodeId: config.nodeId, sessionStart, ...gatewayDefaults }
 }
@@ -68,6 +70,7 @@ export function httpOptions(config: Config): HttpOptions {
     publicUrl: config.publicUrl,
     trustedProxies: config.trustedProxies,
     reports: { ...defaultHttpOptions.reports, fontPath: config.reportFontPath },
+    // Long responses to slow clients are buffered in files there.
     readAhead: { ...defaultHttpOptions.readAhead, directory: config.dataDirectory },
     bodyBytesMax: config.bodyBytesMax,
     connectionsMax: config.connectionsMax,
@@ -75,6 +78,7 @@ export function httpOptions(config: Config): HttpOptions {
   }
 }
 
+/** Rate limits. `points` is the number of requests allowed per window. */
 function limitOptions(config: Config): LimitOptions {
   const { limits } = defaultHttpOptions
   return {

@@ -18,7 +18,7 @@ export async function readOwnSecret(directory: string): Promise<string | null> {
   )
 }
 
-/** Creates one if there is none, and writes it to disk before it is used. */
+/** Returns the node's secret. If there is none, generates one and writes it to disk first. */
 export async function ownSecret(directory: string): Promise<string> {
   const existing = await readOwnSecret(directory)
   if (existing !== null) return existing

@@ -1,4 +1,4 @@
-// Metrics about each peer. Series exist for current members only, at most MEMBERS_MAX.
+// Metrics about each peer. Series exist for current members only, which bounds their number.
 import {
   addGauge,
   addLabelledCounter,

@@ -1,9 +1,9 @@
-// The checks of /readyz, in the order in which a person should read them.
+// The checks of /readyz, in the order in which an operator should investigate them.
 import type { ReadinessCheck } from '../http/index.js'
 import type { Clock, Raft, RaftStatus } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
 
-/** Grace period, so that an election does not make load balancers drop every node. Requests wait for its result. */
+/** Grace period, so that an election does not make load balancers drop every node. Requests wait for the new leader. */
 const LEADERLESS_MS_MAX = 10_000
 /** Maximum lag behind the leader's commit index, in entries. */
 const LAG_ENTRIES_MAX = 10_000
@@ -12,7 +12,7 @@ export type ReadinessDependencies = {
   readonly raft: Raft
   readonly store: StoreView
   readonly clock: Clock
-  /** Why this node refuses requests, as a clause; null if it accepts them. */
+  /** Why this node refuses requests; null if it accepts them. */
   readonly unavailable: () => string | null
 }
 

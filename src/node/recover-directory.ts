@@ -62,6 +62,7 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
     }
     const { applied } = await requireState(directory)
     const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
+    // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await refoundLog(directory, { ...finalIdentity, installing: null }, applied)
     return { nodeId, clusterUuid, index: applied.index }
   } finally {
@@ -133,7 +134,7 @@ async function applyWholeLog(
   }
 }
 
-/** @param membership a placeholder for the result of membership entries; the members are overwritten afterwards */
+/** @param membership stands in for the outcome of membership entries, since recovery replaces the members anyway */
 async function apply(
   store: Store,
   entries: readonly Entry[],
@@ -161,6 +162,7 @@ async function rewriteAsNewCluster(
   const members = cluster?.members ?? []
   const self = members.find(member => member.nodeId === nodeId)
   const others = members.map(member => member.nodeId).filter(id => id !== nodeId)
+  // Rewrites the copy as the state of a new cluster; `adoptState` then makes it the current state.
   const mark = refoundState(copy, {
     action: 'cluster.recovered',
     clusterUuid,

@@ -1,4 +1,5 @@
-// A dry run of recovery. It reports what this node holds, so that operators can compare the surviving nodes.
+// A dry run of `ipam cluster recover`, which turns one node into a new cluster after quorum is lost. It reports what
+// this node holds, so that operators can compare the surviving nodes.
 import { resolve } from 'node:path'
 import { checkDirectory } from './check-directory.js'
 import { loadRecoverableNode } from './recover-directory.js'
@@ -7,7 +8,7 @@ export type RecoveryPlan = {
   readonly nodeId: number
   readonly clusterId: number
   readonly clusterUuid: string
-  /** The other members, which will be refused. */
+  /** The other members, which the recovered cluster will no longer accept. */
   readonly others: readonly number[]
   readonly appliedIndex: number
   /** The cluster's time at that entry, ms since 1970. */
@@ -20,7 +21,7 @@ export type RecoveryPlan = {
   readonly unfinished: boolean
 }
 
-/** @throws a readable error when there is nothing to recover, or the directory is not sound */
+/** @throws a readable error when there is nothing to recover, or the directory is damaged */
 export async function planRecovery(path: string): Promise<RecoveryPlan> {
   const directory = resolve(path)
   const { identity, offlineState } = await loadRecoverableNode(directory)

@@ -45,12 +45,14 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     const clusterUuid = randomUUID()
     const identity = freshIdentity(nodeId, clusterUuid)
     const { dataUuid } = identity
+    // Rewrite the state as a new single-member cluster, make it current, and start an empty Raft log at its index.
     const mark = refoundState(path, {
       action: 'cluster.restored',
       clusterUuid,
       member: { nodeId, raftAddress: '', apiAddress: '', dataUuid },
       // No old node can talk to this cluster, so all ids are free again.
       removed: [],
+      // Nothing expires and no mail or webhook is sent until the operator runs `ipam effects on`.
       effectsOff: true,
       termAbove: header.term,
     })
@@ -68,10 +70,10 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
 
 async function requireEmptyDirectory(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true, mode: 0o700 })
-  const found = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
-  if (found.length === 0) return
+  const existingNames = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
+  if (existingNames.length === 0) return
   throw new Error(
-    `${directory} is not empty (${found.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or move away what is there.`,
+    `${directory} is not empty (${existingNames.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or move away what is there.`,
   )
 }
 

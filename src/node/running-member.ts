@@ -1,4 +1,5 @@
-// Creates what makes a node a member: Raft's driver, the gateway, the comparison of states, and their metrics.
+// Starts the parts that make a node a cluster member: the Raft driver, the gateway (which submits commands and waits
+// for consistent reads), the comparison of state hashes, and their metrics.
 import { Gateway } from '../gateway/index.js'
 import { RaftNode } from '../raft/core/index.js'
 import {

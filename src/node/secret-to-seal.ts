@@ -9,14 +9,17 @@ const SEALING_VERSION = 7
 
 export class SecretsToSeal {
   readonly #sealer: Sealer
-  /** Webhooks up to this id are done; their secrets never change. */
+  /** Webhooks up to this id need no further check, since a webhook's secret never changes. */
   #doneWebhookId = 0
 
   constructor(sealer: Sealer) {
     this.#sealer = sealer
   }
 
-  /** Returns a command that re-encrypts the next such value with the current secret, or null if there is none. */
+  /**
+   * Returns a command that re-encrypts ("seals") the next outdated value with the current secret, or null if there is
+   * none.
+   */
   next(reads: Reads): Command<'secret.seal'> | null {
     const isSupported = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
     if (!this.#sealer.hasSecret || !isSupported) return null

@@ -1,4 +1,4 @@
-// Charts, drawn as vectors.
+// Draws a PDF report's charts: horizontal percentage bars, and daily counts as columns. Lengths are in points.
 import { colorOf, colors, type Page, styles } from './page.js'
 import type { Bar, Chart, DayColumn } from './report.js'
 import type { Typesetter } from './typesetter.js'
@@ -11,9 +11,9 @@ const LABEL_WIDTH = 130
 const FIGURES_WIDTH = 120
 const GAP = 8
 const PLOT_HEIGHT = 90
-const DAY_LABEL_STEP = 44
+const DAY_LABEL_WIDTH = 44
 const BOTTOM_MARGIN = 18
-const QUARTERS = [0, 25, 50, 75, 100]
+const GRID_PERCENTS = [0, 25, 50, 75, 100]
 
 export function drawChart(page: Page, typesetter: Typesetter, chart: Chart): void {
   if (chart.kind === 'bars') drawBars(page, typesetter, chart.title, chart.bars)
@@ -60,7 +60,7 @@ function drawScale(
   typesetter: Typesetter,
   { x, width, top }: Plot & { top: number },
 ): void {
-  for (const percent of QUARTERS) {
+  for (const percent of GRID_PERCENTS) {
     const lineX = x + (width * percent) / 100
     page.document
       .moveTo(lineX, top)
@@ -98,6 +98,7 @@ function drawLegend(page: Page, typesetter: Typesetter, legend: readonly [string
   for (const [index, text] of [...legend.entries()].reverse()) {
     typesetter.drawRight(text, { x: right, baseline }, styles.small)
     right -= typesetter.width(text, styles.small) + 11
+    // A small colour swatch, left of its label.
     page.document.rect(right, baseline - 6, 7, 7).fill(index === 0 ? colors.first : colors.second)
     right -= 12
   }
@@ -130,7 +131,7 @@ function drawDayLabels(
   { x, width, bottom }: Plot & { bottom: number },
 ): void {
   const step = width / Math.max(days.length, 1)
-  const labelInterval = Math.max(1, Math.ceil(DAY_LABEL_STEP / step))
+  const labelInterval = Math.max(1, Math.ceil(DAY_LABEL_WIDTH / step))
   for (let index = 0; index < days.length; index += labelInterval) {
     const label = days[index]?.label ?? ''
     const middle = x + step * (index + 0.5)

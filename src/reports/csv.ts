@@ -3,7 +3,7 @@ import { stringify } from 'csv-stringify/sync'
 
 export type CsvCell = string | number | bigint | null
 
-/** Without it, spreadsheets on Chinese Windows read UTF-8 as GBK. */
+/** Without a BOM, spreadsheets on Chinese Windows read UTF-8 as GBK. */
 export const BYTE_ORDER_MARK = '\uFEFF'
 
 /**

@@ -1,4 +1,4 @@
-// The top of a report: title, subtitle lines and key figures.
+// The top of a report: title, subtitle lines and key figures. Lengths are in points.
 import { colors, type Page, styles } from './page.js'
 import type { Figure } from './report.js'
 import type { Typesetter } from './typesetter.js'
@@ -20,8 +20,11 @@ export function drawTitle(
   typesetter.draw(title, { x: page.left, baseline: page.y + styles.title.size }, styles.title)
   page.y += TITLE_HEIGHT
   for (const line of lines) {
-    const [shown = ''] = typesetter.lines(line, styles.line, { width: page.width, linesMax: 1 })
-    typesetter.draw(shown, { x: page.left, baseline: page.y + LINE_HEIGHT - 3 }, styles.line)
+    const [fittedLine = ''] = typesetter.lines(line, styles.line, {
+      width: page.width,
+      linesMax: 1,
+    })
+    typesetter.draw(fittedLine, { x: page.left, baseline: page.y + LINE_HEIGHT - 3 }, styles.line)
     page.y += LINE_HEIGHT
   }
   page.y += PADDING

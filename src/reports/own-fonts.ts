@@ -23,10 +23,10 @@ function fontFilesOf(family: string): FontFile[] {
   const tablePath = createRequire(import.meta.url).resolve(
     `@fontsource-variable/${family}/unicode.json`,
   )
-  const rangesOf: { readonly [subset: string]: string } = JSON.parse(
+  const rangesBySubset: { readonly [subset: string]: string } = JSON.parse(
     readFileSync(tablePath, 'utf8'),
   )
-  return Object.entries(rangesOf).map(([subset, ranges]) => ({
+  return Object.entries(rangesBySubset).map(([subset, ranges]) => ({
     path: join(
       dirname(tablePath),
       'files',
@@ -36,7 +36,7 @@ function fontFilesOf(family: string): FontFile[] {
   }))
 }
 
-/** `U+0370-0377` or `U+20AC`. */
+/** Parses a Unicode range such as `U+0370-0377` or `U+20AC`. */
 function readRange(text: string): readonly [number, number] {
   const [first = '', last = first] = text.slice('U+'.length).split('-')
   return [Number.parseInt(first, 16), Number.parseInt(last, 16)]

@@ -1,10 +1,11 @@
-// Page margins, the layout cursor, colours and text styles.
+// Page margins, the layout cursor, colours and text styles. Lengths are in points.
 import type { Style } from './typesetter.js'
 
 export const MARGIN = 40
 /** Footer height, reserved for the page number. */
 export const FOOTER_HEIGHT = 28
 
+/** `ink` is text, `rule` lines, `track` a bar's background, `band` shading, `first` and `second` the chart series. */
 export const colors = {
   ink: '#1f2933',
   faint: '#66788a',
@@ -74,6 +75,7 @@ export class Page {
     if (!this.fits(height)) this.addPage()
   }
 
+  /** Draws a horizontal line across the page. */
   rule(y: number): void {
     this.document
       .moveTo(this.left, y)

@@ -18,7 +18,7 @@ export type PdfRequest = PdfWork & {
   readonly onDone: (outcome: PdfOutcome) => void
 }
 
-const ENTRY = new URL('./pdf-worker.js', import.meta.url)
+const WORKER_URL = new URL('./pdf-worker.js', import.meta.url)
 /** One font and 10,000 rows need about a quarter of this. */
 const HEAP_MB_MAX = 512
 
@@ -26,7 +26,7 @@ const HEAP_MB_MAX = 512
 export async function* makePdf(request: PdfRequest): AsyncGenerator<Uint8Array, void, void> {
   const { document, fontPath, rows, signal, onDone } = request
   signal.throwIfAborted()
-  const worker = startWorker(ENTRY, { document, fontPath } satisfies PdfWork, {
+  const worker = startWorker(WORKER_URL, { document, fontPath } satisfies PdfWork, {
     maxOldGenerationSizeMb: HEAP_MB_MAX,
   })
   const thread = new PdfThread(worker)

@@ -2,7 +2,7 @@
 
 export type Figure = { readonly label: string; readonly value: string }
 
-/** A horizontal bar, coloured by its percentage. */
+/** A horizontal bar, coloured by its percentage. `figures` is the text to its right. */
 export type Bar = { readonly label: string; readonly percent: number; readonly figures: string }
 
 /** A pair of counts for one day. */
@@ -40,7 +40,7 @@ export type ReportDocument = {
   readonly notes: readonly string[]
   /** Shown if characters had to be replaced with question marks. */
   readonly lostText: string
-  /** Milliseconds since 1970. */
+  /** Creation time, in ms since 1970. */
   readonly madeMs: number
 }
 

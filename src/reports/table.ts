@@ -21,6 +21,7 @@ export class Table {
     columns: readonly Column[],
   ) {
     this.#columns = placeColumns(columns, page)
+    // Keep the header together with the first two rows.
     page.ensureSpace(3 * (LINE_HEIGHT + 2 * PADDING_Y))
     this.#drawHeadings()
   }

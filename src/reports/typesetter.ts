@@ -1,6 +1,7 @@
 // Draws text, with per-character font fallback, line wrapping and truncation.
 import type { Faces, Weight } from './faces.js'
 
+/** Consecutive characters in the same font. */
 type Run = { readonly face: string; readonly text: string }
 export type Position = { readonly x: number; readonly baseline: number }
 export type Style = { readonly size: number; readonly weight: Weight; readonly color: string }
@@ -50,16 +51,16 @@ export class Typesetter {
   /** Wraps the text to `width`. Text beyond `linesMax` lines is replaced with an ellipsis. */
   lines(text: string, style: Style, { width, linesMax }: { width: number; linesMax: number }) {
     const lines: string[] = []
-    let rest = [...text.normalize('NFC').trim()]
-    while (rest.length > 0) {
-      const lineLength = this.#nextLineLength(rest, style, width)
-      if (lineLength === rest.length || lines.length + 1 < linesMax) {
-        lines.push(rest.slice(0, lineLength).join('').trimEnd())
-        rest = rest.slice(lineLength)
+    let remaining = [...text.normalize('NFC').trim()]
+    while (remaining.length > 0) {
+      const lineLength = this.#nextLineLength(remaining, style, width)
+      if (lineLength === remaining.length || lines.length + 1 < linesMax) {
+        lines.push(remaining.slice(0, lineLength).join('').trimEnd())
+        remaining = remaining.slice(lineLength)
         continue
       }
-      const kept = this.#countFitting(rest, style, width - this.width(ELLIPSIS, style))
-      lines.push(rest.slice(0, kept).join('') + ELLIPSIS)
+      const kept = this.#countFitting(remaining, style, width - this.width(ELLIPSIS, style))
+      lines.push(remaining.slice(0, kept).join('') + ELLIPSIS)
       break
     }
     return lines
@@ -87,22 +88,23 @@ export class Typesetter {
   #runs(text: string, weight: Weight): Run[] {
     const runs: { face: string; text: string }[] = []
     for (const character of text) {
-      const { face, shown } = this.#glyphFor(character, weight)
-      if (shown === REPLACEMENT && character !== REPLACEMENT) this.missingGlyphs += 1
+      const { face, glyph } = this.#glyphFor(character, weight)
+      if (glyph === REPLACEMENT && character !== REPLACEMENT) this.missingGlyphs += 1
       const last = runs.at(-1)
-      if (last?.face === face) last.text += shown
-      else runs.push({ face, text: shown })
+      if (last?.face === face) last.text += glyph
+      else runs.push({ face, text: glyph })
     }
     return runs
   }
 
-  #glyphFor(character: string, weight: Weight): { face: string; shown: string } {
+  #glyphFor(character: string, weight: Weight): { face: string; glyph: string } {
     const latin = weight === 'bold' ? 'Helvetica-Bold' : 'Helvetica'
     const code = character.codePointAt(0) ?? 0
-    if (code < 0x20 || (code >= 0x7f && code < 0xa0)) return { face: latin, shown: ' ' }
-    if (code < 0x100 || winAnsiExtras.has(character)) return { face: latin, shown: character }
+    // Control characters become spaces.
+    if (code < 0x20 || (code >= 0x7f && code < 0xa0)) return { face: latin, glyph: ' ' }
+    if (code < 0x100 || winAnsiExtras.has(character)) return { face: latin, glyph: character }
     const face = this.faces.nameOf(code, weight)
-    return face === null ? { face: latin, shown: REPLACEMENT } : { face, shown: character }
+    return face === null ? { face: latin, glyph: REPLACEMENT } : { face, glyph: character }
   }
 
   /** The character's width in ems. */
@@ -110,8 +112,8 @@ export class Typesetter {
     const key = weight === 'bold' ? `${character}b` : character
     const cached = this.#widths.get(key)
     if (cached !== undefined) return cached
-    const { face, shown } = this.#glyphFor(character, weight)
-    const width = this.document.font(face).fontSize(1).widthOfString(shown)
+    const { face, glyph } = this.#glyphFor(character, weight)
+    const width = this.document.font(face).fontSize(1).widthOfString(glyph)
     this.#widths.set(key, width)
     return width
   }

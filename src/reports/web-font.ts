@@ -38,6 +38,7 @@ export function openWebFont(path: string, weight: number): Font {
   Object.defineProperty(font, '_variationProcessor', { value: null, configurable: true })
   // Look up every character first; otherwise composite glyphs leave some glyphs without their code points.
   for (const code of font.characterSet) font.glyphForCodePoint(code)
+  // Makes fontkit decode the outlines now.
   font.getGlyph(0)
   Reflect.deleteProperty(font, '_variationProcessor')
   setWeight(font, weight)
@@ -106,8 +107,10 @@ function encodeOutline(commands: readonly Command[]): Uint8Array {
     end += contour.length
     write(end)
   }
+  // The length of the hinting instructions: there are none.
   write(0)
   for (const { isOnCurve } of points) offset = bytes.writeUInt8(isOnCurve ? ON_CURVE : 0, offset)
+  // Coordinates are stored as deltas.
   for (const values of [xs, ys])
     for (const [n, value] of values.entries()) write(value - (values[n - 1] ?? 0))
   return bytes

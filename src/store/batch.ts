@@ -1,4 +1,5 @@
-// Applies a batch of committed entries to the rows, through the ledger, inside the caller's transaction.
+// Applies a batch of committed entries inside the caller's SQLite transaction. The ledger (the business rules) executes
+// each command and writes the rows.
 
 import type { Ledger } from '../ledger/index.js'
 import { AssertionError, assert, unreachable } from '../lib/index.js'

@@ -1,4 +1,5 @@
-// Runs periodic checkpoints in the worker, to make applied entries durable and keep the write-ahead log short.
+// Runs periodic SQLite checkpoints in a worker thread, to make applied entries durable and keep the write-ahead log
+// short.
 import { stat } from 'node:fs/promises'
 import type { Clock, Index, Log } from '../raft/index.js'
 import { syncPathAsync } from './layout.js'
@@ -7,7 +8,7 @@ import type { ScanSlots } from './scan/scan-slots.js'
 import type { StateWorker } from './scan/state-worker-client.js'
 import type { Transaction } from './transaction.js'
 
-/** Failed resets are retried. Warn once the write-ahead log exceeds this multiple of its limit. */
+/** A failed reset of the write-ahead log is retried. Warn once the log exceeds this multiple of its limit. */
 const WAL_WARNING_FACTOR = 4
 
 export type CheckpointerOptions = {
@@ -21,6 +22,7 @@ export type CheckpointerOptions = {
 
 export type CheckpointerDependencies = {
   readonly worker: StateWorker
+  /** Admits scans: long reads, which keep the write-ahead log from being reset. */
   readonly slots: ScanSlots
   readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
   readonly clock: Clock
@@ -95,7 +97,7 @@ export class Checkpointer {
       slots.resume()
       return
     }
-    // A reader prevents the reset, so new scans wait, and running ones end within scanMsMax.
+    // A reader prevents the reset, so hold back new scans. Running ones end within the scan timeout.
     slots.hold()
     if (slots.active > 0) return
     await this.#requestCheckpoint(false)

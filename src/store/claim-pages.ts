@@ -1,5 +1,5 @@
-// Pages through allocations that expire soon or are in conflict. Those in a deleted network count as released, though
-// their rows still exist.
+// Pages through allocations that expire soon or have a MAC conflict. Those in a deleted network count as released,
+// though their rows still exist. In the SQL, status 0 is live, and a deletion of kind 0 is that of a network.
 import type { Allocation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'

@@ -1,4 +1,4 @@
-// Background work on a state file: the worker thread, scans and checkpoints.
+// Background work on a state file: the worker thread, scans (long reads) and SQLite checkpoints.
 import type { Clock, Index, Log } from '../raft/index.js'
 import { Checkpointer } from './checkpointer.js'
 import { FileScans } from './scan/file-scans.js'
@@ -8,9 +8,12 @@ import type { Transaction } from './transaction.js'
 import type { OpenStoreOptions } from './types.js'
 
 const CHECKPOINT_MS = 1000
-/** Large, because each reset blocks commits for two fsyncs. At full load that happens every few seconds. */
+/**
+ * Large, because each reset of the write-ahead log blocks commits for two fsyncs. At full load that happens every few
+ * seconds.
+ */
 const WAL_BYTES_MAX = 128 << 20
-/** Lets a node with few writes put off starting the worker, which saves 20 MB. */
+/** A smaller write-ahead log needs no checkpoint, so a quiet node can delay starting the worker and save 20 MB. */
 const SMALL_WAL_BYTES = 8 << 20
 const PAGE_BYTES = 4096
 /** Far above what a scan of the largest state takes. */

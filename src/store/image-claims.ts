@@ -1,5 +1,5 @@
-// Loads all claims into the ledger at startup. SQLite aggregates each page into one columnar row, because returning a
-// million rows with two blobs each takes several times as long.
+// Reads all claims (live or held allocations) at startup, for the ledger's in-memory structures. SQLite aggregates each
+// page into one columnar row, because returning a million rows with two blobs each takes several times as long.
 import {
   ADDRESS_BYTES,
   addressAt,

@@ -1,4 +1,5 @@
-// Reads the ledger's initial data at startup, while nothing writes to the file. Claims are streamed in pages.
+// Reads the "image": the data that the ledger (the state machine's rules) keeps in memory. Runs at startup, while
+// nothing writes to the file. Claims (allocated addresses and numbers) are streamed in pages.
 import {
   addressBits,
   bytesToAddress,
@@ -38,6 +39,7 @@ export function readImage(db: Database): LedgerImage {
     sessions: readSessions(db),
     identity: readIdentity(db),
     catalogue: readCatalogue(db),
+    // If no country id was ever issued, the built-in defaults apply.
     countries: sequences.country === 0 ? null : readAll(db, stored.countries),
     numberPools: readAll(db, stored.numberPools),
     deletions: readDeletions(db),
@@ -112,8 +114,8 @@ function* readReservations(db: Database): Generator<ReservationKey> {
 }
 
 /**
- * This order has no index, as that would add a write to every release. It is needed only at startup, by pools that
- * prefer the least recently used block.
+ * Ended allocations in the order they ended. That order has no index, as one would slow every release. It is needed
+ * only at startup, by pools that prefer the least recently used block.
  */
 function* readEndedClaims(
   db: Database,

@@ -1,4 +1,4 @@
-// Reads imports and their parts.
+// Reads file imports. Each is stored in parts, which are batches of the file's rows.
 import { type Import, type ImportPart, partId } from '../ledger/index.js'
 import type { Database } from './open.js'
 import { SqliteImportRows } from './tables/import-rows.js'

@@ -1,4 +1,4 @@
-// Reads jobs by id, and lists unfinished ones.
+// Reads bulk tagging jobs by id, and lists unfinished ones.
 import type { TagJob } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { JobReads } from './reads.js'

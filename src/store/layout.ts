@@ -25,7 +25,7 @@ const STATE_NAME = /^state\/\d+-\d+$/
 export function currentState(directory: string): string | null {
   const pointer = join(directory, POINTER_FILE)
   if (!existsSync(pointer)) {
-    const states = readStates(directory)
+    const states = listStateFolders(directory)
     if (states.some(name => name !== FRESH_STATE)) {
       throw new Error(
         `${pointer} is missing, and there is state beside it (${states.join(', ')}): restore the file from a backup, or remove the node and add it under a new id.`,
@@ -100,7 +100,7 @@ export function syncPath(path: string): void {
   }
 }
 
-/** The same, off the main thread. */
+/** Like `syncPath`, but off the main thread. */
 export async function syncPathAsync(path: string): Promise<void> {
   const handle = await open(path, 'r')
   try {
@@ -110,7 +110,7 @@ export async function syncPathAsync(path: string): Promise<void> {
   }
 }
 
-function readStates(directory: string): string[] {
+function listStateFolders(directory: string): string[] {
   const folder = join(directory, STATES_FOLDER)
   if (!existsSync(folder)) return []
   return readdirSync(folder).map(name => `${STATES_FOLDER}/${name}`)

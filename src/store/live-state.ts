@@ -1,5 +1,5 @@
-// An open state: its connection, in-memory ledger and background work. Installing a snapshot opens a new one, and the
-// store switches to it.
+// An open state: its SQLite connection, its ledger (the rules and their in-memory data) and its background work.
+// Installing a snapshot opens a new one, and the store switches to it.
 import { setImmediate } from 'node:timers/promises'
 import { Ledger } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
@@ -21,7 +21,7 @@ import { Transaction } from './transaction.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies } from './types.js'
 
 export type LiveStateDependencies = StoreDependencies & {
-  /** The disk failed outside `apply`, or a worker died. */
+  /** Called if the disk failed outside `apply`, or a worker died. */
   readonly onBroken: (error: Error, state: LiveState) => void
 }
 
@@ -145,7 +145,10 @@ export class LiveState {
     }
   }
 
-  /** Opens a finder on this state; the caller must close it. @param finderPath ignored for an in-memory state */
+  /**
+   * Opens the search index for this state; the caller must close it.
+   * @param finderPath ignored for an in-memory state
+   */
   openFinder(finderPath: string): StateFinder {
     const { background } = this
     const { log, clock = systemClock } = this.#dependencies

@@ -1,5 +1,5 @@
-// Lists the occupants of a range in a network: claims, reservations and the gateway, in address order. They never
-// overlap, because a reserved CIDR is split around the individually reserved addresses inside it.
+// Lists the occupants of a range in a network: allocations, holds, reservations and the gateway, in address order. They
+// never overlap, because a reserved CIDR is split around the individually reserved addresses inside it.
 import {
   type AddressRange,
   gatewayOf,
@@ -28,7 +28,8 @@ export function occupantsOf(
   const occupants: Occupant[] = claims.map(allocation => {
     return { kind: allocation.status === 'allocated' ? 'allocation' : 'hold', allocation }
   })
-  // A reserved CIDR that yields no part contains at least two reserved addresses, so this many rows fill the page.
+  // A reserved CIDR is left out only if all its addresses (two or more) are also reserved individually, so twice
+  // `limit` rows are enough to fill the page.
   const reservations = rows.reservationsIn(network.id, first, last, 2 * limit + 2)
   const isTruncated = reservations.length === 2 * limit + 2
   const end = isTruncated ? (reservations.at(-1) as Reservation).first : last

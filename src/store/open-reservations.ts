@@ -9,9 +9,9 @@ export class OpenReservations {
   readonly #expiring: Statement<[number, number, number, number], ActiveRaw>
 
   constructor(db: Database) {
-    const select = <P extends unknown[]>(rest: string) =>
+    const select = <P extends unknown[]>(clauses: string) =>
       db
-        .prepare<P, ActiveRaw>(`SELECT ${RESERVATION_COLUMNS} FROM reservations ${rest}`)
+        .prepare<P, ActiveRaw>(`SELECT ${RESERVATION_COLUMNS} FROM reservations ${clauses}`)
         .raw() as Statement<P, ActiveRaw>
     this.#byId = select('WHERE id > ? ORDER BY id LIMIT ?')
     this.#expiring = select(

@@ -19,7 +19,7 @@ export async function openState(options: OpenStoreOptions): Promise<Database> {
 
 let cachedEmptyImage: Uint8Array | null = null
 
-/** Cached, because the simulator opens thousands of short-lived states and running the migrations would dominate. */
+/** Cached, because simulation tests open thousands of short-lived states and running the migrations would dominate. */
 function emptyImage(): Uint8Array {
   if (cachedEmptyImage !== null) return cachedEmptyImage
   const db = openDatabase(IN_MEMORY, { mode: 'create', cacheBytes: MIGRATION_CACHE_BYTES })

@@ -60,6 +60,7 @@ export function openImage(image: Uint8Array, cacheBytes: number): Database {
 }
 
 function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {
+  // A negative size is in KiB rather than pages.
   db.pragma(`cache_size = -${Math.max(1, Math.round(cacheBytes / 1024))}`)
   db.pragma('temp_store = MEMORY')
   db.pragma('trusted_schema = OFF')
@@ -72,9 +73,9 @@ function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {
       `${db.name} cannot have a write-ahead log (journal mode ${journal}): its file system has no shared memory. Use a local disk.`,
     )
   }
-  // Commits need no fsync: the Raft log is the source of truth, and is compacted only below durableIndex().
+  // Commits need no fsync: the Raft log is the source of truth, and is compacted only as far as the state is synced.
   db.pragma('synchronous = NORMAL')
-  // The worker does checkpoints: one on this connection would delay heartbeats.
+  // A worker thread runs the checkpoints; on this connection they would delay Raft heartbeats.
   db.pragma('wal_autocheckpoint = 0')
 }
 

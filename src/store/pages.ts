@@ -1,4 +1,6 @@
-// Indexed keyset pagination in id order. Used for single pages on the main thread, and by scans.
+// Indexed keyset pagination in id order. Used for single pages on the main thread, and by scans. The `claims` table
+// holds live and held allocations. In the SQL, status 0 is live, kind 2 is a block, and a deletion of kind 0 is a
+// network's.
 import {
   type Allocation,
   type Network,
@@ -17,6 +19,7 @@ import { liveNumberOf, NUMBER_COLUMNS, type NumberRaw } from './tables/number-ro
 
 /** Every status code in the `claims` table; 0 is live. */
 const statuses = [0, 1, 2]
+/** Route targets, route distinguishers, VLAN ids and AS numbers. */
 const NUMBER_KIND_COUNT = 4
 /** Placeholder that matches no kind. */
 const NO_KIND = -1
@@ -27,9 +30,9 @@ export class Pages {
   readonly #pools: Selection<[number, number], Network>
   readonly #live: Statement<[number, number], AllocationRaw>
   readonly #liveNotDeleted: Statement<[number, number], AllocationRaw>
-  readonly #liveOf: Statement<[number, number, number], AllocationRaw>
+  readonly #liveInNetwork: Statement<[number, number, number], AllocationRaw>
   readonly #all: Statement<[number, number, number], AllocationRaw>
-  readonly #allOf: Statement<number[], AllocationRaw>
+  readonly #allInNetwork: Statement<number[], AllocationRaw>
   readonly #blocks: Statement<[number, number, number], AllocationRaw>
   readonly #blockCount: Statement<[number], number>
   readonly #numberCount: Statement<[number], number>
@@ -61,7 +64,7 @@ export class Pages {
       `${select} claims WHERE status = 0 AND id > ?
          AND network_id NOT IN (SELECT id FROM deletions WHERE kind = 0) ORDER BY id LIMIT ?`,
     )
-    this.#liveOf = claims(
+    this.#liveInNetwork = claims(
       `${select} claims INDEXED BY claims_by_network
        WHERE network_id = ? AND status = 0 AND id > ? ORDER BY id LIMIT ?`,
     )
@@ -70,13 +73,13 @@ export class Pages {
        UNION ALL ${select} past_allocations WHERE id > ? ORDER BY id LIMIT ?`,
     )
     // One SELECT for each status, each in id order by the index; SQLite merges them.
-    const arms = statuses.map(
+    const selects = statuses.map(
       status => `${select} claims INDEXED BY claims_by_network
         WHERE network_id = ? AND status = ${status} AND id > ?`,
     )
-    arms.push(`${select} past_allocations INDEXED BY past_allocations_by_network
+    selects.push(`${select} past_allocations INDEXED BY past_allocations_by_network
       WHERE network_id = ? AND id > ?`)
-    this.#allOf = claims(`${arms.join(' UNION ALL ')} ORDER BY id LIMIT ?`)
+    this.#allInNetwork = claims(`${selects.join(' UNION ALL ')} ORDER BY id LIMIT ?`)
     this.#blocks = claims(
       `${select} claims INDEXED BY claims_by_block
        WHERE network_id = ? AND kind = 2 AND status = 0 AND block_id > ? ORDER BY block_id LIMIT ?`,
@@ -87,11 +90,11 @@ export class Pages {
     )
     const { columns, table } = stored.numberPools
     const ofKind = 'INDEXED BY number_pools_by_kind WHERE kind = ? AND id > ?'
-    const kindArms = Array(NUMBER_KIND_COUNT)
+    const kindSelects = Array(NUMBER_KIND_COUNT)
       .fill(ofKind)
       .join(` UNION ALL SELECT ${columns} FROM ${table} `)
     this.#numberPools = new RecordReader(db, stored.numberPools).select(
-      `${kindArms} ORDER BY id LIMIT ?`,
+      `${kindSelects} ORDER BY id LIMIT ?`,
     )
     this.#numbers = prepare(
       `SELECT ${NUMBER_COLUMNS} FROM number_claims INDEXED BY number_claims_by_pool
@@ -116,7 +119,7 @@ export class Pages {
     return this.#pools.all(afterId, limit)
   }
 
-  /** Claims in a deleted network count as released, even before `sweep` updates their rows. */
+  /** Claims in a deleted network count as released, even before the `sweep` command updates their rows. */
   allocations({ networkId, ended }: AllocationFilter, page: PageRequest): Allocation[] {
     const { networks: deleted } = this.#deleted()
     if (ended) {
@@ -128,7 +131,7 @@ export class Pages {
       return live.all(page.afterId, page.limit).map(allocationOf)
     }
     if (deleted.has(networkId)) return []
-    return this.#liveOf.all(networkId, page.afterId, page.limit).map(allocationOf)
+    return this.#liveInNetwork.all(networkId, page.afterId, page.limit).map(allocationOf)
   }
 
   /** Live blocks of a pool, paged by blockId. */
@@ -153,14 +156,14 @@ export class Pages {
   }
 
   number(id: number): NumberClaim | null {
-    return this.#ofLivePool(this.#number.get(id))
+    return this.#unlessPoolDeleted(this.#number.get(id))
   }
 
   numberAt(poolId: number, value: number): NumberClaim | null {
-    return this.#ofLivePool(this.#numberAt.get(poolId, value))
+    return this.#unlessPoolDeleted(this.#numberAt.get(poolId, value))
   }
 
-  #ofLivePool(raw: NumberRaw | undefined): NumberClaim | null {
+  #unlessPoolDeleted(raw: NumberRaw | undefined): NumberClaim | null {
     if (raw === undefined || this.#deleted().numberPools.has(raw[1])) return null
     return liveNumberOf(raw)
   }
@@ -178,7 +181,8 @@ export class Pages {
 
   #withEnded(networkId: number | null, { afterId, limit }: PageRequest): AllocationRaw[] {
     if (networkId === null) return this.#all.all(afterId, afterId, limit)
-    const arm = [networkId, afterId]
-    return this.#allOf.all(...arm, ...arm, ...arm, ...arm, limit)
+    // One SELECT for each of the three statuses, and one for past allocations.
+    const values = [networkId, afterId]
+    return this.#allInNetwork.all(...values, ...values, ...values, ...values, limit)
   }
 }

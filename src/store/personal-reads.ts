@@ -1,4 +1,5 @@
-// Indexed reads of per-user data. Lists with a size limit are read in full.
+// Indexed reads of per-user data: share links, saved filters, notifications and rules. Lists with a size limit are read
+// in full.
 import type {
   Command,
   Crossing,
@@ -110,6 +111,7 @@ export class SqlitePersonalReads implements PersonalReads {
     return this.#crossingsOf.all(ruleId)
   }
 
+  /** Whether any per-user rows are due for deletion. */
   tidyWaits(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean {
     return this.#tidy.hasWork({
       notificationsMs: before.notificationsBeforeMs,

@@ -1,4 +1,4 @@
-// The read interface for per-user data.
+// The read interface for per-user data: share links, saved filters, notifications and notification rules.
 import type {
   Command,
   Crossing,
@@ -29,10 +29,10 @@ export interface PersonalReads {
   unreadCount(userId: number): number
   rule(id: number): NotificationRule | null
   rulesOf(userId: number): readonly NotificationRule[]
-  /** Enabled rules in id order. A deleted user's rules remain until `personal.tidy` removes them. */
+  /** Enabled rules in id order. A deleted user's rules remain until the cleanup command removes them. */
   activeRules(page: PageRequest): readonly NotificationRule[]
   /** Resources at or above the rule's threshold that it has already reported. */
   crossingsOf(ruleId: number): readonly Crossing[]
-  /** Whether `personal.tidy` would find anything. */
+  /** Whether the cleanup command, `personal.tidy`, would find anything to delete. */
   tidyWaits(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean
 }

@@ -1,4 +1,6 @@
-// The read interface of a node's state. Callers first wait for their read consistency level in the gateway.
+// The read interface of a node's state. Callers first wait until the state is as fresh as they need. A claim is an
+// allocation (live or on hold) or an allocated number, and a run is an allocated range of addresses. A region is a
+// 10.X.Y.0/24 network, where X identifies the country; its allocations are called hosts.
 import type {
   Address,
   AddressRange,
@@ -46,6 +48,7 @@ export type PageRequest = { readonly afterId: number; readonly limit: number }
 
 /** A change with its hash in the history chain. */
 export type ChangeRow = Change & { readonly hash: Uint8Array }
+/** `n` numbers the changes made by one log entry. */
 export type ChangePosition = { readonly revision: number; readonly n: number }
 
 /** `oldestMs`: entry time of the oldest row; null when there is none. */
@@ -93,7 +96,7 @@ export interface RegionReads {
   /** In id order. Returns the defaults until the table is first edited. */
   countries(): readonly Country[]
   countryOfX(x: number): Country | null
-  /** Networks with a region facet, in address order. From memory, and meant to be iterated in slices. */
+  /** In address order. From memory; pause now and then while iterating. */
   regions(): Iterable<Network>
   regionCount(): number
   /** The region that contains this default-VRF address, even if other networks are nested in between. */
@@ -119,7 +122,7 @@ export interface JobReads {
   openJobs(limit: number): readonly TagJob[]
 }
 
-/** Generic reads for the tables in `plainKinds`. */
+/** Generic reads for the tables that need no special queries. */
 export type PlainReads = {
   readonly [Name in keyof PlainRows]: Pick<PlainRows[Name], 'byKey' | 'all'>
 }
@@ -155,7 +158,7 @@ export interface Reads {
   claimCount(networkId: number, kind: 'address' | 'run'): number
   /** From memory; visits all of the network's descendants. */
   nesting(networkId: number): Nesting | null
-  /** The VRF's networks by address, larger first. From memory, and meant to be iterated in slices. */
+  /** The VRF's networks by address, larger first. From memory; pause now and then while iterating. */
   networksInTreeOrder(vrfId: number): Iterable<Network>
   /** allocated / total of the network's own addresses, in hundredths of a percent; 0 if total is 0. */
   utilization(networkId: number): number
@@ -189,9 +192,9 @@ export interface Reads {
   /** Active reservations, paged like `endingPage`. `activeReservations` pages them by id. */
   endingReservations(...page: Parameters<Reads['endingPage']>): readonly Reservation[]
   activeReservations(page: PageRequest): readonly Reservation[]
-  /** Live claims with former MACs in id order. */
+  /** Live claims that have had more than one MAC address, in id order. */
   conflictPage(page: PageRequest): readonly Allocation[]
-  /** The network of that pool. */
+  /** The network that is the pool with this name. */
   pool(name: string): Network | null
   /** null when the network has no pool. O(1). */
   poolFigures(networkId: number): PoolFigures | null
@@ -214,11 +217,11 @@ export interface Reads {
   numberAt(poolId: number, value: number): NumberClaim | null
   /** Live claims of a pool in id order. */
   numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
-  /** Whether a deleted network or pool still has claims for `sweep` to release. */
+  /** Whether a deleted network or pool still has claims for the `sweep` command to release. */
   deletionsWait(): boolean
-  /** Changes after a position in order (watch, history). */
+  /** Changes after a position, oldest first. */
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[]
-  /** Newest first (audit). */
+  /** Changes before a position, newest first. */
   changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[]
   /** When the next lease or hold ends (expiresMs of live claims, heldUntilMs of held ones); null when none will. */
   nextDueMs(): number | null
@@ -226,15 +229,15 @@ export interface Reads {
   endedCount(timeMs: number): number
   /** Row counts and oldest timestamps, which drive pruning. */
   kept(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
-  /** Oldest revision whose Changes are still kept; 0 when nothing was ever pruned. */
+  /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */
   oldestRevision(): number
-  /** Scans up to `limit` ended rows for any that `prune` may delete. */
+  /** Scans up to `limit` ended allocations for any that the `prune` command may delete. */
   searchPast(range: PastRange, limit: number): PastSearch
   /** The latest change and its hash. Nodes at the same applied index have the same head. */
   chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array }
 }
 
-/** `total` is the number of matches. It is a lower bound if the finder hit its counting limit. */
+/** `total` is the number of matches. It is a lower bound if the search hit its counting limit. */
 export type Found<Row> = {
   readonly rows: readonly Row[]
   readonly total: number
@@ -380,7 +383,7 @@ export type RegionDay = {
  */
 export interface Finder {
   addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>>
-  /** The first matching allocations, holds and reservations, sorted by address. */
+  /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
   elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>>
   /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */

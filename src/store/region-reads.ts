@@ -1,4 +1,5 @@
-// Reads countries and regions from memory, and pages through the ipam surface's comments and reservations.
+// Reads for the `/ipam` endpoints: countries and regions (10.X.Y.0/24 networks, where X identifies the country) from
+// memory, and pages of comments and reservations from SQLite.
 import {
   type Address,
   type Cidr,

@@ -1,5 +1,5 @@
-// Reads reservations for /ipam: by UUID, or newest first across both tables without hidden and cancelled ones. Listing
-// one holder's uses an index; listing everyone's is a full scan.
+// Reads reservations for /ipam: by UUID, or as a list of active and ended ones, newest first, without hidden and
+// cancelled ones. Listing by holder uses an index; listing all is a full scan.
 import {
   addressToBytes,
   DEFAULT_VRF_ID,
@@ -25,11 +25,11 @@ type NamedParameters = Readonly<Record<string, number | Uint8Array>>
 /** 10.0.0.0/8. */
 const [TEN_FIRST, TEN_LAST] = [0x0a000000n, 0x0affffffn]
 /** A single address is stored without a prefix length. */
-const LENGTHS: Readonly<Record<'region' | 'host', string>> = {
+const PREFIX_CONDITIONS: Readonly<Record<'region' | 'host', string>> = {
   region: 'prefix_length = 24',
   host: 'prefix_length IS NULL',
 }
-const ENDED_MS = ACTIVE_FIELDS + 1
+const ENDED_MS_COLUMN = ACTIVE_FIELDS + 1
 const CANCELLED = reservationStatuses.codeOf('cancelled')
 /** NULLs for the columns that only ended reservations have. */
 const NULL_END_COLUMNS = PAST_RESERVATION_COLUMNS.slice(RESERVATION_COLUMNS.length).replaceAll(
@@ -69,10 +69,10 @@ export class ReservationPages {
       last: addressToBytes(TEN_LAST),
       ...(holderId === null ? {} : { holder: holderId }),
     }
-    const arms = armsOf(filter)
-    const count = arms.map(({ from }) => `(SELECT count(*) FROM ${from})`).join(' + ')
+    const selects = selectsFor(filter)
+    const count = selects.map(({ from }) => `(SELECT count(*) FROM ${from})`).join(' + ')
     const [total] = this.#prepared(`SELECT ${count}`).get(parameters) as [number]
-    const rows = arms.map(({ columns, from }) => `SELECT ${columns} FROM ${from}`)
+    const rows = selects.map(({ columns, from }) => `SELECT ${columns} FROM ${from}`)
     const page = `${rows.join(' UNION ALL ')} ORDER BY id DESC LIMIT $limit OFFSET $skip`
     const found = this.#prepared(page).all({ ...parameters, limit, skip }) as PastRaw[]
     return { rows: found.map(reservationOf), total }
@@ -90,36 +90,41 @@ export class ReservationPages {
   }
 }
 
-/** Active ones have no end time. */
+/** Decodes a row from either table. Active reservations have no end time. */
 function reservationOf(raw: PastRaw): Reservation {
-  return raw[ENDED_MS] === null ? activeOf(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw) : pastOf(raw)
+  return raw[ENDED_MS_COLUMN] === null
+    ? activeOf(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw)
+    : pastOf(raw)
 }
 
-type Arm = { readonly columns: string; readonly from: string }
+type TableSelect = { readonly columns: string; readonly from: string }
 
 /** One SELECT for each table that may have matches. */
-function armsOf({ holderId, status, kind }: ReservationFilter): Arm[] {
+function selectsFor({ holderId, status, kind }: ReservationFilter): TableSelect[] {
   const conditions = [
     ...addressConditions(kind),
     ...(holderId === null ? [] : ['holder_id = $holder']),
   ]
   const index = (table: string) => (holderId === null ? '' : `INDEXED BY ${table}_by_holder`)
-  const arm = (table: string, columns: string, where: readonly string[]): Arm => {
+  const tableSelect = (table: string, columns: string, where: readonly string[]): TableSelect => {
     return {
       columns,
       from: `${table} ${index(table)} WHERE ${[...conditions, ...where].join(' AND ')}`,
     }
   }
-  const arms: Arm[] = []
+  const selects: TableSelect[] = []
   if (status === null || status === 'active') {
-    arms.push(arm('reservations', `${RESERVATION_COLUMNS}${NULL_END_COLUMNS}`, []))
+    selects.push(tableSelect('reservations', `${RESERVATION_COLUMNS}${NULL_END_COLUMNS}`, []))
   }
   if (status !== 'active') {
-    arms.push(
-      arm('past_reservations', PAST_RESERVATION_COLUMNS, ['hidden = 0', endedCondition(status)]),
+    selects.push(
+      tableSelect('past_reservations', PAST_RESERVATION_COLUMNS, [
+        'hidden = 0',
+        endedCondition(status),
+      ]),
     )
   }
-  return arms
+  return selects
 }
 
 function endedCondition(status: Status): string {
@@ -129,7 +134,7 @@ function endedCondition(status: Status): string {
 }
 
 function addressConditions(kind: Kind): readonly string[] {
-  const lengths = kind === null ? Object.values(LENGTHS) : [LENGTHS[kind]]
+  const lengths = kind === null ? Object.values(PREFIX_CONDITIONS) : [PREFIX_CONDITIONS[kind]]
   const place = `vrf_id = ${DEFAULT_VRF_ID} AND family = 4 AND first BETWEEN $first AND $last`
   return [place, `(${lengths.join(' OR ')})`]
 }

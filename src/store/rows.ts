@@ -1,5 +1,6 @@
-// LedgerRows on SQLite. Writes go straight into the open transaction, except for sequences, the applied index and
-// sessions, which `flush` writes once per batch.
+// The storage interface of the ledger (the state machine's rules), implemented on SQLite. A claim is a live or held
+// allocation; a session is one run of a node, and stores its requests' outcomes for retries. Writes go straight into
+// the open transaction, except for id sequences, the applied index and sessions, which `flush` writes once per batch.
 import type {
   Alert,
   Allocation,
@@ -44,6 +45,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly jobs: SqliteJobRows
   readonly imports: SqliteImportRows
   readonly regions: SqliteRegionRows
+  /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
   readonly #claims: ClaimRows
   readonly #numbers: NumberRows
@@ -176,10 +178,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   reservationsOutside(
-    site: Parameters<LedgerRows['reservationsOutside']>[0],
+    range: Parameters<LedgerRows['reservationsOutside']>[0],
     limit: number,
   ): Reservation[] {
-    return this.#reservations.reservationsOutside(site, limit)
+    return this.#reservations.reservationsOutside(range, limit)
   }
 
   dueReservations(timeMs: number, limit: number): Reservation[] {
@@ -245,6 +247,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#idempotency.prune(slice)
   }
 
+  /** Caps the timestamps of idempotency records at `latestMs`. */
   dateIdempotency(latestMs: number): void {
     this.#idempotency.capTimes(latestMs)
   }
@@ -257,6 +260,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#past.forgetAllocation(id)
   }
 
+  /** Deletes ended numbers and reservations. @returns how many were deleted */
   forgetOthers(beforeRevision: number, limit: number): number {
     return this.#past.forgetOthers(beforeRevision, limit)
   }
@@ -265,6 +269,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.state.cluster = identity
   }
 
+  /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including those buffered in memory. */
   atomically(run: () => boolean): void {
     const { sequences, ...savedState } = this.state
     const savedSequences = { ...sequences }

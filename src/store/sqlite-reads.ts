@@ -1,4 +1,5 @@
-// Reads on the main thread. Each is one indexed statement or a lookup in the ledger's memory.
+// Reads on the main thread. Each is one indexed statement or a lookup in the memory of the ledger (the state machine).
+// reads.ts documents the methods. In the SQL, `claims` holds live (status 0) and held allocations.
 import type {
   Address,
   AddressRange,
@@ -71,9 +72,9 @@ export class SqliteReads implements Reads {
   readonly #changesAfter: Statement<[number, number], ChangeRaw>
   readonly #changesBefore: Statement<[number, number], ChangeRaw>
   readonly #firstOfRevision: Statement<[number, number], string>
-  readonly #oldest: Statement<[], number>
+  readonly #oldestPosition: Statement<[], number>
   readonly #due: Statement<[], Due>
-  readonly #ended: Statement<[number, number, number], number>
+  readonly #endedCount: Statement<[number, number, number], number>
   readonly #oldestLine: Statement<[], string>
   readonly #oldestKeyMs: Statement<[], number | null>
 
@@ -102,7 +103,7 @@ export class SqliteReads implements Reads {
         'SELECT line FROM changes WHERE position BETWEEN ? AND ? ORDER BY position LIMIT 1',
       )
       .pluck() as Statement<[number, number], string>
-    this.#oldest = db
+    this.#oldestPosition = db
       .prepare<[], number>('SELECT position FROM changes ORDER BY position LIMIT 1')
       .pluck() as Statement<[], number>
     this.#due = db.prepare(
@@ -110,7 +111,7 @@ export class SqliteReads implements Reads {
               (SELECT min(held_until_ms) FROM claims WHERE held_until_ms IS NOT NULL) AS held,
               (SELECT min(expires_ms) FROM reservations WHERE expires_ms IS NOT NULL) AS reserved`,
     )
-    this.#ended = db
+    this.#endedCount = db
       .prepare<[number, number, number], number>(
         `SELECT (SELECT count(*) FROM claims WHERE status = 0 AND expires_ms <= ?)
            + (SELECT count(*) FROM claims WHERE held_until_ms <= ?)
@@ -351,7 +352,7 @@ export class SqliteReads implements Reads {
   }
 
   endedCount(timeMs: number): number {
-    return this.#ended.get(timeMs, timeMs, timeMs) ?? 0
+    return this.#endedCount.get(timeMs, timeMs, timeMs) ?? 0
   }
 
   kept(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
@@ -368,9 +369,10 @@ export class SqliteReads implements Reads {
 
   /** Returns the oldest complete revision; a partly pruned one does not count. */
   oldestRevision(): number {
+    // The anchor is the last pruned change; 0 if nothing was pruned.
     const { anchorPosition } = this.#state
     if (anchorPosition === 0) return 0
-    const oldest = this.#oldest.get()
+    const oldest = this.#oldestPosition.get()
     const isComplete = oldest !== undefined && numberOf(oldest) === 0
     return isComplete ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
   }

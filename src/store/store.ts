@@ -1,5 +1,6 @@
-// The Raft state machine on SQLite. The ledger applies committed entries, and each SQLite transaction holds one or more
-// whole batches plus the applied index. Reads and scans use the same rows. A snapshot replaces everything atomically.
+// The Raft state machine on SQLite. The ledger (the business rules) applies committed entries, and each SQLite
+// transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
+// replaces everything atomically.
 import { existsSync } from 'node:fs'
 import { assert } from '../lib/index.js'
 import {
@@ -90,6 +91,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.scans
   }
 
+  /** The search index. */
   get finder(): Finder {
     this.#assertUsable()
     return this.#finder
@@ -137,6 +139,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.appliedTimeMs
   }
 
+  /** The node's latest run: its start count, and the lowest request number whose outcome it may still need. */
   session(nodeId: number): { readonly start: number; readonly awaitedFrom: number } | null {
     return this.#live.session(nodeId)
   }
@@ -186,6 +189,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     for (const listener of this.#listeners) listener([])
   }
 
+  /** Raft calls this once an install is complete; the store has nothing left to do. */
   installed(): Promise<void> {
     return Promise.resolve()
   }

@@ -1,5 +1,6 @@
 // The main connection's write transaction. It spans several batches, because a commit costs more than a small batch,
-// hot pages are then written only once, and most session outcomes are acknowledged before they have to be stored.
+// hot pages are then written only once, and most command outcomes, kept for retries, are acknowledged before they have
+// to be stored.
 import type { Clock } from '../raft/index.js'
 import type { Database, Statement } from './open.js'
 

@@ -8,6 +8,7 @@ import type { DiskSpace } from './snapshot/no-room-error.js'
 
 /** A request and its outcome. Also reported for duplicate requests. */
 export type AppliedRequest = {
+  /** The node that submitted the request, and its start count. `sequence` numbers the requests of that run. */
   readonly session: { readonly nodeId: number; readonly start: number }
   readonly sequence: number
   readonly outcome: Outcome
@@ -47,13 +48,18 @@ export type StoreDependencies = {
 /** The store's public interface. The Store class also implements raft's StateMachine. */
 export interface StoreView {
   readonly reads: Reads
+  /** Long reads, streamed from a worker thread. */
   readonly scans: Scans
+  /** The search index. */
   readonly finder: Finder
   /** Index of the last applied entry. */
   appliedIndex(): number
   /** The cluster's time as of the last applied entry, ms since 1970. */
   appliedTimeMs(): number
-  /** The node's latest applied session: its start, and the lowest sequence number that it may still be awaiting. */
+  /**
+   * The node's latest applied session (run): its start count, and the lowest sequence number that it may still be
+   * awaiting.
+   */
   session(nodeId: number): { readonly start: number; readonly awaitedFrom: number } | null
   /** The listener gets each applied batch's outcomes, in log order. Returns an unsubscribe function. */
   onApplied(listener: (requests: readonly AppliedRequest[]) => void): () => void

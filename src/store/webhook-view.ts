@@ -17,6 +17,7 @@ export interface WebhookReads {
   pendingDeliveries(webhookId: number): readonly PendingDelivery[]
   /** Newest first. */
   attemptPage(webhookId: number, window: Window): Counted<DeliveryAttempt>
+  /** Counts the attempts made at or after that time. */
   attemptsSince(webhookId: number, sinceMs: number): number
   /** null if the change was pruned. */
   changeAt(position: ChangePosition): ChangeRow | null

@@ -1,4 +1,4 @@
-// Error texts for the delivery list: short clauses that help the receiver's operator and contain no secrets.
+// Error texts for a webhook's delivery log: short phrases that help the receiver's operator and contain no secrets.
 
 /** Longest error text, in code points. */
 const ERROR_LENGTH_MAX = 200
@@ -40,12 +40,12 @@ export function describeAnswer(statusCode: number): string | null {
 
 export function describeError(error: unknown): string {
   const { code = '', message = String(error) } = error as { code?: string; message?: string }
-  // When several addresses failed, the message is empty.
+  // Node leaves the message empty when connecting to several addresses failed.
   const text = textByCode[code] ?? (message === '' ? code : message)
   return sanitize(text)
 }
 
-/** The text may come from the receiver (its certificate, say), and the ledger accepts only well-formed Unicode. */
+/** The text may come from the receiver (its certificate, say), and only well-formed Unicode can be stored. */
 function sanitize(text: string): string {
   return Array.from(text.replace(/\p{Surrogate}/gu, '\uFFFD'))
     .slice(0, ERROR_LENGTH_MAX)

@@ -1,5 +1,5 @@
 // Records delivery attempts in the Raft log. They are batched briefly, submitted one command at a time, and retried
-// until committed. Any node may do this.
+// until committed. This also works after the node has lost leadership.
 import { GatewayError, type GatewayView } from '../../gateway/index.js'
 import {
   type Command,
@@ -10,6 +10,7 @@ import {
 } from '../../ledger/index.js'
 import { stepContext } from '../step.js'
 
+/** One webhook's finished attempts and its cursor (`seen`): the history position up to which events were attempted. */
 type Report = Command<'deliveries.record'>['reports'][number]
 
 export type DeliveryReportsOptions = {
@@ -25,11 +26,11 @@ export type DeliveryReportsDependencies = {
   readonly log: { warn(fields: object, message: string): void }
   /** Called once the reports are applied locally. */
   readonly onRecorded: (reports: readonly Report[]) => void
-  /** Called when the ledger permanently refuses a report. */
+  /** Called when the state machine permanently refuses a report. */
   readonly onRefused: (report: Report) => void
 }
 
-/** Webhooks per command. Each reports at most two attempts, so this stays within the ledger's limit. */
+/** Webhooks per command. Each reports at most two attempts, so this stays within REPORTED_ATTEMPTS_MAX. */
 const WEBHOOKS_PER_COMMAND_MAX = REPORTED_ATTEMPTS_MAX / 2
 
 export class DeliveryReports {
@@ -45,7 +46,7 @@ export class DeliveryReports {
     this.#dependencies = dependencies
   }
 
-  /** @param attempt null to record only the webhook's history position */
+  /** @param attempt null to record only the cursor, `seen` */
   add(webhookId: number, seen: HistoryPosition, attempt: ReportedAttempt | null): void {
     const previous = this.#waiting.get(webhookId)
     const attempts = [...(previous?.attempts ?? []), ...(attempt === null ? [] : [attempt])]
@@ -80,7 +81,7 @@ export class DeliveryReports {
     return reports
   }
 
-  /** Retries the same command until it succeeds. This is safe because the ledger skips duplicates. */
+  /** Retries the same command until it succeeds. This is safe because the state machine skips duplicates. */
   async #send(reports: readonly Report[]): Promise<void> {
     const { log } = this.#dependencies
     const warning = 'recording webhook deliveries failed; will retry'

@@ -10,7 +10,7 @@ import {
   rangeContains,
 } from '../../ledger/index.js'
 
-/** Always refused: link-local, cloud metadata, unspecified, multicast and broadcast addresses. */
+/** Refused unless explicitly allowed: link-local, cloud metadata, unspecified, multicast and broadcast addresses. */
 const REFUSED = [
   '0.0.0.0/8',
   '100.100.100.200/32',
@@ -25,20 +25,20 @@ const REFUSED = [
   'fd20:ce::254/128',
   'fe80::/10',
   'ff00::/8',
-].map(cidrOf)
+].map(parseRange)
 
 /** IPv6 ranges that contain an IPv4 address, and how many bits follow it. */
 const EMBEDDING = [
   // IPv4-mapped (RFC 4291, 2.5.5.2).
-  { within: cidrOf('::ffff:0:0/96'), bitsBehind: 0n },
+  { within: parseRange('::ffff:0:0/96'), trailingBits: 0n },
   // NAT64 (RFC 6052, 2.1).
-  { within: cidrOf('64:ff9b::/96'), bitsBehind: 0n },
+  { within: parseRange('64:ff9b::/96'), trailingBits: 0n },
   // Local-use NAT64 (RFC 8215), usually deployed as a /96.
-  { within: cidrOf('64:ff9b:1::/48'), bitsBehind: 0n },
+  { within: parseRange('64:ff9b:1::/48'), trailingBits: 0n },
   // IPv4-translated (RFC 2765, 2.1).
-  { within: cidrOf('::ffff:0:0:0/96'), bitsBehind: 0n },
+  { within: parseRange('::ffff:0:0:0/96'), trailingBits: 0n },
   // 6to4 (RFC 3056, 2).
-  { within: cidrOf('2002::/16'), bitsBehind: 80n },
+  { within: parseRange('2002::/16'), trailingBits: 80n },
 ]
 const IPV4_MASK = 0xffff_ffffn
 
@@ -55,8 +55,8 @@ export class TargetPolicy {
     deny,
     allow,
   }: { readonly deny: readonly string[]; readonly allow: readonly string[] }) {
-    this.#denied = deny.map(cidrOf)
-    this.#allowed = allow.map(cidrOf)
+    this.#denied = deny.map(parseRange)
+    this.#allowed = allow.map(parseRange)
   }
 
   /** @param text an IP address without brackets; anything else is refused */
@@ -64,24 +64,25 @@ export class TargetPolicy {
     const [withoutZone = ''] = text.split('%', 1)
     const address = parseAddress(withoutZone)
     if (address === null) return false
-    return [address, ...embeddedIn(address)].every(candidate => this.#allowsOne(candidate))
+    return [address, ...embeddedIpv4(address)].every(candidate => this.#allowsOne(candidate))
   }
 
   #allowsOne(address: Address): boolean {
     if (this.#denied.some(range => contains(range, address))) return false
     const exceptions = this.#allowed.filter(range => contains(range, address))
+    // An exception counts only if it lies inside the refused range, so allowing a wide range does not unblock it.
     return REFUSED.filter(range => contains(range, address)).every(refused =>
       exceptions.some(range => containsCidr(refused, range)),
     )
   }
 }
 
-/** The IPv4 address inside an IPv6 address: none or one. */
-function embeddedIn(address: Address): readonly Address[] {
+/** The IPv4 address embedded in an IPv6 address, as a list of zero or one. */
+function embeddedIpv4(address: Address): readonly Address[] {
   if (address.family === 4) return []
-  return EMBEDDING.filter(({ within }) => contains(within, address)).map(({ bitsBehind }) => ({
+  return EMBEDDING.filter(({ within }) => contains(within, address)).map(({ trailingBits }) => ({
     family: 4,
-    value: (address.value >> bitsBehind) & IPV4_MASK,
+    value: (address.value >> trailingBits) & IPV4_MASK,
   }))
 }
 
@@ -93,8 +94,8 @@ function containsCidr(outer: Cidr, inner: Cidr): boolean {
   return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))
 }
 
-/** @throws when it is neither an address nor a CIDR */
-function cidrOf(text: string): Cidr {
+/** @throws if the text is neither an address nor a CIDR */
+function parseRange(text: string): Cidr {
   const hostPrefixLength = text.includes(':') ? '128' : '32'
   const cidr = parseCidr(text.includes('/') ? text : `${text}/${hostPrefixLength}`)
   if ('reason' in cidr) throw new Error(`${text} is not an address range: ${cidr.reason}`)

@@ -10,13 +10,15 @@ import type {
 import { programVersion, uuidIn } from '../../lib/index.js'
 
 export type PayloadContext = {
-  /** Namespace for deriving UUIDs from the ledger's numeric ids. */
+  /** Namespace for deriving UUIDs from numeric ids. */
   readonly idSpace: string
-  /** ISO code of the country that X belongs to; null: none. */
+  /** ISO code of the country that owns 10.X.0.0/16, or null. A region is a 10.X.Y.0/24 network. */
   readonly countryOfX: (x: number) => string | null
 }
 
-/** Depends only on the change, except for the country's code. */
+/**
+ * Apart from the country code, the body depends only on the history entry (`change`), so retries send the same bytes.
+ */
 export function bodyOf(change: Change, payload: WebhookPayload, context: PayloadContext): Buffer {
   const { userId } = change.origin
   const body = {

@@ -6,7 +6,7 @@ import { NoAnswerError } from './delivery-errors.js'
 
 /** The response is read and discarded, up to this length. */
 const RESPONSE_BYTES_MAX = 64 * 1024
-/** Node accepts any three digits. A 1xx status other than 101 is only an interim response (RFC 9110, 15). */
+/** The lowest valid HTTP status (RFC 9110, 15). Node accepts any three digits, such as 042. */
 const STATUS_MIN = 100
 const TRUNCATED_MESSAGE = 'the connection was closed before the end of the answer'
 const TOO_LONG_MESSAGE = 'more was sent than an answer may be long'

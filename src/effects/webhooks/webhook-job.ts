@@ -1,4 +1,5 @@
-// Delivers events to webhooks, on the leader. History serves as the outbox, and each webhook has a cursor into it.
+// Delivers events to webhooks, on the leader. The change history is the outbox; each webhook has a cursor (`seen`) into
+// it.
 // First attempts go out in order, and failures are retried. If the leader dies before recording a response, the next
 // leader resends the event with the same delivery id.
 import { setMaxListeners } from 'node:events'
@@ -29,7 +30,7 @@ export type WebhookJobOptions = {
   readonly everyMs: number
   /** How often the list of webhooks is read, ms. */
   readonly syncMs: number
-  /** How long a new leader waits for the one before it to record what it has just sent, ms. */
+  /** How long a new leader waits for its predecessor to record what it has just sent, ms. */
   readonly settleMs: number
   /** How long finished attempts are batched before recording, ms. `recordRetryMs` is the retry delay. */
   readonly batchMs: number
@@ -60,11 +61,11 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
   /** True after a restore, until `ipam effects on`: nothing is sent out of the cluster. */
   readonly effectsOff: () => boolean
   readonly appliedIndex: () => number
-  /** Do not cache: installing a snapshot may replace this object. */
+  /** Queries on the state. Do not cache: installing a snapshot may replace this object. */
   readonly reads: WebhookJobReads
   /** Called lazily, when the first event is sent. */
   readonly openTransport: () => WebhookTransport
-  /** Time stamp that the next entry would get. */
+  /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
   readonly clock: {
     monotonicMs(): number
@@ -98,7 +99,7 @@ const SLOW_MS = 1_000
 /** Pause between pages of history, to let other work run. */
 const PAUSE_MS = 1
 /** A webhook's cursor is recorded with each attempt or, if it is idle, after this many revisions or ms. */
-const UNREPORTED_MAX = 10_000
+const UNREPORTED_REVISIONS_MAX = 10_000
 const UNREPORTED_MS_MAX = 30_000
 
 export class WebhookJob {
@@ -305,7 +306,7 @@ export class WebhookJob {
       queue.reportedAtMs ??= nowMs
       const elapsedMs = nowMs - queue.reportedAtMs
       const isFarBehind =
-        queue.unreportedRevisions >= UNREPORTED_MAX && elapsedMs >= this.#options.syncMs
+        queue.unreportedRevisions >= UNREPORTED_REVISIONS_MAX && elapsedMs >= this.#options.syncMs
       const isOverdue = queue.unreportedRevisions > 0 && elapsedMs >= UNREPORTED_MS_MAX
       if (!queue.isBusy && (isFarBehind || isOverdue)) this.#report(queue, queue.seen, null)
     }

@@ -1,5 +1,6 @@
 // One webhook's event queue and running attempts. Everything except unrecorded attempts can be rebuilt from the
-// replicated state.
+// replicated state. Events come from the change history, where a position is (revision, n): the log index, and the
+// change's number within that entry.
 import {
   comparePositions,
   endOfEntry,
@@ -16,7 +17,7 @@ export type Delivery = { readonly position: HistoryPosition; readonly attempt: n
 
 /** The current time, by two clocks. */
 export type QueueTimes = {
-  /** Time stamp that the next entry would get. */
+  /** Cluster time, ms since 1970. */
   readonly entryMs: number
   readonly monotonicMs: number
 }
@@ -26,7 +27,7 @@ const QUEUE_MAX = 200
 
 export class WebhookQueue {
   readonly id: number
-  /** The term in which the webhook was loaded from the state. */
+  /** The Raft term in which the webhook was loaded from the state. */
   term = 0
   /** No attempt starts before this monotonic time, for example because the hourly quota is used up. */
   pausedUntilMs = Number.NEGATIVE_INFINITY
@@ -42,11 +43,12 @@ export class WebhookQueue {
   /** History has been read up to here. Never behind `seen`. */
   #readTo: HistoryPosition
   #queued: HistoryPosition[] = []
+  /** Failed deliveries that await a retry. */
   #pending: readonly PendingDelivery[] = []
-  /** When this process first saw each waiting event, by the monotonic clock. */
+  /** When this process first saw each pending retry, by the monotonic clock. */
   #firstSeenMs = new Map<string, number>()
-  /** Skip events up to this revision, at which the owner was not allowed to sign in; null = skip none. */
-  #skipsTo: number | null = null
+  /** Events up to this revision are dropped, because the webhook's owner was deactivated; null = skip none. */
+  #skipToRevision: number | null = null
   /** At most one first attempt and one retry are in flight. Each holds its slot until it is recorded. */
   #runningFirstAttempt: HistoryPosition | null = null
   #runningRetry: HistoryPosition | null = null
@@ -78,7 +80,7 @@ export class WebhookQueue {
   }
 
   get wantsMore(): boolean {
-    if (this.#skipsTo !== null && this.#readTo.revision >= this.#skipsTo) return false
+    if (this.#skipToRevision !== null && this.#readTo.revision >= this.#skipToRevision) return false
     return this.#queued.length <= QUEUE_MAX / 2
   }
 
@@ -98,10 +100,10 @@ export class WebhookQueue {
     const eventsChanged = webhook.events.join() !== this.#webhook.events.join()
     this.#webhook = webhook
     this.#setPending(pending, nowMs)
-    this.#attemptedTo = later(this.#attemptedTo, webhook.seen)
+    this.#attemptedTo = laterPosition(this.#attemptedTo, webhook.seen)
     this.#readTo = eventsChanged
-      ? later(this.#attemptedTo, this.#runningFirstAttempt ?? this.#attemptedTo)
-      : later(this.#readTo, webhook.seen)
+      ? laterPosition(this.#attemptedTo, this.#runningFirstAttempt ?? this.#attemptedTo)
+      : laterPosition(this.#readTo, webhook.seen)
     const { seen } = webhook
     this.#queued = eventsChanged
       ? []
@@ -123,27 +125,27 @@ export class WebhookQueue {
     const previous = this.#firstSeenMs
     this.#pending = pending
     this.#firstSeenMs = new Map(
-      pending.map(delivery => [keyOf(delivery), previous.get(keyOf(delivery)) ?? nowMs]),
+      pending.map(delivery => [retryKey(delivery), previous.get(retryKey(delivery)) ?? nowMs]),
     )
   }
 
-  /** Drops events up to `revision` only: after it, the owner may be allowed to sign in again. */
+  /** Drops a deactivated owner's events, but only up to `revision`, as the owner may be reactivated later. */
   skipTo(revision: number | null): void {
-    this.#skipsTo = revision
+    this.#skipToRevision = revision
     if (revision !== null) this.#queued = []
   }
 
   /**
-   * Queues the next change if the webhook subscribes to one of its `events`.
+   * Queues the next change if the webhook subscribes to one of the `events` that it raises.
    * @returns false if the change cannot be accepted yet
    */
   offer(position: HistoryPosition, events: readonly WebhookPayload[]): boolean {
     if (comparePositions(position, this.#readTo) <= 0) return true
-    if (this.#skipsTo !== null && position.revision > this.#skipsTo) {
-      this.#readTo = later(this.#readTo, endOfEntry(this.#skipsTo))
+    if (this.#skipToRevision !== null && position.revision > this.#skipToRevision) {
+      this.#readTo = laterPosition(this.#readTo, endOfEntry(this.#skipToRevision))
       return false
     }
-    if (this.#skipsTo === null && subscribedEvent(events, this.#webhook.events) !== null) {
+    if (this.#skipToRevision === null && subscribedEvent(events, this.#webhook.events) !== null) {
       if (this.#queued.length === QUEUE_MAX) return false
       this.#queued.push(position)
     }
@@ -157,7 +159,7 @@ export class WebhookQueue {
    * @param retryMs wait before the second attempt
    */
   next(times: QueueTimes, retryMs: number): Delivery | null {
-    return this.#skipsTo !== null
+    return this.#skipToRevision !== null
       ? null
       : (this.#nextRetry(times, retryMs) ?? this.#nextFirstAttempt())
   }
@@ -165,7 +167,7 @@ export class WebhookQueue {
   #nextRetry({ entryMs, monotonicMs }: QueueTimes, retryMs: number): Delivery | null {
     if (this.#runningRetry !== null) return null
     const hasWaitedEnough = (pending: PendingDelivery) => {
-      const firstSeenMs = this.#firstSeenMs.get(keyOf(pending)) ?? monotonicMs
+      const firstSeenMs = this.#firstSeenMs.get(retryKey(pending)) ?? monotonicMs
       return firstSeenMs + retryDelayMs(retryMs, pending.attempts) <= monotonicMs
     }
     const [due] = this.#pending
@@ -195,8 +197,8 @@ export class WebhookQueue {
    */
   end({ position, attempt }: Delivery): HistoryPosition {
     if (attempt === 1) {
-      this.#attemptedTo = later(this.#attemptedTo, position)
-      if (this.#queued.length === 0) return later(this.#readTo, position)
+      this.#attemptedTo = laterPosition(this.#attemptedTo, position)
+      if (this.#queued.length === 0) return laterPosition(this.#readTo, position)
     }
     return this.seen
   }
@@ -212,7 +214,7 @@ export class WebhookQueue {
     const [position] = this.#queued
     if (position === undefined) return
     this.#queued.shift()
-    this.#attemptedTo = later(this.#attemptedTo, position)
+    this.#attemptedTo = laterPosition(this.#attemptedTo, position)
   }
 }
 
@@ -221,10 +223,10 @@ export function retryDelayMs(retryMs: number, attempts: number): number {
   return retryMs * 2 ** (attempts - 1)
 }
 
-function keyOf({ position: { revision, n }, attempts }: PendingDelivery): string {
+function retryKey({ position: { revision, n }, attempts }: PendingDelivery): string {
   return `${revision}.${n}.${attempts}`
 }
 
-function later(left: HistoryPosition, right: HistoryPosition): HistoryPosition {
+function laterPosition(left: HistoryPosition, right: HistoryPosition): HistoryPosition {
   return comparePositions(left, right) < 0 ? right : left
 }

@@ -14,7 +14,7 @@ export type WebhookQueueReads = {
   changesAfter(position: HistoryPosition, limit: number): readonly Change[]
   readonly webhooks: {
     webhook(id: number): Webhook | null
-    /** `isMuted`: its user may not sign in. */
+    /** `isMuted` means that the webhook's owner is deactivated. */
     activeWebhooks(): readonly { readonly webhook: Webhook; readonly isMuted: boolean }[]
     pendingDeliveries(webhookId: number): readonly PendingDelivery[]
   }
@@ -54,10 +54,10 @@ export class WebhookQueues {
     return this.#queues.get(id) ?? null
   }
 
-  /** Adds new webhooks, drops those switched off, and reads all again in a new term. */
+  /** Adds new webhooks, drops disabled ones, and reloads all of them in a new Raft term. */
   sync(term: number, appliedIndex: number): void {
     const active = this.#reads().webhooks.activeWebhooks()
-    // A user who may sign in again gets events from then on.
+    // A deactivated owner's events are skipped; after reactivation, only new events are sent.
     for (const { webhook, isMuted } of active)
       this.#syncOne(webhook, term).skipTo(isMuted ? appliedIndex : null)
     const ids = new Set(active.map(({ webhook }) => webhook.id))
@@ -88,7 +88,7 @@ export class WebhookQueues {
     return queue
   }
 
-  /** After an attempt has ended: reads the webhook from the state again. */
+  /** Reloads the webhook from the state, for example after an attempt has ended. */
   refresh(id: number): void {
     this.#reload(id, 'refresh')
   }
@@ -109,13 +109,14 @@ export class WebhookQueues {
   /** Starts no more attempts for the webhook, and removes it once its running attempts have ended. */
   drop(id: number): void {
     const queue = this.#queues.get(id)
+    // Term 0 matches no real term, so the queue is no longer served.
     if (queue?.isBusy) queue.term = 0
     else this.#queues.delete(id)
   }
 
   /**
-   * Reads one page of history for the webhook that has waited longest, and shares it with those at or past its
-   * position.
+   * Reads one page of history for the webhook that has waited longest, and offers the page to every webhook at or past
+   * that position.
    * @returns false if there was nothing to read
    */
   readPage(term: number, appliedIndex: number): boolean {

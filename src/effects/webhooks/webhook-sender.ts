@@ -1,4 +1,5 @@
-// One delivery attempt: builds the signed request from a change, and turns the response into an attempt record.
+// One delivery attempt: builds the signed request from a history entry (a change), and turns the response into an
+// attempt record.
 import {
   ATTEMPTS_MAX,
   type Change,
@@ -55,11 +56,11 @@ export function prepareDelivery(
   if (secret === null) return { event: payload.event, error: SECRET_LOST }
   return {
     event: payload.event,
-    post: postOf(webhook, delivery, { change, payload, secret }, dependencies),
+    post: buildRequest(webhook, delivery, { change, payload, secret }, dependencies),
   }
 }
 
-/** The change was pruned between two attempts: gives up, under the event's name if it is still known. */
+/** Fails a retry whose change was pruned since the last attempt. The event name comes from an earlier attempt. */
 function prunedDelivery(
   webhook: Webhook,
   { position, attempt }: Delivery,
@@ -73,7 +74,7 @@ function prunedDelivery(
   return event === undefined ? null : { event, error: CHANGE_PRUNED }
 }
 
-function postOf(
+function buildRequest(
   { id, url }: Webhook,
   { position, attempt }: Delivery,
   { change, payload, secret }: { change: Change; payload: WebhookPayload; secret: string },

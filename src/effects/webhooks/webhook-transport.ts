@@ -16,7 +16,7 @@ export type WebhookPost = {
   readonly headers: Readonly<Record<string, string>>
   readonly body: Buffer
 }
-/** `statusCode` is null without a complete response. `error` is a clause, or null on success. */
+/** `statusCode` is null without a complete response. `error` is a short reason, or null on success. */
 export type WebhookAnswer = { readonly statusCode: number | null; readonly error: string | null }
 
 export interface WebhookTransport {
@@ -85,7 +85,7 @@ function checkedUrl(text: string, policy: TargetPolicy): URL {
   return url
 }
 
-/** Resolves a name to its allowed addresses, and only these are connected to. */
+/** A DNS lookup that returns only the addresses that the policy allows. */
 function lookupWith(policy: TargetPolicy): LookupFunction {
   return (hostname, options, done) => {
     resolve(hostname, { ...options, all: true }, (error, found) => {

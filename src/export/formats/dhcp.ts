@@ -46,8 +46,8 @@ export const dnsmasq = lineFormat('dhcp-hosts', ({ ip, mac, hostname }) => {
 })
 
 /**
- * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The middle address of a
- * CIDR is unique to it, except for a /32.
+ * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The id is the CIDR's
+ * middle address as a number, which no other CIDR shares, except for a /32.
  */
 function subnetIdOf(cidr: string): number {
   const [address = '', length] = cidr.split('/')

@@ -1,4 +1,4 @@
-// /etc/hosts.
+// Exports named addresses in the format of /etc/hosts.
 import type { Format } from '../format.js'
 
 export const hosts: Format = {

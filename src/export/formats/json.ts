@@ -1,4 +1,4 @@
-// JSON: all fields as they are.
+// Exports entries as JSON, with all fields unchanged.
 import { entryKinds } from '../entry.js'
 import type { Format } from '../format.js'
 

@@ -3,11 +3,11 @@ import { type Address, parseAddress } from '../../ledger/index.js'
 import type { Entry } from '../entry.js'
 import type { ExportContext, Format } from '../format.js'
 
-/** How long a name server may cache the previous version. */
+/** The TTL of all records, and of negative answers. */
 const TTL_SECONDS = 300
 
-function headOf(zone: string, { revision }: ExportContext): string {
-  // The serial is 32 bits wide and wraps around (RFC 1982).
+function zoneHeader(zone: string, { revision }: ExportContext): string {
+  // The serial is 32 bits wide and wraps around (RFC 1982). Refresh, retry and expire times follow it, in seconds.
   const soa = `localhost. hostmaster.localhost. ${revision % 2 ** 32} 3600 600 604800 ${TTL_SECONDS}`
   return `$ORIGIN ${zone}.\n$TTL ${TTL_SECONDS}\n@\tIN SOA\t${soa}\n@\tIN NS\tlocalhost.\n`
 }
@@ -24,7 +24,7 @@ function zoneFormat(
     open(context) {
       const zone = zoneOf(context)
       return {
-        head: headOf(zone, context),
+        head: zoneHeader(zone, context),
         write: entries =>
           entries
             .filter(({ hostname }) => hostname !== undefined)
@@ -37,7 +37,7 @@ function zoneFormat(
   }
 }
 
-/** Names of other domains are left out. */
+/** The forward zone. Hosts in other domains are left out. */
 export const zone = zoneFormat(
   ({ domain }) => domain ?? 'localdomain',
   ({ address, hostname }, zone) => {
@@ -65,7 +65,7 @@ function qualifiedName(hostname: string, domain: string | null): string {
   return domain === null || name.includes('.') ? name : `${name}.${domain}`
 }
 
-/** `5.0.0.10.in-addr.arpa` */
+/** For example, `5.0.0.10.in-addr.arpa` for 10.0.0.5. */
 function reverseName({ family, value }: Address): string {
   const [count, bits, root] = family === 4 ? [4, 8n, 'in-addr.arpa'] : [32, 4n, 'ip6.arpa']
   const mask = (1n << bits) - 1n

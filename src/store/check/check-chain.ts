@@ -1,11 +1,12 @@
-// Verifies the history's hash chain: no change was edited or removed.
+// Verifies the history's hash chain: no change was edited or removed. The anchor is the last pruned change, where
+// verification starts, and the head is the newest change.
 import type { Database } from '../open.js'
 import { changeOf, nextHash, numberOf, positionOf, revisionOf } from '../tables/change-line.js'
 import type { ChangeRaw } from '../tables/change-rows.js'
 import type { State } from '../tables/state-row.js'
 import type { Findings } from './findings.js'
 
-/** @returns how many Changes were verified. */
+/** @returns how many changes were verified. */
 export function checkChain(db: Database, state: State, findings: Findings): number {
   let hash = state.anchorHash
   let position = state.anchorPosition
@@ -42,7 +43,7 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
   return count
 }
 
-/** Formats a position as `revision.n`. */
+/** Formats a position as `revision.n`: the log index, and the change's number within that entry. */
 export function formatPosition(position: number): string {
   return `${revisionOf(position)}.${numberOf(position)}`
 }

@@ -1,5 +1,6 @@
 // Verifies allocations in one pass per address space: live ones do not overlap, and each is in the usable range of its
-// most specific network. Allocations in a deleted network count as released.
+// most specific network. Allocations in a deleted network count as released. A claim is an allocation that occupies
+// addresses: live (status 0), or released but still on hold.
 import {
   type Allocation,
   formatAddress,
@@ -63,7 +64,7 @@ class SpaceWalk {
   #next = 0
   /** Networks that contain the claim's first address, outermost first. */
   #enclosingNetworks: Span[] = []
-  /** Live claims that contain it, outermost first: all but the last are blocks. */
+  /** Live claims that contain that address, outermost first: all but the last are blocks. */
   #enclosingClaims: Allocation[] = []
 
   constructor(networks: readonly Network[], findings: Findings) {

@@ -1,4 +1,5 @@
-// Checks what row decoding relies on: JSON columns are valid, and related columns are set together.
+// Checks what row decoding relies on: JSON columns are valid, and related columns are set together. A facet is an
+// optional group of a network's columns (`subnet_*`, `region_*`).
 import { AllocationDetails, HostFacts } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { type ColumnRule, notJson } from './column-rule.js'
@@ -38,6 +39,7 @@ const subnetRules: readonly ColumnRule[] = [
   },
 ]
 
+/** Addresses are 16-byte blobs, so byte 13 is the first octet of an IPv4 address. VRF 1 is the default VRF. */
 const regionRules: readonly ColumnRule[] = [
   {
     table: 'networks',
@@ -59,6 +61,7 @@ const regionRules: readonly ColumnRule[] = [
   },
 ]
 
+/** In `details`, item 2 holds the custom fields and item 5 the host fields. */
 const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatMap(table => [
   {
     table,
@@ -81,7 +84,7 @@ const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatM
   },
 ])
 
-/** @returns whether rows can be read. */
+/** @returns whether all rows can be decoded */
 export function checkColumns(db: Database, findings: Findings): boolean {
   const rules = [...subnetRules, ...regionRules, ...detailsRules, ...detailColumns, ...ipamColumns]
   checkRules(db, rules, findings)

@@ -1,5 +1,6 @@
 // Verifies the history: each change's `before` equals its entity's previous `after`, and each row matches its latest
-// change.
+// change. `before` and `after` are images: JSON copies of the entity. A change's `line` is a JSON array in which item 7
+// is the entity kind, 8 its id, 9 `before` and 10 `after`.
 import type { Database } from '../open.js'
 import { formatPosition } from './check-chain.js'
 import type { Findings } from './findings.js'
@@ -99,7 +100,7 @@ function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Fin
   } else if (row === null) {
     findings.add('history', `${entity} ${id} is missing; ${change} left it.`)
   } else {
-    const image = imageOf(entity, after)
+    const image = parseImage(entity, after)
     const field = comparedFields(kind, row, image).find(name => !sameValue(row[name], image[name]))
     if (field === undefined) return
     findings.add(
@@ -109,7 +110,7 @@ function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Fin
   }
 }
 
-/** Times are not compared: they move with the cluster's clock. */
+/** Times are not compared, because a clock correction shifts them without a history entry. */
 const TIME_FIELD = /(?:_at|_until|^last_login)$/
 
 function comparedFields(
@@ -121,8 +122,8 @@ function comparedFields(
   return [...fields].filter(name => !TIME_FIELD.test(name) && !untrackedFields.includes(name))
 }
 
-/** History prefixes a number with its pool's administrator field, while the row stores the bare number. */
-function imageOf(entity: string, text: string): RowImage {
+/** Parses an image. History records a route target as `65000:12`, while the row stores only the number, 12. */
+function parseImage(entity: string, text: string): RowImage {
   const image = JSON.parse(text) as RowImage
   if (entity !== 'number') return image
   const value = String(image.value)

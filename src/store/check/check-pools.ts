@@ -1,5 +1,5 @@
 // Checks pools: names and ids are unique, numbers are in range and allocated once, and no pending deletion refers to a
-// live pool.
+// live pool. In the SQL, kind 2 is a block and status 0 is live.
 import { DEFAULT_VRF_ID, type Deletion, type Network, type NumberPool } from '../../ledger/index.js'
 import { readAll } from '../image.js'
 import type { Database } from '../open.js'
@@ -78,7 +78,12 @@ function checkDeletions(
 
 /** @param pools includes deleted pools that still have numbers */
 function checkNumbers(db: Database, pools: readonly NumberPool[], findings: Findings): void {
-  const poolRanges = pools.map(pool => [pool.id, spaceOf(pool), pool.rangeStart, pool.rangeEnd])
+  const poolRanges = pools.map(pool => [
+    pool.id,
+    numberSpaceKey(pool),
+    pool.rangeStart,
+    pool.rangeEnd,
+  ])
   const violations = db.prepare<[string], NumberViolation>(
     `WITH pools AS MATERIALIZED (
        SELECT json_extract(value, '$[0]') AS id, json_extract(value, '$[1]') AS space,
@@ -117,7 +122,8 @@ function reportNumber(
   if (inside === 0) findings.add('placement', `${subject} lies outside its pool.`)
 }
 
-function spaceOf({ kind, format, administrator }: NumberPool): string {
+/** Pools with the same key share a number space, in which each number may be allocated only once. */
+function numberSpaceKey({ kind, format, administrator }: NumberPool): string {
   return JSON.stringify([kind, format, administrator])
 }
 

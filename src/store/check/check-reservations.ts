@@ -1,4 +1,5 @@
-// Checks that reservations and gateways are in their most specific network; a reservation waits if there is none.
+// Checks that reservations and gateways are in their most specific network; a reservation outside every network has no
+// network id (it "waits").
 // Reservations overlap nothing, not even a gateway, except that one holder may reserve an address inside their own
 // CIDR.
 import {

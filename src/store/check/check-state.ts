@@ -28,9 +28,10 @@ export type CheckReport = {
     readonly vrfs: number
     readonly networks: number
     readonly allocations: number
+    /** Allocations that are neither released nor expired. */
     readonly liveClaims: number
     readonly numberPools: number
-    /** Number claims, including released ones. */
+    /** Numbers allocated from pools, including released ones. */
     readonly numbers: number
     /** Includes ended reservations. */
     readonly reservations: number
@@ -48,6 +49,7 @@ export type CheckReport = {
   readonly backupsKeptDays: number | null
   /** To be compared with other nodes at the same applied index. */
   readonly stateHash: string | null
+  /** The newest change in the history's hash chain; `n` is its number within the revision. */
   readonly chainHead: {
     readonly revision: number
     readonly n: number
@@ -74,7 +76,7 @@ export function checkStateFile(path: string): CheckReport {
     db = openDatabase(path, { mode: 'read', cacheBytes: CACHE_BYTES })
   } catch (error) {
     findings.add('file', `The file cannot be opened: ${(error as Error).message}.`)
-    return unreadable(path, findings)
+    return unreadableReport(path, findings)
   }
   try {
     const schema = schemaOf(db)
@@ -84,7 +86,7 @@ export function checkStateFile(path: string): CheckReport {
     // One transaction, so that everything is seen at one applied index.
     db.exec('BEGIN')
     const isReadable = checkIntegrity(db, findings) && checkColumns(db, findings)
-    return isReadable ? checkContent(db, findings) : unreadable(path, findings)
+    return isReadable ? checkContent(db, findings) : unreadableReport(path, findings)
   } finally {
     db.close()
   }
@@ -239,7 +241,7 @@ function hashNow(db: Database): string {
   }
 }
 
-function unreadable(databasePath: string, { list }: Findings): CheckReport {
+function unreadableReport(databasePath: string, { list }: Findings): CheckReport {
   return {
     ok: false,
     findings: list,

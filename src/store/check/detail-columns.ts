@@ -1,4 +1,5 @@
-// Checks that the details columns are set or null together, and that their JSON is valid.
+// Checks that the `details_*` columns (title, tags, custom fields) are set or null together, and that their JSON is
+// valid.
 import { type ColumnRule, notJson } from './column-rule.js'
 
 const tables = {

@@ -5,9 +5,10 @@ export type CheckArea =
   | 'columns'
   // The hashes that link each history entry to the one before it.
   | 'chain'
-  // Whether the rows are what their latest history entries say.
+  // Whether each row matches its latest history entry.
   | 'history'
   | 'overlap'
+  // Whether each address or number lies in the right network or pool.
   | 'placement'
   | 'pools'
   | 'counters'

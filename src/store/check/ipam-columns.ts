@@ -1,4 +1,5 @@
-// Column rules for regions, per-user data, webhooks and jobs: valid JSON and codes, and consistency between rows.
+// Column rules for regions, per-user data, webhooks and jobs: valid JSON and codes, and consistency between rows. A
+// region is a 10.X.Y.0/24 network, and each country owns a range of X.
 import {
   ATTEMPTS_MAX,
   type NameCodes,
@@ -77,7 +78,7 @@ const personalColumns: readonly ColumnRule[] = [
   },
 ]
 
-const workColumns: readonly ColumnRule[] = [
+const webhookAndJobColumns: readonly ColumnRule[] = [
   {
     table: 'webhooks',
     noun: 'Webhook',
@@ -109,7 +110,7 @@ export const ipamColumns: readonly ColumnRule[] = [
     message: 'is over and has an unknown status',
   },
   ...personalColumns,
-  ...workColumns,
+  ...webhookAndJobColumns,
 ]
 
 /** Rules for rows that decode but hold inconsistent values, which the history check would not find. */
@@ -125,6 +126,7 @@ export const ipamConsistencyRules: readonly ColumnRule[] = [
   {
     table: 'networks',
     message: 'is a region with the name of another one of its X',
+    // Byte 14 of the 16-byte address is X.
     violation: `id IN (SELECT max(id) FROM networks WHERE region_name IS NOT NULL
       GROUP BY substr(first, 14, 1), region_name HAVING count(*) > 1)`,
   },

@@ -1,4 +1,5 @@
-// Converts rows to history images, which `ipam check` compares with the latest changes.
+// Converts rows to images: the JSON form in which history records an entity. `ipam check` compares each row's image
+// with its latest change.
 import {
   allocationImage,
   answers,
@@ -38,7 +39,10 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
   const user = db.prepare<[unknown], unknown>('SELECT 1 FROM users WHERE id = ?')
   const hasNoUser = ({ user_id }: RowImage) => user.get(user_id) === undefined
   /** These rows are deleted with their user, and history records only the user's deletion. */
-  const userOwned = (name: keyof typeof kinds) => ({ ...rowsOf(db, name), mayBeMissing: hasNoUser })
+  const userOwned = (name: keyof typeof kinds) => ({
+    ...tableSource(db, name),
+    mayBeMissing: hasNoUser,
+  })
   const state = readState(db)
   // If the clock was set back, rows already deleted as expired may have expiry times in the future.
   const latestMs = state.cluster?.time === undefined ? timeOf(state) : Number.MAX_SAFE_INTEGER
@@ -46,20 +50,23 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
   const special: { readonly [Kind in EntityKind]?: RowSource } = {
     allocation: allocationRows(db),
     number: numberRows(db),
-    'number-pool': rowsOf(db, 'numberPools'),
+    'number-pool': tableSource(db, 'numberPools'),
     settings: settingsRow(db),
     reservation: reservationRows(db),
-    alert: { ...rowsOf(db, 'alerts'), mayBeMissing: image => image.resolved_at !== null },
+    alert: { ...tableSource(db, 'alerts'), mayBeMissing: image => image.resolved_at !== null },
     'api-token': userOwned('apiTokens'),
-    share: { ...rowsOf(db, 'shares'), mayBeMissing: image => isExpired(image) || hasNoUser(image) },
+    share: {
+      ...tableSource(db, 'shares'),
+      mayBeMissing: image => isExpired(image) || hasNoUser(image),
+    },
     preferences: userOwned('preferences'),
     filter: userOwned('savedFilters'),
     // Notifications are pruned by age, and the age limit is not stored in the state.
-    notification: { ...rowsOf(db, 'notifications'), mayBeMissing: () => true },
+    notification: { ...tableSource(db, 'notifications'), mayBeMissing: () => true },
     rule: userOwned('notificationRules'),
     webhook: userOwned('webhooks'),
     job: {
-      ...rowsOf(db, 'jobs'),
+      ...tableSource(db, 'jobs'),
       mayBeMissing: image => image.completed_at !== null || hasNoUser(image),
       untrackedFields: ['successful', 'failed'],
     },
@@ -70,14 +77,17 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
 /** Entity kinds that need no special handling. */
 function plainRows(db: Database): Readonly<Record<string, RowSource>> {
   const names = new Map(Object.entries(kinds).map(([name, kind]) => [kind as unknown, name]))
+  // `answers` maps each entity kind to its record description, and `kinds` maps table names to the same descriptions.
   const rows = Object.entries(answers).flatMap(([entity, [, , kind]]) => {
     const name = names.get(kind)
-    return name === undefined ? [] : [[entity, rowsOf(db, name as keyof typeof kinds)] as const]
+    return name === undefined
+      ? []
+      : [[entity, tableSource(db, name as keyof typeof kinds)] as const]
   })
   return Object.fromEntries(rows)
 }
 
-function rowsOf(db: Database, name: keyof typeof kinds): RowSource {
+function tableSource(db: Database, name: keyof typeof kinds): RowSource {
   const table = stored[name] as StoredTable<unknown>
   const rows = new RecordReader(db, table)
   const byKey = rows.select<[number]>(`WHERE ${table.columns.split(',')[0]} = ?`)

@@ -1,5 +1,5 @@
-// Encodes an allocation as a compact array for stored outcomes. Spelled out because it is on the hot path. Fields added
-// later come last and are written only when set.
+// Encodes an allocation as a compact array for stored command results. Written by hand because it is on the hot path.
+// Fields added later come last and are written only when set.
 
 import {
   type Allocation,

@@ -1,4 +1,5 @@
-// Encodes an allocation update in two parts: hostname, description and tags, followed by its `AllocationFacts`.
+// Encodes an allocation update in two parts: hostname, description and tags, followed by its "facts": the optional
+// attributes such as MAC, owner and custom fields.
 import {
   type AllocationFacts,
   allocationFacts,
@@ -25,17 +26,17 @@ export function readFacts(fields: Fields): AllocationFacts {
   return facts.read(fields) as AllocationFacts
 }
 
-/** @param hostname the field's description, nullable or not */
+/** @param hostname the type of the hostname field, which is nullable in some commands only */
 export function updatePacker(hostname: Field<string | null> | Field<string>) {
   const others = changesForm(changes({ hostname, description: maybe(text), tags: texts }))
   return {
-    /** Facts are null when none are set. */
+    /** Splits the changed fields into the basic ones and the packed facts, which are null if none changed. */
     pack: (set: object): [others: object, facts: unknown] => {
       const isFact = ([name]: [string, unknown]) => factNames.has(name)
       const values = Object.entries(set).filter(isFact)
       if (values.length === 0) return [set, null]
-      const rest = Object.entries(set).filter(entry => !isFact(entry))
-      return [Object.fromEntries(rest), packFacts(Object.fromEntries(values))]
+      const nonFacts = Object.entries(set).filter(entry => !isFact(entry))
+      return [Object.fromEntries(nonFacts), packFacts(Object.fromEntries(values))]
     },
     /** @throws a readable error if the data is corrupt */
     read: (fields: Fields): Changes => {

@@ -19,6 +19,7 @@ import { describedCodes, isDescribed, packDescribed, readDescribed } from './des
 import { Fields } from './fields.js'
 import { isStepType, joinStep, splitStep } from './transaction-steps.js'
 
+/** Commands with a declarative description get their encoding from it; those listed here are encoded by hand. */
 const codes = {
   ...describedCodes,
   genesis: 0,
@@ -33,7 +34,7 @@ const codes = {
   transaction: 32,
 } as const satisfies Record<Command['type'], number>
 
-/** `prune` from before it had limits. */
+/** The old form of `prune`, without maximum row counts. */
 const PRUNE_WITHOUT_LIMITS = 13
 /** A forced `member.remove`. */
 const REMOVE_FORCED = 19
@@ -44,6 +45,7 @@ const types = new Map<number, Command['type']>(
   Object.entries(codes).map(([type, code]) => [code, type as Command['type']]),
 )
 
+/** Which addresses an allocation asks for: a count, one IP, a prefix length or a range. */
 type CreatePlace = CreateAllocationCommand['place']
 const placeCodes = { count: 0, ip: 1, prefixLength: 2, range: 3 } as const
 

@@ -17,7 +17,9 @@ export function isCustomFieldChanges(value: unknown): value is readonly Change[]
 /** @throws if the value is not a list of pairs */
 export function readCustomFieldChanges(value: unknown): CustomFieldChanges {
   if (!isCustomFieldChanges(value)) throw new Error('Custom fields are damaged: they are no pairs.')
-  return Object.fromEntries(value.map(([name, fieldValue]) => [name, plainValue(fieldValue)]))
+  return Object.fromEntries(
+    value.map(([name, fieldValue]) => [name, withoutNegativeZero(fieldValue)]),
+  )
 }
 
 /** @throws if the value is not a list of pairs, or a pair's value is null */
@@ -34,7 +36,7 @@ function isPair(pair: unknown): boolean {
   return Number.isFinite(value)
 }
 
-/** Drops the sign of -0: JSON rows do not keep it, and a restarted node would differ. */
-function plainValue<Value extends CustomFieldChanges[string]>(value: Value): Value {
+/** Drops the sign of -0: JSON rows do not keep it, so a node's state would change on restart. */
+function withoutNegativeZero<Value extends CustomFieldChanges[string]>(value: Value): Value {
   return value === 0 ? (0 as Value) : value
 }

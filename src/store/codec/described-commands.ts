@@ -1,4 +1,5 @@
-// Encodes commands from their descriptions (src/ledger/records/command.ts): the code, then the fields in order.
+// Encodes commands from their declarative field lists (src/ledger/records/command.ts): the code, then the fields in
+// order.
 import {
   type Command,
   type CommandDescription,
@@ -25,15 +26,15 @@ export function isDescribed(type: Command['type']): type is Type {
 }
 
 export function packDescribed(command: DescribedCommand): unknown[] {
-  return recordOf(command.type).pack(command)
+  return codecFor(command.type).pack(command)
 }
 
 /** @throws a readable error if the data is corrupt */
 export function readDescribed(type: Type, fields: Fields): DescribedCommand {
-  return { type, ...(recordOf(type).read(fields) as object) } as DescribedCommand
+  return { type, ...(codecFor(type).read(fields) as object) } as DescribedCommand
 }
 
-function recordOf(type: Type): StoredRecord<unknown> {
+function codecFor(type: Type): StoredRecord<unknown> {
   const record = records.get(type)
   if (record === undefined) throw new Error(`There is no description of ${type}.`)
   return record

@@ -1,4 +1,4 @@
-// Reads a packed array field by field, and checks each one.
+// Reads an array decoded from MessagePack field by field, and checks each field's type.
 
 export class Fields {
   readonly #values: readonly unknown[]
@@ -12,7 +12,7 @@ export class Fields {
     this.#label = label
   }
 
-  /** Any finite number; the ledger validates it further. */
+  /** Any finite number; the caller validates its range. */
   number(): number {
     const value = this.#next()
     return Number.isFinite(value) ? (value as number) : this.#fail('a number', value)
@@ -122,9 +122,9 @@ export class Fields {
   }
 
   #fail(expected: string, actual: unknown): never {
-    const shown = typeof actual === 'string' ? JSON.stringify(actual) : String(actual)
+    const actualText = typeof actual === 'string' ? JSON.stringify(actual) : String(actual)
     throw new Error(
-      `${this.#label} is damaged: field ${this.#position} should be ${expected}, not ${shown}.`,
+      `${this.#label} is damaged: field ${this.#position} should be ${expected}, not ${actualText}.`,
     )
   }
 }

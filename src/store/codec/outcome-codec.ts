@@ -1,4 +1,5 @@
-// Encodes the outcomes stored for retries as compact fixed-order arrays, so equal outcomes have equal bytes.
+// Encodes command outcomes (a result or a refusal), which are stored so that a retried request gets the same response.
+// They are compact fixed-order arrays, so equal outcomes have equal bytes.
 
 import {
   answers,
@@ -22,6 +23,7 @@ import { packAs, unpackAs } from './packed.js'
 
 const OUTCOMES_FORMAT = 1
 
+/** `answers` lists the results that hold one entity, each as [code, property name, record description]. */
 type EntityType = keyof typeof answers
 
 const resultCodes = {
@@ -48,7 +50,7 @@ const entityCodecs = Object.entries(answers).map(([type, [code, name, descriptio
 const byType = new Map(entityCodecs.map(codec => [codec.type, codec]))
 const byCode = new Map(entityCodecs.map(codec => [codec.code, codec]))
 
-/** An outcome with its request's sequence number in the session. */
+/** An outcome with the sequence number that the submitting node gave its request. */
 export type NumberedOutcome = readonly [sequence: number, outcome: Outcome]
 
 export function encodeOutcomes(outcomes: readonly NumberedOutcome[]): Uint8Array {

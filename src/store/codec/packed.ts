@@ -1,4 +1,5 @@
-// The MessagePack settings for everything stored: no records, which need state between calls, and exact bigints.
+// The MessagePack settings for everything stored: bigints stay exact, and msgpackr's record extension is off, as it
+// keeps state between calls.
 import { Packr } from 'msgpackr'
 
 const packr = new Packr({ useRecords: false, useBigIntExtension: true })

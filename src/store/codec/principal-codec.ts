@@ -1,4 +1,4 @@
-// Encodes a request's principal for the log.
+// Encodes a request's principal (the user, their token and the permission required) for the Raft log.
 import { type Principal, permissions } from '../../ledger/index.js'
 import type { Fields } from './fields.js'
 

@@ -36,20 +36,23 @@ export function encodeRequest(request: Request): Uint8Array {
 }
 
 /** Requests decoded before they were appended to the log, keyed by buffer identity. */
-const readAhead = new WeakMap<Uint8Array, Request>()
+const decodedEarly = new WeakMap<Uint8Array, Request>()
 
-/** Checks that `decodeRequest` will accept these bytes, and keeps the result for it. @throws as `decodeRequest` */
+/**
+ * Checks that `decodeRequest` will accept these bytes, and caches the result for that call.
+ * @throws as `decodeRequest`
+ */
 export function readRequestAhead(bytes: Uint8Array): Request {
   const request = decodeRequest(bytes)
-  readAhead.set(bytes, request)
+  decodedEarly.set(bytes, request)
   return request
 }
 
 /** @throws a readable error if the bytes are corrupt or a newer version wrote them */
 export function decodeRequest(bytes: Uint8Array): Request {
-  const cached = readAhead.get(bytes)
+  const cached = decodedEarly.get(bytes)
   if (cached !== undefined) {
-    readAhead.delete(bytes)
+    decodedEarly.delete(bytes)
     return cached
   }
   const format = bytes[0] === PRINCIPAL_FORMAT ? PRINCIPAL_FORMAT : REQUEST_FORMAT

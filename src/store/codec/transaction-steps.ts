@@ -1,5 +1,6 @@
-// Converts transaction steps to plain commands. A field that refers to an earlier step is left empty, and that step's
-// index is stored next to the command. Each kind of step has at most one such field.
+// Converts the steps of a multi-command transaction to plain commands. A field that refers to the result of an earlier
+// step is left empty, and that step's index is stored next to the command. Each kind of step has at most one such
+// field.
 import type { Command, StepReference, TransactionStep } from '../../ledger/index.js'
 
 /** `reference` is the index of the earlier step referred to, if any. */

@@ -8,7 +8,7 @@ export type AddressSpan = {
 }
 export type AddressMatches = {
   readonly spans: readonly AddressSpan[]
-  /** Set for a complete address or CIDR, where larger ranges that contain it also match. */
+  /** Set for a complete address or CIDR, in which case larger ranges that contain it also match. */
   readonly covered: AddressSpan | null
 }
 
@@ -17,6 +17,7 @@ const PARTIAL_IPV4 = /^\d{1,3}(\.\d{1,3}){0,3}\.?$/
 const OCTETS = 4
 const OCTET_BITS = 8
 const OCTET_MAX = 255
+/** The start of an IPv6 address: hex groups separated by `:` or `::`, or a leading `::` and optional groups. */
 const PARTIAL_IPV6 =
   /^[0-9a-f]{1,4}(::?[0-9a-f]{1,4}){0,7}:{0,2}$|^::([0-9a-f]{1,4}(:[0-9a-f]{1,4}){0,6}:?)?$/
 const GROUPS = 8
@@ -36,9 +37,9 @@ export function partialAddressRanges(word: string): AddressMatches {
   const address = parseAddress(word)
   const exact = address === null ? null : spanOf(address.family, address.value, address.value, 0)
   const spans = PARTIAL_IPV4.test(word) ? ipv4Spans(word) : []
-  const others = PARTIAL_IPV6.test(word) ? ipv6Spans(word) : []
+  const ipv6Matches = PARTIAL_IPV6.test(word) ? ipv6Spans(word) : []
   return {
-    spans: mergeSpans([...spans, ...others, ...(exact === null ? [] : [exact])]),
+    spans: mergeSpans([...spans, ...ipv6Matches, ...(exact === null ? [] : [exact])]),
     covered: exact,
   }
 }

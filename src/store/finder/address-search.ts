@@ -1,5 +1,5 @@
-// Searches occupants. If few rows match the most selective condition, they are filtered and sorted; otherwise rows are
-// scanned in the requested order until the page is full.
+// Searches the index for occupants: allocations, holds, reservations and gateways. If few rows match the most selective
+// condition, they are filtered and sorted; otherwise rows are scanned in the requested order until the page is full.
 import type { Database, Statement } from '../open.js'
 import type { AddressOrder, AddressQuery } from '../reads.js'
 import {
@@ -29,8 +29,9 @@ const ESTIMATE_MAX = 20_000
 const ASSUMED_SELECTIVITY = 0.25
 /** Rows to scan in the requested order before falling back to sorting all matches. */
 const ORDERED_ROWS_MAX = 20_000
-const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
+const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
+/** `said_line(text, n)` is a custom SQL function that returns line n; `description` holds one field per line. */
 const ORDERS: Readonly<Record<AddressOrder, readonly string[]>> = {
   ip_address: ['o.first', 'o.id'],
   hostname: ['o.hostname', 'o.id'],
@@ -48,7 +49,7 @@ const ORDERS: Readonly<Record<AddressOrder, readonly string[]>> = {
   location: ['said_line(o.description, 2)', 'o.id'],
   description: ['said_line(o.description, 3)', 'o.id'],
 }
-/** Orders without an index have to sort all matches. */
+/** The index for each sort order. The other orders have to sort all matches. */
 const ORDER_INDEXES: Partial<Readonly<Record<AddressOrder, string>>> = {
   hostname: 'occupants_by_hostname',
   mac_address: 'occupants_by_mac',
@@ -86,10 +87,10 @@ export class AddressSearch {
 
   /** @param deletedNetworks deleted networks: their occupants no longer count */
   find(query: AddressQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
-    if (query.networkId !== null && deletedNetworks.includes(query.networkId)) return NONE
+    if (query.networkId !== null && deletedNetworks.includes(query.networkId)) return NO_RESULTS
     const conditions = wordConditions(query, this.#covering)
     if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#facts))
-    if (conditions.some(neverMatches)) return NONE
+    if (conditions.some(neverMatches)) return NO_RESULTS
     const check = joined(
       [...placeChecks(query, deletedNetworks), ...conditions.map(condition => condition.check)],
       ' AND ',
@@ -97,10 +98,10 @@ export class AddressSearch {
     )
     const hasStoredCount = conditions.length === 0 && !query.isClaimed
     const total = hasStoredCount ? this.#storedCount(query, deletedNetworks) : null
-    if (total === 0) return NONE
+    if (total === 0) return NO_RESULTS
     const drivers = this.#drivers(query, conditions)
     const [mostSelective] = drivers
-    if (mostSelective?.rows === 0) return NONE
+    if (mostSelective?.rows === 0) return NO_RESULTS
     if (mostSelective !== undefined && mostSelective.rows <= COLLECT_MAX) {
       return this.#collect(query, check, mostSelective)
     }
@@ -112,7 +113,7 @@ export class AddressSearch {
     return (
       findIds(streams, { ...page, rowsMax }, tick) ??
       findIds([this.#sorted(query, check, mostSelective)], { ...page, rowsMax: null }, tick) ??
-      NONE
+      NO_RESULTS
     )
   }
 
@@ -132,6 +133,7 @@ export class AddressSearch {
     return deletedNetworks.reduce((left, network) => left - countIn(network), countIn(0))
   }
 
+  /** The `counts` table stores the totals under network id 0. */
   #totalCount(): number {
     return this.#counts.all(0).reduce((sum, [, count]) => sum + count, 0)
   }
@@ -231,12 +233,14 @@ export class AddressSearch {
   #networkStream(query: AddressQuery, check: Sql): Stream {
     const { order, descending, networkId, status } = query
     const statuses = status === null ? [STATUS_ALLOCATED, STATUS_RESERVED] : [statusCode(status)]
+    // ORDER BY column numbers: 1 is `first`, 2 `id` and 3 `status`.
     const columns = order === 'status' ? ['3', '1', '2'] : ['1', '2']
-    const arms = statuses.map(
+    const selects = statuses.map(
       () => `SELECT o.first, o.id, o.status, ${hitColumn(check)} FROM occupants o
         INDEXED BY occupants_by_network WHERE o.network_id = ? AND o.status = ?`,
     )
-    const merged = `${arms.join(' UNION ALL ')} ORDER BY ${orderBy(columns, descending)} LIMIT -1`
+    // LIMIT -1 means no limit, but keeps SQLite from dropping the subquery's ORDER BY.
+    const merged = `${selects.join(' UNION ALL ')} ORDER BY ${orderBy(columns, descending)} LIMIT -1`
     return {
       statement: this.#prepare(`SELECT hit FROM (${merged})`),
       values: statuses.flatMap(code => [...check.values, networkId, code]),
@@ -245,11 +249,11 @@ export class AddressSearch {
 
   /** IPv4 ids are in address order and every source yields sorted ids, so SQLite can merge them. */
   #indexedStream({ descending }: AddressQuery, check: Sql, ids: readonly Sql[]): Stream {
-    const arms = ids.map(({ text }) => {
+    const selects = ids.map(({ text }) => {
       const id = text.startsWith('SELECT rowid') ? 'rowid' : 'id'
       return `${text} AND ${id} < ${IPV6_IDS}`
     })
-    const merged = `${arms.join(' UNION ')} ORDER BY ${orderBy(['1'], descending)} LIMIT -1`
+    const merged = `${selects.join(' UNION ')} ORDER BY ${orderBy(['1'], descending)} LIMIT -1`
     const text = `SELECT ${hitColumn(check)} FROM (${merged}) c CROSS JOIN occupants o ON o.id = c.id`
     return {
       statement: this.#prepare(text),
@@ -262,6 +266,9 @@ export class AddressSearch {
   }
 }
 
+/**
+ * Selects 0 for a row that does not match instead of skipping it, so the caller can count rows and check its deadline.
+ */
 function hitColumn(check: Sql): string {
   return `CASE WHEN ${check.text} THEN o.id ELSE 0 END AS hit`
 }
@@ -277,9 +284,9 @@ function selectsOf({ words, ids }: Sources): Sql[] {
 
 /** Combines the conditions that use only the word index into one full-text query. */
 function combineSources(conditions: readonly Condition[]): Sources[] {
-  const known = conditions.map(condition => condition.sources).filter(sources => sources !== null)
+  const indexed = conditions.map(condition => condition.sources).filter(sources => sources !== null)
   const isWordsOnly = ({ words, ids }: Sources) => words !== null && ids.length === 0
-  const queries = known.filter(isWordsOnly).map(({ words }) => `(${words})`)
-  const others = known.filter(sources => !isWordsOnly(sources))
+  const queries = indexed.filter(isWordsOnly).map(({ words }) => `(${words})`)
+  const others = indexed.filter(sources => !isWordsOnly(sources))
   return queries.length === 0 ? others : [...others, { words: queries.join(' AND '), ids: [] }]
 }

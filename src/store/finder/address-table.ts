@@ -1,4 +1,6 @@
-// Writes the default VRF's occupants to the search index. Each is replaced whole, keyed by kind and state id.
+// Writes the default VRF's occupants (allocations, holds, reservations and gateways) to the search index. Each is
+// replaced whole, keyed by its kind and `ref`, its id in the replicated state. Its "facts" are its tags, device type
+// and owner, stored as numeric codes.
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, factsText } from './fact-codes.js'
@@ -6,7 +8,7 @@ import type { IndexedOccupant } from './occupant.js'
 import { CODE_SPARE, ipv4Id, ipv6Id, keyOf, lastIdOf, spanClass } from './places.js'
 import { indexedText } from './words.js'
 
-/** Stands for a missing hostname or MAC (see finder-database.ts). */
+/** Stands for a missing hostname or MAC: an empty blob sorts after all text and matches no search. */
 const ABSENT = new Uint8Array(0)
 /** Searchable text in its column representation. */
 type Words = {
@@ -123,12 +125,16 @@ export class AddressTable {
     return this.#byRef.get(kind, ref) ?? null
   }
 
+  /** Whether the row id still fits the occupant's address. IPv6 gateways (kind 2) are always reinserted. */
   #idMatches(id: number, { family, first, kind, ref }: IndexedOccupant): boolean {
     if (family === 6) return kind !== 2 && id === ipv6Id(kind, ref)
     return id >= ipv4Id(first, 0) && id <= lastIdOf(first)
   }
 
-  /** Nested blocks can have the same range; the later one then takes the first free spare code. */
+  /**
+   * An IPv4 row id is the address plus a small code. Nested blocks can have the same range and code; the later block
+   * then takes the first free spare code.
+   */
   #freeId({ family, first, code, kind, ref }: IndexedOccupant): number {
     if (family === 6) return ipv6Id(kind, ref)
     let id = ipv4Id(first, code)
@@ -139,7 +145,7 @@ export class AddressTable {
     return id
   }
 
-  /** @returns its facts */
+  /** @returns the row's `facts` column */
   #insertRow(id: number, occupant: IndexedOccupant): string {
     const { kind, ref, vrfId, family, first, last, networkId, status, takenMs } = occupant
     const address = family === 4 ? null : keyOf(6, first)
@@ -200,6 +206,7 @@ export class AddressTable {
     return factsText(codes)
   }
 
+  /** Network id 0 holds the totals over all networks. */
   #adjustCounts(networkId: number, status: number, delta: number): void {
     this.#count.run(networkId, status, delta)
     this.#count.run(0, status, delta)

@@ -1,4 +1,4 @@
-// Reads the state's history for the search index.
+// Reads the state's history, a hash chain of changes, for the search index.
 import type { Database, Statement } from '../open.js'
 import type { ChangeRow } from '../reads.js'
 import { changeOf } from '../tables/change-line.js'
@@ -6,9 +6,10 @@ import type { ChangeRaw } from '../tables/change-rows.js'
 
 export type ChainEnds = {
   readonly cluster: string
-  /** The last Change that was pruned; 0 when none was. */
+  /** Position of the last change that was pruned; 0 when none was. */
   readonly anchorPosition: number
   readonly anchorHash: Uint8Array
+  /** Position of the newest change. */
   readonly headPosition: number
   readonly changeCount: number
   /** The last id given to an allocation. */

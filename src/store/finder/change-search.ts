@@ -1,4 +1,5 @@
-// Searches history, newest first, driven by the most selective condition.
+// Searches history, newest first, driven by the most selective condition. A position identifies a change in the
+// history. The `audit` table has one row per change, and `places` has the address ranges that it affected.
 import { type Address, type Cidr, networkRange } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import type { ChangeQuery } from '../reads.js'
@@ -10,9 +11,9 @@ import { earliestFirst, keyOf, type Space } from './places.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
-const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
+const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
-/** `arms` are SELECTs of positions, read newest first. Together they yield each match once. */
+/** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */
 type Condition = { readonly check: Sql; readonly arms: readonly Sql[] }
 /** A half-open range of history positions. */
 type Range = { readonly from: number; readonly before: number }
@@ -52,8 +53,8 @@ export class ChangeSearch {
     const ranges = this.#ranges(query, retained.after)
     const [newest, oldest] = [ranges[0], ranges.at(-1)]
     const conditions = this.#conditions(query)
-    if (newest === undefined || oldest === undefined) return NONE
-    if (conditions.some(({ arms }) => arms.length === 0)) return NONE
+    if (newest === undefined || oldest === undefined) return NO_RESULTS
+    if (conditions.some(({ arms }) => arms.length === 0)) return NO_RESULTS
     const all = { from: oldest.from, before: newest.before }
     const counted = conditions.map(condition => ({
       condition,
@@ -67,7 +68,7 @@ export class ChangeSearch {
     const streams = ranges.map(range =>
       this.#stream(mostSelective?.condition ?? null, others, range),
     )
-    return findIds(streams, page, tick) ?? NONE
+    return findIds(streams, page, tick) ?? NO_RESULTS
   }
 
   /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
@@ -78,15 +79,15 @@ export class ChangeSearch {
     const ranges = ends.map((before, index) => {
       const part = { from: ends[index - 1] ?? whole.from, before }
       return {
-        from: fromMs === null ? part.from : this.#firstAt(fromMs, part),
-        before: beforeMs === null ? before : this.#firstAt(beforeMs, part),
+        from: fromMs === null ? part.from : this.#firstPositionAt(fromMs, part),
+        before: beforeMs === null ? before : this.#firstPositionAt(beforeMs, part),
       }
     })
     return ranges.filter(({ from, before }) => from < before).reverse()
   }
 
   /** The first position at or after `timeMs`, or the end of the range if there is none. */
-  #firstAt(timeMs: number, { from, before }: Range): number {
+  #firstPositionAt(timeMs: number, { from, before }: Range): number {
     let [low, high] = [from, before]
     while (low < high) {
       const middle = low + Math.floor((high - low) / 2)
@@ -117,6 +118,7 @@ export class ChangeSearch {
     return codes.filter(code => code !== undefined)
   }
 
+  /** Ranges are grouped by size class, which bounds how far before the address a covering range can start. */
   #addressCondition({ family, value }: Address, vrfId: number): Condition {
     const key = keyOf(family, value)
     const arms = this.#classes({ vrfId, family }).map(spanClass => {
@@ -147,7 +149,7 @@ export class ChangeSearch {
 
   #countUpTo({ arms }: Condition, { from, before }: Range): number {
     const text = arms
-      .map(arm => `SELECT * FROM (${within(arm)} LIMIT ${ESTIMATE_MAX + 1})`)
+      .map(arm => `SELECT * FROM (${inPositionRange(arm)} LIMIT ${ESTIMATE_MAX + 1})`)
       .join(' UNION ALL ')
     const values = arms.flatMap(arm => [...arm.values, from, before])
     const statement = this.#db.prepare(`SELECT count(*) FROM (${text})`).pluck()
@@ -157,9 +159,10 @@ export class ChangeSearch {
   /** @param driver null scans all history */
   #stream(driver: Condition | null, checks: readonly Sql[], { from, before }: Range): Stream {
     const arms = driver?.arms ?? [sql('SELECT position FROM audit WHERE 1')]
-    const merged = `${arms.map(within).join(' UNION ALL ')} ORDER BY 1 DESC LIMIT -1`
+    const merged = `${arms.map(inPositionRange).join(' UNION ALL ')} ORDER BY 1 DESC LIMIT -1`
     const check = ['1', ...checks.map(({ text }) => `(${text})`)].join(' AND ')
-    // A change is listed once per address, even if a gateway moved away and back, and at most once per nested range.
+    // No DISTINCT is needed: `places` lists a change once per address and at most once per nested range. Rows that fail
+    // a check yield 0.
     const text = `SELECT CASE WHEN ${check} THEN a.position ELSE 0 END
       FROM (${merged}) c CROSS JOIN audit a ON a.position = c.position`
     const values = arms.flatMap(arm => [...arm.values, from, before])
@@ -186,6 +189,6 @@ function columnCondition(column: string, index: string, values: readonly number[
   }
 }
 
-function within({ text }: Sql): string {
+function inPositionRange({ text }: Sql): string {
   return `${text} AND position >= ? AND position < ?`
 }

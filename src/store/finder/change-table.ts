@@ -1,5 +1,5 @@
-// Writes history to the search index: each change's filter columns and affected addresses, and daily counts of
-// allocations and releases.
+// Writes history to the search index: each change's filter columns and affected address ranges ("places"), and daily
+// counts of allocations and releases.
 import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { positionOf } from '../tables/change-line.js'
@@ -75,8 +75,8 @@ export class ChangeTable {
   }
 
   #codeOf(name: string): number {
-    const known = this.#codes.get(name)
-    if (known !== undefined) return known
+    const cached = this.#codes.get(name)
+    if (cached !== undefined) return cached
     this.#insertName.run(name)
     const code = this.#code.get(name) as number
     this.#codes.set(name, code)
@@ -106,6 +106,7 @@ function withoutNulls(places: readonly (Place | null)[]): Place[] {
   return places.filter(place => place !== null)
 }
 
+/** @param image a network as history recorded it, before or after a change */
 function gatewayPlace(image: Image | null): Place | null {
   if (image === null) return null
   const address = typeof image.gateway === 'string' ? parseAddress(image.gateway) : null

@@ -1,4 +1,5 @@
-// Translates an occupant query to SQL: a per-row check and, where an index applies, a source of candidates.
+// Translates a search for occupants (allocations, holds, reservations and gateways; `o` in the SQL) to a per-row check
+// and, where an index applies, a source of candidates. "Facts" are tags, device types and owners, as numeric codes.
 import { fold } from '../../lib/index.js'
 import type { AddressQuery, SearchField } from '../reads.js'
 import { type AddressSpan, partialAddressRanges } from './address-beginnings.js'
@@ -20,6 +21,7 @@ const WORDS_MAX = 10
 const MAC_DIGITS = 12
 /** For example, `.66.100` matches 10.7.66.100. */
 const ADDRESS_PART = /^\.\d{1,3}(?:\.\d{1,3}){0,2}\.?$/
+/** Hex digits with optional `-`, `:` or `.` separators. */
 const MAC_PART = /^[-:.]?[0-9a-f]{1,2}([-:.]?[0-9a-f])*[-:.]?$/
 /** Sorts after every hex digit. */
 const MAC_END = 'g'
@@ -49,7 +51,7 @@ export function tagCondition(tags: readonly string[], facts: FactCodes): Conditi
     .map(tag => facts.find(FACT_TAG, tag.normalize('NFC')))
     .filter(code => code !== null)
   const query = factsQuery([codes])
-  return { check: factsCheck('o', [codes]), sources: idsOf(query === null ? [] : [query]) }
+  return { check: factsCheck('o', [codes]), sources: idSources(query === null ? [] : [query]) }
 }
 
 /** Whether the condition can never match. */
@@ -102,14 +104,14 @@ export function joined(parts: readonly Sql[], separator: string, whenEmpty: stri
 function anyOf(alternatives: readonly Condition[]): Condition {
   const checks = alternatives.map(alternative => alternative.check)
   const sources = alternatives.map(alternative => alternative.sources)
-  const known = sources.filter(source => source !== null)
-  const queries = known.map(source => source.words).filter(words => words !== null)
+  const indexed = sources.filter(source => source !== null)
+  const queries = indexed.map(source => source.words).filter(words => words !== null)
   return {
     check: joined(checks, ' OR ', '0'),
     sources:
-      known.length < sources.length
+      indexed.length < sources.length
         ? null
-        : { words: anyQuery(queries), ids: known.flatMap(source => source.ids) },
+        : { words: anyQuery(queries), ids: indexed.flatMap(source => source.ids) },
   }
 }
 
@@ -117,11 +119,11 @@ function anyQuery(queries: readonly string[]): string | null {
   return queries.length === 0 ? null : queries.map(query => `(${query})`).join(' OR ')
 }
 
-function idsOf(ids: readonly Sql[]): Sources {
+function idSources(ids: readonly Sql[]): Sources {
   return { words: null, ids }
 }
 
-function wordsOf(query: string | null): Sources | null {
+function wordSources(query: string | null): Sources | null {
   return query === null ? null : { words: query, ids: [] }
 }
 
@@ -135,21 +137,22 @@ function alternatives(
   if (texts.length > 0) conditions.push(textCondition(word, texts))
   if (isSearched('mac_address') && MAC_PART.test(word)) conditions.push(macCondition(word))
   if (isSearched('ip_address')) conditions.push(...addressConditions(word, covering))
-  if (isSearched('ip_address') && ADDRESS_PART.test(word)) conditions.push(partCondition(word))
+  if (isSearched('ip_address') && ADDRESS_PART.test(word))
+    conditions.push(addressPartCondition(word))
   return conditions
 }
 
 function textCondition(word: string, columns: readonly ('hostname' | 'description')[]): Condition {
   const checks = columns.map(column => sql(`instr(o.${column}, ?) > 0`, word))
-  return { check: joined(checks, ' OR ', '0'), sources: wordsOf(wordQuery(word)) }
+  return { check: joined(checks, ' OR ', '0'), sources: wordSources(wordQuery(word)) }
 }
 
 function macCondition(word: string): Condition {
   const digits = word.replaceAll(/[-:.]/g, '')
-  if (digits.length > MAC_DIGITS) return { check: sql('0'), sources: idsOf([]) }
+  if (digits.length > MAC_DIGITS) return { check: sql('0'), sources: idSources([]) }
   const begins = sql('o.mac >= ? AND o.mac < ?', digits, digits + MAC_END)
   const ends = sql('substr(o.mac, ?) = ?', -digits.length, digits)
-  return { check: joined([begins, ends], ' OR ', '0'), sources: wordsOf(macQuery(digits)) }
+  return { check: joined([begins, ends], ' OR ', '0'), sources: wordSources(macQuery(digits)) }
 }
 
 function addressConditions(word: string, covering: FindEnclosing): Condition[] {
@@ -161,7 +164,8 @@ function addressConditions(word: string, covering: FindEnclosing): Condition[] {
 }
 
 /** Matches a substring of an IPv4 address that starts at a dot. No index applies, so rows are scanned in order. */
-function partCondition(word: string): Condition {
+function addressPartCondition(word: string): Condition {
+  // An IPv4 row id is the address times a constant, plus a small code.
   const address = `o.id / ${ipv4Id(1n, 0)}`
   const octets = [24, 16, 8, 0].map(bits => `((${address}) >> ${bits} & 255)`)
   const check = sql(`o.id < ${IPV6_IDS} AND instr(${octets.join(" || '.' || ")}, ?) > 0`, word)
@@ -173,14 +177,14 @@ function spanCondition({ family, first, last }: AddressSpan): Condition {
     const range = [ipv4Id(first, 0), lastIdOf(last)]
     return {
       check: sql('o.id BETWEEN ? AND ?', ...range),
-      sources: idsOf([sql('SELECT id FROM occupants WHERE id BETWEEN ? AND ?', ...range)]),
+      sources: idSources([sql('SELECT id FROM occupants WHERE id BETWEEN ? AND ?', ...range)]),
     }
   }
   const range = [keyOf(6, first), keyOf(6, last)]
   const select = 'SELECT id FROM occupants INDEXED BY occupants_by_first'
   return {
     check: sql('o.first BETWEEN ? AND ?', ...range),
-    sources: idsOf([sql(`${select} WHERE first BETWEEN ? AND ?`, ...range)]),
+    sources: idSources([sql(`${select} WHERE first BETWEEN ? AND ?`, ...range)]),
   }
 }
 
@@ -188,6 +192,6 @@ function idCondition(ids: readonly number[]): Condition {
   const placeholders = ids.map(() => '?').join(', ')
   return {
     check: sql(`o.id IN (${placeholders})`, ...ids),
-    sources: idsOf([sql(`SELECT id FROM occupants WHERE id IN (${placeholders})`, ...ids)]),
+    sources: idSources([sql(`SELECT id FROM occupants WHERE id IN (${placeholders})`, ...ids)]),
   }
 }

@@ -1,11 +1,12 @@
-// Finds the ranges that cover an address. A range's size class bounds how far before the address it can start.
+// Finds the ranges that cover an address. A range's size class (log2 of its size) bounds how far before the address it
+// can start.
 import type { Database, Statement } from '../open.js'
 import type { AddressSpan } from './address-beginnings.js'
 import type { FindEnclosing } from './conditions.js'
 import { DEFAULT_VRF } from './occupant.js'
 import { classesOf, earliestFirst, keyOf, type Space } from './places.js'
 
-/** Returns a lookup for the ids of multi-address occupants that fully cover a range. */
+/** Returns a lookup for the ids of multi-address allocations and reservations that fully cover a range. */
 export function coveringReader(db: Database): FindEnclosing {
   const classes = classReader(db, 'spans')
   const select = db

@@ -1,4 +1,4 @@
-// Interns device types, owners and tags as numeric codes, since many occupants share them.
+// Interns "facts" (device types, owners and tags) as numeric codes in the search index, since many rows share them.
 import type { Database, Statement } from '../open.js'
 
 export const FACT_DEVICE = 0
@@ -19,7 +19,7 @@ export class FactCodes {
     this.#insert = db.prepare('INSERT INTO facts (kind, name) VALUES (?, ?)')
   }
 
-  /** @returns null if no occupant has ever had this name */
+  /** @returns null if no row has ever had this name */
   find(kind: number, name: string): number | null {
     return this.#find.get(kind, name) ?? null
   }

@@ -1,4 +1,5 @@
-// The search index's database file. It can be rebuilt from the state, so a corrupt one is simply deleted.
+// The search index's database file. It can be rebuilt from the state, so a corrupt one is simply deleted. An occupant
+// is anything that takes up addresses; a region is a 10.X.Y.0/24 network, whose live allocations are its hosts.
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
@@ -21,8 +22,8 @@ const REGION_DAY_COLUMNS = `
   addresses_released INTEGER NOT NULL`
 
 /**
- * Missing hostnames and MACs are X'', because SQLite sorts a blob after all text and it matches no search. For IPv4 the
- * address is in the id and `first` is NULL, so (first, id) is address order with IPv4 first.
+ * Missing hostnames and MACs are empty blobs, because SQLite sorts a blob after all text and it matches no search. For
+ * IPv4 the address is in the id and `first` is NULL, so (first, id) is address order with IPv4 first.
  */
 const TABLES = `
 CREATE TABLE progress (
@@ -36,7 +37,8 @@ CREATE TABLE progress (
   pruned_to INTEGER NOT NULL
 ) STRICT;
 
--- kind 0 allocation or hold, 1 reservation, 2 gateway; ref: its id, a gateway's network. status 0 allocated, 1 reserved.
+-- kind: 0 allocation or hold, 1 reservation, 2 gateway. ref: its id, or for a gateway its network's id.
+-- status: 0 allocated, 1 reserved.
 CREATE TABLE occupants (
   id INTEGER PRIMARY KEY,
   kind INTEGER NOT NULL,
@@ -48,27 +50,27 @@ CREATE TABLE occupants (
   description TEXT NOT NULL,
   mac ANY NOT NULL,
   taken_ms INTEGER NOT NULL,
-  -- 1: a live address or run, which is a host where there is a region.
+  -- 1 for a live address or address range, which counts as a host if it is in a region.
   host INTEGER,
-  -- Codes, each between two spaces.
+  -- Codes from the facts table, each between two spaces.
   facts TEXT NOT NULL,
   revision INTEGER NOT NULL,
-  -- A user.
+  -- Id of the user who allocated it.
   taken_by INTEGER
 ) STRICT;
--- kind 0 device type, 1 owner, both in small letters; 2 tag.
+-- kind: 0 device type, 1 owner (both in lower case), 2 tag.
 CREATE TABLE facts (
   code INTEGER PRIMARY KEY,
   kind INTEGER NOT NULL,
   name TEXT NOT NULL,
   UNIQUE (kind, name)
 ) STRICT;
--- Which occupants have a fact. A list of ids for each is a tenth of rows of an index, and lists are intersected eight times as fast.
+-- Occupants by fact. FTS5 id lists are a tenth the size of an ordinary index, and intersect eight times as fast.
 CREATE VIRTUAL TABLE facts_of USING fts5(
   facts, content='', contentless_delete=1, tokenize='ascii', detail=none);
 -- A bit for each 10.X.Y.0/24 that is a region, by X * 256 + Y.
 CREATE TABLE regions (id INTEGER PRIMARY KEY CHECK (id = 1), bits BLOB NOT NULL) STRICT;
--- Occupants of more than one address, by the logarithm of how many.
+-- Occupants that span several addresses, by size class (log2 of their size).
 CREATE TABLE spans (
   id INTEGER PRIMARY KEY,
   class INTEGER NOT NULL,
@@ -76,22 +78,22 @@ CREATE TABLE spans (
   last BLOB NOT NULL
 ) STRICT;
 CREATE INDEX spans_by_first ON spans (class, first, last);
--- status 0, 1; network 0: all.
+-- Occupant counts by network and status. Network 0 holds the totals.
 CREATE TABLE counts (
   network_id INTEGER NOT NULL,
   status INTEGER NOT NULL,
   count INTEGER NOT NULL,
   PRIMARY KEY (network_id, status)
 ) STRICT, WITHOUT ROWID;
--- Networks that are no more, while occupants of theirs are still in the tables.
+-- Deleted networks whose occupants are still in the index.
 CREATE TABLE gone (network_id INTEGER PRIMARY KEY) STRICT;
--- Where a word's letters stand is looked up in the row: without positions the index is half as large, and twice as fast.
+-- Trigrams without positions, which makes the index half as large and twice as fast. Matches are rechecked in the row.
 CREATE VIRTUAL TABLE words USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
--- The same of occupants outside the default VRF, which have no other table (other-vrf-index.ts).
+-- The same for occupants outside the default VRF, which have no other table (other-vrf-index.ts).
 CREATE VIRTUAL TABLE elsewhere USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
--- Which three letters there are in words.
+-- The distinct trigrams in the words table.
 CREATE VIRTUAL TABLE word_terms USING fts5vocab(words, 'row');
 
 CREATE TABLE names (code INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE) STRICT;
@@ -106,7 +108,7 @@ CREATE INDEX audit_by_user ON audit (user_id) WHERE user_id IS NOT NULL;
 CREATE INDEX audit_by_action ON audit (action);
 CREATE INDEX audit_by_entity ON audit (entity);
 CREATE INDEX audit_by_time ON audit (time_ms);
--- Which addresses a Change was about.
+-- The address ranges that each change in history affected.
 CREATE TABLE places (
   class INTEGER NOT NULL,
   first BLOB NOT NULL,
@@ -127,7 +129,7 @@ CREATE TABLE days (
   PRIMARY KEY (day, network_id)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX days_by_network ON days (network_id, day);
--- What began and ended in each region on each day, and the same summed up by X.
+-- Daily counts of creations and releases per region, and the same summed by X.
 CREATE TABLE region_days (${REGION_DAY_COLUMNS}, PRIMARY KEY (region_id, day)) STRICT, WITHOUT ROWID;
 CREATE INDEX region_days_by_day ON region_days (day);
 CREATE TABLE x_days (${REGION_DAY_COLUMNS.replace('region_id', 'x')}, PRIMARY KEY (day, x)) STRICT, WITHOUT ROWID;

@@ -1,5 +1,5 @@
-// Runs queries. Each call first advances the index by one slice and, if it has caught up, answers within the same
-// transaction on the state.
+// Runs queries on the search index. Each call first spends one time slice updating the index. If the index has then
+// caught up, the query runs within the same read transaction on the state.
 import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import type { AddressQuery, ChangeQuery, ChangeRow, Found, HostQuery, Occupant } from '../reads.js'
@@ -26,6 +26,7 @@ type Tables = {
   readonly addresses: AddressSearch
   readonly changes: ChangeSearch
   readonly days: DaySearch
+  /** Text search outside the default VRF. */
   readonly elsewhere: OtherVrfIndex
   readonly hosts: HostSearch
   readonly regionDays: RegionDaySearch
@@ -79,6 +80,7 @@ export class FinderEngine {
     const { updater } = tables
     if (!updater.status().isCurrent) updater.advance()
     const { isCurrent, percent } = updater.status()
+    // Cleanup runs only when there is no query and the index is current.
     const isTidy = question !== null || !isCurrent || !updater.tidy()
     const answer =
       question !== null && isCurrent ? this.#answer(tables, question, checkDeadline) : null
@@ -162,6 +164,7 @@ export class FinderEngine {
   }
 
   #changes({ changes }: Tables, query: ChangeQuery, checkDeadline: Tick): Found<ChangeRow> {
+    // The anchor is the last change that was pruned from history.
     const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const retained = { after: anchorPosition, count: changeCount }

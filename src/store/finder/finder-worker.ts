@@ -1,4 +1,4 @@
-// The worker thread of the search index, so that heartbeats never wait for it.
+// The worker thread of the search index, so that searching never delays Raft heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../lib/index.js'
 import { openDatabase } from '../open.js'

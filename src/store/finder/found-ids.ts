@@ -40,7 +40,7 @@ export function findIds(
   const ids: number[] = []
   let [scanned, hits, pageFullAtMs] = [0, 0, 0]
   for (const stream of streams) {
-    for (const id of idsOf(stream)) {
+    for (const id of iterateIds(stream)) {
       if (id > 0 && ++hits > skip && ids.length < limit) ids.push(id)
       const isFull = ids.length === limit
       if (isFull && total !== null) return { ids, total, totalIsExact: true }
@@ -56,7 +56,7 @@ export function findIds(
   return { ids, total: total ?? hits, totalIsExact: true }
 }
 
-function* idsOf(stream: Stream | Ids): Ids {
+function* iterateIds(stream: Stream | Ids): Ids {
   if (!('statement' in stream)) {
     yield* stream
     return

@@ -1,5 +1,5 @@
-// Translates a host query's non-address filters to SQL on `h`: a per-row check and, where an index applies, a source of
-// candidates.
+// Translates a host query's non-address filters to SQL: a per-row check (the row's alias is `h`) and, where an index
+// applies, a source of candidates. "Facts" are tags, owners and device types, stored as numeric codes.
 import { fold } from '../../lib/index.js'
 import type { HostQuery } from '../reads.js'
 import { factsCheck, factsQuery, joined, type Sql, sql } from './conditions.js'
@@ -19,8 +19,8 @@ export type HostCondition = {
 
 /** Appended to a prefix to get the upper bound of a prefix search. */
 export const MAX_CODE_POINT = '\u{10ffff}'
-/** A two-letter search that starts more trigrams than this does not use the word index. */
-const TERMS_MAX = 500
+/** If more trigrams than this start with a two-letter search text, the word index is not used. */
+const TRIGRAMS_MAX = 500
 
 /** Lookups needed to translate a query. `terms` lists the word index's terms with a given prefix. */
 export type Vocabulary = {
@@ -89,7 +89,7 @@ function wordSource(name: string, terms: Vocabulary['terms']): Sql | null {
   if (query !== null) return sql(select, query)
   if ([...name].length !== 2) return null
   const trigrams = terms(name)
-  if (trigrams.length > TERMS_MAX) return null
+  if (trigrams.length > TRIGRAMS_MAX) return null
   return trigrams.length === 0 ? sql('SELECT 0 AS id WHERE 0') : sql(select, pairQuery(trigrams))
 }
 

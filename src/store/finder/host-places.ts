@@ -1,5 +1,6 @@
-// Translates a host query's regions, region order and address ranges to id ranges. Ids are in address order (see
-// places.ts).
+// Translates a host query's regions, region order and address ranges to ranges of index row ids, which are in address
+// order (see places.ts). A region is a 10.X.Y.0/24 network. Its key is X * 256 + Y, and its rank is its place in the
+// requested order.
 import type { HostQuery } from '../reads.js'
 import {
   type AddressMatches,
@@ -10,14 +11,14 @@ import type { FindEnclosing } from './conditions.js'
 import { ipv4Id, lastIdOf } from './places.js'
 import { hasBit, REGION_KEYS } from './region-bits.js'
 
-/** Inclusive. */
+/** An inclusive range of row ids. */
 export type IdRange = { readonly first: number; readonly last: number }
 /** An inclusive address range. */
 type Span = { readonly first: number; readonly last: number }
 
 const TEN_SLASH_8 = 0x0a00_0000
 const REGION_SIZE = 256
-const IDS_OF_REGION = ipv4Id(BigInt(REGION_SIZE), 0)
+const IDS_PER_REGION = ipv4Id(BigInt(REGION_SIZE), 0)
 const FIRST_ID = ipv4Id(BigInt(TEN_SLASH_8), 0)
 /** Maximum regions per id range, because each range is read in one go. */
 const REGIONS_PER_RANGE_MAX = 64
@@ -26,15 +27,17 @@ const ALL_SPANS: readonly Span[] = [{ first: TEN_SLASH_8, last: TEN_SLASH_8 + 0x
 export class HostPlaces {
   /** In address order. */
   readonly ranges: readonly IdRange[]
+  /** Indexed by region key: 1 if the region exists and the query includes it. */
   readonly #wanted: Uint8Array
   /** Rank by region key; null unless the query orders its regions. */
   readonly #ranks: Uint16Array | null
   readonly #keys: Uint16Array | null
   /** null if the query covers whole regions. */
   readonly #spans: readonly Span[] | null
-  /** Ids of runs that cover the queried address from an earlier start. */
+  /** Ids of multi-address allocations (runs) that start before the queried address and cover it. */
   readonly #covering: ReadonlySet<number>
 
+  /** @param bits one bit per region key, set if that network is a region */
   constructor(query: HostQuery, bits: Uint8Array, covering: FindEnclosing) {
     const { regions } = query
     this.#keys = regions?.keys ?? null
@@ -45,7 +48,7 @@ export class HostPlaces {
     const { covered = null } = partial ?? {}
     const runs = covered?.family === 4 ? covering(covered) : []
     // A run that starts inside the spans is found there, and must not be listed twice.
-    this.#covering = new Set(runs.filter(id => !isIn(this.#spans ?? ALL_SPANS, addressOf(id))))
+    this.#covering = new Set(runs.filter(id => !isIn(this.#spans ?? ALL_SPANS, addressOfId(id))))
     const coveringRanges = [...this.#covering].map(id => ({ first: id, last: id }))
     const spanRanges = (this.#spans ?? ALL_SPANS).flatMap(span => this.#rangesIn(span))
     const ranges = [...coveringRanges.filter(({ first }) => this.#isWanted(first)), ...spanRanges]
@@ -63,11 +66,11 @@ export class HostPlaces {
 
   has(id: number): boolean {
     if (!this.#isWanted(id)) return false
-    return this.#spans === null || isIn(this.#spans, addressOf(id)) || this.#covering.has(id)
+    return this.#spans === null || isIn(this.#spans, addressOfId(id)) || this.#covering.has(id)
   }
 
   rankOf(id: number): number {
-    return this.#ranks?.[keyOf(id)] ?? 0
+    return this.#ranks?.[regionKeyOfId(id)] ?? 0
   }
 
   /** Yields the ranges of each rank in turn, in address order within a rank. */
@@ -89,7 +92,7 @@ export class HostPlaces {
   }
 
   #isWanted(id: number): boolean {
-    const key = keyOf(id)
+    const key = regionKeyOfId(id)
     return key >= 0 && key < REGION_KEYS && this.#wanted[key] === 1
   }
 
@@ -103,14 +106,16 @@ export class HostPlaces {
         index + 1 - begin < REGIONS_PER_RANGE_MAX
       )
         index++
-      const first = idOfKey(keys[begin] as number)
-      ranges.push(...this.#clipped({ first, last: idOfKey((keys[index] as number) + 1) - 1 }))
+      const first = firstIdOfRegion(keys[begin] as number)
+      ranges.push(
+        ...this.#clipToSpans({ first, last: firstIdOfRegion((keys[index] as number) + 1) - 1 }),
+      )
       index++
     }
     return ranges
   }
 
-  #clipped(range: IdRange): IdRange[] {
+  #clipToSpans(range: IdRange): IdRange[] {
     const coveringRanges = [...this.#covering]
       .filter(id => id >= range.first && id <= range.last)
       .map(id => ({ first: id, last: id }))
@@ -124,15 +129,15 @@ export class HostPlaces {
 
   #rangesIn({ first, last }: Span): IdRange[] {
     const ranges: IdRange[] = []
-    const [from, to] = [keyOfAddress(first), keyOfAddress(last)]
+    const [from, to] = [regionKeyOfAddress(first), regionKeyOfAddress(last)]
     for (let key = from; key <= to; key++) {
       if (this.#wanted[key] !== 1) continue
       const begin = key
       while (key < to && this.#wanted[key + 1] === 1 && key + 1 - begin < REGIONS_PER_RANGE_MAX)
         key++
       ranges.push({
-        first: Math.max(idOfKey(begin), ipv4Id(BigInt(first), 0)),
-        last: Math.min(idOfKey(key + 1) - 1, lastIdOf(BigInt(last))),
+        first: Math.max(firstIdOfRegion(begin), ipv4Id(BigInt(first), 0)),
+        last: Math.min(firstIdOfRegion(key + 1) - 1, lastIdOf(BigInt(last))),
       })
     }
     return ranges
@@ -155,19 +160,19 @@ function matchPartialAddress(text: string | null, wanted: Uint8Array): AddressMa
   return { spans, covered: null }
 }
 
-function keyOf(id: number): number {
-  return Math.floor((id - FIRST_ID) / IDS_OF_REGION)
+function regionKeyOfId(id: number): number {
+  return Math.floor((id - FIRST_ID) / IDS_PER_REGION)
 }
 
-function idOfKey(key: number): number {
-  return FIRST_ID + key * IDS_OF_REGION
+function firstIdOfRegion(key: number): number {
+  return FIRST_ID + key * IDS_PER_REGION
 }
 
-function keyOfAddress(address: number): number {
+function regionKeyOfAddress(address: number): number {
   return Math.floor((address - TEN_SLASH_8) / REGION_SIZE)
 }
 
-function addressOf(id: number): number {
+function addressOfId(id: number): number {
   return Math.floor(id / ipv4Id(1n, 0))
 }
 
@@ -219,14 +224,14 @@ function isIn(spans: readonly Span[], address: number): boolean {
 }
 
 function overlapping(spans: readonly Span[], { first, last }: IdRange): Span[] {
-  const found: Span[] = []
-  const [from, to] = [addressOf(first), addressOf(last)]
+  const result: Span[] = []
+  const [from, to] = [addressOfId(first), addressOfId(last)]
   for (let index = firstEndingAt(spans, from); index < spans.length; index++) {
     const span = spans[index] as Span
     if (span.first > to) break
-    found.push(span)
+    result.push(span)
   }
-  return found
+  return result
 }
 
 /** Index of the first span that ends at or after the address. */

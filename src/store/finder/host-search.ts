@@ -1,5 +1,6 @@
-// Searches hosts. A small candidate set is collected and sorted. Otherwise hosts are scanned in the requested order
-// until the page is full, falling back to collecting all matches if that takes too many rows.
+// Searches hosts: the live allocations in regions (10.X.Y.0/24 networks). A small candidate set is collected and
+// sorted. Otherwise hosts are scanned in the requested order until the page is full, falling back to collecting all
+// matches if that takes too many rows.
 import type { Database, Statement } from '../open.js'
 import type { HostQuery } from '../reads.js'
 import { type FindEnclosing, type Sql, sql } from './conditions.js'
@@ -33,7 +34,7 @@ const defaultLimits: HostLimits = {
   orderedRangesMax: 1500,
   countedRangesMax: 256,
 }
-const NONE: FoundIds = { ids: [], total: 0, totalIsExact: true }
+const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** One pass of a query. There is one per kind of name match, most relevant first. */
 type Search = {
@@ -66,7 +67,7 @@ export class HostSearch {
   /** @param deletedNetworks deleted networks: their allocations no longer count */
   find(query: HostQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
     const places = new HostPlaces(query, this.#bits.read(), this.#covering)
-    if (places.ranges.length === 0) return NONE
+    if (places.ranges.length === 0) return NO_RESULTS
     const isByName = query.order === 'relevance' && (query.hostname ?? '') !== ''
     const matches: readonly NameMatch[] = isByName ? ['equal', 'beginning', 'behind'] : ['anywhere']
     const order: HostColumn = query.order === 'relevance' ? 'ip_address' : query.order
@@ -80,7 +81,7 @@ export class HostSearch {
     })
     const page = { skip: query.skip, limit: query.limit, total: query.total, rowsMax: null }
     const ids = searches.map(search => this.#hits(search))
-    return findIds(ids, page, tick) ?? NONE
+    return findIds(ids, page, tick) ?? NO_RESULTS
   }
 
   /** Lazy: no SQL runs until the first id is requested. */
@@ -114,6 +115,7 @@ export class HostSearch {
     }
   }
 
+  /** Goes through the regions in the order that the query gave them. */
   *#byRank({ streams, criteria, pageEnd }: Search): Ids {
     const { places, order } = criteria
     let [ranges, yielded] = [0, 0]
@@ -178,8 +180,8 @@ function intersectOrderedSources({ conditions, places, descending }: HostCriteri
   )
   if (sources.length === 0) return null
   const [from, to] = [places.ranges[0]?.first ?? 0, places.ranges.at(-1)?.last ?? 0]
-  // Each arm is sorted, so SQLite can intersect them by merging.
-  const arms = sources.map(({ text }) => `SELECT id FROM (${text}) WHERE id BETWEEN ? AND ?`)
-  const text = `${arms.join(' INTERSECT ')} ORDER BY 1${descending ? ' DESC' : ''} LIMIT -1`
+  // Each SELECT is sorted, so SQLite can intersect them by merging.
+  const selects = sources.map(({ text }) => `SELECT id FROM (${text}) WHERE id BETWEEN ? AND ?`)
+  const text = `${selects.join(' INTERSECT ')} ORDER BY 1${descending ? ' DESC' : ''} LIMIT -1`
   return sql(text, ...sources.flatMap(({ values }) => [...values, from, to]))
 }

@@ -1,4 +1,5 @@
-// Streams the ids of matching hosts, in each supported order.
+// Streams the ids of matching hosts, in each supported order. A host is a live allocation in a region (a 10.X.Y.0/24
+// network). Row ids are in address order.
 import type { Database, Statement } from '../open.js'
 import { type Sql, sql } from './conditions.js'
 import { CHECK_DEADLINE, type Ids, type Tick } from './found-ids.js'
@@ -10,6 +11,7 @@ export type HostColumn = 'ip_address' | 'hostname' | 'created_at'
 export type HostCriteria = {
   readonly order: HostColumn
   readonly descending: boolean
+  /** The regions and addresses that the query is limited to. */
   readonly places: HostPlaces
   readonly conditions: readonly HostCondition[]
   /** Deleted networks: their allocations no longer count. */
@@ -32,7 +34,7 @@ export class HostStreams {
   readonly #criteria: HostCriteria
   readonly #check: Sql
   readonly #tick: Tick
-  #ofRange: Statement | null = null
+  #selectRange: Statement | null = null
 
   constructor(db: Database, criteria: HostCriteria, tick: Tick) {
     this.#db = db
@@ -45,18 +47,19 @@ export class HostStreams {
   *inRanges(ranges: readonly IdRange[]): Ids {
     const { descending } = this.#criteria
     const { text, values } = this.#check
-    this.#ofRange ??= this.#prepare(
+    this.#selectRange ??= this.#prepare(
       `SELECT h.id FROM ${HOSTS} WHERE h.host = 1 AND h.id BETWEEN ? AND ? AND ${text}
        ORDER BY ${orderBy(['h.id'], descending)}`,
     )
     for (const { first, last } of descending ? [...ranges].reverse() : ranges) {
       this.#tick()
-      for (const row of this.#ofRange.iterate(first, last, ...values)) yield (row as [number])[0]
+      for (const row of this.#selectRange.iterate(first, last, ...values))
+        yield (row as [number])[0]
       yield CHECK_DEADLINE
     }
   }
 
-  /** Yields matches in the source's order, which is address order. */
+  /** Yields the ids that the `source` query selects, which come in address order; 0 for those outside `places`. */
   *inSourceOrder(source: Sql): Ids {
     const { places } = this.#criteria
     const { text, values } = this.#check

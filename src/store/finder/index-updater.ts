@@ -1,5 +1,6 @@
-// Catches the index up with the state in time slices: first from the rows, then from history. It always reads the
-// current rows, so reordered or repeated changes do no harm.
+// Updates the search index in time slices: first by scanning the state's rows, then by following its history. Values
+// always come from the current rows, so reordered or repeated changes do no harm. An occupant is an allocation or hold
+// (together, claims), a reservation or a gateway. The history's anchor is its last pruned change.
 import type { Change, Network } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { changeOf } from '../tables/change-line.js'
@@ -24,8 +25,8 @@ const SLICE_MS = 40
 const PAGE_ROWS = 500
 /** Maximum changes per slice. The rows they touched are re-read outside the time limit. */
 const SLICE_CHANGES = 1000
-const PRUNED_ROWS = 2000
-const PURGED_ROWS = 500
+const PRUNE_BATCH_ROWS = 2000
+const PURGE_BATCH_ROWS = 500
 const PERCENT_MAX = 99
 /** Each phase's approximate share of the work, in percent. */
 const PHASE_WEIGHTS: Readonly<Record<Phase, number>> = {
@@ -42,6 +43,7 @@ export type IndexStatus = { readonly isCurrent: boolean; readonly percent: numbe
 export type IndexUpdaterSources = {
   readonly state: Database
   readonly rows: OccupantRows
+  /** The index for VRFs other than the default. */
   readonly elsewhere: OtherVrfIndex
 }
 
@@ -193,7 +195,7 @@ export class IndexUpdater {
 
   #indexChanges(progress: Progress): Progress {
     const deadlineMs = performance.now() + SLICE_MS
-    const touched = new Touched(progress.rowsFrom)
+    const touched = new TouchedEntities(progress.rowsFrom)
     let { position, hash } = progress
     let count = 0
     for (const row of this.#chain.after(progress.position)) {
@@ -208,7 +210,7 @@ export class IndexUpdater {
     return { ...progress, position, hash }
   }
 
-  #refresh({ allocations, reservations, networks, deleted, regionKeys }: Touched): void {
+  #refresh({ allocations, reservations, networks, deleted, regionKeys }: TouchedEntities): void {
     for (const id of reservations) {
       this.#replace(KIND_RESERVATION, id, this.#rows.reservation(id))
     }
@@ -242,7 +244,7 @@ export class IndexUpdater {
   #prune(progress: Progress): boolean {
     const { anchorPosition } = this.#chain.ends()
     if (anchorPosition === progress.prunedTo) return true
-    if (!this.#changes.prune(anchorPosition, PRUNED_ROWS)) return false
+    if (!this.#changes.prune(anchorPosition, PRUNE_BATCH_ROWS)) return false
     this.#changes.pruneDays()
     this.#saveProgress({ ...progress, prunedTo: anchorPosition })
     return true
@@ -252,7 +254,7 @@ export class IndexUpdater {
   #purgeDeletedNetwork(): boolean {
     const [id] = this.#deletedNetworks.list()
     if (id === undefined) return false
-    if (this.#addresses.removeOf(id, PURGED_ROWS)) {
+    if (this.#addresses.removeOf(id, PURGE_BATCH_ROWS)) {
       this.#db.prepare('DELETE FROM gone WHERE network_id = ?').run(id)
     }
     return true
@@ -278,7 +280,7 @@ export class IndexUpdater {
 }
 
 /** The entities touched by a slice's changes, ignoring changes that the initial row scan covered. */
-class Touched {
+class TouchedEntities {
   readonly allocations = new Set<number>()
   readonly reservations = new Set<number>()
   readonly networks = new Set<number>()
@@ -310,6 +312,7 @@ class Touched {
 /** The network's entry for `RegionBits`, if it is a region. */
 function regionEntry({ first, region }: Network): [number, true][] {
   if (region === null) return []
+  // The key is X * 256 + Y of 10.X.Y.0.
   return [[(Number(first) >>> 8) & 0xffff, true]]
 }
 

@@ -23,6 +23,7 @@ export type FinderQuery =
   | { readonly type: 'addresses'; readonly query: AddressQuery }
   | { readonly type: 'changes'; readonly query: ChangeQuery }
   | { readonly type: 'days'; readonly query: DayQuery }
+  /** A search outside the default VRF. */
   | { readonly type: 'elsewhere'; readonly query: OtherVrfQuery }
   | { readonly type: 'hosts'; readonly query: HostQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
@@ -36,7 +37,7 @@ export type Answers = {
   regionDays: readonly RegionDay[]
 }
 
-/** `answer` is null if the index is still behind after one more slice. `isTidy` means no cleanup remains. */
+/** `answer` is null if the index has not caught up yet. `isTidy` means no cleanup remains. */
 export type Reply = {
   readonly answer: Answers[keyof Answers] | null
   readonly isCurrent: boolean
@@ -44,7 +45,7 @@ export type Reply = {
   readonly percent: number
 }
 
-/** A null `question` only advances the index by a slice. `cancelFlag[0]` is set to 1 to cancel the query. */
+/** A null `question` only updates the index for one time slice. `cancelFlag[0]` is set to 1 to cancel the query. */
 export type FinderRequest = {
   readonly question: FinderQuery | null
   readonly cancelFlag: Int32Array

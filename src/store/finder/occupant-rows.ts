@@ -1,4 +1,5 @@
-// Reads occupants from the state, by id or in pages. In the finder, only this file knows how they are stored.
+// Reads occupants from the state for the search index, by id or in pages. An occupant is a claim (a live or held
+// allocation), a reservation or a gateway. No other file of the index knows how they are stored.
 import {
   type AddressRange,
   type Allocation,
@@ -30,6 +31,7 @@ type PlaceRaw = [vrfId: number, family: 4 | 6, first: Uint8Array, last: Uint8Arr
 
 /** The address range of a current or past occupant. */
 export type Place = {
+  /** Identifies the VRF, the family and log2 of the range's size. */
   readonly spanClass: number
   readonly first: Uint8Array
   readonly last: Uint8Array
@@ -48,7 +50,7 @@ export class OccupantRows {
   constructor(db: Database) {
     const prepare = <P extends unknown[], Row>(sql: string) =>
       db.prepare<P, Row>(sql).raw() as Statement<P, Row>
-    // A deleted network leaves holds and blocks behind until `sweep`; they occupy no addresses.
+    // A deleted network leaves holds and blocks behind until the `sweep` command; they occupy no addresses.
     const claims = `SELECT ${ALLOCATION_COLUMNS} FROM claims
       WHERE EXISTS (SELECT 1 FROM networks WHERE id = network_id)`
     const networks = new RecordReader(db, stored.networks)

@@ -20,10 +20,10 @@ export function wordsIn(text: string): readonly string[] {
 /** @returns a test for whether every word occurs in an occupant's name, description, tags, address or MAC */
 export function occupantMatcher(text: string): (occupant: Occupant) => boolean {
   const words = wordsIn(text)
-  return occupant => hasWords(indexedOf(occupant), words)
+  return occupant => hasWords(toIndexed(occupant), words)
 }
 
-function indexedOf(occupant: Occupant): IndexedOccupant {
+function toIndexed(occupant: Occupant): IndexedOccupant {
   switch (occupant.kind) {
     case 'gateway':
       return gatewayOccupant(occupant.network, occupant.address)

@@ -33,7 +33,7 @@ export type IndexedOccupant = {
   readonly family: Family
   readonly first: bigint
   readonly last: bigint
-  /** Orders occupants that start at the same address (places.ts). */
+  /** Orders occupants that start at the same address: a block's prefix length, or a CODE_ constant. */
   readonly code: number
   readonly networkId: number
   readonly status: number
@@ -43,13 +43,14 @@ export type IndexedOccupant = {
   readonly description: string
   /** Twelve hexadecimal digits. */
   readonly mac: string | null
+  /** When it was allocated or created. */
   readonly takenMs: number
   /** Log index of its last change. */
   readonly revision: number
   /** Id of the user who allocated it. */
   readonly takenBy: number | null
   readonly tags: readonly string[]
-  /** True for a live address or run, which counts as a host if it is in a region. */
+  /** True for a live address or run of addresses, which counts as a host if it is in a region (a 10.X.Y.0/24). */
   readonly isHost: boolean
   /** Lower case. */
   readonly deviceType: string | null
@@ -57,7 +58,7 @@ export type IndexedOccupant = {
   readonly owner: string | null
 }
 
-const NO_HOST = { isHost: false, deviceType: null, owner: null }
+const NOT_A_HOST = { isHost: false, deviceType: null, owner: null }
 
 export function allocationOccupant(allocation: Allocation): IndexedOccupant {
   const { id, networkId, vrfId, family, first, last } = allocation
@@ -72,10 +73,10 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
     last,
     networkId,
     tags,
-    code: codeOf(allocation),
+    code: orderCode(allocation),
     status: allocation.status === 'allocated' ? STATUS_ALLOCATED : STATUS_RESERVED,
     hostname: hostname === null ? null : fold(hostname),
-    description: textOf({ assigned_to: owner, device_type: deviceType, location }, description),
+    description: searchText({ assigned_to: owner, device_type: deviceType, location }, description),
     mac: mac?.replaceAll(':', '') ?? null,
     takenMs: allocation.allocatedMs,
     revision: allocation.revision,
@@ -100,13 +101,13 @@ export function reservationOccupant(reservation: Reservation): IndexedOccupant {
     code: isSingleAddress(reservation) || family === 6 ? CODE_RESERVATION : prefixLength,
     status: STATUS_RESERVED,
     hostname: null,
-    description: textOf({}, reason, holder),
+    description: searchText({}, reason, holder),
     mac: null,
     takenMs: createdMs,
     revision: reservation.revision,
     takenBy: null,
     tags: [],
-    ...NO_HOST,
+    ...NOT_A_HOST,
   }
 }
 
@@ -125,12 +126,12 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
     code: CODE_GATEWAY,
     status: STATUS_ALLOCATED,
     hostname: null,
-    description: textOf({ location: subnet?.location ?? null }, description),
+    description: searchText({ location: subnet?.location ?? null }, description),
     mac: null,
     takenMs: network.createdMs,
     revision: network.revision,
     takenBy: null,
-    ...NO_HOST,
+    ...NOT_A_HOST,
   }
 }
 
@@ -138,12 +139,12 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
 export const sortableTextFields = ['assigned_to', 'device_type', 'location'] as const
 type TextFields = { readonly [Line in (typeof sortableTextFields)[number]]?: string | null }
 
-function textOf(fields: TextFields, ...texts: readonly (string | null)[]): string {
+function searchText(fields: TextFields, ...texts: readonly (string | null)[]): string {
   const lines = sortableTextFields.map(line => fields[line] ?? '')
   return fold([...lines, ...texts.filter(text => text !== null)].join('\n'))
 }
 
-function codeOf({ kind, prefixLength }: Allocation): number {
+function orderCode({ kind, prefixLength }: Allocation): number {
   if (kind === 'block') return prefixLength ?? CODE_RUN
   return kind === 'run' ? CODE_RUN : CODE_ADDRESS
 }

@@ -1,5 +1,5 @@
-// Text search for occupants outside the default VRF. They have only a word index, so each candidate is read from the
-// state and checked.
+// Text search for occupants (allocations, holds and reservations) outside the default VRF. They have only a word index,
+// so each candidate is read from the state and checked.
 import type { Database, Statement } from '../open.js'
 import type { OtherVrfQuery } from '../reads.js'
 import type { Tick } from './found-ids.js'
@@ -8,6 +8,7 @@ import type { OccupantRows } from './occupant-rows.js'
 import { hasWords, macDigits, searchableText, wordsIn } from './occupant-words.js'
 import { indexedText, macQuery, wordQuery } from './words.js'
 
+/** A row id is `ref * KINDS + kind`, where `ref` is the occupant's id in the state and kind 0 is an allocation. */
 const KINDS = 4
 /** Maximum number of candidates to check. */
 const SCANNED_MAX = 20_000
@@ -34,19 +35,19 @@ export class OtherVrfIndex {
 
   /** The occupant must not be indexed yet. */
   add(occupant: IndexedOccupant): void {
-    this.#insert.run(idOf(occupant), textOf(occupant))
+    this.#insert.run(rowIdOf(occupant), textToIndex(occupant))
   }
 
   /** Replaces the occupant of that kind and id; null deletes it. */
   replace(kind: number, ref: number, occupant: IndexedOccupant | null): void {
-    this.#delete.run(idOf({ kind, ref }))
+    this.#delete.run(rowIdOf({ kind, ref }))
     if (occupant !== null) this.add(occupant)
   }
 
   /** Results are sorted by address. */
   find({ text, networkId, limit }: OtherVrfQuery, tick: Tick): readonly Reference[] {
     const words = wordsIn(text)
-    const queries = words.map(queryOf).filter(query => query !== null)
+    const queries = words.map(fullTextQuery).filter(query => query !== null)
     if (networkId !== null) queries.push(`"${networkTrigram(networkId)}"`)
     // Words of one or two letters are not indexed, so on their own they can only be searched within a network.
     if (words.length === 0 || queries.length === 0) return []
@@ -70,9 +71,9 @@ export class OtherVrfIndex {
   }
 }
 
-const idOf = ({ kind, ref }: Reference): number => ref * KINDS + kind
+const rowIdOf = ({ kind, ref }: Reference): number => ref * KINDS + kind
 
-function textOf(occupant: IndexedOccupant): string {
+function textToIndex(occupant: IndexedOccupant): string {
   const { networkId, hostname, mac } = occupant
   return `${networkTrigram(networkId)}\n${indexedText(hostname, searchableText(occupant), mac)}`
 }
@@ -84,7 +85,7 @@ function networkTrigram(networkId: number): string {
   return String.fromCharCode(...digits.map(digit => PRIVATE_USE_START + digit))
 }
 
-function queryOf(word: string): string | null {
+function fullTextQuery(word: string): string | null {
   const text = wordQuery(word)
   const digits = macDigits(word)
   const mac = digits === null ? null : macQuery(digits)

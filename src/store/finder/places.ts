@@ -1,9 +1,10 @@
-// Address ordering in the index. An IPv4 occupant's id embeds its address, so ids sort by address. For IPv6 the address
-// is a column, and the ids are above all IPv4 ids.
+// Row ids and address keys in the search index. Each row is an occupant: an allocation, hold, reservation or gateway.
+// An IPv4 row's id is `address * 128 + code`, so ids sort by address. For IPv6 the address is a column, and the ids are
+// above all IPv4 ids.
 import { addressToBytes, type Family } from '../../ledger/index.js'
 
 /** Codes per address: 0 to 32 for blocks by prefix length, then the codes below, then spares for collisions. */
-const CODES = 128
+const CODES_PER_ADDRESS = 128
 export const CODE_RUN = 33
 export const CODE_ADDRESS = 34
 export const CODE_RESERVATION = 35
@@ -13,10 +14,13 @@ export const CODE_SPARE = 37
 
 /** All lower ids are IPv4. */
 export const IPV6_IDS = 2 ** 40
+/** An IPv6 row id leaves space for this many kinds of occupant. */
 const KINDS = 4
+/** Size classes reserved for each VRF and family; 0 to 128 are used. */
 const FAMILY_CLASSES = 256
-/** Families are 4 and 6. */
+/** The family's number (4 or 6) is used as an index, so each VRF has space for 8. */
 const VRF_CLASSES = 8 * FAMILY_CLASSES
+/** An IPv4 address is the last 4 of 16 bytes. */
 const IPV4_BYTES_FROM = 12
 
 /** An address space; addresses are unique only within a VRF. */
@@ -24,17 +28,19 @@ export type Space = { readonly vrfId: number; readonly family: Family }
 
 /** @param code one of the codes above, 127 for the last id of the address */
 export function ipv4Id(address: bigint, code: number): number {
-  return Number(address) * CODES + code
+  return Number(address) * CODES_PER_ADDRESS + code
 }
 
 export function lastIdOf(address: bigint): number {
-  return ipv4Id(address, CODES - 1)
+  return ipv4Id(address, CODES_PER_ADDRESS - 1)
 }
 
+/** @param ref the occupant's id in the state */
 export function ipv6Id(kind: number, ref: number): number {
   return IPV6_IDS + ref * KINDS + kind
 }
 
+/** The address as a blob that sorts in address order: 4 bytes for IPv4, 16 for IPv6. */
 export function keyOf(family: Family, address: bigint): Uint8Array {
   const bytes = addressToBytes(address)
   return family === 4 ? bytes.slice(IPV4_BYTES_FROM) : bytes

@@ -1,4 +1,4 @@
-// Tracks the index's progress and which state it belongs to.
+// Tracks how far the search index has been built, and which state it belongs to.
 import type { Database, Statement } from '../open.js'
 
 /** Run in this order; the last phase never ends. */
@@ -11,10 +11,10 @@ export type Progress = {
   readonly phase: Phase
   /** The last id processed, in phases that page by id. */
   readonly cursor: number
-  /** Position and hash of the last indexed change. Any state whose chain contains it is a continuation. */
+  /** Position and hash of the last indexed change. The index is valid for any state whose history has it. */
   readonly position: number
   readonly hash: Uint8Array
-  /** The history head when the row scan began. Occupants touched by later changes must be re-read. */
+  /** The history head when the row scan began. Rows touched by later changes must be re-read. */
   readonly rowsFrom: number
   /** Changes up to this position have been pruned from the index. */
   readonly prunedTo: number

@@ -1,4 +1,5 @@
-// Queries the daily counts of regions created and retired, and of hosts allocated and released.
+// Queries the daily counts of regions created and retired, and of hosts allocated and released. A region is a
+// 10.X.Y.0/24 network; `x_days` sums the counts by X.
 import type { Database, Statement } from '../open.js'
 import type { RegionDay, RegionDayQuery } from '../reads.js'
 
@@ -10,6 +11,7 @@ const COLUMNS = [
   'addresses_allocated AS addressesAllocated',
   'addresses_released AS addressesReleased',
 ]
+/** The same columns, as `sum(column) AS alias`. */
 const SUMS = COLUMNS.map(column => column.replace(/^\w+/, 'sum($&)'))
 
 export class RegionDaySearch {

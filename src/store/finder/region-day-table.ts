@@ -1,4 +1,5 @@
-// Records daily counts per region from history. A change counts towards the region it was in at the time.
+// Records daily counts per region (a 10.X.Y.0/24 network) and per X, from history. A change counts towards the region
+// it was in at the time.
 import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { regionKeyOf } from './region-bits.js'
@@ -53,7 +54,7 @@ export class RegionDayTable {
   }
 }
 
-/** Counts a network gaining or losing its region facet, like the region.created and region.retired events. */
+/** Counts a network becoming or ceasing to be a region, like the region.created and region.retired events. */
 function regionCounts({ entity, entityId, before, after }: Change): RegionCounts | null {
   if (entity !== 'network') return null
   const [wasRegion, isRegionNow] = [isRegion(before), isRegion(after)]
@@ -70,6 +71,7 @@ function isRegion(image: Image | null): boolean {
   return image !== null && image.region_name !== undefined
 }
 
+/** Counts an allocation or release in a region. Blocks (with `allocated_cidr`) are not hosts. */
 function hostCounts({ action, regionId, before, after }: Change): RegionCounts | null {
   const image = after ?? before
   if (regionId === undefined || image === null || image.allocated_cidr !== null) return null
@@ -85,6 +87,7 @@ function hostCounts({ action, regionId, before, after }: Change): RegionCounts |
   return { regionId, x: Number(x), counts }
 }
 
+/** The number of addresses in an allocation, given its image from history. */
 export function addressesOf({ ip, end_ip }: Image): number {
   if (end_ip == null) return 1
   const [first, last] = [parseAddress(String(ip)), parseAddress(String(end_ip))]

@@ -31,7 +31,7 @@ import type {
 
 /** How often the index is brought up to date. */
 const CATCH_UP_INTERVAL_MS = 1000
-/** A cancellation flag that is never set, for catch-up slices, which no single query owns. */
+/** A cancellation flag that is never set, for index updates, which belong to no single query. */
 const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
 export type StateFinderDependencies = {

@@ -1,4 +1,5 @@
-// Keeps search working across snapshot installs. Each new state gets its own finder, using the same file.
+// Keeps search working across snapshot installs. Each new state gets its own finder (search service), using the same
+// index file.
 import type { Allocation } from '../../ledger/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
 import type {

@@ -1,5 +1,5 @@
-// The main thread's client for the finder worker. The worker starts on the first call and is restarted if it died,
-// since the node does not depend on it.
+// The main thread's client for the search index's worker thread. The worker starts on the first call and is restarted
+// if it died, since the node does not depend on it.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { startWorker } from '../worker-thread.js'

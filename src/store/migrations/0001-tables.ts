@@ -1,8 +1,8 @@
-// Schema 1. Codes: kind 0 address, 1 run, 2 block; status 0 allocated, 1 released, 2 expired. Addresses are 16 bytes,
-// big-endian, so that byte order is address order. Times are ms since 1970.
+// Schema 1. Codes: kind 0 address, 1 run (a range of addresses), 2 block; status 0 allocated, 1 released, 2 expired.
+// Addresses are 16 bytes, big-endian, so that byte order is address order. Times are ms since 1970.
 import { APPLICATION_ID } from '../open.js'
 
-/** What claims and past allocations have in common. */
+/** Columns shared by `claims` and `past_allocations`. */
 const allocationColumns = `
   id INTEGER PRIMARY KEY,
   network_id INTEGER NOT NULL,
@@ -25,7 +25,7 @@ const allocationColumns = `
 export const tables0001 = `
 PRAGMA application_id = ${APPLICATION_ID};
 
--- One row, written once a batch. The anchor is the last Change that was pruned, the head the newest one.
+-- One row, written once per batch. The anchor is the last change pruned from history; the head is the newest change.
 CREATE TABLE state (
   id INTEGER PRIMARY KEY CHECK (id = 1),
   applied_index INTEGER NOT NULL,
@@ -66,7 +66,7 @@ CREATE TABLE networks (
 ) STRICT;
 CREATE INDEX networks_by_vrf ON networks (vrf_id);
 
--- Allocations that are live or held back: what takes up space.
+-- Allocations that occupy addresses: live, or released but still on hold.
 CREATE TABLE claims (${allocationColumns}
 ) STRICT;
 CREATE INDEX claims_by_address ON claims (network_id, first, status);
@@ -74,7 +74,7 @@ CREATE INDEX claims_by_network ON claims (network_id, status);
 CREATE INDEX claims_by_expiry ON claims (expires_ms) WHERE status = 0 AND expires_ms IS NOT NULL;
 CREATE INDEX claims_by_hold ON claims (held_until_ms) WHERE held_until_ms IS NOT NULL;
 
--- Allocations that are over. Apart, so that they cost the tables and indexes of live ones nothing.
+-- Released and expired allocations. A separate table, so that they do not slow down queries on live ones.
 CREATE TABLE past_allocations (${allocationColumns}
 ) STRICT;
 CREATE INDEX past_allocations_by_network ON past_allocations (network_id);
@@ -92,7 +92,7 @@ CREATE TABLE sessions (
   awaited_from INTEGER NOT NULL
 ) STRICT;
 
--- The outcomes of one session in one batch, packed into one row.
+-- Command outcomes of one session (one run of a node) in one batch, packed into one row.
 CREATE TABLE outcomes (
   node_id INTEGER NOT NULL,
   batch_index INTEGER NOT NULL,

@@ -1,4 +1,5 @@
-// Schema 2: how many rows of history and of idempotency records there are, so that their limits cost no count.
+// Schema 2: stores the row counts of history and idempotency records, so that enforcing their limits needs no table
+// scan.
 
 export const rowCounts0002 = `
 ALTER TABLE state ADD COLUMN change_count INTEGER NOT NULL DEFAULT 0;

@@ -1,4 +1,4 @@
-// Schema 4: users, their tokens, the keys that sign access tokens, and what is remembered of failed logins. Codes: role
+// Schema 4: users, their tokens, the keys that sign access tokens, revoked tokens and failed logins. Codes: role
 // 0 admin, 1 manager, 2 user; theme 0 light, 1 dark.
 
 export const identity0004 = `

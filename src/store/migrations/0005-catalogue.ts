@@ -1,5 +1,5 @@
-// Schema 5: the catalogue of tags and custom fields, and the settings. Codes: entity_type 0 ip, 1 subnet; field_type 0 text,
-// 1 number, 2 date, 3 boolean, 4 select.
+// Schema 5: the catalogue of tags and custom fields, and the settings. Codes: entity_type 0 ip, 1 subnet; field_type 0
+// text, 1 number, 2 date, 3 boolean, 4 select.
 
 export const catalogue0005 = `
 ALTER TABLE state ADD COLUMN last_tag_id INTEGER NOT NULL DEFAULT 0;
@@ -15,7 +15,7 @@ CREATE TABLE tags (
   revision INTEGER NOT NULL
 ) STRICT;
 
--- field_options: JSON list of texts, of a select.
+-- field_options: the choices of a select field, as a JSON list of strings.
 CREATE TABLE custom_fields (
   id INTEGER PRIMARY KEY,
   entity_type INTEGER NOT NULL,
@@ -28,7 +28,7 @@ CREATE TABLE custom_fields (
   revision INTEGER NOT NULL
 ) STRICT;
 
--- One row, from the first change on.
+-- One row, created when the settings are first changed.
 CREATE TABLE settings (
   id INTEGER PRIMARY KEY CHECK (id = 1),
   smtp_host TEXT,

@@ -1,8 +1,8 @@
-// Schema 6: what an office network team keeps besides: facets of networks, details of allocations, reservations, alerts.
+// Schema 6: data for the `/api` endpoints: subnet attributes of networks, allocation details, reservations and alerts.
 // Codes: status of a reservation 0 active, 1 expired, 2 converted, 3 cancelled; kind of alert 0 utilization, 1 expiry,
 // 2 conflict; severity 0 low, 1 medium, 2 high, 3 critical.
 
-/** What active and past reservations have in common. */
+/** Columns shared by active and ended reservations. */
 const reservationColumns = `
   id INTEGER PRIMARY KEY,
   uid TEXT NOT NULL,
@@ -21,15 +21,15 @@ export const office0006 = `
 ALTER TABLE state ADD COLUMN last_reservation_id INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE state ADD COLUMN last_alert_id INTEGER NOT NULL DEFAULT 0;
 
--- The subnet facet. custom_fields: JSON object, there in every facet; all of it null when the network has none.
+-- Optional subnet attributes, all null if the network has none. Otherwise custom_fields is always a JSON object.
 ALTER TABLE networks ADD COLUMN subnet_custom_fields TEXT;
 ALTER TABLE networks ADD COLUMN subnet_gateway BLOB;
 ALTER TABLE networks ADD COLUMN subnet_vlan_id INTEGER;
 ALTER TABLE networks ADD COLUMN subnet_location TEXT;
 ALTER TABLE networks ADD COLUMN subnet_created_by INTEGER;
 
--- details: JSON [device type, location, custom fields, allocated by, release reason], there in all details; former_macs:
--- JSON list, null when it is empty; all of it null when there are no details.
+-- details: JSON [device type, location, custom fields, allocated by, release reason]. former_macs:
+-- a JSON list, or null if empty. All three columns are null if there are no details; otherwise details is set.
 ALTER TABLE claims ADD COLUMN mac TEXT;
 ALTER TABLE claims ADD COLUMN former_macs TEXT;
 ALTER TABLE claims ADD COLUMN details TEXT;
@@ -38,13 +38,13 @@ ALTER TABLE past_allocations ADD COLUMN former_macs TEXT;
 ALTER TABLE past_allocations ADD COLUMN details TEXT;
 CREATE INDEX claims_in_conflict ON claims (status) WHERE status = 0 AND former_macs IS NOT NULL;
 
--- Those that are active: what takes up space.
+-- Active reservations, which occupy addresses.
 CREATE TABLE reservations (${reservationColumns}
 ) STRICT;
 CREATE INDEX reservations_by_address ON reservations (network_id, first);
 CREATE INDEX reservations_by_expiry ON reservations (expires_ms) WHERE expires_ms IS NOT NULL;
 
--- Those that are over.
+-- Expired, converted and cancelled reservations.
 CREATE TABLE past_reservations (${reservationColumns},
   status INTEGER NOT NULL,
   ended_ms INTEGER NOT NULL,
@@ -66,7 +66,7 @@ CREATE TABLE alerts (
   mailed INTEGER NOT NULL,
   revision INTEGER NOT NULL
 ) STRICT;
--- Two nulls are not equal to an index that is unique: no allocation is 0 here.
+-- A unique index treats nulls as distinct, so a missing allocation id is indexed as 0.
 CREATE UNIQUE INDEX alerts_open ON alerts (kind, network_id, ifnull(allocation_id, 0)) WHERE resolved_ms IS NULL;
 CREATE INDEX alerts_open_by_id ON alerts (id) WHERE resolved_ms IS NULL;
 CREATE INDEX alerts_by_network ON alerts (network_id) WHERE resolved_ms IS NULL AND allocation_id IS NULL;

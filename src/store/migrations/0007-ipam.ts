@@ -1,9 +1,10 @@
-// Schema 7: regions, reservations of CIDRs, and what the ipam surface keeps besides. Codes: status of a region 0 Active,
-// 1 Reserved; resource type 0 country, 1 region, 2 host; severity of a notification 0 info, 1 warning, 2 critical; operation of a
-// job 0 add, 1 remove, 2 replace. `position`: (revision, n) of a Change as one number. JSON where a column's name is plural.
+// Schema 7: regions (10.X.Y.0/24 networks), CIDR reservations, and the other data of the `/ipam` endpoints. Codes:
+// region status 0 Active, 1 Reserved; resource type 0 country, 1 region, 2 host; notification severity 0 info, 1
+// warning, 2 critical; job operation 0 add, 1 remove, 2 replace. `position` identifies a change in history, as revision
+// * 4096 + n. Text columns with plural names hold JSON.
 
 export const ipam0007 = `
--- A sequence of countries that has given no number: nobody has edited the table, and the default rows are there.
+-- While last_country_id is 0, the countries table has never been edited and the built-in defaults apply.
 ALTER TABLE state ADD COLUMN last_country_id INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE state ADD COLUMN last_comment_id INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE state ADD COLUMN last_share_id INTEGER NOT NULL DEFAULT 0;
@@ -14,7 +15,7 @@ ALTER TABLE state ADD COLUMN last_webhook_id INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE state ADD COLUMN last_delivery_id INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE state ADD COLUMN last_job_id INTEGER NOT NULL DEFAULT 0;
 
--- The region facet; region_name is there in every one.
+-- A network's region columns. It is a region if region_name is set.
 ALTER TABLE networks ADD COLUMN region_name TEXT;
 ALTER TABLE networks ADD COLUMN region_owner TEXT;
 ALTER TABLE networks ADD COLUMN region_status INTEGER;
@@ -22,7 +23,7 @@ ALTER TABLE networks ADD COLUMN region_created_by INTEGER;
 ALTER TABLE networks ADD COLUMN region_created_by_name TEXT;
 ALTER TABLE networks ADD COLUMN region_created_ms INTEGER;
 
--- prefix_length null: one address. network_id 0: no network contains it.
+-- A null prefix_length means a single address. A network_id of 0 means that no network contains the reservation.
 ALTER TABLE reservations ADD COLUMN prefix_length INTEGER;
 ALTER TABLE past_reservations ADD COLUMN prefix_length INTEGER;
 ALTER TABLE past_reservations ADD COLUMN made_network_id INTEGER;

@@ -1,4 +1,4 @@
-// Schema 8: reservations that no network contains are found in their own space, whatever waits in others.
+// Schema 8: indexes the reservations outside any network (network_id 0, "waiting") by VRF and address family.
 
 export const waiting0008 = `
 CREATE INDEX reservations_waiting ON reservations (vrf_id, family, first) WHERE network_id = 0;

@@ -1,4 +1,5 @@
-// Schema 9: what is over is found in the order in which it ended, so that it can go with the history that speaks of it.
+// Schema 9: indexes ended allocations, numbers and reservations by the revision at which they ended, so that they can
+// be deleted together with their history.
 
 export const past0009 = `
 CREATE INDEX past_allocations_by_revision ON past_allocations (revision);

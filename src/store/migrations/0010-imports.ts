@@ -1,5 +1,6 @@
-// Schema 10, too: names of numbers, and imports with what they do part by part. Codes of `state`: 0 filling, 1 planned, 2 applying, 3 applied, 4 stopped,
-// 5 undoing, 6 undone.
+// Schema 10, second half: names for allocated numbers, and file imports, which are stored in parts (batches of rows).
+// Codes of `state`: 0 filling (parts are still arriving), 1 planned, 2 applying, 3 applied, 4 stopped, 5 undoing, 6
+// undone.
 
 export const imports0010 = `
 ALTER TABLE number_claims ADD COLUMN name TEXT;

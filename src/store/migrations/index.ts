@@ -1,4 +1,4 @@
-// Brings a state file to the schema of this program, one numbered step a transaction; the number is in the file.
+// Migrates a state file to the current schema, one transaction per step. `user_version` holds the file's schema.
 import type { Database } from '../open.js'
 import { tables0001 } from './0001-tables.js'
 import { rowCounts0002 } from './0002-row-counts.js'
@@ -13,7 +13,7 @@ import { ends0010 } from './0010-ends.js'
 import { imports0010 } from './0010-imports.js'
 import { details0011 } from './0011-details.js'
 
-/** Step n leads from schema n to n + 1. A step that was released never changes. */
+/** Step n migrates from schema n to n + 1. A released step must never change. */
 const steps: readonly string[] = [
   tables0001,
   rowCounts0002,
@@ -31,8 +31,8 @@ const steps: readonly string[] = [
 export const SCHEMA_VERSION = steps.length
 
 /**
- * @param schema an older one is for tests
- * @throws a full sentence when the file is newer than this program.
+ * @param schema the target version; only tests pass an older one
+ * @throws a readable error if a newer release wrote the file
  */
 export function migrate(db: Database, schema = SCHEMA_VERSION): void {
   for (let version = schemaOf(db); version < schema; version++) {
@@ -43,7 +43,7 @@ export function migrate(db: Database, schema = SCHEMA_VERSION): void {
   }
 }
 
-/** @throws a full sentence when the file is newer than this program. */
+/** The file's schema version. @throws a readable error if a newer release wrote the file */
 export function schemaOf(db: Database): number {
   const version = db.pragma('user_version', { simple: true }) as number
   if (version > SCHEMA_VERSION) {

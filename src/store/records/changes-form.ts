@@ -4,7 +4,7 @@ import { type StoredForm, storedForm } from './forms.js'
 
 type Changes = Readonly<Record<string, unknown>>
 
-/** Takes a field description built by `changes()`. */
+/** Builds the codec ("form") for an update. `of` describes the fields that the update may set. */
 export function changesForm({ of }: Field<unknown>): StoredForm {
   const fields = of?.fields ?? []
   const forms = new Map(fields.map(([name, field]) => [name, formOf(field)]))

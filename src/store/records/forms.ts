@@ -1,4 +1,4 @@
-// How each field type is encoded in a packed array and in a column.
+// How each field type ("form") is encoded: in a MessagePack array ("packed") and in an SQLite column.
 import {
   addressToBytes,
   bytesToAddress,
@@ -116,7 +116,9 @@ export function storedForm(field: Field<unknown>): StoredForm {
   return isNullable ? nullable(stored) : stored
 }
 
-/** A single name is stored as its code. Lists are stored as names, except that the 'codes' form packs codes. */
+/**
+ * A single name is stored as its code. A list is stored as names, except that the 'codes' form uses codes when packed.
+ */
 function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
   if (form !== 'texts' && form !== 'codes') {
     const toCode = (name: string) => names.codeOf(name)

@@ -1,4 +1,4 @@
-// Generic table access for a record description.
+// Generic reads and writes for a table whose columns are derived from a record's field list.
 import { type PlainRows, plainKinds, type RecordRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { putRowSql } from '../tables/put-row.js'
@@ -19,10 +19,10 @@ export class RecordReader<Value> {
     this.#record = record
   }
 
-  /** @param rest the SQL after the table name */
-  select<P extends unknown[]>(rest: string): Selection<P, Value> {
+  /** @param clauses the SQL after the table name */
+  select<P extends unknown[]>(clauses: string): Selection<P, Value> {
     const statement = this.#db
-      .prepare<P>(`SELECT ${this.#record.columns} FROM ${this.#record.table} ${rest}`)
+      .prepare<P>(`SELECT ${this.#record.columns} FROM ${this.#record.table} ${clauses}`)
       .raw() as Statement<P, unknown[]>
     return {
       get: (...parameters) => {
@@ -33,10 +33,10 @@ export class RecordReader<Value> {
     }
   }
 
-  /** @param rest the SQL after the table name */
-  counted<P extends unknown[]>(rest: string): (...parameters: P) => number {
+  /** @param clauses the SQL after the table name */
+  counted<P extends unknown[]>(clauses: string): (...parameters: P) => number {
     const statement = this.#db
-      .prepare<P>(`SELECT count(*) FROM ${this.#record.table} ${rest}`)
+      .prepare<P>(`SELECT count(*) FROM ${this.#record.table} ${clauses}`)
       .pluck() as Statement<P, number>
     return (...parameters) => statement.get(...parameters) ?? 0
   }
@@ -80,7 +80,9 @@ export class RecordTable<Value, Key = number>
   }
 }
 
-/** One table for each of `plainKinds`, exposed by name, e.g. `rows.tags`. */
+/**
+ * One `RecordTable` for each entity that needs no special queries (`plainKinds`), exposed by name, e.g. `rows.tags`.
+ */
 export const PlainTables = class {
   constructor(db: Database) {
     for (const name of Object.keys(plainKinds) as (keyof typeof plainKinds)[])

@@ -1,4 +1,5 @@
-// Custom encodings for command values that are flattened into several fields.
+// Custom encodings for command values that are flattened into several fields. A "place" is where to create something:
+// at an explicit CIDR, or at the next free one in a parent network or country.
 import {
   allocationFacts,
   type Command,
@@ -41,6 +42,7 @@ export const specialForms: { readonly [Form in SpecialForm]: Packer } = {
     },
   },
   'host-changes': updatePacker(text),
+  // What a reservation is converted into: a region or a host.
   conversion: {
     pack: (to: Conversion) =>
       'region' in to

@@ -1,4 +1,6 @@
-// Encodes a record from its description: as a packed array for outcomes and commands, and as a table row.
+// Encodes a record from its description (its list of fields): as a packed array for outcomes and commands, and as a
+// table row. A nested record is packed inline (`spread`) or as its own array (`part`). `field.later` marks a field
+// added in a later release, and gives its default.
 import {
   type Field,
   type RecordDescription,
@@ -20,6 +22,7 @@ type SpecialForms = { readonly [Form in SpecialForm]: Packer }
 type StoredField = {
   readonly name: string
   readonly field: Field<unknown>
+  /** The codec for the field's type. */
   readonly form: StoredForm
   /** The nested record of a `spread` or `part`, whose columns are flattened into the row. */
   readonly parts: StoredRecord<unknown> | null
@@ -27,8 +30,8 @@ type StoredField = {
   readonly packer: Packer | null
 }
 
-/** `Shown` is `Value` without its secret fields. */
-export class StoredRecord<Value, Shown = Value> {
+/** `PublicValue` is `Value` without its secret fields. */
+export class StoredRecord<Value, PublicValue = Value> {
   /** The SQL column list. The first column is the key. */
   readonly columns: string
   /** One null per column, stored when this record is an absent part. */
@@ -38,10 +41,11 @@ export class StoredRecord<Value, Shown = Value> {
   readonly #fields: readonly StoredField[]
   readonly #publicFields: readonly StoredField[]
   readonly #head: Head
+  /** The fields after the head, which may be omitted or pack to several values. */
   readonly #tail: readonly StoredField[]
 
   /** @param special custom encodings, used by commands */
-  constructor({ fields }: RecordDescription<Value, Shown>, special?: SpecialForms) {
+  constructor({ fields }: RecordDescription<Value, PublicValue>, special?: SpecialForms) {
     this.#fields = fields.map(([name, field]) => storedField(name, field, special))
     this.#publicFields = this.#fields.filter(({ field }) => !field.isSecret)
     const firstTailField = this.#publicFields.findIndex(needsTail)
@@ -55,13 +59,13 @@ export class StoredRecord<Value, Shown = Value> {
   }
 
   /** Packs the fields in description order, omitting secrets. */
-  pack(value: Shown): unknown[] {
+  pack(value: PublicValue): unknown[] {
     const packed = this.#head.valuesOf(value)
     for (const [index, form] of this.#head.forms)
       packed[index] = form.toPacked(packed[index] as never)
     let trailingNulls = 0
     for (const { name, field, form, packer } of this.#tail) {
-      const item = value[name as keyof Shown]
+      const item = value[name as keyof PublicValue]
       if (field.isOptional && item === undefined) {
         // null cannot mark a nullable field as absent, so the record ends here.
         if (field.isNullable) break
@@ -81,7 +85,7 @@ export class StoredRecord<Value, Shown = Value> {
   }
 
   /** @throws a readable error if the data is corrupt */
-  read(fields: Fields): Shown {
+  read(fields: Fields): PublicValue {
     const value: Record<string, unknown> = {}
     for (const { name, field, form, packer } of this.#publicFields) {
       if (field.isOptional && !fields.more()) break
@@ -89,7 +93,7 @@ export class StoredRecord<Value, Shown = Value> {
       if (field.later !== null && isAbsent(fields)) value[name] = field.later.absent(value as never)
       else value[name] = packer === null ? form.read(fields) : packer.read(fields)
     }
-    return value as Shown
+    return value as PublicValue
   }
 
   toRow(value: Value): unknown[] {

@@ -1,4 +1,4 @@
-// The storage codec for each record description.
+// The table name and codec of each kind of stored entity, derived from its description (its list of fields).
 import {
   AllocationDetails,
   Crossing,
@@ -16,10 +16,11 @@ import {
 } from '../../ledger/index.js'
 import { StoredRecord } from './stored-record.js'
 
-export class StoredTable<Value, Shown = Value> extends StoredRecord<Value, Shown> {
+/** `PublicValue` is `Value` without its secret fields. */
+export class StoredTable<Value, PublicValue = Value> extends StoredRecord<Value, PublicValue> {
   readonly table: string
 
-  constructor(table: string, description: RecordDescription<Value, Shown>) {
+  constructor(table: string, description: RecordDescription<Value, PublicValue>) {
     super(description)
     this.table = table
   }

@@ -1,5 +1,5 @@
-// Turns a copy of a state into a new single-member cluster. The data is kept; members, sessions and sign-ins are
-// dropped.
+// "Refounds" a cluster, for restore and recovery: turns a copy of a state into a new single-member cluster. The data is
+// kept; members, sessions and sign-ins are dropped.
 import { existsSync, rmSync } from 'node:fs'
 import { mkdir, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -29,7 +29,7 @@ export type Refounding = {
   readonly member: ClusterMember
   /** Node ids that must not be reused. */
   readonly removed: readonly number[]
-  /** Start with effects off. If false, the previous setting is kept. */
+  /** Start with expiry, pruning, mail and webhooks suspended. If false, the previous setting is kept. */
   readonly effectsOff: boolean
   /** The new term will exceed both this and the state's term. */
   readonly termAbove: number
@@ -70,7 +70,7 @@ function rewriteState(db: Database, refounding: Refounding): SnapshotMark {
     ...(effectsOff || effects === 'off' ? { effects: 'off' } : {}),
     ...(commandVersion === undefined ? {} : { commandVersion }),
     ...(mailTlsSince === undefined ? {} : { mailTlsSince }),
-    // Keeps existing UUIDs valid.
+    // Entity UUIDs are derived from this namespace, so they stay the same.
     idSpace,
     ...(time === undefined ? {} : { time }),
   }
@@ -128,6 +128,7 @@ export function readOfflineState(directory: string): OfflineState | null {
   if (databasePath === null) return null
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {
+    // Throws if a newer release wrote the file.
     schemaOf(db)
     const state = readState(db)
     const { appliedIndex, appliedTerm, appliedTimeMs, membership, cluster } = state

@@ -1,4 +1,4 @@
-// Scans of a state on disk: read in the worker, one page at a time as the caller asks for it.
+// Scans (long reads) of a state on disk. They run in a worker thread, one page at a time, as the caller iterates.
 import type { Clock } from '../../raft/index.js'
 import { ScanError, type ScanSlots } from './scan-slots.js'
 import type { ScanRow, ScanSource } from './scan-source.js'
@@ -23,8 +23,8 @@ export type FileScansDependencies = {
 type AbortScope = { readonly signal: AbortSignal; readonly end: () => void }
 /** `label` names the data being read in error messages. */
 type Limit = { readonly label: string; readonly msMax: number }
-/** A running scan or hash. */
-type Lease = { readonly scan: number; readonly check: () => void; readonly end: () => void }
+/** A running scan or hash. `scan` is its id, and `check` throws if it was aborted. */
+type ActiveScan = { readonly scan: number; readonly check: () => void; readonly end: () => void }
 
 export class FileScans extends ScansBySource {
   readonly #options: FileScansOptions
@@ -43,14 +43,17 @@ export class FileScans extends ScansBySource {
   }
 
   async stateHash(signal: AbortSignal): Promise<StateHash> {
-    const lease = await this.#lease(signal, { label: 'the state', msMax: this.#options.hashMsMax })
+    const active = await this.#startScan(signal, {
+      label: 'the state',
+      msMax: this.#options.hashMsMax,
+    })
     try {
-      return await this.#worker.call({ type: 'hash', scan: lease.scan })
+      return await this.#worker.call({ type: 'hash', scan: active.scan })
     } catch (error) {
-      lease.check()
+      active.check()
       throw error
     } finally {
-      lease.end()
+      active.end()
     }
   }
 
@@ -80,8 +83,11 @@ export class FileScans extends ScansBySource {
     source: ScanSource,
     signal: AbortSignal,
   ): AsyncGenerator<CountedSlice<Row>, void, void> {
-    const lease = await this.#lease(signal, { label: 'the list', msMax: this.#options.scanMsMax })
-    const { scan, check, end } = lease
+    const active = await this.#startScan(signal, {
+      label: 'the list',
+      msMax: this.#options.scanMsMax,
+    })
+    const { scan, check, end } = active
     try {
       const total = (await this.#worker.call({ type: 'open', scan, source })) ?? 0
       for (;;) {
@@ -102,8 +108,8 @@ export class FileScans extends ScansBySource {
       controller.abort(new Error('The state was closed.'))
   }
 
-  /** The signal also ends the lease, so a caller that stops iterating does not leave its transaction open. */
-  async #lease(signal: AbortSignal, limit: Limit): Promise<Lease> {
+  /** The signal also ends the scan, so a caller that stops iterating does not leave its transaction open. */
+  async #startScan(signal: AbortSignal, limit: Limit): Promise<ActiveScan> {
     const scope = this.#abortScope(signal, limit)
     const scopeSignal = scope.signal
     const check = () => scopeSignal.throwIfAborted()
@@ -118,7 +124,7 @@ export class FileScans extends ScansBySource {
     }
   }
 
-  #begin(scope: AbortScope, release: () => void): Pick<Lease, 'scan' | 'end'> {
+  #begin(scope: AbortScope, release: () => void): Pick<ActiveScan, 'scan' | 'end'> {
     const scan = this.#nextScan++
     let isOpen = true
     const end = () => {

@@ -1,4 +1,4 @@
-// Scans of an in-memory database, for tests. They page through its single connection.
+// Scans (long reads) of an in-memory database, for tests. They page through its single connection.
 import { setImmediate } from 'node:timers/promises'
 import type { Database } from '../open.js'
 import { Pages } from '../pages.js'

@@ -1,4 +1,4 @@
-// Messages between the main thread and the state worker.
+// Messages between the main thread and the state worker, which runs scans (long reads), hashes and checkpoints.
 import type { ScanPage, ScanSource } from './scan-source.js'
 import type { StateHash } from './state-hash.js'
 

@@ -1,4 +1,4 @@
-// Limits running and queued scans. Each running scan holds a read transaction, which blocks WAL resets.
+// Limits running and queued scans (long reads). Each running scan holds a read transaction, which blocks WAL resets.
 import { type Deferred, deferred } from '../../lib/index.js'
 
 /** A scan was rejected or timed out. */
@@ -32,6 +32,7 @@ export class ScanSlots {
     return this.#active + this.#briefReaders
   }
 
+  /** Whether new scans are blocked, so that the WAL can be reset. */
   get isHeld(): boolean {
     return this.#isHeld
   }
@@ -79,7 +80,7 @@ export class ScanSlots {
     return this.#createRelease()
   }
 
-  /** Resolves when no slot is held or awaited. */
+  /** Resolves when no slot is taken and nobody is waiting for one. */
   async idle(): Promise<void> {
     if (this.active === 0 && this.#waiting.size === 0) return
     this.#idle ??= deferred<void>()

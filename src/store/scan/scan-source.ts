@@ -1,4 +1,4 @@
-// Scan sources and their pagination, shared by worker and in-memory scans.
+// The lists that a scan (a long read) can go through, and their pagination. Shared by worker and in-memory scans.
 import type {
   Allocation,
   Network,

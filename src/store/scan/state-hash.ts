@@ -24,7 +24,7 @@ type Key = readonly (number | string)[]
 const NUMBER_START_KEY: Key = [-1]
 const TEXT_START_KEY: Key = ['']
 
-/** The hash orders the subnet facet's columns differently from the description. */
+/** The hash takes `subnet_custom_fields` before the other subnet columns, unlike the record's field order. */
 const NETWORK_COLUMNS = stored.networks.columns.replace(
   /(subnet_gateway, subnet_vlan_id, subnet_location), (subnet_custom_fields)/,
   '$2, $1',

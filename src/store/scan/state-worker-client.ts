@@ -1,4 +1,4 @@
-// The main thread's promise-based client for the state worker.
+// The main thread's promise-based client for the worker thread that runs long reads, hashes and checkpoints.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { startWorker } from '../worker-thread.js'

@@ -1,4 +1,4 @@
-// Entry point of the state worker. Scans, hashes and checkpoints run here so that they do not delay heartbeats.
+// Entry point of the state worker. Scans, hashes and checkpoints run here so that they do not delay Raft heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert, unreachable } from '../../lib/index.js'
 import { type Database, openDatabase } from '../open.js'
@@ -12,7 +12,7 @@ import type {
 } from './messages.js'
 import { WorkerScans } from './worker-scans.js'
 
-/** Short, because a reset holds the write lock while it waits for readers, blocking the main thread's commits. */
+/** Short, because a WAL reset holds the write lock while it waits for readers, blocking the main thread's commits. */
 const RESET_WAIT_MS = 50
 
 assert(parentPort !== null, 'the state worker is a worker thread')

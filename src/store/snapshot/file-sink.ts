@@ -54,7 +54,10 @@ export class FileSink implements SnapshotSink {
     return this.#state === 'gone'
   }
 
-  /** If the rest will not fit, deletes the partial file to leave the space to the Raft log. @throws NoRoomError */
+  /**
+   * If the rest of the snapshot will not fit on disk, deletes the partial file to leave space for the Raft log.
+   * @throws NoRoomError
+   */
   async assertRoomForRest(): Promise<void> {
     if (this.#state !== 'receiving') return
     const { path, header } = this

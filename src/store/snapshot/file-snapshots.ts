@@ -1,4 +1,5 @@
-// On-disk snapshots: taken in a worker, received into a file, and installed by pointing CURRENT at a new folder.
+// On-disk snapshots: taken in a worker, received into a file, and installed by pointing the CURRENT file at a new state
+// folder. A mark is the index, term and membership at which a snapshot was taken.
 import { mkdir, rename, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { assert } from '../../lib/index.js'
@@ -48,6 +49,7 @@ export class FileSnapshots {
     this.#dependencies = dependencies
   }
 
+  /** Returns a snapshot at `leastIndex` or later, reusing the cached one if it is recent enough. */
   async take(leastIndex: Index): Promise<SnapshotSource> {
     const cached = this.#taken
     if (cached !== null && (await cached).header.mark.index < leastIndex) {

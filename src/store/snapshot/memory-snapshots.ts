@@ -1,4 +1,5 @@
-// In-memory snapshots for tests and simulations, with the same contract as file snapshots.
+// In-memory snapshots for tests and simulations, with the same contract as file snapshots. A mark is the index, term
+// and membership at which a snapshot was taken.
 import { createHash } from 'node:crypto'
 import { assert } from '../../lib/index.js'
 import type {

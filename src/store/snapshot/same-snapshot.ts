@@ -1,4 +1,5 @@
-// Checks that a snapshot's bytes and state match its announced header.
+// Checks that a snapshot's bytes and state match the header that its sender announced. A mark is the index, term, time
+// and membership at which the snapshot was taken.
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotMark } from '../../raft/index.js'
 import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'

@@ -36,7 +36,7 @@ export function removeLeftovers(directory: string, databasePath: string): void {
   }
 }
 
-/** Deletes the folder of a state that CURRENT no longer points to. */
+/** Deletes the folder of a state that the CURRENT file no longer points to. */
 export async function removeReplaced(databasePath: string): Promise<void> {
   await rm(dirname(databasePath), { recursive: true, force: true })
 }

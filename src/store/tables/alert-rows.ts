@@ -8,7 +8,7 @@ import { stored } from '../records/stored.js'
 export class SqliteAlertRows implements AlertRows {
   readonly #aboutNetwork: Selection<[number], Alert>
   readonly #aboutAllocation: Selection<[number], Alert>
-  readonly #forget: Statement<[number, number]>
+  readonly #deleteResolved: Statement<[number, number]>
 
   constructor(db: Database) {
     const alerts = new RecordReader(db, stored.alerts)
@@ -20,7 +20,7 @@ export class SqliteAlertRows implements AlertRows {
       `INDEXED BY alerts_by_allocation
        WHERE allocation_id = ? AND resolved_ms IS NULL ORDER BY id`,
     )
-    this.#forget = db.prepare(
+    this.#deleteResolved = db.prepare(
       `DELETE FROM alerts WHERE id IN (SELECT id FROM alerts INDEXED BY alerts_by_end
          WHERE resolved_ms < ? ORDER BY resolved_ms, id LIMIT ?)`,
     )
@@ -35,6 +35,6 @@ export class SqliteAlertRows implements AlertRows {
   }
 
   forgetAlerts(beforeMs: number, limit: number): number {
-    return this.#forget.run(beforeMs, limit).changes
+    return this.#deleteResolved.run(beforeMs, limit).changes
   }
 }

@@ -1,4 +1,4 @@
-// One allocation as a row, in the order of ALLOCATION_COLUMNS.
+// Converts between an allocation and its SQLite row ("raw"), an array in the order of ALLOCATION_COLUMNS.
 import {
   ADDRESS_BYTES,
   type Allocation,

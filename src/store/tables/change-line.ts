@@ -1,5 +1,6 @@
 // Stores a change as one line of JSON, plus a hash of the previous hash and that line. The same text is stored and
-// hashed, so the two cannot diverge.
+// hashed, so the two cannot diverge. A change's position is (revision, n): the log index, and its number within that
+// entry.
 import * as crypto from 'node:crypto'
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
@@ -27,6 +28,7 @@ export function revisionOf(position: number): number {
   return Math.floor(position / CHANGES_PER_REVISION)
 }
 
+/** The `n` of a position. */
 export function numberOf(position: number): number {
   return position % CHANGES_PER_REVISION
 }
@@ -49,7 +51,7 @@ type Line = [
   Image | null,
   /** The signed-in user's id; null if there was none but a region id follows. */
   (number | null)?,
-  /** Id of the region that it happened in. */
+  /** Id of the region (10.X.Y.0/24 network) that the change happened in. */
   number?,
 ]
 
@@ -100,6 +102,7 @@ export function nextHash(previous: Uint8Array, line: string): Uint8Array {
   if (hashOnce === undefined) {
     return crypto.createHash('sha256').update(previous).update(line).digest()
   }
+  // A UTF-16 code unit takes at most three bytes in UTF-8.
   const bytesMax = HASH_BYTES + line.length * 3
   if (scratch.length < bytesMax) scratch = Buffer.allocUnsafe(bytesMax)
   scratch.set(previous)

@@ -1,4 +1,5 @@
-// The history table: changes are appended to the hash chain, read by position and pruned oldest first.
+// The history table: changes are appended to the hash chain, read by position and pruned oldest first. The head is the
+// newest change, and the anchor the last pruned one.
 import type { Change, PruneSlice } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { changeOf, lineOf, nextHash, positionOf } from './change-line.js'
@@ -42,6 +43,7 @@ export class ChangeRows {
     state.changeCount++
   }
 
+  /** All changes made by one log entry. */
   of(revision: number): Change[] {
     const [first, last] = [0, Number.MAX_SAFE_INTEGER].map(n => positionOf({ revision, n }))
     return this.#between.all(first as number, last as number).map(({ line }) => changeOf(line))
@@ -59,6 +61,7 @@ export class ChangeRows {
   /** The last deleted change becomes the anchor for verifying the rest of the chain. @returns the number deleted */
   prune({ beforeMs, excess, limit }: PruneSlice): number {
     const oldest = this.#oldest.all(limit)
+    // The first `excess` rows are over the row limit, and are deleted whatever their age.
     const end = oldest.findIndex(
       (row, index) => index >= excess && changeOf(row.line).timeMs >= beforeMs,
     )

@@ -1,4 +1,5 @@
-// Allocation rows: claims (live or on hold) in one table, ended allocations in another.
+// Allocation rows: claims (live or on hold) in one table, ended allocations in another. In the SQL, status 0 is live
+// and kind 2 is a block.
 
 import { type Allocation, addressToBytes } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
@@ -37,8 +38,10 @@ export class ClaimRows {
   readonly #endedHolds: Select<[number, number]>
 
   constructor(db: Database) {
-    const select = <P extends unknown[]>(rest: string): Select<P> =>
-      db.prepare<P, AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${rest}`).raw() as Select<P>
+    const select = <P extends unknown[]>(clauses: string): Select<P> =>
+      db
+        .prepare<P, AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${clauses}`)
+        .raw() as Select<P>
     this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders})`)
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertLive = db.prepare(
@@ -132,6 +135,7 @@ export class ClaimRows {
     return this.#endedHolds.all(timeMs, limit).map(allocationOf)
   }
 
+  /** Binds only the columns that are not constants in the statement; indexes follow ALLOCATION_COLUMNS. */
   #insertPlain(raw: AllocationRaw): void {
     this.#insertLive.run(
       raw[0],
@@ -178,14 +182,16 @@ function isClaim(allocation: Allocation): boolean {
 
 /** Live, with no block id, owner or details. */
 function isPlain(allocation: Allocation): boolean {
-  return isBare(allocation) && allocation.blockId === null && allocation.owner === null
+  return (
+    isLiveWithoutDetails(allocation) && allocation.blockId === null && allocation.owner === null
+  )
 }
 
 function isLiveBlock(allocation: Allocation): boolean {
-  return isBare(allocation) && allocation.kind === 'block'
+  return isLiveWithoutDetails(allocation) && allocation.kind === 'block'
 }
 
-/** Live, and without details. */
-function isBare({ releasedMs, heldUntilMs, details }: Allocation): boolean {
+/** Neither released nor on hold, and without MAC, location or other details. */
+function isLiveWithoutDetails({ releasedMs, heldUntilMs, details }: Allocation): boolean {
   return releasedMs === null && heldUntilMs === null && details === null
 }

@@ -1,4 +1,5 @@
-// Tracks deleted pools whose claims are still being released. Empty except just after a large deletion.
+// Tracks deleted networks and number pools whose allocations (claims) are still being released. Empty except just after
+// a large deletion.
 import type { Allocation, Deletion } from '../../ledger/index.js'
 import { assert, unreachable } from '../../lib/index.js'
 import { Fields } from '../codec/fields.js'
@@ -20,7 +21,7 @@ type DeletionRaw = [
   numberPool: string | null,
 ]
 
-/** All of them, in (revision, kind, id) order. */
+/** All pending deletions, in (revision, kind, id) order. */
 export function readDeletions(db: Database): Deletion[] {
   return selectDeletions(db).all(ALL_ROWS).map(deletionOf)
 }

@@ -3,20 +3,20 @@ import type { AllocationDetails } from '../../ledger/index.js'
 import { Fields } from '../codec/fields.js'
 import { packedOnly } from '../records/stored.js'
 
-/** `rest` is null if there are no details. `formerMacs` is null if the list is empty. */
-export type DetailsRaw = [mac: string | null, formerMacs: string | null, rest: string | null]
+/** `otherFields` is null if there are no details. `formerMacs` is null if the list is empty. */
+export type DetailsRaw = [mac: string | null, formerMacs: string | null, otherFields: string | null]
 
 const NO_DETAILS: DetailsRaw = [null, null, null]
-/** Index of the custom fields in `rest`. They are an object in the column, but pairs when packed. */
+/** Index of the custom fields in `otherFields`. They are an object in the column, but pairs when packed. */
 const CUSTOM_FIELDS = 2
 
 export function detailsToRaw(details: AllocationDetails | null): DetailsRaw {
   if (details === null) return NO_DETAILS
   const { mac, formerMacs, customFields } = details
-  const rest = packedOnly.allocationDetails.pack(details).slice(2)
-  rest[CUSTOM_FIELDS] = customFields
+  const otherFields = packedOnly.allocationDetails.pack(details).slice(2)
+  otherFields[CUSTOM_FIELDS] = customFields
   const former = formerMacs.length === 0 ? null : JSON.stringify(formerMacs)
-  return [mac, former, JSON.stringify(rest)]
+  return [mac, former, JSON.stringify(otherFields)]
 }
 
 export function detailsOf(
@@ -25,8 +25,10 @@ export function detailsOf(
   text: string | null,
 ): AllocationDetails | null {
   if (text === null) return null
-  const rest = JSON.parse(text)
-  rest[CUSTOM_FIELDS] = Object.entries(rest[CUSTOM_FIELDS])
+  const otherFields = JSON.parse(text)
+  otherFields[CUSTOM_FIELDS] = Object.entries(otherFields[CUSTOM_FIELDS])
   const former = formerMacs === null ? [] : JSON.parse(formerMacs)
-  return packedOnly.allocationDetails.read(new Fields([mac, former, ...rest], 'An allocation'))
+  return packedOnly.allocationDetails.read(
+    new Fields([mac, former, ...otherFields], 'An allocation'),
+  )
 }

@@ -1,5 +1,5 @@
 // Tracks expiry times across clock corrections: `recent` ones were set since the last downtime, and `moving` ones
-// still have to be shifted. Almost always empty.
+// still have to be shifted. The table, `ends`, is almost always empty.
 import {
   allocationStatuses,
   type Expiry,
@@ -23,19 +23,20 @@ const [CLAIM, RESERVATION, SHARE] = (['claim', 'reservation', 'share'] as const)
   kinds.codeOf(kind),
 )
 
-const OPEN_CLAIMS = `SELECT ${MOVING}, ${CLAIM}, id FROM claims
+const EXPIRING_CLAIMS = `SELECT ${MOVING}, ${CLAIM}, id FROM claims
   WHERE (status = ${allocationStatuses.codeOf('allocated')} AND expires_ms IS NOT NULL) OR held_until_ms IS NOT NULL`
-const OPEN_RESERVATIONS = `SELECT ${MOVING}, ${RESERVATION}, id FROM reservations
+const EXPIRING_RESERVATIONS = `SELECT ${MOVING}, ${RESERVATION}, id FROM reservations
   WHERE expires_ms IS NOT NULL`
 const IS_RECENT = (kind: number | undefined) =>
   `id IN (SELECT id FROM ends WHERE list = ${RECENT} AND kind = ${kind})`
 
+/** Which expiry times to put on the `moving` list: all of them, the `recent` ones, or all but those. */
 const selectsToQueue = {
-  all: [OPEN_CLAIMS, OPEN_RESERVATIONS],
+  all: [EXPIRING_CLAIMS, EXPIRING_RESERVATIONS],
   recent: [`SELECT ${MOVING}, kind, id FROM ends WHERE list = ${RECENT}`],
   others: [
-    `SELECT * FROM (${OPEN_CLAIMS}) WHERE NOT ${IS_RECENT(CLAIM)}`,
-    `SELECT * FROM (${OPEN_RESERVATIONS}) WHERE NOT ${IS_RECENT(RESERVATION)}`,
+    `SELECT * FROM (${EXPIRING_CLAIMS}) WHERE NOT ${IS_RECENT(CLAIM)}`,
+    `SELECT * FROM (${EXPIRING_RESERVATIONS}) WHERE NOT ${IS_RECENT(RESERVATION)}`,
   ],
 } as const
 

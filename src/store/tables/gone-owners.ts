@@ -1,4 +1,4 @@
-// Finds deleted owners that still have rows, for cleanup.
+// Finds orphaned rows for cleanup: the ids of deleted owners (users, rules, webhooks) that a table still refers to.
 import type { Database } from '../open.js'
 
 /**

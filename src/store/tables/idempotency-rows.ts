@@ -46,7 +46,10 @@ export class IdempotencyRows {
     this.#capTimes.run(latestMs, latestMs)
   }
 
-  /** Oldest first. @returns how many were deleted. */
+  /**
+   * Deletes up to `limit` records, oldest first: the expired ones, then more until `excess` are gone.
+   * @returns how many were deleted
+   */
   prune({ beforeMs, excess, limit }: PruneSlice): number {
     let count = this.#prune.run(beforeMs, limit).changes
     const more = Math.min(excess, limit) - count

@@ -1,4 +1,4 @@
-// Rows of imports and of their parts.
+// Rows of file imports and of their parts, which are batches of the file's rows.
 import { type Import, type ImportPart, type ImportRows, importStates } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable, type Selection } from '../records/record-table.js'
@@ -17,7 +17,7 @@ export class SqliteImportRows implements ImportRows {
 }
 
 class ImportTable extends RecordTable<Import, string> {
-  readonly #all = this.counted<[]>('')
+  readonly #countAll = this.counted<[]>('')
   readonly #oldest: Selection<[], Import>
   readonly #underWay: Selection<[number], Import>
   readonly #newest: Selection<[], Import>
@@ -32,9 +32,10 @@ class ImportTable extends RecordTable<Import, string> {
   }
 
   count(): number {
-    return this.#all()
+    return this.#countAll()
   }
 
+  /** The oldest import that is not being applied or undone. */
   oldestAtRest(): Import | null {
     return this.#oldest.get()
   }
@@ -49,12 +50,12 @@ class ImportTable extends RecordTable<Import, string> {
 }
 
 class PartTable extends RecordTable<ImportPart, string> {
-  readonly #deleteOf: Statement<[string, string]>
+  readonly #deleteParts: Statement<[string, string]>
   readonly #news: Statement<[string, string], string>
 
   constructor(db: Database) {
     super(db, stored.importParts)
-    this.#deleteOf = db.prepare('DELETE FROM import_parts WHERE id BETWEEN ? AND ?')
+    this.#deleteParts = db.prepare('DELETE FROM import_parts WHERE id BETWEEN ? AND ?')
     this.#news = db
       .prepare<[string, string], string>(
         'SELECT news FROM import_parts WHERE id BETWEEN ? AND ? ORDER BY id',
@@ -62,12 +63,13 @@ class PartTable extends RecordTable<ImportPart, string> {
       .pluck() as Statement<[string, string], string>
   }
 
+  /** For each part, JSON that lists the rows that did not go as planned. */
   news(uid: string): string[] {
     return this.#news.all(...partIdRange(uid))
   }
 
   deleteOf(uid: string): void {
-    this.#deleteOf.run(...partIdRange(uid))
+    this.#deleteParts.run(...partIdRange(uid))
   }
 }
 

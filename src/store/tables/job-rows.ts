@@ -1,4 +1,4 @@
-// The jobs table. Each job is one row that includes its resources and their outcomes.
+// The table of bulk tagging jobs. Each job is one row that includes its resources and their outcomes.
 import type { JobRows, TagJob } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'

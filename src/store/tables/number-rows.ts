@@ -1,4 +1,5 @@
-// Numbers allocated from pools: live claims in one table, released ones in another.
+// Numbers (VLAN ids, AS numbers and so on) allocated from pools: live ones ("claims") in one table, released ones in
+// another.
 import type { NumberClaim } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
@@ -49,7 +50,7 @@ export class NumberRows {
   readonly #updateLive: Statement
   readonly #deleteLive: Statement<[number]>
   readonly #live: Statement<[number, number], NumberRaw>
-  readonly #liveOf: Statement<[number, number], NumberRaw>
+  readonly #liveInPool: Statement<[number, number], NumberRaw>
 
   constructor(db: Database) {
     this.#insertLive = db.prepare(
@@ -65,12 +66,16 @@ export class NumberRows {
         .join(', ')} WHERE id = ?`,
     )
     this.#deleteLive = db.prepare('DELETE FROM number_claims WHERE id = ?')
-    const select = (rest: string) =>
+    const select = (clauses: string) =>
       db
-        .prepare<[number, number], NumberRaw>(`SELECT ${NUMBER_COLUMNS} FROM number_claims ${rest}`)
+        .prepare<[number, number], NumberRaw>(
+          `SELECT ${NUMBER_COLUMNS} FROM number_claims ${clauses}`,
+        )
         .raw() as Statement<[number, number], NumberRaw>
     this.#live = select('INDEXED BY number_claims_by_value WHERE pool_id = ? AND value = ?')
-    this.#liveOf = select('INDEXED BY number_claims_by_pool WHERE pool_id = ? ORDER BY id LIMIT ?')
+    this.#liveInPool = select(
+      'INDEXED BY number_claims_by_pool WHERE pool_id = ? ORDER BY id LIMIT ?',
+    )
   }
 
   claim(poolId: number, value: number): NumberClaim | null {
@@ -79,7 +84,7 @@ export class NumberRows {
   }
 
   claims(poolId: number, limit: number): NumberClaim[] {
-    return this.#liveOf.all(poolId, limit).map(liveNumberOf)
+    return this.#liveInPool.all(poolId, limit).map(liveNumberOf)
   }
 
   insert(claim: NumberClaim): void {

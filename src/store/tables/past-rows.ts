@@ -10,12 +10,12 @@ type PastRaw = [
   last: Uint8Array,
 ]
 
-const TABLES_OF_OTHERS = ['past_numbers', 'past_reservations'] as const
+const OTHER_PAST_TABLES = ['past_numbers', 'past_reservations'] as const
 
 export class PastRows {
   readonly #allocations: Statement<[number, number, number, number], PastRaw>
-  readonly #forget: Statement<[number]>
-  readonly #forgetOthers: readonly Statement<[number, number]>[]
+  readonly #deleteAllocation: Statement<[number]>
+  readonly #deleteOthers: readonly Statement<[number, number]>[]
 
   constructor(db: Database) {
     this.#allocations = db
@@ -25,8 +25,8 @@ export class PastRows {
          WHERE (revision, id) >= (?, ?) AND revision < ? ORDER BY revision, id LIMIT ?`,
       )
       .raw() as Statement<[number, number, number, number], PastRaw>
-    this.#forget = db.prepare('DELETE FROM past_allocations WHERE id = ?')
-    this.#forgetOthers = TABLES_OF_OTHERS.map(table =>
+    this.#deleteAllocation = db.prepare('DELETE FROM past_allocations WHERE id = ?')
+    this.#deleteOthers = OTHER_PAST_TABLES.map(table =>
       db.prepare(
         `DELETE FROM ${table} WHERE id IN (SELECT id FROM ${table} INDEXED BY ${table}_by_revision
          WHERE revision < ? ORDER BY revision, id LIMIT ?)`,
@@ -45,13 +45,14 @@ export class PastRows {
   }
 
   forgetAllocation(id: number): void {
-    this.#forget.run(id)
+    this.#deleteAllocation.run(id)
   }
 
+  /** Deletes up to `limit` numbers and reservations that ended before the revision. @returns how many */
   forgetOthers(beforeRevision: number, limit: number): number {
-    let forgotten = 0
-    for (const statement of this.#forgetOthers)
-      forgotten += statement.run(beforeRevision, limit - forgotten).changes
-    return forgotten
+    let deleted = 0
+    for (const statement of this.#deleteOthers)
+      deleted += statement.run(beforeRevision, limit - deleted).changes
+    return deleted
   }
 }

@@ -1,4 +1,4 @@
-// Deletes per-user rows that are too old or whose user or rule was deleted, a slice at a time.
+// Deletes per-user rows that are too old or whose user or rule was deleted, a batch at a time.
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { storedLinks } from '../records/stored.js'
@@ -20,15 +20,18 @@ type OwnedRows = {
   readonly delete: Statement<[number, number]>
 }
 
-const OF_USERS = { column: 'user_id', owners: 'users' } as const
+const OWNED_BY_USER = { column: 'user_id', owners: 'users' } as const
 
-/** Each table is indexed by owner. Crossings come after rules, so a deleted rule's crossings go in the same pass. */
+/**
+ * Each table is indexed by owner. Crossings (the thresholds that a rule has reported) come after rules, so they are
+ * deleted in the same pass as their rule.
+ */
 const ownedTables = [
-  { table: 'shares', key: 'id', ...OF_USERS },
-  { table: 'preferences', key: 'user_id', ...OF_USERS },
-  { table: 'saved_filters', key: 'id', ...OF_USERS },
-  { table: 'notifications', key: 'id', ...OF_USERS },
-  { table: 'notification_rules', key: 'id', ...OF_USERS },
+  { table: 'shares', key: 'id', ...OWNED_BY_USER },
+  { table: 'preferences', key: 'user_id', ...OWNED_BY_USER },
+  { table: 'saved_filters', key: 'id', ...OWNED_BY_USER },
+  { table: 'notifications', key: 'id', ...OWNED_BY_USER },
+  { table: 'notification_rules', key: 'id', ...OWNED_BY_USER },
   {
     table: 'crossings',
     key: storedLinks.crossings.columns,

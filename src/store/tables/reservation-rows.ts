@@ -85,15 +85,15 @@ export class SqliteReservationRows implements ReservationRows {
   readonly #deleteActive: Statement<[number]>
   readonly #active: Statement<[number], ActiveRaw>
   readonly #past: Statement<[number], PastRaw>
-  readonly #in: Statement<[number, ...Bytes, number], ActiveRaw>
+  readonly #inNetwork: Statement<[number, ...Bytes, number], ActiveRaw>
   readonly #rangeBefore: Statement<[number, Uint8Array], ActiveRaw>
   readonly #outside: Statement<[...Space, ...Bytes, number], ActiveRaw>
   readonly #outsideBefore: Statement<[...Space, Uint8Array], ActiveRaw>
   readonly #due: Statement<[number, number], ActiveRaw>
 
   constructor(db: Database) {
-    const select = <P extends unknown[], Raw>(columns: string, rest: string) =>
-      db.prepare<P, Raw>(`SELECT ${columns} FROM ${rest}`).raw() as Statement<P, Raw>
+    const select = <P extends unknown[], Raw>(columns: string, clauses: string) =>
+      db.prepare<P, Raw>(`SELECT ${columns} FROM ${clauses}`).raw() as Statement<P, Raw>
     const insert = <Raw extends unknown[]>(table: string, columns: string): Statement<Raw> => {
       const placeholders = columns.split(',').map(() => '?')
       return db.prepare<Raw>(
@@ -112,7 +112,7 @@ export class SqliteReservationRows implements ReservationRows {
     this.#deleteActive = db.prepare('DELETE FROM reservations WHERE id = ?')
     this.#active = select(RESERVATION_COLUMNS, 'reservations WHERE id = ?')
     this.#past = select(PAST_RESERVATION_COLUMNS, 'past_reservations WHERE id = ?')
-    this.#in = select(
+    this.#inNetwork = select(
       RESERVATION_COLUMNS,
       `reservations INDEXED BY reservations_by_address
        WHERE network_id = ? AND first BETWEEN ? AND ? ORDER BY first LIMIT ?`,
@@ -171,17 +171,18 @@ export class SqliteReservationRows implements ReservationRows {
   reservationsIn(networkId: number, first: bigint, last: bigint, limit: number): Reservation[] {
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
     const before = this.#rangeBefore.get(networkId, from)
-    return overlapping(before, { first, last }, limit, rest =>
-      this.#in.all(networkId, from, to, rest),
+    return overlapping(before, { first, last }, limit, rowsMax =>
+      this.#inNetwork.all(networkId, from, to, rowsMax),
     )
   }
 
+  /** Reservations in the range that belong to no network. */
   reservationsOutside(range: VrfRange, limit: number): Reservation[] {
     const { vrfId, family, first, last } = range
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
     const before = this.#outsideBefore.get(vrfId, family, from)
-    return overlapping(before, { first, last }, limit, rest =>
-      this.#outside.all(vrfId, family, from, to, rest),
+    return overlapping(before, { first, last }, limit, rowsMax =>
+      this.#outside.all(vrfId, family, from, to, rowsMax),
     )
   }
 
@@ -198,12 +199,12 @@ function overlapping(
   within: (limit: number) => readonly ActiveRaw[],
 ): Reservation[] {
   const covering = before === undefined ? [] : [activeOf(before)]
-  const found = covering.filter(
+  const reachingIn = covering.filter(
     reservation => limit > 0 && rangesOverlap(networkRange(reservation), range),
   )
   // Read one extra: the index returns two reservations with the same start in either order.
-  const rest = within(limit - found.length + 1).map(activeOf)
-  return [...found, ...rest.sort(outerFirst)].slice(0, limit)
+  const inside = within(limit - reachingIn.length + 1).map(activeOf)
+  return [...reachingIn, ...inside.sort(outerFirst)].slice(0, limit)
 }
 
 function outerFirst(a: Reservation, b: Reservation): number {

@@ -1,10 +1,12 @@
-// Sessions and their outcomes, buffered during a batch and written as one packed row per session.
+// Sessions and their outcomes, buffered during a batch and written as one packed row per session. A session is one run
+// of a node. The outcomes of its numbered requests are kept, so that a retried request is not applied twice.
 
 import type { Outcome, SessionState } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import { decodeOutcomes, encodeOutcomes, type NumberedOutcome } from '../codec/outcome-codec.js'
 import type { Database, Statement } from '../open.js'
 
+/** `start` is the node's start count. Outcomes with a sequence number below `awaitedFrom` are no longer needed. */
 type Session = {
   readonly start: number
   awaitedFrom: number

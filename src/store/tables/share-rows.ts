@@ -1,4 +1,4 @@
-// Rows of shares. Tokens are unique; saving a duplicate throws.
+// Rows of share links. Tokens are unique; saving a duplicate throws.
 import type { Share } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { RecordTable, type Selection } from '../records/record-table.js'

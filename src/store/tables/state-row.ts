@@ -19,10 +19,10 @@ export type State = {
   cluster: ClusterIdentity | null
   /** The last id issued by each sequence. */
   readonly sequences: Record<Sequence, number>
-  /** The last Change that was pruned; position 0 and zeros when none was. */
+  /** The last change pruned from history; position 0 and an all-zero hash if none was. */
   anchorPosition: number
   anchorHash: Uint8Array
-  /** The newest Change; equals the anchor when there is none. */
+  /** The newest change; equals the anchor when there is none. */
   headPosition: number
   headHash: Uint8Array
   /** Row counts of `changes` and `idempotency`, tracked here to avoid full table scans. */

@@ -21,11 +21,11 @@ export class SqliteWebhookRows implements WebhookRows {
   readonly #putPending: Statement<unknown[]>
   readonly #pending: Selection<[number, number], PendingDelivery>
   readonly pendingCount: (webhookId: number) => number
-  readonly #endPending: Statement<[number, number]>
-  readonly #endAllPending: Statement<[number]>
+  readonly #deletePending: Statement<[number, number]>
+  readonly #deleteAllPending: Statement<[number]>
   readonly #deleteWebhook: Statement<[number]>
   readonly #webhookIdsOf: Statement<[number], number>
-  readonly #endSomePending: Statement<[number, number, number]>
+  readonly #deleteSomePending: Statement<[number, number, number]>
   readonly #deleteAttemptsOf: Statement<[number, number]>
   readonly #deleteAttemptsBefore: Statement<[number, number]>
   readonly #oldestAttemptMs: Statement<[], number | null>
@@ -39,19 +39,20 @@ export class SqliteWebhookRows implements WebhookRows {
     this.#webhooks = new RecordTable(db, stored.webhooks)
     this.#attempts = new RecordTable(db, stored.deliveryAttempts)
     this.#countOfUser = this.#webhooks.counted('WHERE user_id = ?')
+    // The always-true bound makes SQLite count on the user index.
     this.#countOfAll = this.#webhooks.counted('WHERE user_id > -1')
     this.#putPending = db.prepare(
       `REPLACE INTO pending_deliveries (${storedLinks.pendingDeliveries.columns}) VALUES (?, ?, ?, ?)`,
     )
     this.#pending = pending.select('WHERE webhook_id = ? AND position = ?')
     this.pendingCount = pending.counted('WHERE webhook_id = ?')
-    this.#endPending = db.prepare(
+    this.#deletePending = db.prepare(
       'DELETE FROM pending_deliveries WHERE webhook_id = ? AND position = ?',
     )
-    this.#endAllPending = db.prepare('DELETE FROM pending_deliveries WHERE webhook_id = ?')
+    this.#deleteAllPending = db.prepare('DELETE FROM pending_deliveries WHERE webhook_id = ?')
     this.#deleteWebhook = db.prepare('DELETE FROM webhooks WHERE id = ?')
     this.#webhookIdsOf = number('SELECT id FROM webhooks WHERE user_id = ? ORDER BY id')
-    this.#endSomePending = db.prepare(
+    this.#deleteSomePending = db.prepare(
       `DELETE FROM pending_deliveries WHERE webhook_id = ? AND position IN (
          SELECT position FROM pending_deliveries WHERE webhook_id = ? ORDER BY position LIMIT ?)`,
     )
@@ -89,7 +90,7 @@ export class SqliteWebhookRows implements WebhookRows {
   }
 
   deleteWebhook(id: number): void {
-    this.#endAllPending.run(id)
+    this.#deleteAllPending.run(id)
     this.#webhooks.delete(id)
   }
 
@@ -106,11 +107,11 @@ export class SqliteWebhookRows implements WebhookRows {
   }
 
   endPendingDelivery(webhookId: number, position: HistoryPosition): void {
-    this.#endPending.run(webhookId, positionOf(position))
+    this.#deletePending.run(webhookId, positionOf(position))
   }
 
   endPendingDeliveries(webhookId: number): void {
-    this.#endAllPending.run(webhookId)
+    this.#deleteAllPending.run(webhookId)
   }
 
   insertAttempt(attempt: DeliveryAttempt): void {
@@ -145,7 +146,7 @@ export class SqliteWebhookRows implements WebhookRows {
 
   /** Deletes a webhook's pending deliveries, then the webhook itself if `limit` allows. */
   #deleteWithPending(id: number, limit: number): number {
-    const ended = this.#endSomePending.run(id, id, limit).changes
-    return ended === limit ? ended : ended + this.#deleteWebhook.run(id).changes
+    const deleted = this.#deleteSomePending.run(id, id, limit).changes
+    return deleted === limit ? deleted : deleted + this.#deleteWebhook.run(id).changes
   }
 }
