@@ -1,3 +1,4 @@
+// Access tokens (JWTs): what they contain, when they expire, and which ones verification rejects.
 import { generateKeyPairSync } from 'node:crypto'
 import { decodeJwt, decodeProtectedHeader, SignJWT } from 'jose'
 import t from 'tap'
@@ -12,7 +13,7 @@ import { anna, CLUSTER, issued, key, NOW_MS, seededBytes, signingKey, trust } fr
 
 const HOUR_MS = 3_600_000
 
-/** A token that our key signed, but not as `issueAccessToken` would have it. */
+/** A token built without `issueAccessToken`: valid, except for the claims, header fields or key passed in. */
 function forged(
   claims: Record<string, unknown>,
   header: Record<string, unknown> = {},
@@ -35,7 +36,7 @@ function forged(
 const unsigned = (header: object, payload: object) =>
   [header, payload].map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
 
-t.test('a token names its user, its cluster, its key and its end', async t => {
+t.test('a token carries its user, cluster, key id and expiry', async t => {
   const { text, tokenId, expiresMs } = await issued({ nowMs: NOW_MS + 999 })
   t.strictSame(decodeProtectedHeader(text), { alg: 'HS256', typ: 'JWT', kid: 'key-1' })
   t.strictSame(decodeJwt(text), {
@@ -60,14 +61,14 @@ t.test('a token names its user, its cluster, its key and its end', async t => {
   })
 })
 
-t.test('it is good for the last millisecond and over at the next', async t => {
+t.test('a token is valid until the millisecond it expires', async t => {
   const { text, expiresMs } = await issued({ ttlSeconds: 10 })
   t.notOk('code' in (await verifyAccessToken(text, trust, expiresMs - 1)))
   t.strictSame(await verifyAccessToken(text, trust, expiresMs), { code: 'expired' })
 })
 
 t.test(
-  'a token may be of a node that is moments ahead, but not of a clock that was wrong',
+  'a token issued up to five minutes in the future is accepted, a later one is not',
   async t => {
     const { text } = await issued({ nowMs: NOW_MS + 300_000 })
     t.notOk('code' in (await verifyAccessToken(text, trust, NOW_MS)))
@@ -79,6 +80,7 @@ t.test('no character can be changed, dropped or doubled', async t => {
   const { text } = await issued()
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at)
+    // Flip a low bit, swap the letter case, or leave ASCII.
     for (const other of [code ^ 1, code ^ 2, code ^ 4, code ^ 0x20, code | 0x80]) {
       const tampered = text.slice(0, at) + String.fromCharCode(other) + text.slice(at + 1)
       if (tampered === text) continue
@@ -92,7 +94,7 @@ t.test('no character can be changed, dropped or doubled', async t => {
   }
 })
 
-t.test('a signature has one spelling', async t => {
+t.test('only the canonical base64url encoding of a signature is accepted', async t => {
   const { text } = await issued()
   const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
   const accepted: string[] = []
@@ -116,7 +118,7 @@ t.test('an old key verifies until it retires, and the new one signs', async t =>
   const keys = [old, key]
   t.equal(newestKey(keys, NOW_MS), key)
   t.equal(newestKey([], NOW_MS), null)
-  t.equal(newestKey([old], NOW_MS + 4_999), old, 'the newer one cannot be opened here')
+  t.equal(newestKey([old], NOW_MS + 4_999), old, 'the old key signs when there is no newer one')
   t.equal(newestKey([old], NOW_MS + 5_000), null)
   const { text } = await issued({ key: signingKey('old') })
   const rotated = { keys, clusterUuid: CLUSTER }
@@ -139,7 +141,7 @@ t.test('the algorithm is not the token’s to choose', async t => {
     [`${none}.${(await issued()).text.split('.')[2]}`, 'none with one'],
     [await forged({}, { alg: 'RS256' }, privateKey), 'RS256'],
     [await forged({}, { alg: 'HS512' }, long), 'HS512'],
-    [`${unsigned({ typ: 'JWT', kid: key.id }, {})}.x`, 'none named'],
+    [`${unsigned({ typ: 'JWT', kid: key.id }, {})}.x`, 'no algorithm'],
     [`${unsigned({ alg: 'hs256', typ: 'JWT', kid: key.id }, {})}.x`, 'another case'],
   ]
   for (const [text, what] of rows) {
@@ -147,43 +149,46 @@ t.test('the algorithm is not the token’s to choose', async t => {
   }
 })
 
-t.test('what is no token of ours is malformed, and nothing is thrown', async t => {
-  const { text } = await issued()
-  const [header, payload, signature] = text.split('.') as [string, string, string]
-  const crit = { crit: ['x'], x: 1 }
-  const rows: readonly (readonly [string, string])[] = [
-    ['', 'nothing'],
-    ['..', 'only dots'],
-    ['a.b.c', 'letters'],
-    [`${header}.${payload}`, 'no signature'],
-    [`${text}.${signature}`, 'four parts'],
-    [` ${text}`, 'a space before'],
-    [`${text}\n`, 'a line end after'],
-    [`${text}=`, 'padding'],
-    [`${header}..${signature}`, 'no payload'],
-    ['x'.repeat(1_000_000), 'a megabyte'],
-    [`${unsigned([], {})}.${signature}`, 'a header that is an array'],
-    [await forged({}, { typ: 'at+jwt' }), 'another type of token'],
-    [`${unsigned({ alg: 'HS256', typ: 'JWT', kid: key.id, ...crit }, {})}.${signature}`, 'crit'],
-    [await forged({ sub: 'anna' }), 'a subject that is no id'],
-    [await forged({ sub: '07' }), 'an id with a zero in front'],
-    [await forged({ sub: 7 }), 'a subject that is no string'],
-    [await forged({ sub: '99999999999999999999' }), 'an id beyond exact integers'],
-    [await forged({ jti: undefined }), 'no id of the token'],
-    [await forged({ epoch: undefined }), 'no epoch'],
-    [await forged({ epoch: -1 }), 'an epoch before all'],
-    [await forged({ exp: undefined }), 'no end'],
-    [await forged({ exp: 'never' }), 'an end that is no number'],
-    [await forged({ exp: 1e300 }), 'an end that is no integer of ours'],
-    [await forged({ iat: undefined }), 'no beginning'],
-    [await forged({ aud: [CLUSTER] }), 'several audiences'],
-    [await forged({ iss: 'other' }), 'another issuer'],
-  ]
-  for (const [token, what] of rows) {
-    t.strictSame(await verifyAccessToken(token, trust, NOW_MS), { code: 'malformed' }, what)
-  }
-  t.notOk('code' in (await verifyAccessToken(await forged({}), trust, NOW_MS)), 'the good one')
-})
+t.test(
+  'anything that is not one of our tokens is reported as malformed, without throwing',
+  async t => {
+    const { text } = await issued()
+    const [header, payload, signature] = text.split('.') as [string, string, string]
+    const crit = { crit: ['x'], x: 1 }
+    const rows: readonly (readonly [string, string])[] = [
+      ['', 'nothing'],
+      ['..', 'only dots'],
+      ['a.b.c', 'letters'],
+      [`${header}.${payload}`, 'no signature'],
+      [`${text}.${signature}`, 'four parts'],
+      [` ${text}`, 'a space before'],
+      [`${text}\n`, 'a line end after'],
+      [`${text}=`, 'padding'],
+      [`${header}..${signature}`, 'no payload'],
+      ['x'.repeat(1_000_000), 'a megabyte'],
+      [`${unsigned([], {})}.${signature}`, 'a header that is an array'],
+      [await forged({}, { typ: 'at+jwt' }), 'another type of token'],
+      [`${unsigned({ alg: 'HS256', typ: 'JWT', kid: key.id, ...crit }, {})}.${signature}`, 'crit'],
+      [await forged({ sub: 'anna' }), 'a subject that is no id'],
+      [await forged({ sub: '07' }), 'an id with a zero in front'],
+      [await forged({ sub: 7 }), 'a subject that is no string'],
+      [await forged({ sub: '99999999999999999999' }), 'an id beyond exact integers'],
+      [await forged({ jti: undefined }), 'no id of the token'],
+      [await forged({ epoch: undefined }), 'no epoch'],
+      [await forged({ epoch: -1 }), 'a negative epoch'],
+      [await forged({ exp: undefined }), 'no expiry'],
+      [await forged({ exp: 'never' }), 'an expiry that is not a number'],
+      [await forged({ exp: 1e300 }), 'an expiry beyond safe integers'],
+      [await forged({ iat: undefined }), 'no issue time'],
+      [await forged({ aud: [CLUSTER] }), 'several audiences'],
+      [await forged({ iss: 'other' }), 'another issuer'],
+    ]
+    for (const [token, what] of rows) {
+      t.strictSame(await verifyAccessToken(token, trust, NOW_MS), { code: 'malformed' }, what)
+    }
+    t.notOk('code' in (await verifyAccessToken(await forged({}), trust, NOW_MS)), 'the good one')
+  },
+)
 
 t.test('keys are made of 32 random bytes, and shorter ones are not used', async t => {
   const made = makeSigningKey(seededBytes(1))
@@ -191,8 +196,8 @@ t.test('keys are made of 32 random bytes, and shorter ones are not used', async 
   t.match(made.id, /^[\w-]{11}$/)
   t.not(makeSigningKey(seededBytes(2)).id, made.id)
   const short = { ...key, secret: 'c2hvcnQ' }
-  const order = { user: anna, key: short, clusterUuid: CLUSTER, nowMs: NOW_MS }
-  const error = await issueAccessToken(order, seededBytes(1)).catch(String)
+  const request = { user: anna, key: short, clusterUuid: CLUSTER, nowMs: NOW_MS }
+  const error = await issueAccessToken(request, seededBytes(1)).catch(String)
   t.match(error, /32 bytes/)
   t.notMatch(error, /c2hvcnQ/)
 })

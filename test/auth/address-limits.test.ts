@@ -1,3 +1,4 @@
+// The CIDR allow-list of an API token. Each row: the list, the client's address, whether it is allowed, a label.
 import t from 'tap'
 import { isAddressAllowed } from '../../src/auth/index.js'
 
@@ -5,7 +6,7 @@ const rows: readonly (readonly [readonly string[], string | null, boolean, strin
   [[], '192.0.2.1', true, 'no limit'],
   [[], null, true, 'no limit and no address'],
   [['10.0.0.0/8'], '10.255.255.255', true, 'the last address'],
-  [['10.0.0.0/8'], '11.0.0.0', false, 'the one behind it'],
+  [['10.0.0.0/8'], '11.0.0.0', false, 'the address after the last'],
   [['10.0.0.0/8'], '9.255.255.255', false, 'the one before the first'],
   [['10.0.0.7/32'], '10.0.0.7', true, 'a single address'],
   [['10.0.0.0/8'], '::ffff:10.1.2.3', true, 'an IPv4 client of a dual-stack socket'],
@@ -31,7 +32,7 @@ const rows: readonly (readonly [readonly string[], string | null, boolean, strin
   [['10.0.0.0'], '10.0.0.0', false, 'a limit that is no CIDR admits nobody'],
 ]
 
-t.test('a client is where its token’s limits say, or it is not let in', async t => {
+t.test('a client is allowed only from the addresses its token is limited to', async t => {
   for (const [limits, address, allowed, what] of rows) {
     t.equal(isAddressAllowed(limits, address), allowed, what)
   }

@@ -1,8 +1,9 @@
+// The format of API tokens: fixed length, checksum, stored hash and displayed hint.
 import { createHash } from 'node:crypto'
 import t from 'tap'
 import { hashApiToken, isApiTokenText, makeApiToken, systemRandom } from '../../src/auth/index.js'
 
-t.test('a token is always as long, whatever its bytes', async t => {
+t.test('a token has a fixed length, whatever its random bytes', async t => {
   for (const byte of [0, 1, 127, 255]) {
     const { text } = makeApiToken(count => new Uint8Array(count).fill(byte))
     t.match(text, /^ipam_[0-9A-Za-z]{49}$/, text)
@@ -11,19 +12,22 @@ t.test('a token is always as long, whatever its bytes', async t => {
   t.equal(
     makeApiToken(count => new Uint8Array(count)).text,
     `ipam_${'0'.repeat(43)}2CZclj`,
-    'pinned, since scanners know the shape: CRC-32 of the 43 characters',
+    'pinned, since secret scanners rely on the format: it ends in a CRC-32 of the 43 characters',
   )
 })
 
-t.test('its hash is SHA-256 in base64url, its hint how it begins', async t => {
-  const { text, hash, hint } = makeApiToken(systemRandom)
-  t.equal(hash, createHash('sha256').update(text).digest('base64url'))
-  t.equal(hash, hashApiToken(text))
-  t.equal(hint, text.slice(0, 9))
-  t.not(makeApiToken(systemRandom).text, text)
-})
+t.test(
+  'the hash of a token is SHA-256 in base64url, and the hint is its first nine characters',
+  async t => {
+    const { text, hash, hint } = makeApiToken(systemRandom)
+    t.equal(hash, createHash('sha256').update(text).digest('base64url'))
+    t.equal(hash, hashApiToken(text))
+    t.equal(hint, text.slice(0, 9))
+    t.not(makeApiToken(systemRandom).text, text)
+  },
+)
 
-t.test('every mistyped character is told', async t => {
+t.test('every mistyped character is detected', async t => {
   const { text } = makeApiToken(systemRandom)
   for (let at = 0; at < text.length; at++) {
     for (const other of ['0', 'a', 'Z', '_', ' ']) {

@@ -1,3 +1,4 @@
+// Authenticating a bearer token (access token or API token) against users, keys and revocations.
 import { inspect } from 'node:util'
 import t from 'tap'
 import {
@@ -22,45 +23,53 @@ import {
 
 const verified = new VerifiedTokens()
 
-function ask(text: string, world: World = {}, more: Partial<Bearer> & { nowMs?: number } = {}) {
+function authenticateWith(
+  text: string,
+  world: World = {},
+  more: Partial<Bearer> & { nowMs?: number } = {},
+) {
   const { clientAddress = '192.0.2.1', nowMs = NOW_MS } = more
   return authenticate({ text, clientAddress }, { state: viewOf(world), verified }, nowMs)
 }
 
-const made = makeApiToken(systemRandom)
+const newToken = makeApiToken(systemRandom)
 
-function apiToken(set: Partial<ApiToken> = {}): ApiToken {
+function apiToken(overrides: Partial<ApiToken> = {}): ApiToken {
   return {
     id: 5,
     userId: anna.id,
     description: null,
-    hash: made.hash,
-    hint: made.hint,
+    hash: newToken.hash,
+    hint: newToken.hint,
     addresses: [],
     expiresMs: null,
     createdMs: NOW_MS,
     revision: 1,
-    ...set,
+    ...overrides,
   }
 }
 
-t.test('an access token brings its user and what the ledger asks again', async t => {
+t.test('an access token yields its user, and the principal that the ledger re-checks', async t => {
   const { text, tokenId, expiresMs } = await issued()
-  t.strictSame(await ask(text), {
+  t.strictSame(await authenticateWith(text), {
     user: anna,
     principal: { kind: 'access', userId: 7, tokenId, epoch: 3 },
     expiresMs,
   })
 })
 
-t.test('an access token is refused for what became of it, its key or its user', async t => {
+t.test('an access token is refused after a revocation or a change to its key or user', async t => {
   const { text, tokenId, expiresMs } = await issued()
   const rows: readonly (readonly [World, object, string])[] = [
     [{ revoked: [tokenId] }, { code: 'token-revoked' }, 'logged out'],
     [{ users: [] }, { code: 'token-revoked' }, 'the user is gone'],
     [{ users: [{ ...anna, epoch: 4 }] }, { code: 'token-revoked' }, 'a new password'],
     [{ users: [{ ...anna, isActive: false }] }, { code: 'user-inactive' }, 'deactivated'],
-    [{ users: [{ ...anna, isActive: false, epoch: 4 }] }, { code: 'user-inactive' }, 'and new'],
+    [
+      { users: [{ ...anna, isActive: false, epoch: 4 }] },
+      { code: 'user-inactive' },
+      'deactivated, with a new password',
+    ],
     [{ keys: [] }, { code: 'token-invalid', reason: 'unknown-key' }, 'no keys'],
     [
       { keys: [{ ...signingKey('other'), id: key.id }] },
@@ -74,26 +83,33 @@ t.test('an access token is refused for what became of it, its key or its user', 
     const bearer = { text, clientAddress: null }
     t.strictSame(await authenticate(bearer, fresh, NOW_MS), failure, what)
     if (what === 'another secret') continue
-    t.notOk('code' in (await ask(text)), 'good before')
-    t.strictSame(await ask(text, world), failure, `${what}, after it was found good`)
+    t.notOk('code' in (await authenticateWith(text)), 'good before')
+    t.strictSame(
+      await authenticateWith(text, world),
+      failure,
+      `${what}, with the token already cached as valid`,
+    )
   }
-  t.strictSame(await ask(text, {}, { nowMs: expiresMs }), { code: 'token-expired' })
+  t.strictSame(await authenticateWith(text, {}, { nowMs: expiresMs }), { code: 'token-expired' })
 })
 
-t.test('a logout that comes while the token is being shown counts at once', async t => {
+t.test('a logout takes effect at once, even for a cached token', async t => {
   const { text, tokenId } = await issued({}, 9)
   const revoked: string[] = []
-  t.notOk('code' in (await ask(text, { revoked })))
+  t.notOk('code' in (await authenticateWith(text, { revoked })))
   revoked.push(tokenId)
-  t.strictSame(await ask(text, { revoked }), { code: 'token-revoked' })
+  t.strictSame(await authenticateWith(text, { revoked }), { code: 'token-revoked' })
 })
 
-t.test('what is no token is malformed', async t => {
-  for (const text of ['', 'x', 'a.b.c', 'ipam_', 'ipam_abc', `${made.text}0`, 'Bearer x.y.z']) {
-    t.strictSame(await ask(text), { code: 'token-malformed' }, text)
+t.test('text that is not a token is malformed', async t => {
+  for (const text of ['', 'x', 'a.b.c', 'ipam_', 'ipam_abc', `${newToken.text}0`, 'Bearer x.y.z']) {
+    t.strictSame(await authenticateWith(text), { code: 'token-malformed' }, text)
   }
   const none = Buffer.from('{"alg":"none","typ":"JWT"}').toString('base64url')
-  t.strictSame(await ask(`${none}.e30.`), { code: 'token-invalid', reason: 'wrong-algorithm' })
+  t.strictSame(await authenticateWith(`${none}.e30.`), {
+    code: 'token-invalid',
+    reason: 'wrong-algorithm',
+  })
 })
 
 t.test('a megabyte is refused before anything is hashed or looked up', async t => {
@@ -108,20 +124,30 @@ t.test('a megabyte is refused before anything is hashed or looked up', async t =
     t.strictSame(answer, { code: 'token-malformed' })
   }
   t.equal(digests.count + signatures.count + state.asked, 0)
-  await ask(text)
-  t.ok(digests.count > 0, 'the counters count')
+  await authenticateWith(text)
+  t.ok(digests.count > 0, 'the counters do work')
 })
 
-t.test('an API token brings its user, without an end or with one', async t => {
+t.test('an API token yields its user, with or without an expiry', async t => {
   const principal = { kind: 'api', userId: 7, apiTokenId: 5 }
   const world = { apiTokens: [apiToken()] }
-  t.strictSame(await ask(made.text, world), { user: anna, principal, expiresMs: null })
-  const ending = { apiTokens: [apiToken({ expiresMs: NOW_MS + 1 })] }
-  t.strictSame(await ask(made.text, ending), { user: anna, principal, expiresMs: NOW_MS + 1 })
-  t.strictSame(await ask(made.text, ending, { nowMs: NOW_MS + 1 }), { code: 'token-expired' })
+  t.strictSame(await authenticateWith(newToken.text, world), {
+    user: anna,
+    principal,
+    expiresMs: null,
+  })
+  const expiring = { apiTokens: [apiToken({ expiresMs: NOW_MS + 1 })] }
+  t.strictSame(await authenticateWith(newToken.text, expiring), {
+    user: anna,
+    principal,
+    expiresMs: NOW_MS + 1,
+  })
+  t.strictSame(await authenticateWith(newToken.text, expiring, { nowMs: NOW_MS + 1 }), {
+    code: 'token-expired',
+  })
 })
 
-t.test('an API token is refused for what became of it or its user', async t => {
+t.test('an API token is refused once it is revoked or its user is deleted or inactive', async t => {
   const apiTokens = [apiToken()]
   const rows: readonly (readonly [World, object, string])[] = [
     [{}, { code: 'token-invalid', reason: 'unknown-token' }, 'revoked or never made'],
@@ -129,56 +155,73 @@ t.test('an API token is refused for what became of it or its user', async t => {
     [{ apiTokens, users: [{ ...anna, isActive: false }] }, { code: 'user-inactive' }, 'inactive'],
   ]
   for (const [world, failure, what] of rows)
-    t.strictSame(await ask(made.text, world), failure, what)
-  const anew = { apiTokens, users: [{ ...anna, epoch: 9 }] }
-  t.notOk('code' in (await ask(made.text, anew)), 'a new password leaves API tokens alone')
+    t.strictSame(await authenticateWith(newToken.text, world), failure, what)
+  const newPassword = { apiTokens, users: [{ ...anna, epoch: 9 }] }
+  t.notOk(
+    'code' in (await authenticateWith(newToken.text, newPassword)),
+    'a new password leaves API tokens alone',
+  )
 })
 
-t.test('an API token is good only where it may be used, and says no more elsewhere', async t => {
-  const limits = { addresses: ['10.0.0.0/8'], expiresMs: NOW_MS + 1 }
-  const world = { apiTokens: [apiToken(limits)] }
-  for (const clientAddress of ['10.1.2.3', '::ffff:10.1.2.3']) {
-    t.notOk('code' in (await ask(made.text, world, { clientAddress })), clientAddress)
-  }
-  for (const clientAddress of ['192.0.2.1', '::1']) {
-    const elsewhere = { clientAddress, nowMs: NOW_MS + 1 }
-    t.strictSame(await ask(made.text, world, elsewhere), { code: 'address-not-allowed' })
-  }
-  const unknown = { text: made.text, clientAddress: null }
-  t.strictSame(await authenticate(unknown, { state: viewOf(world), verified }, NOW_MS), {
-    code: 'address-not-allowed',
-  })
-})
+t.test(
+  'outside its allowed addresses an API token is refused, without revealing that it expired',
+  async t => {
+    const limits = { addresses: ['10.0.0.0/8'], expiresMs: NOW_MS + 1 }
+    const world = { apiTokens: [apiToken(limits)] }
+    for (const clientAddress of ['10.1.2.3', '::ffff:10.1.2.3']) {
+      t.notOk(
+        'code' in (await authenticateWith(newToken.text, world, { clientAddress })),
+        clientAddress,
+      )
+    }
+    for (const clientAddress of ['192.0.2.1', '::1']) {
+      const elsewhere = { clientAddress, nowMs: NOW_MS + 1 }
+      t.strictSame(await authenticateWith(newToken.text, world, elsewhere), {
+        code: 'address-not-allowed',
+      })
+    }
+    const unknown = { text: newToken.text, clientAddress: null }
+    t.strictSame(await authenticate(unknown, { state: viewOf(world), verified }, NOW_MS), {
+      code: 'address-not-allowed',
+    })
+  },
+)
 
-t.test('a mistyped API token is told without a look-up', async t => {
+t.test('a mistyped API token is detected without a look-up', async t => {
   const state = viewOf()
-  const text = `${made.text.slice(0, -1)}${made.text.endsWith('0') ? '1' : '0'}`
+  const text = `${newToken.text.slice(0, -1)}${newToken.text.endsWith('0') ? '1' : '0'}`
   const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
   t.strictSame(answer, { code: 'token-malformed' })
   t.equal(state.asked, 0)
 })
 
-t.test('a token with a bad signature asks for no user, whether he exists or not', async t => {
-  for (const id of [anna.id, 4711]) {
-    const state = viewOf()
-    const { text } = await issued({
-      user: { id, epoch: 3 },
-      key: { ...signingKey('x'), id: key.id },
-    })
-    const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
-    t.strictSame(answer, { code: 'token-invalid', reason: 'bad-signature' })
-    t.equal(state.asked, 1, 'the keys')
-  }
-})
+t.test(
+  'a token with a bad signature causes no user look-up, whether or not the user exists',
+  async t => {
+    for (const id of [anna.id, 4711]) {
+      const state = viewOf()
+      const { text } = await issued({
+        user: { id, epoch: 3 },
+        key: { ...signingKey('x'), id: key.id },
+      })
+      const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
+      t.strictSame(answer, { code: 'token-invalid', reason: 'bad-signature' })
+      t.equal(state.asked, 1, 'only the keys were looked up')
+    }
+  },
+)
 
 t.test('no failure shows the token, a key or a hash', async t => {
   const { text } = await issued()
   const worlds: readonly World[] = [{ users: [] }, { keys: [] }, { clusterUuid: 'b' }, {}]
-  for (const bearer of [text, text.slice(0, -3), made.text, made.text.slice(0, -1)]) {
+  for (const bearer of [text, text.slice(0, -3), newToken.text, newToken.text.slice(0, -1)]) {
     for (const world of worlds) {
-      const shown = inspect(await ask(bearer, world, { nowMs: NOW_MS + 4_000_000 }), { depth: 9 })
-      for (const secret of [bearer, key.secret, made.hash, anna.passwordHash]) {
-        t.notOk(shown.includes(secret.slice(0, 20)))
+      const printed = inspect(
+        await authenticateWith(bearer, world, { nowMs: NOW_MS + 4_000_000 }),
+        { depth: 9 },
+      )
+      for (const secret of [bearer, key.secret, newToken.hash, anna.passwordHash]) {
+        t.notOk(printed.includes(secret.slice(0, 20)))
       }
     }
   }

@@ -1,3 +1,4 @@
+// The concurrency limiter: a bounded number of running jobs, and a bounded FIFO queue with a timeout.
 import t from 'tap'
 import { ConcurrencyLimiter } from '../../src/auth/concurrency-limiter.js'
 import { type Deferred, deferred } from '../../src/lib/index.js'
@@ -6,11 +7,11 @@ import { SimClock, settle } from '../support/sim-clock.js'
 function arrange(options: Partial<ConstructorParameters<typeof ConcurrencyLimiter>[0]> = {}) {
   const clock = new SimClock()
   const limits = { runningMax: 1, waitingMax: 2, waitMs: 100, ...options }
-  const work = new ConcurrencyLimiter(limits, { timer: clock.node() })
+  const limiter = new ConcurrencyLimiter(limits, { timer: clock.node() })
   const begun: string[] = []
   const jobs = new Map<string, Deferred<string>>()
   const run = (name: string) =>
-    work.run(() => {
+    limiter.run(() => {
       begun.push(name)
       const job = deferred<string>()
       jobs.set(name, job)
@@ -21,7 +22,7 @@ function arrange(options: Partial<ConstructorParameters<typeof ConcurrencyLimite
     jobs.get(name)?.resolve(name)
     await settle()
   }
-  return { clock, work, begun, jobs, run, finish }
+  return { clock, limiter, begun, jobs, run, finish }
 }
 
 t.test('jobs run one at a time in the order in which they came', async t => {
@@ -44,16 +45,16 @@ t.test('as many run at once as are allowed', async t => {
 })
 
 t.test('beyond the queue a job is refused at once', async t => {
-  const { work, run, finish } = arrange()
+  const { limiter, run, finish } = arrange()
   const waiting = ['a', 'b', 'c'].map(run)
   await t.rejects(run('d'), { name: 'TooBusyError', code: 'queue-full', waitingCount: 2 })
-  t.equal(work.waitingCount, 2)
+  t.equal(limiter.waitingCount, 2)
   for (const name of ['a', 'b', 'c']) await finish(name)
   await Promise.all(waiting)
-  t.equal(work.waitingCount, 0)
+  t.equal(limiter.waitingCount, 0)
 })
 
-t.test('who waits too long is refused and makes room, and the turn skips him', async t => {
+t.test('a job that waits too long is refused and leaves the queue', async t => {
   const { clock, begun, run, finish } = arrange()
   const first = run('a')
   const late = run('b')
@@ -68,7 +69,7 @@ t.test('who waits too long is refused and makes room, and the turn skips him', a
   t.strictSame(await Promise.all([first, next]), ['a', 'c'])
 })
 
-t.test('a job that fails gives its turn on, and its own error', async t => {
+t.test('a failed job rejects with its own error, and the next job starts', async t => {
   const { jobs, run, finish } = arrange()
   const failing = t.rejects(run('a'), { message: 'no' })
   const next = run('b')
@@ -79,7 +80,7 @@ t.test('a job that fails gives its turn on, and its own error', async t => {
   t.equal(await next, 'b')
 })
 
-t.test('a newcomer does not overtake who was given the turn', async t => {
+t.test('a new job does not overtake the queued job that is about to start', async t => {
   const { begun, jobs, run } = arrange({ waitingMax: 9 })
   run('a')
   run('b')
@@ -93,20 +94,20 @@ t.test('a newcomer does not overtake who was given the turn', async t => {
   t.strictSame(begun, ['a', 'b'])
 })
 
-t.test('a deadline that was met is taken back, and a job that has begun has none', async t => {
-  const set = new Set<object>()
+t.test('only a queued job has a timeout, which is cancelled when the job starts', async t => {
+  const pendingTimers = new Set<object>()
   const timer = {
     after: () => {
       const deadline = {}
-      set.add(deadline)
-      return () => set.delete(deadline)
+      pendingTimers.add(deadline)
+      return () => pendingTimers.delete(deadline)
     },
   }
-  const work = new ConcurrencyLimiter({ runningMax: 1, waitingMax: 1, waitMs: 100 }, { timer })
+  const limiter = new ConcurrencyLimiter({ runningMax: 1, waitingMax: 1, waitMs: 100 }, { timer })
   const job = deferred<void>()
-  const runs = [work.run(() => job.promise), work.run(() => job.promise)]
-  t.equal(set.size, 1)
+  const runs = [limiter.run(() => job.promise), limiter.run(() => job.promise)]
+  t.equal(pendingTimers.size, 1)
   job.resolve()
   await Promise.all(runs)
-  t.equal(set.size, 0)
+  t.equal(pendingTimers.size, 0)
 })

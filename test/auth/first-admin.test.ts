@@ -1,10 +1,11 @@
+// The password of the first admin: taken from the environment or a file, or generated.
 import { chmodSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { inspect } from 'node:util'
 import t, { type Test } from 'tap'
 import { FirstAdminError, firstAdminPassword, systemRandom } from '../../src/auth/index.js'
 
-const nothing = { environment: {}, file: null }
+const noSources = { environment: {}, file: null }
 
 function fileWith(t: Test, content: string | Buffer, mode = 0o600): string {
   const path = join(t.testdir(), 'password')
@@ -23,10 +24,10 @@ function refusal(run: () => unknown): FirstAdminError {
   throw new Error('nothing was refused')
 }
 
-t.test('without a password one is made up, that people can read to each other', async t => {
+t.test('by default a random password is generated, without look-alike characters', async t => {
   const passwords = new Set<string>()
   for (let i = 0; i < 500; i++) {
-    const { password, generated, warning } = firstAdminPassword(nothing, systemRandom)
+    const { password, generated, warning } = firstAdminPassword(noSources, systemRandom)
     t.equal(generated, true)
     t.equal(warning, null)
     passwords.add(password)
@@ -36,6 +37,7 @@ t.test('without a password one is made up, that people can read to each other', 
   t.equal(text.length, 500 * 20)
   t.notMatch(text, /[0Oo1Iil2Z5S8B]/)
   const characters = new Set(text).size
+  // At least 110 bits of entropy.
   t.ok(20 * Math.log2(characters) >= 110, `${characters} characters`)
 })
 
@@ -54,7 +56,7 @@ t.test('the environment comes first, then the file', async t => {
   })
 })
 
-t.test('an empty variable is none', async t => {
+t.test('an empty variable counts as unset', async t => {
   const environment = { IPAM_ADMIN_PASSWORD: '' }
   t.equal(firstAdminPassword({ environment, file: null }, systemRandom).generated, true)
 })
@@ -110,7 +112,7 @@ t.test('a password that breaks the rules is refused, and not shown', async t => 
   }
 })
 
-t.test('an empty file is refused, not taken for none', async t => {
+t.test('an empty file is refused, not treated as unset', async t => {
   const file = fileWith(t, '\n')
   const error = refusal(() => firstAdminPassword({ environment: {}, file }, systemRandom))
   t.equal(error.code, 'password-refused')

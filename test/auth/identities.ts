@@ -1,4 +1,4 @@
-// A small world to authenticate in: one user, his tokens, keys; and counters of what it costs.
+// Fixtures for the authentication tests: one user, tokens and keys, plus counters of look-ups and crypto calls.
 import crypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 import { type IdentityView, issueAccessToken, type RandomBytes } from '../../src/auth/index.js'
@@ -39,6 +39,7 @@ export function signingKey(id: string, retiresMs: number | null = null): Signing
 export const key = signingKey('key-1')
 export const trust = { keys: [key], clusterUuid: CLUSTER }
 
+/** Overrides for the identity state. By default it holds only `anna` and `key`. */
 export type World = {
   readonly users?: readonly User[]
   readonly apiTokens?: readonly ApiToken[]
@@ -47,7 +48,7 @@ export type World = {
   readonly clusterUuid?: string
 }
 
-/** `asked` counts the look-ups. */
+/** An in-memory identity state. `asked` counts the look-ups. */
 export function viewOf(world: World = {}): IdentityView & { asked: number } {
   const { users = [anna], apiTokens = [], keys = [key], revoked = [] } = world
   return {
@@ -72,10 +73,10 @@ export function viewOf(world: World = {}): IdentityView & { asked: number } {
   }
 }
 
-/** One of Anna's, of this cluster, as of NOW_MS. */
-export function issued(order: Partial<Parameters<typeof issueAccessToken>[0]> = {}, seed = 1) {
-  const whole = { user: anna, key, clusterUuid: CLUSTER, nowMs: NOW_MS, ...order }
-  return issueAccessToken(whole, seededBytes(seed))
+/** Issues an access token, by default for Anna in `CLUSTER` at `NOW_MS`. */
+export function issued(overrides: Partial<Parameters<typeof issueAccessToken>[0]> = {}, seed = 1) {
+  const request = { user: anna, key, clusterUuid: CLUSTER, nowMs: NOW_MS, ...overrides }
+  return issueAccessToken(request, seededBytes(seed))
 }
 
 /** Counts calls of a function of node:crypto, wherever it was imported, until `stop`. */
@@ -84,8 +85,8 @@ export function countCrypto(name: 'createHash' | 'createHmac' | 'createDecipheri
   stop(): void
 } {
   const original = crypto[name] as (...args: unknown[]) => unknown
-  const replace = (with_: unknown) => {
-    Object.assign(crypto, { [name]: with_ })
+  const replace = (implementation: unknown) => {
+    Object.assign(crypto, { [name]: implementation })
     syncBuiltinESMExports()
   }
   const counter = { count: 0, stop: () => replace(original) }

@@ -1,4 +1,5 @@
-// Signing keys as a node uses them: opened once for each change, and only those that its secret opens.
+// A node's key ring decrypts ("opens") the encrypted ("sealed") signing keys once per change of the key list, and skips
+// keys that its cluster secret cannot decrypt.
 import t from 'tap'
 import {
   issueAccessToken,
@@ -27,16 +28,16 @@ t.test('a token that one node signs is good on another with the same secret', as
   const signer = newestKey(one.opened(keys), NOW_MS)
   if (signer === null) throw new Error('there is a key')
   t.equal(signer.id, keys[1]?.id)
-  const order = { user: anna, key: signer, clusterUuid: CLUSTER, nowMs: NOW_MS }
-  const { text } = await issueAccessToken(order, seededBytes(3))
-  const judge = (ring: KeyRing) =>
+  const request = { user: anna, key: signer, clusterUuid: CLUSTER, nowMs: NOW_MS }
+  const { text } = await issueAccessToken(request, seededBytes(3))
+  const verifyWith = (ring: KeyRing) =>
     new VerifiedTokens().verify(text, { keys: ring.opened(keys), clusterUuid: CLUSTER }, NOW_MS)
-  t.match(await judge(other), { userId: anna.id })
-  t.strictSame(await judge(ringWith('another secret')), { code: 'unknown-key' })
-  t.strictSame(await judge(ringWith(null)), { code: 'unknown-key' })
+  t.match(await verifyWith(other), { userId: anna.id })
+  t.strictSame(await verifyWith(ringWith('another secret')), { code: 'unknown-key' })
+  t.strictSame(await verifyWith(ringWith(null)), { code: 'unknown-key' })
 })
 
-t.test('what cannot be opened is no key: the newest of the others signs while it verifies', t => {
+t.test('a key that cannot be opened is skipped: the newest other key signs until it retires', t => {
   const [ours, theirs] = [ringWith(SECRET), ringWith('another secret', 2)]
   const old = madeBy(ours, NOW_MS + 1)
   const opened = ours.opened([key, old, madeBy(theirs)])
@@ -50,7 +51,7 @@ t.test('what cannot be opened is no key: the newest of the others signs while it
   t.end()
 })
 
-t.test('a sealed key stands for its own id only', t => {
+t.test('a sealed secret opens only under its own key id', t => {
   const ring = ringWith(SECRET)
   const [one, two] = [madeBy(ring), madeBy(ring)]
   t.equal(ring.canOpen({ ...one, secret: two.secret }), false)
@@ -62,14 +63,14 @@ t.test('a sealed key stands for its own id only', t => {
   t.end()
 })
 
-t.test('a key in clear opens everywhere, and is bare where there is a secret', t => {
-  for (const [secret, bare] of [
+t.test('a plaintext key opens on every node, and needs sealing where there is a secret', t => {
+  for (const [secret, needsSealing] of [
     [SECRET, true],
     [null, false],
   ] as const) {
     const ring = ringWith(secret)
     t.equal(ring.canOpen(key), true)
-    t.equal(ring.needsSealing(key), bare)
+    t.equal(ring.needsSealing(key), needsSealing)
     t.equal(ring.needsSealing(madeBy(ring)), false)
     t.strictSame(ring.opened([key]), [key])
   }

@@ -1,3 +1,4 @@
+// Password hashing with Argon2id: parameters, rehashing, equal cost for unknown users, and the concurrency limit.
 import t from 'tap'
 import {
   type Argon2,
@@ -11,15 +12,15 @@ import {
 import { SimClock } from '../support/sim-clock.js'
 
 const timer = new SimClock().node()
-/** Argon2's least: tests of anything but the parameters need not be slow. */
+/** Argon2's minimum parameters, to keep the tests fast. */
 const cheap = { memoryKib: 8, passes: 1, lanes: 1 }
 
 function open(options: Partial<PasswordHasherOptions> = {}, argon2: Argon2 = nativeArgon2) {
-  const whole = { ...passwordHasherDefaults, parameters: cheap, ...options }
-  return PasswordHasher.open(whole, { argon2, timer, random: systemRandom })
+  const merged = { ...passwordHasherDefaults, parameters: cheap, ...options }
+  return PasswordHasher.open(merged, { argon2, timer, random: systemRandom })
 }
 
-/** The real thing, which notes what was asked of it and how much at once. */
+/** The real Argon2, wrapped to record its calls and the highest number running at once. */
 function counting() {
   const calls = { hash: 0, verified: [] as string[], running: 0, runningMost: 0 }
   const counted = async <T>(job: Promise<T>): Promise<T> => {
@@ -58,7 +59,7 @@ t.test('one password has one hash however its letters are composed', async t => 
   t.equal(await hasher.verify(hash, 'Zu\u0308rich-Straße'), true)
 })
 
-t.test('a hash with other parameters is to be made anew, and still verifies', async t => {
+t.test('a hash with other parameters needs rehashing, but still verifies', async t => {
   const [old, hasher] = [await open(), await open({ parameters: { ...cheap, passes: 2 } })]
   const hash = await old.hash('correct horse')
   t.equal(hasher.needsRehash(hash), true)
@@ -81,14 +82,18 @@ t.test('an unknown user costs one verification with the same parameters', async 
   t.equal(unknown, known)
 })
 
-t.test("nobody's hash is of a password that the caller cannot know", async t => {
+t.test('an unknown user is refused even with the password behind the dummy hash', async t => {
   const zeros = { argon2: nativeArgon2, timer, random: (count: number) => new Uint8Array(count) }
   const hasher = await PasswordHasher.open({ ...passwordHasherDefaults, parameters: cheap }, zeros)
   const guess = Buffer.alloc(32).toString('base64url')
-  t.equal(await hasher.verify(null, guess), false, 'and if he did, there would be no such user')
+  t.equal(
+    await hasher.verify(null, guess),
+    false,
+    'with all-zero randomness, this guess is that password',
+  )
 })
 
-t.test('what is longer than any password costs nothing, for known and unknown users', async t => {
+t.test('an overlong password is refused without hashing, for known and unknown users', async t => {
   const { calls, argon2 } = counting()
   const hasher = await open({}, argon2)
   const hash = await hasher.hash('correct horse')
@@ -99,7 +104,7 @@ t.test('what is longer than any password costs nothing, for known and unknown us
   t.throws(() => hasher.hash('x'.repeat(1_000_000)), { name: 'AssertionError' })
 })
 
-t.test('fifty logins at once run one by one, and what finds no place is refused', async t => {
+t.test('fifty logins at once run one by one, and those beyond the queue are refused', async t => {
   const { calls, argon2 } = counting()
   const hasher = await open({ waitingMax: 20 }, argon2)
   const logins = Array.from({ length: 50 }, () => hasher.verify(null, 'correct horse'))

@@ -1,9 +1,10 @@
+// The rules for new passwords. Each row: the password, why it is refused (null if accepted), a label.
 import t from 'tap'
 import { explainPassword, type PasswordReason, passwordSentences } from '../../src/auth/index.js'
 
 const rows: readonly (readonly [string, PasswordReason | null, string])[] = [
   ['1234567', 'too-short', 'seven characters'],
-  ['12345678', null, 'eight characters; what they are is not asked'],
+  ['12345678', null, 'eight characters, of any kind'],
   ['correct horse battery staple', null, 'words with spaces'],
   ['ab'.repeat(64), null, '128 characters'],
   [`${'ab'.repeat(64)}c`, 'too-long', '129 characters'],
@@ -20,14 +21,17 @@ const rows: readonly (readonly [string, PasswordReason | null, string])[] = [
   ['密码应当足够长', 'too-short', 'seven Chinese characters'],
   ['密码应当足够长吗', null, 'eight of them'],
   ['abcdefgh\ud800', 'not-text', 'half of a surrogate pair'],
-  ['ﷺ'.repeat(100), 'too-long', 'characters that normalization makes eighteen of'],
+  ['ﷺ'.repeat(100), 'too-long', 'characters that each normalize to eighteen'],
 ]
 
-t.test('a new password is refused for its length, the user name or monotony alone', async t => {
-  for (const [password, reason, what] of rows) {
-    t.equal(explainPassword(password, 'AnnaBella'), reason, what)
-  }
-})
+t.test(
+  'a password is refused only for length, equalling the user name, repetition or bad Unicode',
+  async t => {
+    for (const [password, reason, what] of rows) {
+      t.equal(explainPassword(password, 'AnnaBella'), reason, what)
+    }
+  },
+)
 
 t.test('every reason has a sentence, and none quotes the password', async t => {
   for (const [password, reason] of rows) {

@@ -1,8 +1,9 @@
+// Which role has which permission.
 import t from 'tap'
 import { type OfficeFunction, officePermissions, permits } from '../../src/auth/index.js'
 import type { Role } from '../../src/ledger/index.js'
 
-/** The office surface, lines 837 to 846, cell by cell: super admin, network admin, read-only user. */
+/** The functions of the `/api` endpoints (called "office" in the code). Columns: admin, manager, read-only user. */
 const matrix: readonly (readonly [OfficeFunction, string])[] = [
   ['view IPs', '✓ ✓ ✓'],
   ['allocate IPs', '✓ ✓ ✗'],
@@ -15,7 +16,7 @@ const matrix: readonly (readonly [OfficeFunction, string])[] = [
 ]
 const roles: readonly Role[] = ['admin', 'manager', 'user']
 
-t.test('every role may do what the document’s matrix says, and no more', async t => {
+t.test('every role may do what the matrix says, and no more', async t => {
   for (const [name, cells] of matrix) {
     for (const [column, role] of roles.entries()) {
       const expected = cells.split(' ')[column] === '✓'

@@ -1,4 +1,4 @@
-// What is sealed opens with the same secret for the same purpose, and else not at all.
+// Sealing (authenticated encryption): a sealed text opens only with the same secret and for the same purpose.
 import t from 'tap'
 import { Sealer } from '../../src/auth/index.js'
 import { isSealed } from '../../src/ledger/index.js'
@@ -8,7 +8,7 @@ const SECRET = 'a secret for tests only'
 const PURPOSE = 'smtp-password'
 const sealer = new Sealer(SECRET, seededBytes(1))
 
-t.test('every text comes back, and is sealed otherwise each time', t => {
+t.test('every text round-trips, and the sealed form differs each time', t => {
   for (const text of [
     '',
     'hunter2',
@@ -36,7 +36,7 @@ t.test('another secret, another purpose, or none, opens nothing', t => {
   t.end()
 })
 
-t.test('what is damaged anywhere opens to nothing, and nothing is thrown', t => {
+t.test('a sealed text that is damaged anywhere opens to null, without throwing', t => {
   const sealed = sealer.seal('hunter2 and more', PURPOSE)
   for (let at = 'sealed.1.'.length; at < sealed.length; at++) {
     const other = sealed[at] === 'A' ? 'Q' : 'A'
@@ -48,19 +48,19 @@ t.test('what is damaged anywhere opens to nothing, and nothing is thrown', t => 
   t.end()
 })
 
-t.test('what is not sealed is as it is, and without a secret nothing is sealed', t => {
-  const bare = new Sealer(null, seededBytes(1))
+t.test('unsealed text passes through, and without a secret nothing is sealed', t => {
+  const withoutSecret = new Sealer(null, seededBytes(1))
   t.equal(sealer.hasSecret, true)
-  t.equal(bare.hasSecret, false)
+  t.equal(withoutSecret.hasSecret, false)
   for (const text of ['', 'hunter2', 'sealed', 'sealed.2.x.y', 'Sealed.1.x.y']) {
     t.equal(sealer.open(text, PURPOSE), text)
-    t.equal(bare.seal(text, PURPOSE), text)
-    t.equal(bare.open(text, PURPOSE), text)
+    t.equal(withoutSecret.seal(text, PURPOSE), text)
+    t.equal(withoutSecret.open(text, PURPOSE), text)
   }
   t.end()
 })
 
-t.test('what was sealed by the first program that did opens for ever', t => {
+t.test('the sealed format is pinned, so that stored values always open', t => {
   const nonce = Uint8Array.from({ length: 12 }, (_, at) => at)
   const sealed = new Sealer(SECRET, () => nonce).seal('hunter2', PURPOSE)
   t.equal(sealed, 'sealed.1.AAECAwQFBgcICQoL.CUYq8C7ZdNtV2VvX0E7vogSDjSTt-1s')
@@ -68,19 +68,26 @@ t.test('what was sealed by the first program that did opens for ever', t => {
   t.end()
 })
 
-t.test('an older secret opens, and what it sealed is to be sealed anew', t => {
-  const old = sealer.seal('hunter2', PURPOSE)
-  const next = new Sealer('the secret of the cluster', seededBytes(3), [SECRET])
-  t.equal(next.open(old, PURPOSE), 'hunter2')
-  for (const text of [old, 'hunter2'])
+t.test(
+  'a previous secret still opens its texts, and they can be resealed with the current one',
+  t => {
+    const old = sealer.seal('hunter2', PURPOSE)
+    const next = new Sealer('the secret of the cluster', seededBytes(3), [SECRET])
+    t.equal(next.open(old, PURPOSE), 'hunter2')
+    for (const text of [old, 'hunter2'])
+      t.equal(
+        new Sealer('the secret of the cluster', seededBytes(4)).open(
+          next.reseal(text, PURPOSE) ?? '',
+          PURPOSE,
+        ),
+        'hunter2',
+      )
     t.equal(
-      new Sealer('the secret of the cluster', seededBytes(4)).open(
-        next.reseal(text, PURPOSE) ?? '',
-        PURPOSE,
-      ),
-      'hunter2',
+      next.reseal(next.seal('hunter2', PURPOSE), PURPOSE),
+      null,
+      'already sealed with the current secret',
     )
-  t.equal(next.reseal(next.seal('hunter2', PURPOSE), PURPOSE), null, 'it is so already')
-  t.equal(next.reseal(old, 'another purpose'), null, 'what nobody can open stays')
-  t.end()
-})
+    t.equal(next.reseal(old, 'another purpose'), null, 'a text that cannot be opened is left alone')
+    t.end()
+  },
+)

@@ -1,8 +1,9 @@
+// The LRU cache of access tokens whose signature has already been verified.
 import t from 'tap'
 import { VerifiedTokens, verifyAccessToken } from '../../src/auth/index.js'
 import { CLUSTER, countVerifications, issued, NOW_MS, signingKey, trust } from './identities.js'
 
-t.test('a token is verified once, and answered alike the second time', async t => {
+t.test('a token is verified once, and served from the cache the second time', async t => {
   const verified = new VerifiedTokens()
   const { text } = await issued()
   const counter = countVerifications()
@@ -14,7 +15,7 @@ t.test('a token is verified once, and answered alike the second time', async t =
   t.strictSame(second, await verifyAccessToken(text, trust, NOW_MS))
 })
 
-t.test('a token that was good ends at its millisecond, and is forgotten', async t => {
+t.test('a cached token expires on time, and is evicted', async t => {
   const verified = new VerifiedTokens()
   const { text, expiresMs } = await issued()
   t.notOk('code' in (await verified.verify(text, trust, expiresMs - 1)))
@@ -22,7 +23,7 @@ t.test('a token that was good ends at its millisecond, and is forgotten', async 
   t.equal(verified.size, 0)
 })
 
-t.test('a token that was good falls with its key and with its cluster', async t => {
+t.test('a cached token becomes invalid when its key goes or the cluster id changes', async t => {
   const verified = new VerifiedTokens()
   const { text } = await issued()
   const retired = { keys: [signingKey('key-1', NOW_MS + 10)], clusterUuid: CLUSTER }
@@ -37,7 +38,7 @@ t.test('a token that was good falls with its key and with its cluster', async t 
   t.strictSame(await verified.verify(text, restored, NOW_MS), { code: 'other-cluster' })
 })
 
-t.test('a bad token is not kept, and takes nobody’s place', async t => {
+t.test('an invalid token is not cached, and evicts nothing', async t => {
   const verified = new VerifiedTokens({ entriesMax: 1 })
   const { text } = await issued()
   await verified.verify(text, trust, NOW_MS)
@@ -52,7 +53,7 @@ t.test('a bad token is not kept, and takes nobody’s place', async t => {
   t.equal(counter.count, 3, 'one each for the bad ones, none for the good one')
 })
 
-t.test('it holds as many as it may, and forgets who was away longest', async t => {
+t.test('a full cache evicts the least recently used token', async t => {
   const verified = new VerifiedTokens({ entriesMax: 3 })
   const texts = await Promise.all([1, 2, 3, 4].map(async seed => (await issued({}, seed)).text))
   const [a, b, c, d] = texts as [string, string, string, string]

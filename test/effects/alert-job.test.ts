@@ -1,13 +1,15 @@
-// What the leader proposes to look at, on virtual time: nothing where all is as its alerts say.
+// The leader's alert job, on virtual time. It proposes an `alerts.review` command only for networks and leases whose
+// alerts are out of date. An alert's `figure` is the utilization in hundredths of a percent, or the number of MACs.
 import t from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Command, REVIEW_SUBJECTS_MAX } from '../../src/ledger/index.js'
 import { allocate, deleteNetwork, network, release, renew } from '../ledger/world.js'
 import { AlertingWorld, DAY_MS, HOUR_MS, REVIEW_MS, SECOND_MS } from './alerting-world.js'
 
-const FORGET = { type: 'alerts.review', networkIds: [], allocationIds: [] } as const
+/** A review without subjects, which only deletes old resolved alerts. */
+const CLEANUP = { type: 'alerts.review', networkIds: [], allocationIds: [] } as const
 
-/** The reviews that were of anything. */
+/** The proposed reviews that name at least one network or allocation. */
 function reviews(world: AlertingWorld): readonly Command<'alerts.review'>[] {
   return world.proposed
     .filter(command => command.type === 'alerts.review')
@@ -24,29 +26,26 @@ t.test('a cluster in which nothing is wrong writes nothing to its log', async t 
   t.strictSame(world.proposed, [])
 })
 
-t.test(
-  'a network that fills up is seen by the leader only, soon after it begins to lead',
-  async t => {
-    const world = new AlertingWorld()
-    world.isLeader = false
-    world.review(t)
-    const id = world.subnet('10.0.0.0/24', 230)
-    world.subnet('10.0.1.0/24', 200)
-    await world.run(3 * REVIEW_MS)
-    t.strictSame(world.proposed, [])
-    world.isLeader = true
-    await world.run(2 * SECOND_MS)
-    const [review] = reviews(world)
-    t.match(review, { networkIds: [id], allocationIds: [] })
-    const keptMs = world.timeMs() - (review?.forgetBeforeMs ?? 0)
-    t.ok(Math.abs(keptMs - 90 * DAY_MS) <= 2 * SECOND_MS, 'what was resolved is kept for 90 days')
-    t.match(world.alerts(), [{ kind: 'utilization', severity: 'high', subject: '10.0.0.0/24' }])
-    await world.run(10 * REVIEW_MS)
-    t.equal(reviews(world).length, 1, 'what has its alert is not proposed again')
-  },
-)
+t.test('only the leader notices a network that fills up, soon after it is elected', async t => {
+  const world = new AlertingWorld()
+  world.isLeader = false
+  world.review(t)
+  const id = world.subnet('10.0.0.0/24', 230)
+  world.subnet('10.0.1.0/24', 200)
+  await world.run(3 * REVIEW_MS)
+  t.strictSame(world.proposed, [])
+  world.isLeader = true
+  await world.run(2 * SECOND_MS)
+  const [review] = reviews(world)
+  t.match(review, { networkIds: [id], allocationIds: [] })
+  const keptMs = world.timeMs() - (review?.forgetBeforeMs ?? 0)
+  t.ok(Math.abs(keptMs - 90 * DAY_MS) <= 2 * SECOND_MS, 'resolved alerts are kept for 90 days')
+  t.match(world.alerts(), [{ kind: 'utilization', severity: 'high', subject: '10.0.0.0/24' }])
+  await world.run(10 * REVIEW_MS)
+  t.equal(reviews(world).length, 1, 'a network that already has an alert is not proposed again')
+})
 
-t.test('an alert follows what it is about until that is over', async t => {
+t.test('an alert is updated when its severity changes, until it is resolved', async t => {
   const world = new AlertingWorld()
   world.review(t)
   const id = world.subnet('10.0.0.0/24', 210)
@@ -69,21 +68,25 @@ t.test('an alert follows what it is about until that is over', async t => {
   t.equal(reviews(world).length, length, 'and then there is nothing more to propose')
 })
 
-t.test('a full link is no alert, and one that an older program raised is over', async t => {
-  const world = new AlertingWorld(6)
-  world.review(t)
-  world.subnet('10.0.0.0/30', 2)
-  world.subnet('2001:db8::/127', 2)
-  await world.run(REVIEW_MS)
-  t.match(world.alerts({ open: true }), [{ networkId: 1 }, { networkId: 2 }])
-  world.apply({ type: 'clock.move', rowsMax: 1 })
-  await world.run(REVIEW_MS)
-  t.strictSame(world.alerts({ open: true }), [])
-  const { length } = reviews(world)
-  world.subnet('10.0.0.4/31', 2)
-  await world.run(2 * REVIEW_MS)
-  t.equal(reviews(world).length, length)
-})
+t.test(
+  'a full point-to-point link raises no alert, and one from an older version is resolved',
+  async t => {
+    const world = new AlertingWorld(6)
+    world.review(t)
+    world.subnet('10.0.0.0/30', 2)
+    world.subnet('2001:db8::/127', 2)
+    await world.run(REVIEW_MS)
+    t.match(world.alerts({ open: true }), [{ networkId: 1 }, { networkId: 2 }])
+    // Any newer command moves the ledger on from the rules of version 6.
+    world.apply({ type: 'clock.move', rowsMax: 1 })
+    await world.run(REVIEW_MS)
+    t.strictSame(world.alerts({ open: true }), [])
+    const { length } = reviews(world)
+    world.subnet('10.0.0.4/31', 2)
+    await world.run(2 * REVIEW_MS)
+    t.equal(reviews(world).length, length)
+  },
+)
 
 t.test('the alert of a network that was deleted is resolved', async t => {
   const world = new AlertingWorld()
@@ -96,39 +99,42 @@ t.test('the alert of a network that was deleted is resolved', async t => {
   t.match(world.alerts(), [{ resolvedMs: Number }])
 })
 
-t.test('a long lease about to end is told of twice, and no more once it is renewed', async t => {
-  const world = new AlertingWorld()
-  world.review(t)
-  const networkId = world.apply(network('10.0.0.0/24'))
-  const id = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 10 * DAY_MS }))
-  world.apply(allocate(networkId, { count: 1 }, { ttlMs: 7 * DAY_MS }))
-  await world.run(REVIEW_MS)
-  t.strictSame(reviews(world), [], 'more than seven days are left')
-  world.later(3 * DAY_MS)
-  await world.run(REVIEW_MS)
-  t.match(world.alerts(), [{ kind: 'expiry', severity: 'medium', allocationId: id }])
-  t.match(reviews(world), [{ networkIds: [], allocationIds: [id] }])
-  world.later(6 * DAY_MS)
-  await world.run(REVIEW_MS)
-  t.match(world.alerts(), [{ severity: 'high', resolvedMs: null }])
-  world.apply(renew(id, 20 * DAY_MS))
-  await world.run(REVIEW_MS)
-  t.match(world.alerts(), [{ resolvedMs: Number }])
-})
+t.test(
+  'an expiring long lease alerts at two severities, and renewing resolves the alert',
+  async t => {
+    const world = new AlertingWorld()
+    world.review(t)
+    const networkId = world.apply(network('10.0.0.0/24'))
+    const id = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 10 * DAY_MS }))
+    world.apply(allocate(networkId, { count: 1 }, { ttlMs: 7 * DAY_MS }))
+    await world.run(REVIEW_MS)
+    t.strictSame(reviews(world), [], 'more than seven days are left')
+    world.later(3 * DAY_MS)
+    await world.run(REVIEW_MS)
+    t.match(world.alerts(), [{ kind: 'expiry', severity: 'medium', allocationId: id }])
+    t.match(reviews(world), [{ networkIds: [], allocationIds: [id] }])
+    world.later(6 * DAY_MS)
+    await world.run(REVIEW_MS)
+    t.match(world.alerts(), [{ severity: 'high', resolvedMs: null }])
+    world.apply(renew(id, 20 * DAY_MS))
+    await world.run(REVIEW_MS)
+    t.match(world.alerts(), [{ resolvedMs: Number }])
+  },
+)
 
-t.test('an address under two MACs is a conflict until somebody says which it is', async t => {
+t.test('an address with two MACs is a conflict until one of them is confirmed', async t => {
   const world = new AlertingWorld()
   world.review(t)
   const networkId = world.apply(network('10.0.0.0/24'))
   const id = world.apply({ ...allocate(networkId), facts: { mac: '02:00:00:00:00:01' } })
-  const say = (mac: string) =>
+  const setMac = (mac: string) =>
     world.apply({ type: 'allocation.update', id, ifRevision: null, set: { mac } })
-  say('02:00:00:00:00:02')
+  setMac('02:00:00:00:00:02')
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ kind: 'conflict', severity: 'high', allocationId: id, figure: 2 }])
   await world.run(5 * REVIEW_MS)
   t.equal(reviews(world).length, 1)
-  say('02:00:00:00:00:02')
+  setMac('02:00:00:00:00:02')
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ resolvedMs: Number }])
 })
@@ -154,7 +160,7 @@ t.test(
   },
 )
 
-t.test('no review has more subjects than the ledger takes', async t => {
+t.test('no review has more subjects than the ledger accepts', async t => {
   const world = new AlertingWorld()
   world.review(t)
   const networkId = world.apply(network('10.0.0.0/16'))
@@ -172,7 +178,7 @@ t.test('no review has more subjects than the ledger takes', async t => {
   t.equal(reviews(world).length, 2)
 })
 
-t.test('who loses the lead stops at the next row, and the next leader begins anew', async t => {
+t.test('a deposed leader stops at the next row, and the next leader starts over', async t => {
   const world = new AlertingWorld()
   world.review(t)
   const networkId = world.apply(network('10.0.0.0/16'))
@@ -193,7 +199,7 @@ t.test('who loses the lead stops at the next row, and the next leader begins ane
   t.equal(world.alerts({ open: true }).length, 2 * REVIEW_SUBJECTS_MAX)
 })
 
-t.test('with effects off nothing is looked at', async t => {
+t.test('with effects switched off nothing is reviewed', async t => {
   const world = new AlertingWorld()
   world.effectsOff = true
   world.review(t)
@@ -205,7 +211,7 @@ t.test('with effects off nothing is looked at', async t => {
   t.equal(world.alerts().length, 1)
 })
 
-t.test('a cluster without a leader for a while is no news; a refusal is', async t => {
+t.test('a missing leader is not logged; any other failure is', async t => {
   const world = new AlertingWorld()
   world.review(t)
   world.subnet('10.0.0.0/24', 250)
@@ -220,7 +226,7 @@ t.test('a cluster without a leader for a while is no news; a refusal is', async 
   t.equal(world.alerts().length, 1)
 })
 
-t.test('what was resolved long ago is forgotten, a day later at the latest', async t => {
+t.test('alerts resolved long ago are deleted, within a day', async t => {
   const world = new AlertingWorld()
   world.review(t)
   const networkId = world.apply(network('10.0.0.0/16'))
@@ -239,12 +245,12 @@ t.test('what was resolved long ago is forgotten, a day later at the latest', asy
   world.isLeader = true
   await world.run(REVIEW_MS)
   t.equal(world.alerts().length, 0)
-  t.match(world.proposed.slice(before), [FORGET, FORGET, FORGET])
+  t.match(world.proposed.slice(before), [CLEANUP, CLEANUP, CLEANUP])
   await world.run(REVIEW_MS)
   t.equal(world.proposed.length, before + 3)
 })
 
-t.test('a short lease that is renewed again and again is told of never', async t => {
+t.test('a short lease that is renewed again and again never raises an alert', async t => {
   const world = new AlertingWorld()
   world.review(t)
   const networkId = world.apply(network('10.0.0.0/24'))

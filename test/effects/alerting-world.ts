@@ -1,4 +1,4 @@
-// A ledger with what alerts are about, one node of it that may lead, and virtual time.
+// Test harness for alerts: an in-memory ledger, one node that can be leader or follower, and virtual time.
 import type { Test } from 'tap'
 import { AlertJob, type AlertReads, alertJobDefaults } from '../../src/effects/index.js'
 import type { Alert, Allocation, Command, Network } from '../../src/ledger/index.js'
@@ -19,12 +19,13 @@ export class AlertingWorld {
   readonly clock = new SimClock()
   readonly logged: Logged[] = []
   isLeader = true
+  /** True while the cluster's background jobs ("effects") are switched off. */
   effectsOff = false
-  /** Rows of leases that were read. */
+  /** How many rows of expiring leases have been read. */
   endingsRead = 0
   #startMs: number
 
-  /** @param version of the rules, until a newer command comes */
+  /** @param version the version of the ledger's rules to apply, until a command of a newer version arrives */
   constructor(version?: number) {
     this.gateway = new FakeGateway(version)
     this.#startMs = this.gateway.timeMs
@@ -34,6 +35,7 @@ export class AlertingWorld {
     return this.gateway.rows
   }
 
+  /** Starts the alert job, which runs until the test ends. */
   review(t: Test): AlertJob {
     const job = new AlertJob(
       { ...alertJobDefaults, everyMs: REVIEW_MS },
@@ -59,7 +61,7 @@ export class AlertingWorld {
     return this.#startMs + this.clock.nowMs
   }
 
-  /** Lets time pass; what is proposed meanwhile is stamped with the time it is. */
+  /** Advances time and runs the jobs. Commands proposed meanwhile are stamped with the current virtual time. */
   async run(durationMs: number): Promise<void> {
     const endMs = this.clock.nowMs + durationMs
     const stepMs = Math.max(SECOND_MS, durationMs / 1000)
@@ -69,13 +71,16 @@ export class AlertingWorld {
     }
   }
 
-  /** The entries' time goes on without the jobs. */
+  /** Jumps the timestamp of log entries forward without running the jobs. */
   later(durationMs: number): void {
     this.#startMs += durationMs
     this.gateway.timeMs = this.timeMs()
   }
 
-  /** @throws when it is refused */
+  /**
+   * @returns the id of the resulting network or allocation, otherwise 0
+   * @throws if the command is refused
+   */
   apply(command: Command): number {
     const outcome = this.gateway.apply(command)
     if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
@@ -92,7 +97,10 @@ export class AlertingWorld {
     })
   }
 
-  /** A network of 254 addresses of which so many are taken. @returns its id */
+  /**
+   * Creates a network and allocates `taken` addresses in it.
+   * @returns the network's id
+   */
   subnet(cidr: string, taken: number): number {
     const id = this.apply(network(cidr))
     this.take(id, taken)
@@ -132,11 +140,11 @@ export class AlertingWorld {
       revisionTimeMs: revision =>
         rows.changes().find(change => change.revision === revision)?.timeMs ?? null,
       endingPage: (untilMs, after, limit) => {
-        const found = endingClaims(live(), untilMs)
+        const page = leasesExpiringBy(live(), untilMs)
           .filter(row => after === null || byEnd(row, { ...row, ...after }) > 0)
           .slice(0, limit)
-        this.endingsRead += found.length
-        return found
+        this.endingsRead += page.length
+        return page
       },
       conflictPage: page =>
         pageOf(
@@ -146,6 +154,7 @@ export class AlertingWorld {
     }
   }
 
+  /** In hundredths of a percent. */
   #utilization(network: Network | null): number {
     const statistics = network && this.gateway.ledger.statistics(network.id)
     if (statistics === null || statistics.total === 0n) return 0
@@ -153,7 +162,7 @@ export class AlertingWorld {
   }
 }
 
-function endingClaims(rows: readonly Allocation[], untilMs: number): readonly Allocation[] {
+function leasesExpiringBy(rows: readonly Allocation[], untilMs: number): readonly Allocation[] {
   return rows
     .filter(({ expiresMs }) => expiresMs !== null && expiresMs <= untilMs)
     .sort((left, right) => byEnd(left, right))

@@ -1,10 +1,10 @@
-// Clocks that are wrong and clusters that were off: what becomes of leases and of dates.
+// What happens to leases and timestamps when wall clocks are wrong, or after a "standstill" (all nodes were off).
 import t from 'tap'
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS, YEAR_MS } from './clock-world.js'
 
-/** Leases end by a clock that is drawn to the voters' by 1 % at most, and are looked at once a minute. */
-const isAbout = (foundMs: number, wantedMs: number) =>
-  Math.abs(foundMs - wantedMs) <= wantedMs / 100 + 2 * MINUTE_MS
+/** The tolerance: cluster time slews towards the voters' clocks by at most 1 %, and leases are polled once a minute. */
+const isAbout = (actualMs: number, expectedMs: number) =>
+  Math.abs(actualMs - expectedMs) <= expectedMs / 100 + 2 * MINUTE_MS
 
 for (const nodeCount of [1, 3])
   t.test(`clocks wrong for seconds, ${nodeCount} nodes`, async t => {
@@ -13,28 +13,28 @@ for (const nodeCount of [1, 3])
       const lease = await world.lease(HOUR_MS)
       world.setClocks(errorMs, nodeCount === 3 ? [1, 2] : [])
       await world.run(40_000)
-      t.ok(await world.isLive(lease), 'the lease goes on')
-      t.ok(Math.abs(await world.errorMs()) < 2_000, 'and so does time')
+      t.ok(await world.isLive(lease), 'the lease is still live')
+      t.ok(Math.abs(await world.errorMs()) < 2_000, 'cluster time is still right')
       const meanwhile = await world.lease(30 * MINUTE_MS)
       world.setClocks(0)
       t.ok(
         isAbout(await world.lastsMs(meanwhile), 30 * MINUTE_MS),
-        'one of then is as long as it should be',
+        'a lease granted meanwhile lasts as long as it should',
       )
       t.ok(isAbout(await world.lastsMs(lease), 29 * MINUTE_MS), 'and so is the one from before')
       t.equal(
         (await world.cluster.leader()).store.reads.cluster()?.time,
         undefined,
-        'nothing moved',
+        'cluster time was never reset',
       )
     }
   })
 
-t.test('most clocks wrong for longer while it runs', async t => {
+t.test('a majority of clocks is wrong for twenty minutes while the cluster runs', async t => {
   for (const errorMs of [10 * YEAR_MS, -3 * DAY_MS]) {
     const world = await ClockWorld.begin(3)
     const lease = await world.lease(HOUR_MS)
-    const forGood = await world.lease(null)
+    const permanent = await world.lease(null)
     world.setClocks(errorMs, [2, 3])
     await world.run(20 * MINUTE_MS)
     t.ok(Math.abs((await world.errorMs()) - errorMs) < MINUTE_MS, 'dates follow the clocks')
@@ -44,7 +44,7 @@ t.test('most clocks wrong for longer while it runs', async t => {
     world.setClocks(0)
     await world.run(2 * MINUTE_MS)
     t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'and are right a minute after the clocks are')
-    t.equal((await world.now(forGood)).expiresMs, null)
+    t.equal((await world.now(permanent)).expiresMs, null)
     t.ok(isAbout(await world.lastsMs(meanwhile), 28 * MINUTE_MS))
     t.ok(isAbout(await world.lastsMs(lease), 10 * MINUTE_MS))
     t.ok(world.warnings.some(message => message.startsWith('time was set back by')))
@@ -63,7 +63,7 @@ t.test('a first start in 1970, or a year ahead', async t => {
   }
 })
 
-t.test('all off for a night or a month', async t => {
+t.test('all nodes are off for a night or a month', async t => {
   for (const [offMs, nodeCount] of [
     [10 * HOUR_MS, 1],
     [30 * DAY_MS, 3],
@@ -73,22 +73,22 @@ t.test('all off for a night or a month', async t => {
     const lasting = await world.lease(offMs + 3 * HOUR_MS)
     await world.standstill(offMs)
     t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'dates are right at once')
-    t.equal((await world.now(lasting)).expiresMs, lasting.expiresMs, 'no end has moved')
+    t.equal((await world.now(lasting)).expiresMs, lasting.expiresMs, 'the expiry date is unchanged')
     t.ok(
       isAbout(await world.lastsMs(ended), HOUR_MS),
-      'what ended meanwhile is released an hour later',
+      'a lease that expired meanwhile is released an hour later',
     )
-    t.ok(isAbout(await world.lastsMs(lasting), 2 * HOUR_MS), 'what did not ends when it was to')
+    t.ok(isAbout(await world.lastsMs(lasting), 2 * HOUR_MS), 'any other lease expires on time')
     t.ok(world.warnings.some(message => /^all nodes were off for .*\. 1 lease /.test(message)))
   }
 })
 
-t.test('a start with clocks ahead, right within the hour', async t => {
+t.test('a start with clocks ahead, corrected within the hour', async t => {
   const world = await ClockWorld.begin()
   const old = await world.lease(12 * HOUR_MS)
   await world.standstill(HOUR_MS, 200 * DAY_MS)
   t.ok(await world.isLive(old))
-  const given = await world.lease(5 * HOUR_MS)
+  const granted = await world.lease(5 * HOUR_MS)
   const renewed = await world.lease(30 * MINUTE_MS)
   await world.ask({
     type: 'allocation.renew',
@@ -102,8 +102,8 @@ t.test('a start with clocks ahead, right within the hour', async t => {
   world.setClocks(0)
   await world.run(2 * MINUTE_MS)
   t.ok(Math.abs(await world.errorMs()) < MINUTE_MS)
-  t.equal((await world.now(old)).expiresMs, old.expiresMs, 'edited, and its end is as it was')
-  t.ok(isAbout(await world.lastsMs(given), 4.5 * HOUR_MS))
+  t.equal((await world.now(old)).expiresMs, old.expiresMs, 'editing left its expiry unchanged')
+  t.ok(isAbout(await world.lastsMs(granted), 4.5 * HOUR_MS))
   t.ok(isAbout(await world.lastsMs(renewed), MINUTE_MS))
   t.ok(isAbout(await world.lastsMs(old), 6 * HOUR_MS))
 })
@@ -133,27 +133,33 @@ t.test(
     soon.setClocks(-20 * DAY_MS)
     await soon.run(30 * MINUTE_MS)
     await soon.standstill(MINUTE_MS)
-    t.ok(isAbout(await soon.lastsMs(kept), DAY_MS - 30 * MINUTE_MS), 'not within the hour')
+    t.ok(
+      isAbout(await soon.lastsMs(kept), DAY_MS - 30 * MINUTE_MS),
+      'but not if they were behind for less than an hour',
+    )
   },
 )
 
-t.test('given in the hour after a start, for minutes', async t => {
+t.test('a short lease granted in the hour after a standstill', async t => {
   const world = await ClockWorld.begin()
   await world.standstill(10 * HOUR_MS)
   const lease = await world.lease(5 * MINUTE_MS)
   t.equal(lease.expiresMs, lease.allocatedMs + 5 * MINUTE_MS)
-  t.ok(isAbout(await world.lastsMs(lease), HOUR_MS), 'it ends when the hour is over')
+  t.ok(isAbout(await world.lastsMs(lease), HOUR_MS), 'it is released when the hour is over')
 })
 
 t.test('a start before the time server answered, after a night off', async t => {
   const world = await ClockWorld.begin()
   const lease = await world.lease(12 * HOUR_MS)
   await world.standstill(10 * HOUR_MS, -56 * YEAR_MS)
-  t.ok(Math.abs((await world.errorMs()) + 10 * HOUR_MS) < MINUTE_MS, 'time goes on where it was')
+  t.ok(
+    Math.abs((await world.errorMs()) + 10 * HOUR_MS) < MINUTE_MS,
+    'time resumes where it stopped',
+  )
   world.setClocks(0)
   await world.run(2 * MINUTE_MS)
   t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'and is right after a minute')
-  t.ok(isAbout(await world.lastsMs(lease), 12 * HOUR_MS), 'late by the night')
+  t.ok(isAbout(await world.lastsMs(lease), 12 * HOUR_MS), 'the lease is extended by the night')
 })
 
 t.test('virtual machines were paused together, and did not notice', async t => {
@@ -162,16 +168,16 @@ t.test('virtual machines were paused together, and did not notice', async t => {
   world.setClocks(5 * HOUR_MS)
   await world.run(2 * MINUTE_MS)
   t.ok(Math.abs((await world.errorMs()) - 5 * HOUR_MS) < MINUTE_MS, 'time is right after a minute')
-  t.ok(isAbout(await world.lastsMs(lease), 4 * HOUR_MS), 'late by the pause')
+  t.ok(isAbout(await world.lastsMs(lease), 4 * HOUR_MS), 'the lease is extended by the pause')
 })
 
-t.test('what waited in the sockets of processes that stood still is no news', async t => {
+t.test('stale messages in the sockets of paused processes do not set time back', async t => {
   const world = await ClockWorld.begin(3)
   const { cluster } = world
   const leader = await cluster.leader()
   const followers = cluster.nodes.filter(node => node !== leader)
   for (const { process } of followers) process.pause()
-  // Its entry reaches them and is not read.
+  // The leader's log entry reaches the paused followers and stays unread.
   void world.lease(HOUR_MS).catch(() => {})
   await world.run(9 * MINUTE_MS)
   await leader.crash()
@@ -180,7 +186,7 @@ t.test('what waited in the sockets of processes that stood still is no news', as
   t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'time went on meanwhile')
 })
 
-t.test('a state from the future is put right at the start', async t => {
+t.test('stored state with timestamps in the future is corrected at the start', async t => {
   const world = await ClockWorld.begin(1, 10 * YEAR_MS)
   const lease = await world.lease(4 * HOUR_MS)
   await world.standstill(MINUTE_MS)
@@ -188,33 +194,47 @@ t.test('a state from the future is put right at the start', async t => {
   t.ok(isAbout(await world.lastsMs(lease), 4 * HOUR_MS), 'leases go on with what they had left')
 })
 
-t.test('ipam clock count, and keep', async t => {
-  for (const keep of [false, true]) {
+t.test(
+  'after a standstill, `ipam clock count` counts the downtime and `ipam clock keep` does not',
+  async t => {
+    for (const keep of [false, true]) {
+      const world = await ClockWorld.begin()
+      const ended = await world.lease(2 * HOUR_MS)
+      await world.standstill(10 * HOUR_MS)
+      const granted = await world.lease(5 * HOUR_MS)
+      await world.ask({ type: 'clock.settle', keep })
+      await world.run(30_000)
+      t.equal(await world.isLive(ended), keep)
+      if (keep)
+        t.ok(
+          isAbout(await world.lastsMs(ended), 2 * HOUR_MS),
+          'the lease is extended by the downtime',
+        )
+      t.equal(
+        (await world.now(granted)).expiresMs,
+        granted.expiresMs,
+        'a lease granted since is unchanged',
+      )
+    }
+  },
+)
+
+t.test(
+  'while background jobs are off, a lease that expired in a standstill is not released',
+  async t => {
     const world = await ClockWorld.begin()
-    const ended = await world.lease(2 * HOUR_MS)
-    await world.standstill(10 * HOUR_MS)
-    const given = await world.lease(5 * HOUR_MS)
-    await world.ask({ type: 'clock.settle', keep })
-    await world.run(30_000)
-    t.equal(await world.isLive(ended), keep)
-    if (keep) t.ok(isAbout(await world.lastsMs(ended), 2 * HOUR_MS), 'it has the night back')
-    t.equal((await world.now(given)).expiresMs, given.expiresMs, 'what was given since stays')
-  }
-})
+    const ended = await world.lease(5 * HOUR_MS)
+    await world.ask({ type: 'effects.switch', on: false })
+    await world.standstill(21 * DAY_MS)
+    await world.run(3 * HOUR_MS)
+    t.ok(await world.isLive(ended))
+    await world.ask({ type: 'clock.settle', keep: true })
+    await world.ask({ type: 'effects.switch', on: true })
+    t.ok(isAbout(await world.lastsMs(ended), 2 * HOUR_MS), 'it goes on with what it had left')
+  },
+)
 
-t.test('while effects are off what ended in a standstill waits', async t => {
-  const world = await ClockWorld.begin()
-  const ended = await world.lease(5 * HOUR_MS)
-  await world.ask({ type: 'effects.switch', on: false })
-  await world.standstill(21 * DAY_MS)
-  await world.run(3 * HOUR_MS)
-  t.ok(await world.isLive(ended))
-  await world.ask({ type: 'clock.settle', keep: true })
-  await world.ask({ type: 'effects.switch', on: true })
-  t.ok(isAbout(await world.lastsMs(ended), 2 * HOUR_MS), 'it goes on with what it had left')
-})
-
-t.test('until 31 January, said while clocks were 3 days ahead', async t => {
+t.test('a lease until 31 January, granted while clocks were 3 days ahead', async t => {
   const world = await ClockWorld.begin()
   world.setClocks(3 * DAY_MS)
   await world.run(5 * MINUTE_MS)

@@ -1,4 +1,5 @@
-// What the leader says of time, and what it does when it may not set it: a member's program is too old to know how.
+// What the leader's clock job does and logs when it cannot set cluster time, because a member runs an older version. A
+// "standstill" is a period in which all nodes were off.
 import t from 'tap'
 import { ClockJob, mayForgetByAge } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
@@ -10,17 +11,17 @@ const DAY_MS = 24 * HOUR_MS
 const START_MS = Date.UTC(2027, 0, 1)
 
 /** A leader of a cluster with an older member. */
-async function amongOlder(reading: { differenceMs: number; standstillMs: number }) {
+async function leaderWithOlderMember(reading: { differenceMs: number; standstillMs: number }) {
   const clock = new SimClock()
   const node = clock.node()
-  const asked: Command[] = []
+  const submitted: Command[] = []
   const warnings: string[] = []
   const job = new ClockJob(
     { everyMs: 1_000, steadyMs: 60_000, stepMs: 600_000 },
     {
       gateway: {
         submit: async command => {
-          asked.push(command)
+          submitted.push(command)
           throw new GatewayError('version-gate', 'known', 'older programs')
         },
       },
@@ -36,43 +37,44 @@ async function amongOlder(reading: { differenceMs: number; standstillMs: number 
     },
   )
   t.teardown(() => job.close())
-  // Its first look has scheduled the next.
+  // Let the first check run, which schedules the next.
   await clock.runUntil(() => true)
-  return { clock, job, asked, warnings }
+  return { clock, job, submitted, warnings }
 }
 
-const isGate = (message: string) => message.includes('until every member runs this version')
+const isVersionWarning = (message: string) =>
+  message.includes('until every member runs this version')
 
-t.test('clocks that time cannot follow yet are told once, and tried again', async t => {
-  const { clock, asked, warnings } = await amongOlder({
+t.test('a clock difference that cannot be applied yet is logged once, and retried', async t => {
+  const { clock, submitted, warnings } = await leaderWithOlderMember({
     differenceMs: 30 * DAY_MS,
     standstillMs: 0,
   })
   await clock.run(50_000)
-  t.strictSame(asked, [], 'not before they have said the same for a minute')
+  t.strictSame(submitted, [], 'not until the difference has been steady for a minute')
   t.match(warnings, [/^the clocks say 2027-01-31T00:00:0\dZ, 30 d ahead of this cluster; /])
   await clock.run(60_000)
-  t.ok(asked.length > 1)
-  t.match(asked[0], { type: 'clock.set', how: 'clocks', byMs: 30 * DAY_MS })
-  t.match(warnings.filter(isGate), [/^time stays 30 d behind the clocks until /])
+  t.ok(submitted.length > 1)
+  t.match(submitted[0], { type: 'clock.set', how: 'clocks', byMs: 30 * DAY_MS })
+  t.match(warnings.filter(isVersionWarning), [/^time stays 30 d behind the clocks until /])
 })
 
-t.test('what ended in a standstill waits an hour though the state does not know of it', async t => {
-  const { clock, job, asked, warnings } = await amongOlder({
+t.test('expiry is suspended for an hour after a standstill that could not be recorded', async t => {
+  const { clock, job, submitted, warnings } = await leaderWithOlderMember({
     differenceMs: 0,
     standstillMs: 10 * HOUR_MS,
   })
   await clock.run(HOUR_MS - 10_000)
   t.ok(job.isExpirySuspended)
-  t.match(asked[0], { type: 'clock.set', how: 'standstill', byMs: 10 * HOUR_MS })
-  t.match(warnings.filter(isGate), [
+  t.match(submitted[0], { type: 'clock.set', how: 'standstill', byMs: 10 * HOUR_MS })
+  t.match(warnings.filter(isVersionWarning), [
     /^all nodes were off for 10 h, and what expired meanwhile will not be released /,
   ])
   await clock.run(20_000)
   t.notOk(job.isExpirySuspended)
 })
 
-t.test('history is not forgotten by its age for a week after ends moved', async t => {
+t.test('history is not pruned by age for a week after expiry dates were shifted', async t => {
   const time = (set: Partial<ClusterTime>): ClusterTime => ({ ...NO_TIME, ...set })
   t.ok(mayForgetByAge(null, START_MS))
   t.ok(mayForgetByAge(time({ setMs: START_MS }), START_MS), 'after a standstill')

@@ -1,5 +1,5 @@
-// Whole nodes on virtual time whose wall clocks are wrong, or that are all off for a while, with what their leader does
-// about it. Ticks are seconds long, so that hours and days are cheap.
+// Test harness: a simulated cluster, with the leader's clock and expiry jobs, whose wall clocks can be set wrong and
+// whose nodes can all be switched off. Raft ticks are seconds long, so that simulating days is cheap.
 import {
   ClockJob,
   clockJobDefaults,
@@ -16,14 +16,14 @@ export const HOUR_MS = 60 * MINUTE_MS
 export const DAY_MS = 24 * HOUR_MS
 export const YEAR_MS = 365 * DAY_MS
 
-/** Nothing but leases is to end here. */
-const looks = {
+/** Only lease expiry matters here, so the other jobs run rarely. */
+const jobIntervals = {
   expiryEveryMs: 20_000,
   sweepEveryMs: DAY_MS,
   tagEveryMs: DAY_MS,
   pruneEveryMs: DAY_MS,
 }
-const forEver = { keptMs: 1000 * YEAR_MS, rowsMax: 1_000_000 }
+const keepForever = { keptMs: 1000 * YEAR_MS, rowsMax: 1_000_000 }
 
 export class ClockWorld {
   readonly cluster: GatewayCluster
@@ -44,25 +44,25 @@ export class ClockWorld {
     world.setClocks(errorMs)
     const { cluster } = world
     await cluster.start()
-    for (const node of cluster.nodes) world.#care(node)
+    for (const node of cluster.nodes) world.#startJobs(node)
     const members = cluster.nodes.map(({ nodeId }) => {
       return { nodeId, raftAddress: `${nodeId}`, apiAddress: '', dataUuid: `data-${nodeId}` }
     })
     await world.ask({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members })
-    const made = await world.ask({
+    const created = await world.ask({
       ...{ type: 'network.create', vrf: 'default', place: { cidr: '10.0.0.0/16' } },
       ...{ description: null, tags: [], holdHours: 0 },
     })
-    if (made.ok && made.result.type === 'network') world.networkId = made.result.network.id
+    if (created.ok && created.result.type === 'network') world.networkId = created.result.network.id
     return world
   }
 
-  /** What it is for the world outside, ms since 1970. */
+  /** The true time, in ms since 1970. */
   get trueMs(): number {
     return SIM_EPOCH_MS + this.cluster.clock.nowMs
   }
 
-  /** Of those nodes; of all if none is named. */
+  /** Makes the wall clocks of the given nodes (by default, all) wrong by `errorMs`. */
   setClocks(errorMs: number, nodeIds: readonly number[] = []): void {
     for (const node of this.cluster.nodes) {
       if (nodeIds.length > 0 && !nodeIds.includes(node.nodeId)) continue
@@ -75,20 +75,24 @@ export class ClockWorld {
     await this.cluster.clock.run(durationMs)
   }
 
-  /** All nodes are off for so long. @param errorMs by how much their clocks are wrong when they start again */
+  /**
+   * Switches all nodes off for `durationMs`, then restarts them.
+   * @param errorMs by how much their clocks are wrong when they start again
+   */
   async standstill(durationMs: number, errorMs = 0): Promise<void> {
     for (const node of this.cluster.nodes) await node.crash()
     await this.run(durationMs)
     this.setClocks(errorMs)
     for (const node of this.cluster.nodes) {
       await node.start()
-      this.#care(node)
+      this.#startJobs(node)
     }
     await this.cluster.leader()
-    // Whoever asks now is served once the leader has looked at the time.
+    // Give the new leader time to check the clocks; requests wait for that.
     await this.run(3_000)
   }
 
+  /** Submits a command to the leader and returns its outcome. */
   async ask(command: Command) {
     const leader = await this.cluster.leader()
     return this.cluster.outcome(leader.submit(command))
@@ -103,7 +107,7 @@ export class ClockWorld {
     )
   }
 
-  /** As it is now. */
+  /** Reads the allocation's current state from the leader. */
   async now({ id }: Allocation): Promise<Allocation> {
     const leader = await this.cluster.leader()
     const found = leader.store.reads.allocation(id)
@@ -115,14 +119,14 @@ export class ClockWorld {
     return (await this.now(lease)).status === 'allocated'
   }
 
-  /** How long a lease lasts from now on, by the world outside; looked at every `stepMs`. */
-  async lastsMs(lease: Allocation, stepMs = MINUTE_MS, mostMs = 3 * YEAR_MS): Promise<number> {
+  /** Runs until the lease is released, polling every `stepMs`, and returns how much true time that took. */
+  async lastsMs(lease: Allocation, stepMs = MINUTE_MS, maxMs = 3 * YEAR_MS): Promise<number> {
     const fromMs = this.trueMs
-    while ((await this.isLive(lease)) && this.trueMs - fromMs < mostMs) await this.run(stepMs)
+    while ((await this.isLive(lease)) && this.trueMs - fromMs < maxMs) await this.run(stepMs)
     return this.trueMs - fromMs
   }
 
-  /** The cluster's time less the true one. */
+  /** Cluster time minus true time. */
   async errorMs(): Promise<number> {
     return (await this.cluster.leader()).driver.entryTimeMs() - this.trueMs
   }
@@ -131,8 +135,8 @@ export class ClockWorld {
     return this.cluster.nodes.flatMap(({ record }) => record.lines.map(({ message }) => message))
   }
 
-  /** To be called at each start of a node. */
-  #care(node: GatewayNode): void {
+  /** Starts the leader's jobs on a node. Call it after each start of the node. */
+  #startJobs(node: GatewayNode): void {
     const { gateway, driver, store, process: clock, record } = node
     const time = () => {
       const cluster = store.reads.cluster()
@@ -152,7 +156,7 @@ export class ClockWorld {
       },
     )
     new LeaderJobs(
-      { ...leaderJobsDefaults, ...looks, history: forEver, idempotency: forEver },
+      { ...leaderJobsDefaults, ...jobIntervals, history: keepForever, idempotency: keepForever },
       {
         ...{ gateway, effectsOff, clock, log: record.log },
         isLeader: () => driver.roleStatus().role === 'leader',

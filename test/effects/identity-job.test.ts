@@ -1,4 +1,5 @@
-// Keys, the first admin and what is over, on virtual time: nothing without an occasion, and a password never in the log.
+// The leader's identity job, on virtual time: it rotates signing keys, creates the first admin and deletes expired
+// records. It proposes nothing without a reason, and never logs a password.
 import t, { type Test } from 'tap'
 import { IdentityJob, identityJobDefaults } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
@@ -9,14 +10,14 @@ import { SimClock, settle } from '../support/sim-clock.js'
 const SECOND_MS = 1000
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
-const LOOK_MS = identityJobDefaults.everyMs
+const CHECK_MS = identityJobDefaults.everyMs
 const KEEP_MS = HOUR_MS + 60 * SECOND_MS
 const FAILURES_KEPT_MS = 600_000
-const CLEAR = 'c2VjcmV0'
-/** As a node that has a cluster secret makes it. */
+const PLAINTEXT = 'c2VjcmV0'
+/** A secret in sealed (encrypted) form, as a node with a cluster secret stores it. */
 const SEALED = 'sealed.1.x.y'
 const ROTATE = { type: 'signing-key.rotate', keepMs: KEEP_MS } as const
-const FAILURE = {
+const LOGIN_FAILURE = {
   type: 'login.fail',
   userId: null,
   failuresKey: 'k',
@@ -32,14 +33,14 @@ class Node {
   readonly printed: string[] = []
   isLeader = false
   isFounded = true
-  given: { password?: string; warning?: string; error?: string } = {}
-  /** By their secrets. */
+  passwordSource: { password?: string; warning?: string; error?: string } = {}
+  /** A fake key ring, by key secret: that of new keys, those it can decrypt, and those that still need sealing. */
   keys: { made: string; opens: readonly string[]; bare: readonly string[] } = {
-    made: CLEAR,
-    opens: [CLEAR],
+    made: PLAINTEXT,
+    opens: [PLAINTEXT],
     bare: [],
   }
-  #keys = 0
+  #keyCount = 0
   #hashes = 0
   #listener: () => void = () => {}
 
@@ -69,7 +70,7 @@ class Node {
         state: () => (this.isFounded ? gateway.store.reads.identities() : null),
         entryTimeMs: () => gateway.timeMs,
         keys: {
-          make: () => ({ id: `key-${nodeId}-${++this.#keys}`, secret: this.keys.made }),
+          make: () => ({ id: `key-${nodeId}-${++this.#keyCount}`, secret: this.keys.made }),
           canOpen: ({ secret }) => this.keys.opens.includes(secret),
           needsSealing: ({ secret }) => this.keys.bare.includes(secret),
         },
@@ -86,12 +87,12 @@ class Node {
 
   #secretToSeal() {
     const { smtpPassword, smtpPasswordRevision } = this.gateway.store.reads.catalogue().settings()
-    if (smtpPassword !== CLEAR) return null
+    if (smtpPassword !== PLAINTEXT) return null
     const what = { type: 'secret.seal', what: 'smtp-password' } as const
     return { ...what, id: `${smtpPasswordRevision}`, sealed: SEALED }
   }
 
-  /** And whatever follows from it at once. */
+  /** Makes this node the leader and lets the job react. */
   async lead(): Promise<void> {
     this.isLeader = true
     this.#listener()
@@ -104,7 +105,7 @@ class Node {
   }
 
   #firstPassword() {
-    const { password, warning, error } = this.given
+    const { password, warning, error } = this.passwordSource
     if (error !== undefined) throw new Error(error)
     const generated = password === undefined
     return { password: password ?? `made-up-${this.nodeId}`, generated, warning: warning ?? null }
@@ -116,9 +117,9 @@ function types(gateway: FakeGateway): readonly Command['type'][] {
 }
 
 /** A leader of a cluster that has its key and its admin. */
-async function settled(t: Test): Promise<Node> {
+async function bootstrappedLeader(t: Test): Promise<Node> {
   const node = new Node(t, new FakeGateway())
-  node.given = { password: 'correct horse' }
+  node.passwordSource = { password: 'correct horse' }
   await node.lead()
   node.gateway.submitsAsked.length = 0
   node.gateway.readsAsked.length = 0
@@ -130,86 +131,96 @@ t.test(
   async t => {
     const gateway = new FakeGateway()
     const node = new Node(t, gateway)
-    await node.clock.run(3 * LOOK_MS)
-    t.strictSame(types(gateway), [], 'who follows makes nothing')
+    await node.clock.run(3 * CHECK_MS)
+    t.strictSame(types(gateway), [], 'a follower proposes nothing')
     await node.lead()
     await node.clock.run(1)
     t.strictSame(types(gateway), ['signing-key.rotate', 'user.bootstrap'])
     t.match(gateway.submitsAsked[0]?.command, { ...ROTATE, id: 'key-1-1', onlyFirst: true })
-    t.equal(gateway.readsAsked[0]?.level, 'linearizable', 'it has looked at all that was decided')
+    t.equal(gateway.readsAsked[0]?.level, 'linearizable', 'it first caught up with the log')
     const identities = gateway.store.reads.identities()
     t.match(identities.users(), [{ username: 'admin', role: 'admin', isActive: true }])
     t.equal(identities.signingKeys().length, 1)
-    await node.clock.run(10 * LOOK_MS)
+    await node.clock.run(10 * CHECK_MS)
     t.equal(gateway.submitsAsked.length, 2)
-    t.equal(gateway.readsAsked.length, 1, 'a look at what is in order costs no read')
+    t.equal(
+      gateway.readsAsked.length,
+      1,
+      'a check that finds nothing to do needs no linearizable read',
+    )
   },
 )
 
-t.test('a made-up password is printed once, and never logged', async t => {
+t.test('a generated password is printed once, and never logged', async t => {
   const node = new Node(t, new FakeGateway())
   await node.lead()
-  await node.clock.run(10 * LOOK_MS)
+  await node.clock.run(10 * CHECK_MS)
   t.equal(node.printed.length, 1)
   t.match(node.printed[0], /sign in as admin with the password made-up-1\n.*shown only once/)
   t.match(node.logged, [{ level: 'info', message: 'the first admin was created' }])
   t.notMatch(JSON.stringify(node.logged), /made-up|hash/)
 })
 
-t.test('a password that was given is not printed', async t => {
-  const node = await settled(t)
+t.test('a configured password is not printed', async t => {
+  const node = await bootstrappedLeader(t)
   t.strictSame(node.printed, [])
   t.match(node.logged, [{ level: 'info' }])
   t.notMatch(JSON.stringify(node.logged), /correct horse/)
 })
 
-t.test('a file that all can read is warned of', async t => {
+t.test('a world-readable password file causes a warning', async t => {
   const node = new Node(t, new FakeGateway())
-  node.given = { password: 'correct horse', warning: 'The file is open to every user.' }
+  node.passwordSource = { password: 'correct horse', warning: 'The file is open to every user.' }
   await node.lead()
   t.match(node.logged[0], { level: 'warn', message: 'The file is open to every user.' })
 })
 
-t.test('of two that lead one after the other, only the one whose user it is prints', async t => {
-  const gateway = new FakeGateway()
-  const [first, second] = [new Node(t, gateway, 1), new Node(t, gateway, 2)]
-  gateway.failure = new GatewayError('timeout', 'unknown', 'no outcome in time')
-  gateway.read = async () => 1
-  await first.lead()
-  await first.clock.run(2 * LOOK_MS)
-  t.equal(first.hashCount, 0, 'no key, no admin yet')
-  gateway.failure = null
-  await first.clock.run(LOOK_MS)
-  await second.lead()
-  await second.clock.run(10 * LOOK_MS)
-  t.equal(first.printed.length, 1)
-  t.strictSame(second.printed, [])
-  t.strictSame(
-    [...first.logged, ...second.logged].map(({ level }) => level),
-    ['info'],
-  )
-})
+t.test(
+  'of two successive leaders, only the one that created the admin prints the password',
+  async t => {
+    const gateway = new FakeGateway()
+    const [first, second] = [new Node(t, gateway, 1), new Node(t, gateway, 2)]
+    gateway.failure = new GatewayError('timeout', 'unknown', 'no outcome in time')
+    gateway.read = async () => 1
+    await first.lead()
+    await first.clock.run(2 * CHECK_MS)
+    t.equal(first.hashCount, 0, 'no key, no admin yet')
+    gateway.failure = null
+    await first.clock.run(CHECK_MS)
+    await second.lead()
+    await second.clock.run(10 * CHECK_MS)
+    t.equal(first.printed.length, 1)
+    t.strictSame(second.printed, [])
+    t.strictSame(
+      [...first.logged, ...second.logged].map(({ level }) => level),
+      ['info'],
+    )
+  },
+)
 
-t.test('a user whose outcome was lost is seen in the state, also by who leads no more', async t => {
-  const gateway = new FakeGateway()
-  const node = new Node(t, gateway)
-  const submit = gateway.submit.bind(gateway)
-  gateway.submit = async (command, context) => {
-    const outcome = await submit(command, context)
-    if (command.type !== 'user.bootstrap') return outcome
-    node.isLeader = false
-    throw new GatewayError('timeout', 'unknown', 'no outcome in time')
-  }
-  await node.lead()
-  t.equal(gateway.store.reads.identities().userCount, 1)
-  t.strictSame(node.printed, [])
-  await node.clock.run(LOOK_MS)
-  t.match(node.printed, [/made-up-1/])
-  await node.clock.run(10 * LOOK_MS)
-  t.equal(node.printed.length, 1)
-})
+t.test(
+  'if the outcome is lost, the node finds its admin in the state and prints, even as follower',
+  async t => {
+    const gateway = new FakeGateway()
+    const node = new Node(t, gateway)
+    const submit = gateway.submit.bind(gateway)
+    gateway.submit = async (command, context) => {
+      const outcome = await submit(command, context)
+      if (command.type !== 'user.bootstrap') return outcome
+      node.isLeader = false
+      throw new GatewayError('timeout', 'unknown', 'no outcome in time')
+    }
+    await node.lead()
+    t.equal(gateway.store.reads.identities().userCount, 1)
+    t.strictSame(node.printed, [])
+    await node.clock.run(CHECK_MS)
+    t.match(node.printed, [/made-up-1/])
+    await node.clock.run(10 * CHECK_MS)
+    t.equal(node.printed.length, 1)
+  },
+)
 
-t.test('a proposal that was lost is made again with the same hash', async t => {
+t.test('a lost proposal is retried with the same hash', async t => {
   const gateway = new FakeGateway()
   const node = new Node(t, gateway)
   const submit = gateway.submit.bind(gateway)
@@ -220,25 +231,28 @@ t.test('a proposal that was lost is made again with the same hash', async t => {
     return submit(command, context)
   }
   await node.lead()
-  await node.clock.run(4 * LOOK_MS)
+  await node.clock.run(4 * CHECK_MS)
   t.equal(node.hashCount, 1)
   t.equal(node.printed.length, 1)
 })
 
-t.test('while members are too old, or nobody leads, it waits quietly', async t => {
-  for (const code of ['version-gate', 'no-leader', 'not-understood'] as const) {
-    const node = new Node(t, new FakeGateway())
-    node.gateway.failure = new GatewayError(code, 'known', 'not now')
-    await node.lead()
-    await node.clock.run(3 * LOOK_MS)
-    t.strictSame([node.logged, node.printed], [[], []], code)
-    node.gateway.failure = null
-    await node.clock.run(LOOK_MS)
-    t.equal(node.printed.length, 1, code)
-  }
-})
+t.test(
+  'while members run an older version, or there is no leader, the job waits without logging',
+  async t => {
+    for (const code of ['version-gate', 'no-leader', 'not-understood'] as const) {
+      const node = new Node(t, new FakeGateway())
+      node.gateway.failure = new GatewayError(code, 'known', 'not now')
+      await node.lead()
+      await node.clock.run(3 * CHECK_MS)
+      t.strictSame([node.logged, node.printed], [[], []], code)
+      node.gateway.failure = null
+      await node.clock.run(CHECK_MS)
+      t.equal(node.printed.length, 1, code)
+    }
+  },
+)
 
-t.test('a leader of a cluster that is not founded yet looks again soon', async t => {
+t.test('the leader of a cluster that is not initialized yet checks again soon', async t => {
   const node = new Node(t, new FakeGateway())
   node.isFounded = false
   await node.lead()
@@ -249,66 +263,69 @@ t.test('a leader of a cluster that is not founded yet looks again soon', async t
   t.equal(node.printed.length, 1)
 })
 
-t.test('a password that cannot be used is told once, and the key is made all the same', async t => {
+t.test('an unusable password is logged once, and the key is still created', async t => {
   const node = new Node(t, new FakeGateway())
-  node.given = { error: 'The file /x cannot be read (ENOENT).' }
+  node.passwordSource = { error: 'The file /x cannot be read (ENOENT).' }
   await node.lead()
-  await node.clock.run(5 * LOOK_MS)
+  await node.clock.run(5 * CHECK_MS)
   t.strictSame(types(node.gateway), ['signing-key.rotate'])
   t.match(node.logged, [{ level: 'error', fields: { reason: /cannot be read/ } }])
-  node.given = { password: 'correct horse' }
-  await node.clock.run(LOOK_MS)
+  node.passwordSource = { password: 'correct horse' }
+  await node.clock.run(CHECK_MS)
   t.equal(node.gateway.store.reads.identities().userCount, 1)
 })
 
-t.test('a key signs for its time, and verifies a little longer than a token lives', async t => {
-  const node = await settled(t)
-  const { gateway, clock } = node
-  gateway.timeMs += 30 * DAY_MS - 1
-  await clock.run(2 * LOOK_MS)
-  t.strictSame(types(gateway), [])
-  gateway.timeMs += 1
-  await clock.run(2 * LOOK_MS)
-  t.match(gateway.submitsAsked, [{ command: { ...ROTATE, id: 'key-1-2', onlyFirst: false } }])
-  const keys = gateway.store.reads.identities().signingKeys()
-  t.match(keys, [
-    { id: 'key-1-1', retiresMs: gateway.timeMs + KEEP_MS },
-    { id: 'key-1-2', retiresMs: null },
-  ])
-  gateway.timeMs += KEEP_MS
-  await clock.run(2 * LOOK_MS)
-  t.strictSame(types(gateway), ['signing-key.rotate', 'identity.tidy'])
-  t.match(gateway.store.reads.identities().signingKeys(), [{ id: 'key-1-2' }])
-})
+t.test(
+  'a key signs until it is rotated, then verifies a little longer than a token lives',
+  async t => {
+    const node = await bootstrappedLeader(t)
+    const { gateway, clock } = node
+    gateway.timeMs += 30 * DAY_MS - 1
+    await clock.run(2 * CHECK_MS)
+    t.strictSame(types(gateway), [])
+    gateway.timeMs += 1
+    await clock.run(2 * CHECK_MS)
+    t.match(gateway.submitsAsked, [{ command: { ...ROTATE, id: 'key-1-2', onlyFirst: false } }])
+    const keys = gateway.store.reads.identities().signingKeys()
+    t.match(keys, [
+      { id: 'key-1-1', retiresMs: gateway.timeMs + KEEP_MS },
+      { id: 'key-1-2', retiresMs: null },
+    ])
+    gateway.timeMs += KEEP_MS
+    await clock.run(2 * CHECK_MS)
+    t.strictSame(types(gateway), ['signing-key.rotate', 'identity.tidy'])
+    t.match(gateway.store.reads.identities().signingKeys(), [{ id: 'key-1-2' }])
+  },
+)
 
-t.test('a key in clear is replaced once when there is a secret to seal it with', async t => {
-  const node = await settled(t)
+t.test('a plaintext key is replaced once when there is a secret to seal it with', async t => {
+  const node = await bootstrappedLeader(t)
   const { gateway, clock } = node
-  node.keys = { made: SEALED, opens: [CLEAR, SEALED], bare: [CLEAR] }
-  await clock.run(5 * LOOK_MS)
+  node.keys = { made: SEALED, opens: [PLAINTEXT, SEALED], bare: [PLAINTEXT] }
+  await clock.run(5 * CHECK_MS)
   t.match(gateway.submitsAsked, [{ command: { ...ROTATE, secret: SEALED, onlyFirst: false } }])
   t.equal(gateway.submitsAsked.length, 1)
   t.match(gateway.store.reads.identities().signingKeys(), [
-    { secret: CLEAR, retiresMs: gateway.timeMs + KEEP_MS },
+    { secret: PLAINTEXT, retiresMs: gateway.timeMs + KEEP_MS },
     { secret: SEALED, retiresMs: null },
   ])
   t.ok(node.logged.every(({ level }) => level === 'info'))
 })
 
-t.test('a key that the secret does not open is replaced once, and that is told', async t => {
-  const node = await settled(t)
+t.test('a key that the secret does not open is replaced once, with a warning', async t => {
+  const node = await bootstrappedLeader(t)
   const { gateway, clock } = node
   node.keys = { made: SEALED, opens: [SEALED], bare: [] }
-  await clock.run(5 * LOOK_MS)
+  await clock.run(5 * CHECK_MS)
   t.equal(gateway.submitsAsked.length, 1)
   t.match(gateway.store.reads.identities().signingKeys().at(-1), { secret: SEALED })
   t.match(node.logged.slice(1), [{ level: 'warn', message: /cannot decrypt.*sign in again/ }])
 })
 
 t.test(
-  'while a member cannot use sealed keys, the one in clear stays and all else goes on',
+  'while a member cannot use sealed keys, the plaintext key stays and cleanup continues',
   async t => {
-    const node = await settled(t)
+    const node = await bootstrappedLeader(t)
     const { gateway, clock } = node
     const submit = gateway.submit.bind(gateway)
     let isOld = true
@@ -317,66 +334,69 @@ t.test(
         throw new GatewayError('version-gate', 'known', 'not now')
       return submit(command, context)
     }
-    node.keys = { made: SEALED, opens: [CLEAR, SEALED], bare: [CLEAR] }
-    gateway.apply(FAILURE)
+    node.keys = { made: SEALED, opens: [PLAINTEXT, SEALED], bare: [PLAINTEXT] }
+    gateway.apply(LOGIN_FAILURE)
     gateway.timeMs += FAILURES_KEPT_MS + 1
-    await clock.run(2 * LOOK_MS)
+    await clock.run(2 * CHECK_MS)
     t.strictSame(types(gateway), ['identity.tidy'])
     isOld = false
-    await clock.run(2 * LOOK_MS)
+    await clock.run(2 * CHECK_MS)
     t.strictSame(types(gateway), ['identity.tidy', 'signing-key.rotate'])
     t.ok(node.logged.every(({ level }) => level === 'info'))
   },
 )
 
-t.test('what is over goes, whichever kind it is, and nothing is proposed before', async t => {
-  const node = await settled(t)
-  const { gateway, clock } = node
-  const timeMs = gateway.timeMs
-  gateway.apply({ type: 'access-token.revoke', tokenId: 'j', expiresMs: timeMs + HOUR_MS })
-  gateway.apply(FAILURE)
-  await clock.run(2 * LOOK_MS)
-  t.strictSame(types(gateway), [])
+t.test(
+  'revocations, login failures and API tokens are deleted once expired, and not before',
+  async t => {
+    const node = await bootstrappedLeader(t)
+    const { gateway, clock } = node
+    const timeMs = gateway.timeMs
+    gateway.apply({ type: 'access-token.revoke', tokenId: 'j', expiresMs: timeMs + HOUR_MS })
+    gateway.apply(LOGIN_FAILURE)
+    await clock.run(2 * CHECK_MS)
+    t.strictSame(types(gateway), [])
 
-  gateway.timeMs = timeMs + FAILURES_KEPT_MS + 1
-  await clock.run(2 * LOOK_MS)
-  t.match(gateway.submitsAsked, [
-    { command: { type: 'identity.tidy', failuresBeforeMs: timeMs + 1 } },
-  ])
-  const identities = gateway.store.reads.identities()
-  t.equal(identities.loginFailures('k'), null)
-  t.equal(identities.isRevoked('j'), true)
+    gateway.timeMs = timeMs + FAILURES_KEPT_MS + 1
+    await clock.run(2 * CHECK_MS)
+    t.match(gateway.submitsAsked, [
+      { command: { type: 'identity.tidy', failuresBeforeMs: timeMs + 1 } },
+    ])
+    const identities = gateway.store.reads.identities()
+    t.equal(identities.loginFailures('k'), null)
+    t.equal(identities.isRevoked('j'), true)
 
-  gateway.timeMs = timeMs + HOUR_MS
-  await clock.run(2 * LOOK_MS)
-  t.equal(identities.isRevoked('j'), false)
-  t.equal(gateway.submitsAsked.length, 2)
+    gateway.timeMs = timeMs + HOUR_MS
+    await clock.run(2 * CHECK_MS)
+    t.equal(identities.isRevoked('j'), false)
+    t.equal(gateway.submitsAsked.length, 2)
 
-  const token = { hash: 'h', hint: 'ipam_abcd', addresses: [], description: null }
-  gateway.apply({ type: 'api-token.create', userId: 1, ...token, ttlMs: HOUR_MS })
-  gateway.timeMs += HOUR_MS
-  await clock.run(2 * LOOK_MS)
-  t.equal(identities.apiTokenByHash('h'), null)
-  t.equal(gateway.submitsAsked.length, 3)
-})
+    const token = { hash: 'h', hint: 'ipam_abcd', addresses: [], description: null }
+    gateway.apply({ type: 'api-token.create', userId: 1, ...token, ttlMs: HOUR_MS })
+    gateway.timeMs += HOUR_MS
+    await clock.run(2 * CHECK_MS)
+    t.equal(identities.apiTokenByHash('h'), null)
+    t.equal(gateway.submitsAsked.length, 3)
+  },
+)
 
-t.test('much that is over goes in slices, one a look', async t => {
-  const node = await settled(t)
+t.test('many expired records are deleted in batches, one per check', async t => {
+  const node = await bootstrappedLeader(t)
   const { gateway, clock } = node
   for (let at = 0; at < 600; at += 1)
     gateway.apply({ type: 'access-token.revoke', tokenId: `j${at}`, expiresMs: gateway.timeMs + 1 })
   gateway.timeMs += 1
-  await clock.run(5 * LOOK_MS)
+  await clock.run(5 * CHECK_MS)
   t.strictSame(types(gateway), ['identity.tidy', 'identity.tidy', 'identity.tidy'])
 })
 
-t.test('a mail password that stands in clear is sealed, once', async t => {
+t.test('a plaintext mail password is sealed, once', async t => {
   const gateway = new FakeGateway()
-  gateway.apply({ type: 'settings.update', ifRevision: null, set: { smtpPassword: CLEAR } })
+  gateway.apply({ type: 'settings.update', ifRevision: null, set: { smtpPassword: PLAINTEXT } })
   const node = new Node(t, gateway)
   await node.lead()
   t.equal(gateway.store.reads.catalogue().settings().smtpPassword, SEALED)
   const { length } = gateway.submitsAsked
-  await node.clock.run(3 * LOOK_MS)
+  await node.clock.run(3 * CHECK_MS)
   t.equal(gateway.submitsAsked.length, length)
 })

@@ -1,4 +1,5 @@
-// What the leader proposes by itself, on virtual time: nothing without an occasion, and slices until it is done.
+// The leader's housekeeping jobs, on virtual time: expiry, sweeping, pruning and bulk tagging. They propose nothing
+// without a reason, and work in slices (bounded batches) until done.
 import t, { type Test } from 'tap'
 import { LeaderJobs, leaderJobsDefaults } from '../../src/effects/index.js'
 import type { Command, Outcome, TagJob } from '../../src/ledger/index.js'
@@ -16,12 +17,13 @@ class Leader {
   readonly warnings: string[] = []
   isLeader = true
   dueMs: number | null = null
+  /** True while the cluster's background jobs ("effects") are switched off. */
   effectsOff = false
   jobs: TagJob[] = []
-  /** Answers of `hasDataToTidy`, and then never again. */
-  tidies = 0
-  readonly tidyAsked: object[] = []
-  /** Those of commands that this ledger does not answer. */
+  /** How many more times `hasDataToTidy` returns true. */
+  tidyRoundsLeft = 0
+  readonly tidyChecks: object[] = []
+  /** Stubs the outcome of a command; null passes the command on to the ledger. */
   answer: (command: Command) => Outcome | null = () => null
   #startMs = this.gateway.timeMs
 
@@ -49,8 +51,8 @@ class Leader {
         hasPendingDeletions: () => gateway.ledger.deletionsWait(),
         openJobs: () => this.jobs,
         hasDataToTidy: before => {
-          this.tidyAsked.push(before)
-          return this.tidies-- > 0
+          this.tidyChecks.push(before)
+          return this.tidyRoundsLeft-- > 0
         },
         kept: () => gateway.store.reads.kept(),
         past: {
@@ -71,7 +73,7 @@ class Leader {
     return this.#startMs + this.clock.nowMs
   }
 
-  /** Lets time pass; what is proposed meanwhile is stamped with the time it is. */
+  /** Advances time and runs the jobs. Commands proposed meanwhile are stamped with the current virtual time. */
   async run(durationMs: number): Promise<void> {
     const endMs = this.clock.nowMs + durationMs
     while (this.clock.nowMs < endMs) {
@@ -80,17 +82,17 @@ class Leader {
     }
   }
 
-  /** The entries' time goes on without the jobs: a day of looks, every half second, would take long. */
-  later(durationMs: number): void {
+  /** Jumps the timestamp of log entries forward without running the jobs, which would be slow for a whole day. */
+  skipTime(durationMs: number): void {
     this.#startMs += durationMs
     this.gateway.timeMs = this.entryTimeMs()
   }
 
-  /** One Change each, and a key each if wanted. */
-  write(count: number, keys = false): void {
+  /** Writes `count` history entries, optionally each with an idempotency key. */
+  write(count: number, withKeys = false): void {
     const done = this.gateway.rows.changeCount()
     for (let at = done; at < done + count; at += 1) {
-      const idempotency = keys ? { scopeHash: `key-${at}`, requestHash: 'r' } : null
+      const idempotency = withKeys ? { scopeHash: `key-${at}`, requestHash: 'r' } : null
       const origin = { actor: 'test', clientAddress: null, userAgent: null }
       this.gateway.apply(
         { type: 'vrf.create', name: `vrf-${at}-${this.clock.nowMs}`, description: null },
@@ -99,7 +101,7 @@ class Leader {
     }
   }
 
-  /** One that had so many numbers taken. */
+  /** Creates a number pool, allocates `numbers` numbers from it, and deletes it. */
   deleteNumberPool(numbers: number): void {
     const pool = 'as numbers'
     this.gateway.apply({
@@ -132,7 +134,7 @@ t.test('a cluster with nothing due proposes nothing', async t => {
   t.strictSame(leader.proposed, [])
 })
 
-t.test('a lease that is due by the time of the log is ended, by the leader only', async t => {
+t.test('a lease that is due by cluster time is expired, by the leader only', async t => {
   const leader = new Leader(t)
   leader.dueMs = leader.entryTimeMs() + 3 * SECOND_MS
   leader.isLeader = false
@@ -143,7 +145,7 @@ t.test('a lease that is due by the time of the log is ended, by the leader only'
   t.strictSame(leader.proposed, [{ type: 'expire', rowsMax: SLICE_ROWS }])
 })
 
-t.test('what is left of a deleted pool is ended in slices, with effects off too', async t => {
+t.test('the numbers of a deleted pool are swept in slices, even with effects off', async t => {
   const leader = new Leader(t)
   leader.effectsOff = true
   leader.deleteNumberPool(1500)
@@ -154,13 +156,13 @@ t.test('what is left of a deleted pool is ended in slices, with effects off too'
   leader.isLeader = true
   await leader.run(leaderJobsDefaults.sweepEveryMs)
   const sweep = { type: 'sweep', rowsMax: SLICE_ROWS } as const
-  t.strictSame(leader.proposed, [sweep, sweep, sweep], '600 numbers')
+  t.strictSame(leader.proposed, [sweep, sweep, sweep], 'the delete command left 600 numbers')
   t.equal(leader.gateway.ledger.deletionsWait(), false)
   await leader.run(10 * leaderJobsDefaults.sweepEveryMs)
   t.equal(leader.proposed.length, 3)
 })
 
-t.test('a pool that its own command could end whole leaves nothing to the leader', async t => {
+t.test('deleting a small pool leaves nothing to sweep', async t => {
   const leader = new Leader(t)
   leader.deleteNumberPool(20)
   await leader.run(10 * leaderJobsDefaults.sweepEveryMs)
@@ -170,14 +172,14 @@ t.test('a pool that its own command could end whole leaves nothing to the leader
 t.test('old history is pruned in slices, once it is worth it, and then no more', async t => {
   const leader = new Leader(t)
   leader.write(600)
-  leader.later(30 * DAY_MS)
+  leader.skipTime(30 * DAY_MS)
   leader.write(5)
   await leader.run(60 * SECOND_MS)
-  t.strictSame(leader.proposed, [], 'at the very limit pruning would come with every write')
+  t.strictSame(leader.proposed, [], 'pruning right at the limit would run on every write')
 
-  leader.later(HOUR_MS)
+  leader.skipTime(HOUR_MS)
   await leader.run(leaderJobsDefaults.pruneEveryMs)
-  // Genesis wrote two more; each slice tells of itself in one.
+  // Creating the cluster wrote two more history entries, and each slice adds one about itself.
   t.strictSame(
     leader.proposed.map(({ type }) => type),
     ['prune', 'prune', 'prune'],
@@ -188,26 +190,29 @@ t.test('old history is pruned in slices, once it is worth it, and then no more',
   t.equal(leader.proposed.length, 3)
 })
 
-t.test('what is over is forgotten once its history is gone, and not looked for again', async t => {
-  const leader = new Leader(t)
-  const { gateway } = leader
-  const facts = { description: null, tags: [] }
-  const place = { cidr: '10.0.0.0/16' }
-  gateway.apply({ type: 'network.create', vrf: 'default', place, holdHours: 0, ...facts })
-  for (let id = 1; id <= 300; id += 1) {
-    const allocation = { networkId: 1, place: { count: 1 }, hostname: null, ttlMs: null }
-    gateway.apply({ type: 'allocation.create', ...allocation, ...facts })
-    gateway.apply({ type: 'allocation.release', id, ifRevision: null })
-  }
-  await leader.run(2 * leaderJobsDefaults.pruneEveryMs)
-  t.strictSame(leader.proposed, [], 'history speaks of them')
-  gateway.pruneAll()
-  await leader.run(leaderJobsDefaults.pruneEveryMs)
-  t.equal(gateway.rows.allocations().length, 0)
-  const { length } = leader.proposed
-  await leader.run(10 * leaderJobsDefaults.pruneEveryMs)
-  t.equal(leader.proposed.length, length)
-})
+t.test(
+  'released allocations are deleted once their history is gone, and not searched for again',
+  async t => {
+    const leader = new Leader(t)
+    const { gateway } = leader
+    const facts = { description: null, tags: [] }
+    const place = { cidr: '10.0.0.0/16' }
+    gateway.apply({ type: 'network.create', vrf: 'default', place, holdHours: 0, ...facts })
+    for (let id = 1; id <= 300; id += 1) {
+      const allocation = { networkId: 1, place: { count: 1 }, hostname: null, ttlMs: null }
+      gateway.apply({ type: 'allocation.create', ...allocation, ...facts })
+      gateway.apply({ type: 'allocation.release', id, ifRevision: null })
+    }
+    await leader.run(2 * leaderJobsDefaults.pruneEveryMs)
+    t.strictSame(leader.proposed, [], 'history still refers to them')
+    gateway.pruneAll()
+    await leader.run(leaderJobsDefaults.pruneEveryMs)
+    t.equal(gateway.rows.allocations().length, 0)
+    const { length } = leader.proposed
+    await leader.run(10 * leaderJobsDefaults.pruneEveryMs)
+    t.equal(leader.proposed.length, length)
+  },
+)
 
 t.test('history above its limit is pruned to a little below it', async t => {
   const leader = new Leader(t, { historyRows: 1000 })
@@ -218,13 +223,17 @@ t.test('history above its limit is pruned to a little below it', async t => {
   leader.write(1)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.proposed.length, 1)
-  t.equal(leader.gateway.rows.changeCount(), 991, 'one in a hundred less, and the line about it')
+  t.equal(
+    leader.gateway.rows.changeCount(),
+    991,
+    '1 % below the limit, plus the entry about pruning',
+  )
   leader.write(9)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.proposed.length, 1, 'room for what comes next')
+  t.equal(leader.proposed.length, 1, 'there is headroom for further writes')
 })
 
-t.test('keys above their limit, or older than their time, go; history stays', async t => {
+t.test('idempotency keys are pruned by count and by age; history stays', async t => {
   const leader = new Leader(t, { keys: 1000 })
   leader.write(1600, true)
   await leader.run(60 * SECOND_MS)
@@ -232,16 +241,16 @@ t.test('keys above their limit, or older than their time, go; history stays', as
   t.equal(leader.proposed.length, 3, '610 keys in slices')
   t.equal(leader.gateway.rows.changeCount(), 1602)
 
-  leader.later(DAY_MS)
+  leader.skipTime(DAY_MS)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.gateway.rows.idempotencyCount(), 990, 'kept a little longer rather than shorter')
-  leader.later(15 * 60 * SECOND_MS)
+  leader.skipTime(15 * 60 * SECOND_MS)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.gateway.rows.idempotencyCount(), 0)
   t.equal(leader.gateway.rows.changeCount(), 1602)
 })
 
-t.test('who loses the lead stops after the slice under way', async t => {
+t.test('a deposed leader stops after the current slice', async t => {
   const leader = new Leader(t, { historyRows: 1000 })
   leader.write(3000)
   const submit = leader.gateway.submit.bind(leader.gateway)
@@ -270,7 +279,7 @@ t.test('a job that fails is tried again at its next time', async t => {
   t.equal(leader.warnings.length, 1)
 })
 
-t.test('with effects off nothing ends and no history goes; answers to keys still do', async t => {
+t.test('with effects off, only idempotency keys are pruned and nothing expires', async t => {
   const leader = new Leader(t, { historyRows: 100, keys: 100 })
   leader.effectsOff = true
   leader.dueMs = leader.entryTimeMs()
@@ -283,7 +292,7 @@ t.test('with effects off nothing ends and no history goes; answers to keys still
   t.strictSame(types, new Set(['expire', 'prune']))
 })
 
-/** A job of so many items, and the answer to its slices. */
+/** Adds an open bulk-tagging job with `items` items, and stubs the outcome of its slices. */
 function tagJob(leader: Leader, id: number, items: number): void {
   const key = { key: 'k', id: 1 }
   leader.jobs.push({
@@ -307,7 +316,7 @@ function tagJob(leader: Leader, id: number, items: number): void {
   }
 }
 
-t.test('tag jobs are gone on with in slices, a slice of each in turn', async t => {
+t.test('tag jobs advance in slices, round-robin', async t => {
   const leader = new Leader(t)
   leader.isLeader = false
   tagJob(leader, 1, 250)
@@ -332,34 +341,41 @@ t.test('tag jobs are gone on with in slices, a slice of each in turn', async t =
   t.equal(leader.proposed.length, 5)
 })
 
-t.test('what is too old of what people had for themselves goes in slices, every hour', async t => {
-  const leader = new Leader(t)
-  let more = 3
-  leader.answer = ({ type }) =>
-    type !== 'personal.tidy'
-      ? null
-      : {
-          ok: true,
-          revision: 1,
-          originalRevision: 1,
-          result: { type: 'slice', rows: 1, more: --more > 0 },
-        }
-  leader.tidies = 1
-  leader.later(20 * DAY_MS)
-  const nowMs = leader.entryTimeMs() + HOUR_MS
-  await leader.run(HOUR_MS)
-  t.match(leader.tidyAsked, [{ notificationsBeforeMs: nowMs - 90 * DAY_MS }])
-  const tidy = {
-    ...{ type: 'personal.tidy', rowsMax: SLICE_ROWS },
-    ...{ notificationsBeforeMs: nowMs - 90 * DAY_MS, sharesBeforeMs: nowMs - 30 * DAY_MS },
-    ...{ deliveriesBeforeMs: nowMs - 30 * DAY_MS, jobsBeforeMs: nowMs - 7 * DAY_MS },
-  }
-  t.match(leader.proposed, [tidy, tidy, tidy])
-  t.equal(leader.proposed.length, 3)
-  leader.effectsOff = true
-  await leader.run(HOUR_MS)
-  t.equal(leader.tidyAsked.length, 1, 'not with effects off')
-  leader.effectsOff = false
-  await leader.run(HOUR_MS)
-  t.strictSame([leader.tidyAsked.length, leader.proposed.length], [2, 3], 'and looks first')
-})
+t.test(
+  'old notifications, shares, deliveries and jobs are deleted in slices, every hour',
+  async t => {
+    const leader = new Leader(t)
+    let more = 3
+    leader.answer = ({ type }) =>
+      type !== 'personal.tidy'
+        ? null
+        : {
+            ok: true,
+            revision: 1,
+            originalRevision: 1,
+            result: { type: 'slice', rows: 1, more: --more > 0 },
+          }
+    leader.tidyRoundsLeft = 1
+    leader.skipTime(20 * DAY_MS)
+    const nowMs = leader.entryTimeMs() + HOUR_MS
+    await leader.run(HOUR_MS)
+    t.match(leader.tidyChecks, [{ notificationsBeforeMs: nowMs - 90 * DAY_MS }])
+    const tidy = {
+      ...{ type: 'personal.tidy', rowsMax: SLICE_ROWS },
+      ...{ notificationsBeforeMs: nowMs - 90 * DAY_MS, sharesBeforeMs: nowMs - 30 * DAY_MS },
+      ...{ deliveriesBeforeMs: nowMs - 30 * DAY_MS, jobsBeforeMs: nowMs - 7 * DAY_MS },
+    }
+    t.match(leader.proposed, [tidy, tidy, tidy])
+    t.equal(leader.proposed.length, 3)
+    leader.effectsOff = true
+    await leader.run(HOUR_MS)
+    t.equal(leader.tidyChecks.length, 1, 'not with effects off')
+    leader.effectsOff = false
+    await leader.run(HOUR_MS)
+    t.strictSame(
+      [leader.tidyChecks.length, leader.proposed.length],
+      [2, 3],
+      'it checks before proposing',
+    )
+  },
+)

@@ -1,4 +1,5 @@
-// Mail about alerts on virtual time: each until it is taken and recorded, by who leads, and never past one that is refused.
+// The mail job, on virtual time: the leader retries each alert's mail until the server accepts it, then records that in
+// the Raft log. A mail that is permanently rejected does not block the others.
 import t, { type Test } from 'tap'
 import {
   type Mail,
@@ -11,6 +12,7 @@ import { settle } from '../support/sim-clock.js'
 import { AlertingWorld, HOUR_MS, SECOND_MS } from './alerting-world.js'
 
 const MINUTE_MS = 60 * SECOND_MS
+/** Long enough for a new leader to finish its initial wait and start sending. */
 const SETTLED_MS = mailJobDefaults.settleMs + 2 * mailJobDefaults.everyMs
 
 /** nodemailer's errors. */
@@ -23,7 +25,7 @@ class Mailing extends AlertingWorld {
   readonly sent: Mail[] = []
   readonly tried: { readonly id: number; readonly atMs: number }[] = []
   readonly targets: MailTarget[] = []
-  /** What a server says to the mail of that alert; null = it takes it. */
+  /** The server's reply to the mail for this alert: an error, or null to accept it. */
   answer: (id: number) => Promise<Error | null> | Error | null = () => null
   readonly counts = { sent: 0, failed: 0 }
   closedMailers = 0
@@ -46,7 +48,7 @@ class Mailing extends AlertingWorld {
         openMailer: target => {
           this.targets.push(target)
           return {
-            send: mail => this.#take(mail),
+            send: mail => this.#receive(mail),
             close: () => void this.closedMailers++,
           }
         },
@@ -63,7 +65,7 @@ class Mailing extends AlertingWorld {
     t.teardown(() => this.job.close())
   }
 
-  /** So many networks fill up. */
+  /** Raises `count` alerts by filling that many networks. */
   raise(count: number): void {
     const networkIds = Array.from({ length: count }, (_, at) =>
       this.subnet(`10.${this.rows.image().networks.length}.${at}.0/24`, 210),
@@ -71,26 +73,26 @@ class Mailing extends AlertingWorld {
     this.apply({ type: 'alerts.review', networkIds, allocationIds: [], forgetBeforeMs: 0 })
   }
 
-  get sentTo(): readonly number[] {
-    return this.sent.map(idOf)
+  get sentAlertIds(): readonly number[] {
+    return this.sent.map(alertIdOf)
   }
 
-  /** Mails that the state knows to be taken. */
+  /** The ids of the alerts whose mail is recorded as sent in the replicated state. */
   get recorded(): readonly number[] {
     return this.alerts()
       .filter(({ mails, mailed }) => mailed === mails)
       .map(({ id }) => id)
   }
 
-  async #take(mail: Mail): Promise<void> {
-    this.tried.push({ id: idOf(mail), atMs: this.clock.nowMs })
-    const error = await this.answer(idOf(mail))
+  async #receive(mail: Mail): Promise<void> {
+    this.tried.push({ id: alertIdOf(mail), atMs: this.clock.nowMs })
+    const error = await this.answer(alertIdOf(mail))
     if (error !== null) throw error
     this.sent.push(mail)
   }
 }
 
-function idOf({ messageId }: Mail): number {
+function alertIdOf({ messageId }: Mail): number {
   return Number(/alert-(\d+)-/.exec(messageId)?.[1])
 }
 
@@ -98,7 +100,7 @@ t.test('every alert is mailed once, the oldest first, and then it is quiet', asy
   const world = new Mailing(t)
   world.raise(5)
   await world.run(SETTLED_MS)
-  t.strictSame(world.sentTo, [1, 2, 3, 4, 5])
+  t.strictSame(world.sentAlertIds, [1, 2, 3, 4, 5])
   t.match(
     world.proposed,
     [1, 2, 3, 4, 5].map(id => ({ type: 'alert.mailed', id, number: 1 })),
@@ -107,36 +109,33 @@ t.test('every alert is mailed once, the oldest first, and then it is quiet', asy
   t.match(world.targets, [{ host: '127.0.0.1', port: 25, user: null, password: null }])
   await world.run(10 * MINUTE_MS)
   t.equal(world.sent.length, 5)
-  t.equal(world.gateway.readsAsked.length, 1, 'what was decided before is read once')
+  t.equal(world.gateway.readsAsked.length, 1, 'the leader catches up with the log only once')
   t.strictSame(world.counts, { sent: 5, failed: 0 })
   t.strictSame(world.logged, [])
 })
 
-t.test(
-  'a sealed password is opened for the server; one of another secret lets mail wait',
-  async t => {
-    const world = new Mailing(t)
-    const say = (smtpPassword: string) =>
-      world.apply({
-        type: 'settings.update',
-        ifRevision: null,
-        set: { smtpUser: 'me', smtpPassword },
-      })
-    say('of another secret')
-    world.raise(2)
-    await world.run(10 * MINUTE_MS)
-    t.strictSame(world.tried, [])
-    t.match(
-      world.logged,
-      [{ level: 'warn', message: /until smtp_password is set again/ }],
-      'said once',
-    )
-    say('sealed')
-    await world.run(SETTLED_MS)
-    t.strictSame(world.sentTo, [1, 2])
-    t.match(world.targets, [{ user: 'me', password: 'clear sealed' }])
-  },
-)
+t.test('the password is decrypted for the server; if it cannot be, mail waits', async t => {
+  const world = new Mailing(t)
+  const setPassword = (smtpPassword: string) =>
+    world.apply({
+      type: 'settings.update',
+      ifRevision: null,
+      set: { smtpUser: 'me', smtpPassword },
+    })
+  setPassword('of another secret')
+  world.raise(2)
+  await world.run(10 * MINUTE_MS)
+  t.strictSame(world.tried, [])
+  t.match(
+    world.logged,
+    [{ level: 'warn', message: /until smtp_password is set again/ }],
+    'logged once',
+  )
+  setPassword('sealed')
+  await world.run(SETTLED_MS)
+  t.strictSame(world.sentAlertIds, [1, 2])
+  t.match(world.targets, [{ user: 'me', password: 'clear sealed' }])
+})
 
 t.test('an alert whose severity rose while it waited is mailed once, as it is now', async t => {
   const world = new Mailing(t)
@@ -149,20 +148,24 @@ t.test('an alert whose severity rose while it waited is mailed once, as it is no
   t.equal(world.sent.length, 1)
 })
 
-t.test('who follows sends nothing; a new leader first lets the one before it record', async t => {
-  const world = new Mailing(t)
-  world.term = null
-  world.raise(3)
-  await world.run(10 * MINUTE_MS)
-  t.strictSame(world.tried, [])
-  t.strictSame(world.gateway.readsAsked, [])
-  world.term = 7
-  await world.run(mailJobDefaults.settleMs - SECOND_MS)
-  world.gateway.unheard.push({ type: 'alert.mailed', id: 1, number: 1 })
-  t.strictSame(world.tried, [])
-  await world.run(4 * SECOND_MS)
-  t.strictSame(world.sentTo, [2, 3], 'and reads what was decided before')
-})
+t.test(
+  'a follower sends nothing; a new leader first lets its predecessor record what it sent',
+  async t => {
+    const world = new Mailing(t)
+    world.term = null
+    world.raise(3)
+    await world.run(10 * MINUTE_MS)
+    t.strictSame(world.tried, [])
+    t.strictSame(world.gateway.readsAsked, [])
+    world.term = 7
+    await world.run(mailJobDefaults.settleMs - SECOND_MS)
+    // Committed, but not applied on this node until its next linearizable read.
+    world.gateway.unheard.push({ type: 'alert.mailed', id: 1, number: 1 })
+    t.strictSame(world.tried, [])
+    await world.run(4 * SECOND_MS)
+    t.strictSame(world.sentAlertIds, [2, 3], 'and catches up with the log before sending')
+  },
+)
 
 t.test('with effects off, or nobody to mail to, mails wait', async t => {
   const world = new Mailing(t)
@@ -176,10 +179,10 @@ t.test('with effects off, or nobody to mail to, mails wait', async t => {
   t.strictSame(world.tried, [])
   world.mailTo('noc@example.com')
   await world.run(2 * SECOND_MS)
-  t.strictSame(world.sentTo, [1, 2])
+  t.strictSame(world.sentAlertIds, [1, 2])
 })
 
-t.test('a server that fails is asked again, less and less often, and told of once', async t => {
+t.test('a failing server is retried with backoff, and logged once', async t => {
   const world = new Mailing(t)
   world.raise(3)
   world.answer = () => down
@@ -202,16 +205,16 @@ t.test('a server that fails is asked again, less and less often, and told of onc
   ])
   world.answer = () => greylisted
   await world.run(5 * MINUTE_MS)
-  t.equal(world.logged.length, 2, 'for another reason once more')
+  t.equal(world.logged.length, 2, 'a different error is logged again')
   world.answer = () => null
   await world.run(5 * MINUTE_MS)
-  t.strictSame(world.sentTo, [1, 2, 3])
+  t.strictSame(world.sentAlertIds, [1, 2, 3])
   t.match(world.logged[2], { level: 'info', message: /accepting mail again/ })
   t.equal(world.logged.length, 3)
   t.equal(world.counts.failed, world.tried.length - 3)
 })
 
-t.test('when the settings change it is tried at once, at the new place', async t => {
+t.test('when the mail settings change, the new server is tried at once', async t => {
   const world = new Mailing(t)
   world.raise(1)
   world.answer = () => down
@@ -219,11 +222,11 @@ t.test('when the settings change it is tried at once, at the new place', async t
   const tried = world.tried.length
   world.apply({ type: 'settings.update', ifRevision: null, set: { backupRetentionDays: 7 } })
   await world.run(2 * SECOND_MS)
-  t.equal(world.tried.length, tried, 'not for what has nothing to do with mail')
+  t.equal(world.tried.length, tried, 'unrelated settings trigger no retry')
   world.answer = () => null
   world.mailTo('noc@example.com', 587)
   await world.run(2 * SECOND_MS)
-  t.strictSame(world.sentTo, [1])
+  t.strictSame(world.sentAlertIds, [1])
   t.strictSame(
     world.targets.map(({ port }) => port),
     [25, 587],
@@ -239,16 +242,16 @@ t.test('when the settings change it is tried at once, at the new place', async t
   t.notMatch(JSON.stringify(world.logged), /horse/)
 })
 
-t.test('a mail that is refused for good does not keep the others', async t => {
+t.test('a permanently rejected mail does not block the others', async t => {
   const world = new Mailing(t)
   world.raise(4)
   world.answer = id => (id === 2 ? refused : null)
   await world.run(SETTLED_MS)
-  t.strictSame(world.sentTo, [1, 3, 4])
+  t.strictSame(world.sentAlertIds, [1, 3, 4])
   await world.run(4 * HOUR_MS)
   world.raise(1)
   await world.run(SECOND_MS)
-  t.strictSame(world.sentTo, [1, 3, 4, 5])
+  t.strictSame(world.sentAlertIds, [1, 3, 4, 5])
   const tries = world.tried.filter(({ id }) => id === 2)
   const gaps = tries.slice(1).map(({ atMs }, at) => atMs - (tries[at]?.atMs ?? 0))
   t.strictSame(
@@ -263,25 +266,22 @@ t.test('a mail that is refused for good does not keep the others', async t => {
   t.strictSame(world.recorded, [1, 2, 3, 4, 5])
 })
 
-t.test(
-  'a server that refuses one after another is not flooded, and all get their turn',
-  async t => {
-    const world = new Mailing(t, 20 * SECOND_MS)
-    world.raise(30)
-    world.answer = () => refused
-    await world.run(MINUTE_MS)
-    t.ok(world.tried.length <= 13, `${world.tried.length} at once`)
-    await world.run(6 * HOUR_MS)
-    t.equal(new Set(world.tried.map(({ id }) => id)).size, 30)
-    t.ok(world.tried.length < 100, `${world.tried.length} in six hours`)
-    world.answer = () => null
-    await world.run(24 * HOUR_MS)
-    t.equal(world.recorded.length, 30)
-    t.equal(world.sent.length, 30)
-  },
-)
+t.test('a server that rejects every mail is not flooded, and every mail gets its turn', async t => {
+  const world = new Mailing(t, 20 * SECOND_MS)
+  world.raise(30)
+  world.answer = () => refused
+  await world.run(MINUTE_MS)
+  t.ok(world.tried.length <= 13, `${world.tried.length} at once`)
+  await world.run(6 * HOUR_MS)
+  t.equal(new Set(world.tried.map(({ id }) => id)).size, 30)
+  t.ok(world.tried.length < 100, `${world.tried.length} in six hours`)
+  world.answer = () => null
+  await world.run(24 * HOUR_MS)
+  t.equal(world.recorded.length, 30)
+  t.equal(world.sent.length, 30)
+})
 
-t.test('what was sent is recorded before anything else, by who leads no more too', async t => {
+t.test('a sent mail is recorded before anything else, even by a deposed leader', async t => {
   const world = new Mailing(t)
   world.raise(3)
   let answer = (): void => {}
@@ -305,7 +305,7 @@ t.test('what was sent is recorded before anything else, by who leads no more too
   t.strictSame(world.logged, [])
 })
 
-t.test('a lead lost and won again within one mail begins anew', async t => {
+t.test('losing and regaining leadership during one mail makes the job start over', async t => {
   const world = new Mailing(t)
   world.raise(2)
   let answer = (): void => {}
@@ -318,10 +318,10 @@ t.test('a lead lost and won again within one mail begins anew', async t => {
   world.gateway.unheard.push({ type: 'alert.mailed', id: 2, number: 1 })
   answer()
   await world.run(SETTLED_MS)
-  t.strictSame(world.sentTo, [1], 'the leader between has sent the other')
+  t.strictSame(world.sentAlertIds, [1], 'the interim leader sent the other mail')
 })
 
-t.test('a node that stops lets the mail under way end, and records it', async t => {
+t.test('a stopping node lets the mail in flight finish, and records it', async t => {
   const world = new Mailing(t)
   world.raise(3)
   let answer = (): void => {}
@@ -340,7 +340,7 @@ t.test('a node that stops lets the mail under way end, and records it', async t 
   t.equal(world.closedMailers, 1)
 })
 
-t.test('but not for longer than it may', async t => {
+t.test('a stopping node waits no longer than stopMs for the mail in flight', async t => {
   const world = new Mailing(t)
   world.raise(1)
   world.answer = () => new Promise(() => {})
@@ -351,22 +351,19 @@ t.test('but not for longer than it may', async t => {
   t.strictSame(world.recorded, [])
 })
 
-t.test(
-  "an alert that is forgotten while its mail goes out is nobody's affair any more",
-  async t => {
-    const world = new Mailing(t)
-    world.raise(2)
-    world.answer = id => {
-      const [first] = world.alerts()
-      if (id === 1 && first !== undefined) {
-        world.rows.alerts.save({ ...first, resolvedMs: 1 })
-        world.rows.forgetAlerts(2, 1)
-      }
-      return null
+t.test('the mail of an alert that is deleted during sending is not recorded', async t => {
+  const world = new Mailing(t)
+  world.raise(2)
+  world.answer = id => {
+    const [first] = world.alerts()
+    if (id === 1 && first !== undefined) {
+      world.rows.alerts.save({ ...first, resolvedMs: 1 })
+      world.rows.forgetAlerts(2, 1)
     }
-    await world.run(SETTLED_MS)
-    t.strictSame(world.sentTo, [1, 2])
-    t.match(world.proposed, [{ type: 'alert.mailed', id: 2 }])
-    t.equal(world.proposed.length, 1)
-  },
-)
+    return null
+  }
+  await world.run(SETTLED_MS)
+  t.strictSame(world.sentAlertIds, [1, 2])
+  t.match(world.proposed, [{ type: 'alert.mailed', id: 2 }])
+  t.equal(world.proposed.length, 1)
+})

@@ -1,4 +1,4 @@
-// Mail on its way to a real SMTP server: what arrives, how it is asked for a login, and what its refusals mean.
+// Sending mail to a real SMTP server: what arrives, login and TLS, and how failures are classified.
 import type { SMTPServerOptions } from 'smtp-server'
 import t, { type Test } from 'tap'
 import { openMailer } from '../../src/effects/index.js'
@@ -9,9 +9,9 @@ import { MailServer } from '../support/mail-server.js'
 import { freePorts } from '../support/processes.js'
 
 const RAISED_MS = Date.UTC(2026, 0, 31, 12)
-/** With a certificate that comes with the package, and that nobody has signed. */
+/** Offers STARTTLS with the untrusted certificate that ships with the smtp-server package. */
 const WITH_TLS = { hideSTARTTLS: false }
-const never = new AbortController().signal
+const neverAborted = new AbortController().signal
 
 const alert: Alert = {
   ...{ id: 17, kind: 'utilization', severity: 'high', networkId: 3, allocationId: null },
@@ -29,12 +29,12 @@ async function start(t: Test, options: SMTPServerOptions = {}) {
   return server
 }
 
-const anyway = { needsTls: false, onPlaintextLogin: () => {} }
+const tlsOptional = { needsTls: false, onPlaintextLogin: () => {} }
 
 function mailerTo(t: Test, port: number, user: string | null = null, password = 'wrong horse') {
-  const mailer = openMailer({ host: '127.0.0.1', port, user, password }, anyway)
+  const mailer = openMailer({ host: '127.0.0.1', port, user, password }, tlsOptional)
   t.teardown(() => mailer.close())
-  return (mail = composeMail(alert, context), signal = never) => mailer.send(mail, signal)
+  return (mail = composeMail(alert, context), signal = neverAborted) => mailer.send(mail, signal)
 }
 
 async function failure(sending: Promise<void>) {
@@ -78,7 +78,7 @@ const chinese: readonly (readonly [Alert, string, RegExp])[] = [
   ],
 ]
 
-t.test('or in Chinese, over one connection', async t => {
+t.test('alerts arrive in Chinese, over one connection', async t => {
   const server = await start(t)
   const send = mailerTo(t, server.port)
   const settings = { ...context.settings, smtpFrom: 'ipam@ipam.example.com' }
@@ -92,7 +92,7 @@ t.test('or in Chinese, over one connection', async t => {
   t.equal(server.connections, 1)
 })
 
-t.test('an address is taken as it is, and never for several', async t => {
+t.test('an address with a comma is not split into several recipients', async t => {
   const server = await start(t)
   const alertEmail = 'a,b@example.com'
   await mailerTo(
@@ -107,7 +107,7 @@ const onAuth: NonNullable<SMTPServerOptions['onAuth']> = ({ username, password }
   else done(new Error(`no ${username} with ${password}`))
 }
 
-t.test('a user name logs in; a wrong password is no secret in the log', async t => {
+t.test('the mailer logs in, and a failed login does not leak the password', async t => {
   const server = await start(t, { authOptional: false, allowInsecureAuth: true, onAuth })
   await mailerTo(t, server.port, 'ipam', 'correct horse')()
   t.match(server.taken, [{ user: 'ipam' }])
@@ -126,23 +126,23 @@ t.test('without TLS a password goes out with a warning, or not at all', async t 
     t.teardown(() => mailer.close())
     return mailer
   }
-  const strict = await failure(mailerWith(true).send(composeMail(alert, context), never))
+  const strict = await failure(mailerWith(true).send(composeMail(alert, context), neverAborted))
   t.match(strict, { kind: 'server', code: 'ETLS', reason: /alerts\.smtp_tls/ })
   t.strictSame([server.taken.length, warnings], [0, 0])
   const mailer = mailerWith(false)
-  for (let n = 0; n < 2; n++) await mailer.send(composeMail(alert, context), never)
+  for (let n = 0; n < 2; n++) await mailer.send(composeMail(alert, context), neverAborted)
   t.match(server.taken, [{ user: 'ipam', secure: false }, { user: 'ipam' }])
   t.equal(warnings, 1, 'once')
 })
 
-t.test('a password goes to no server that cannot show who it is', async t => {
+t.test('no password is sent to a server with an untrusted certificate', async t => {
   const server = await start(t, { ...WITH_TLS, onAuth })
   const refused = await failure(mailerTo(t, server.port, 'ipam', 'correct horse')())
   t.match(refused, { kind: 'server', responseCode: null })
   t.strictSame(server.taken, [])
 })
 
-t.test('what a server answers says whether it is the mail or the server', async t => {
+t.test('the reply code decides between a rejected mail and a server failure', async t => {
   const server = await start(t)
   const send = mailerTo(t, server.port)
   const answers = [
@@ -162,7 +162,7 @@ t.test('what a server answers says whether it is the mail or the server', async 
   t.equal(server.taken.length, 1)
 })
 
-t.test('a server that is not there, or says nothing, is told of as such', async t => {
+t.test('an unreachable or silent server counts as a server failure', async t => {
   const [port = 0] = await freePorts(1)
   t.match(await failure(mailerTo(t, port)()), { kind: 'server', reason: /ECONNREFUSED/ })
   const server = await start(t)
@@ -171,10 +171,10 @@ t.test('a server that is not there, or says nothing, is told of as such', async 
   setTimeout(() => abort.abort(), 100)
   const began = Date.now()
   t.match(await failure(mailerTo(t, server.port)(undefined, abort.signal)), { kind: 'server' })
-  t.ok(Date.now() - began < 250, 'who stops does not wait for it')
+  t.ok(Date.now() - began < 250, 'an abort does not wait for the server')
 })
 
-t.test('anything may be thrown', t => {
+t.test('any thrown value can be classified, and long reasons are truncated', t => {
   for (const error of [null, undefined, 'no', new Error('x'.repeat(1000))])
     t.match(failureOf(error), { kind: 'server', code: 'EUNKNOWN', responseCode: null })
   t.equal(failureOf(new Error('x'.repeat(1000))).reason.length, 200)

@@ -1,4 +1,6 @@
-// The next step from what is applied: for each situation that a leader may find, also one that another leader left.
+// `nextMemberStep` picks the leader's next step to bring Raft's configuration in line with the address book (the
+// replicated member list), also halfway through a change. A member is "bound" once the UUID of its data directory is
+// recorded.
 import t from 'tap'
 import {
   type ConnectedNode,
@@ -15,7 +17,8 @@ const member = (nodeId: number, set: Partial<Member> = {}): Member => ({
   dataUuid: `d-${nodeId}`,
   ...set,
 })
-const met = (nodeId: number, set: Partial<ConnectedNode> = {}): ConnectedNode => ({
+/** A connected node. `named` means that its own configuration states its addresses. */
+const connectedNode = (nodeId: number, set: Partial<ConnectedNode> = {}): ConnectedNode => ({
   nodeId,
   dataUuid: `d-${nodeId}`,
   raftAddress: `n${nodeId}:1`,
@@ -24,7 +27,7 @@ const met = (nodeId: number, set: Partial<ConnectedNode> = {}): ConnectedNode =>
   ...set,
 })
 
-/** Node 1 leads voters 1, 2, 3; all that matters is set by the test. */
+/** By default node 1 leads voters 1, 2 and 3, and node 4 is connected and caught up. */
 const view = (set: Partial<MembersView> & { live?: number[] }): MembersView => ({
   nodeId: 1,
   addressBook: [member(1), member(2), member(3)],
@@ -33,7 +36,7 @@ const view = (set: Partial<MembersView> & { live?: number[] }): MembersView => (
   learners: [],
   active: new Set(set.live ?? [1, 2, 3, 4]),
   ready: new Set([4]),
-  connected: [met(1), met(2), met(3), met(4)],
+  connected: [connectedNode(1), connectedNode(2), connectedNode(3), connectedNode(4)],
   transfersTried: 0,
   ...set,
 })
@@ -43,13 +46,13 @@ const change = (...changes: [string, number][]) => ({
   changes: changes.map(([type, nodeId]) => ({ type, nodeId })),
 })
 
-t.test('where book and configuration agree there is nothing to do', async t => {
+t.test('when address book and configuration agree there is nothing to do', async t => {
   t.equal(nextMemberStep(view({})), null)
   t.equal(nextMemberStep(view({ votersOutgoing: [1, 2] })), null)
 })
 
 t.test(
-  'a new node is a learner first, and votes when it is ready and the one that was bound',
+  'a new node is a learner first, and becomes a voter once it is caught up and bound',
   async t => {
     const addressBook = [...founders, member(4)]
     t.strictSame(nextMemberStep(view({ addressBook })), change(['learner', 4]))
@@ -58,15 +61,19 @@ t.test(
     t.equal(nextMemberStep(view({ ...learning, ready: new Set() })), null, 'not caught up')
     t.equal(nextMemberStep(view({ ...learning, live: [1, 2, 3] })), null, 'silent')
     t.equal(
-      nextMemberStep(view({ ...learning, connected: [met(4, { dataUuid: 'x' })] })),
+      nextMemberStep(view({ ...learning, connected: [connectedNode(4, { dataUuid: 'x' })] })),
       null,
-      'other data',
+      'another data directory',
     )
-    t.equal(nextMemberStep(view({ ...learning, connected: [] })), null, 'not met')
+    t.equal(nextMemberStep(view({ ...learning, connected: [] })), null, 'not connected')
     const unbound = [...founders, member(4, { dataUuid: null, apiAddress: '' })]
     t.strictSame(
       nextMemberStep(
-        view({ addressBook: unbound, learners: [4], connected: [met(4, { named: false })] }),
+        view({
+          addressBook: unbound,
+          learners: [4],
+          connected: [connectedNode(4, { named: false })],
+        }),
       ),
       { type: 'update', nodeId: 4, set: { dataUuid: 'd-4', apiAddress: 'n4:2' } },
       'bound first',
@@ -79,7 +86,7 @@ t.test('one configuration at a time: nothing is proposed while it is joint', asy
   t.equal(nextMemberStep(view({ addressBook, learners: [4], votersOutgoing: [1, 2, 3] })), null)
 })
 
-t.test('a removal goes through Raft first and is forgotten then', async t => {
+t.test('a removed node leaves the Raft configuration first, then the address book', async t => {
   const addressBook = [member(1), member(2), member(3, { leaving: true })]
   t.strictSame(nextMemberStep(view({ addressBook })), change(['remove', 3]))
   t.strictSame(nextMemberStep(view({ addressBook, voters: [1, 2] })), { type: 'forget', nodeId: 3 })
@@ -96,7 +103,7 @@ t.test('a removal is held while it would leave no live majority, unless forced',
   t.strictSame(
     nextMemberStep(view({ addressBook, live: [1, 2] })),
     change(['remove', 3]),
-    'it is dead',
+    'the node to remove is the dead one',
   )
   const forced = [member(1), member(2), member(3, { leaving: true, forced: true })]
   t.strictSame(nextMemberStep(view({ addressBook: forced, live: [1, 3] })), change(['remove', 3]))
@@ -106,34 +113,31 @@ t.test('a removal is held while it would leave no live majority, unless forced',
   t.strictSame(
     nextMemberStep(view({ addressBook: learner, learners: [4], live: [1, 2] })),
     change(['remove', 4]),
-    'a learner is nothing to lose',
+    'removing a learner cannot cost the majority',
   )
 })
 
-t.test(
-  'a leader that is to leave hands over, and goes all the same when nobody takes over',
-  async t => {
-    const addressBook = [member(1, { leaving: true }), member(2), member(3)]
-    t.strictSame(nextMemberStep(view({ addressBook })), { type: 'transfer', to: [2, 3] })
-    const large = {
-      addressBook: [...addressBook, member(4)],
-      voters: [1, 2, 3, 4],
-      live: [1, 3, 4],
-    }
-    t.strictSame(nextMemberStep(view(large)), { type: 'transfer', to: [3, 4] })
-    t.strictSame(
-      nextMemberStep(view({ addressBook, transfersTried: TRANSFERS_MAX })),
-      change(['remove', 1]),
-    )
-    const alone = {
-      addressBook: [member(1, { leaving: true }), member(4)],
-      voters: [1],
-      learners: [4],
-    }
-    t.equal(nextMemberStep(view({ ...alone, ready: new Set() })), null, 'the last voter waits')
-    t.strictSame(nextMemberStep(view(alone)), change(['voter', 4]), 'for who can take its place')
-  },
-)
+t.test('a leaving leader transfers leadership, and leaves anyway if nobody takes over', async t => {
+  const addressBook = [member(1, { leaving: true }), member(2), member(3)]
+  t.strictSame(nextMemberStep(view({ addressBook })), { type: 'transfer', to: [2, 3] })
+  const large = {
+    addressBook: [...addressBook, member(4)],
+    voters: [1, 2, 3, 4],
+    live: [1, 3, 4],
+  }
+  t.strictSame(nextMemberStep(view(large)), { type: 'transfer', to: [3, 4] })
+  t.strictSame(
+    nextMemberStep(view({ addressBook, transfersTried: TRANSFERS_MAX })),
+    change(['remove', 1]),
+  )
+  const alone = {
+    addressBook: [member(1, { leaving: true }), member(4)],
+    voters: [1],
+    learners: [4],
+  }
+  t.equal(nextMemberStep(view({ ...alone, ready: new Set() })), null, 'the last voter waits')
+  t.strictSame(nextMemberStep(view(alone)), change(['voter', 4]), 'until a successor is ready')
+})
 
 t.test('a replacement is one change, when the new node is ready', async t => {
   const addressBook = [
@@ -160,7 +164,7 @@ t.test('a replacement is one change, when the new node is ready', async t => {
   t.equal(
     nextMemberStep(view({ addressBook, learners: [4], live: [4] })),
     null,
-    'but no majority of the new',
+    'but the new configuration needs a live majority',
   )
   t.strictSame(nextMemberStep(view({ addressBook, voters: [1, 2, 4] })), {
     type: 'forget',
@@ -173,12 +177,13 @@ t.test('a replacement is one change, when the new node is ready', async t => {
   })
 })
 
-t.test('what Raft has and the book has not is taken out', async t => {
+t.test('a Raft member that is not in the address book is removed', async t => {
   t.strictSame(nextMemberStep(view({ learners: [4] })), change(['remove', 4]))
 })
 
 t.test('an address follows what the node’s own configuration names, and no wildcard', async t => {
-  const moved = (set: Partial<ConnectedNode>) => nextMemberStep(view({ connected: [met(2, set)] }))
+  const moved = (set: Partial<ConnectedNode>) =>
+    nextMemberStep(view({ connected: [connectedNode(2, set)] }))
   t.strictSame(moved({ raftAddress: 'new:1' }), {
     type: 'update',
     nodeId: 2,

@@ -1,4 +1,4 @@
-// Whole nodes in virtual time: members come, go and are replaced while leaders crash at any moment and clients write.
+// A simulated cluster on virtual time: members are added, removed and replaced while leaders crash and clients write.
 import t from 'tap'
 import { MemberJob } from '../../src/effects/index.js'
 import type { Command } from '../../src/ledger/index.js'
@@ -23,12 +23,12 @@ const add = (nodeId: number, replaces: number | null = null): Command => ({
 })
 const remove = (nodeId: number): Command => ({ type: 'member.remove', nodeId })
 
-/** Three founders and two spare nodes; every node looks after the members while it leads. */
+/** Three initial members and two spare nodes. Each node runs the membership job while it is leader. */
 class GrowingCluster {
   readonly cluster: GatewayCluster
   networkId = 0
   readonly acknowledged: string[] = []
-  #names = 0
+  #hostCount = 0
 
   constructor(seed: number) {
     this.cluster = new GatewayCluster({ seed, nodeIds: [1, 2, 3], spareIds: [4, 5] })
@@ -37,7 +37,7 @@ class GrowingCluster {
   async begin(): Promise<this> {
     const { cluster } = this
     await cluster.start()
-    for (const node of cluster.nodes) this.care(node)
+    for (const node of cluster.nodes) this.startMemberJob(node)
     const leader = await cluster.leader()
     const members = [1, 2, 3].map(nodeId => ({
       nodeId,
@@ -52,8 +52,8 @@ class GrowingCluster {
     return this
   }
 
-  /** To be called at each start of a node. */
-  care(node: GatewayNode): void {
+  /** Starts the membership job. Call it after each start of a node. */
+  startMemberJob(node: GatewayNode): void {
     const { process, gateway, driver, store } = node
     new MemberJob(options, {
       gateway,
@@ -70,7 +70,7 @@ class GrowingCluster {
     })
   }
 
-  /** A node of the configuration that the leader has. */
+  /** A live voter, chosen by `pick` in [0, 1). */
   async anyMember(pick: number): Promise<GatewayNode> {
     const leader = await this.cluster.leader()
     const { voters } = leader.driver.status().membership
@@ -79,7 +79,7 @@ class GrowingCluster {
   }
 
   async write(pick: number): Promise<void> {
-    const name = `host-${++this.#names}`
+    const name = `host-${++this.#hostCount}`
     const node = await this.anyMember(pick)
     const submit = watch(node.submit(allocate(this.networkId, name), { timeoutMs: 2_000 }))
     await this.cluster.clock.runUntil(() => submit.ending !== null || !node.alive, 10_000)
@@ -89,17 +89,21 @@ class GrowingCluster {
     }
   }
 
-  /** Asks until the address book shows that it was heard. */
-  async ask(command: Command, heard: (book: readonly number[]) => boolean): Promise<void> {
+  /** Resubmits the command until the leader's address book (the replicated member list) shows its effect. */
+  async submitUntil(
+    command: Command,
+    isApplied: (book: readonly number[]) => boolean,
+  ): Promise<void> {
     for (let tries = 0; tries < 30; tries++) {
       const leader = await this.cluster.leader()
-      if (heard(this.book(leader))) return
+      if (isApplied(this.book(leader))) return
       const submit = watch(leader.submit(command, { timeoutMs: 2_000 }))
       await this.cluster.clock.runUntil(() => submit.ending !== null || !leader.alive, 10_000)
     }
     throw new Error(`it was never heard: ${JSON.stringify(command)}`)
   }
 
+  /** The ids in the node's address book, without members that are leaving. */
   book(node: GatewayNode): readonly number[] {
     const members = node.store.reads.cluster()?.members ?? []
     return members.flatMap(({ nodeId, leaving }) => (leaving === true ? [] : [nodeId]))
@@ -109,10 +113,12 @@ class GrowingCluster {
     await node.crash()
     await this.cluster.clock.run(downMs)
     await node.start()
-    this.care(node)
+    this.startMemberJob(node)
   }
 
-  /** Waits until book and configuration of the leader agree on exactly these members. */
+  /**
+   * Waits until the leader's address book and Raft configuration both hold exactly these members. Returns the leader.
+   */
   async settled(ids: readonly number[]): Promise<GatewayNode> {
     const wanted = JSON.stringify(ids)
     let found: GatewayNode | undefined
@@ -140,7 +146,7 @@ for (let seed = 1; seed <= 6; seed++) {
       const random = seededRandom(seed)
       const world = await new GrowingCluster(seed).begin()
       const { cluster } = world
-      /** Crashes whoever leads, somewhere on the way, twice; clients write all along. */
+      /** Crashes the leader twice at random moments, with client writes before and after. */
       const disturb = async (): Promise<void> => {
         for (let crashes = 0; crashes < 2; crashes++) {
           await cluster.clock.run(random() * 800)
@@ -150,20 +156,24 @@ for (let seed = 1; seed <= 6; seed++) {
           await world.write(random())
         }
       }
-      await world.ask(add(4), book => book.includes(4))
+      await world.submitUntil(add(4), book => book.includes(4))
       await disturb()
       await world.settled([1, 2, 3, 4])
-      t.equal(cluster.node(4).store.reads.cluster()?.members[3]?.dataUuid, 'data-4', 'bound')
+      t.equal(
+        cluster.node(4).store.reads.cluster()?.members[3]?.dataUuid,
+        'data-4',
+        'its data directory is recorded',
+      )
 
       const gone = (await cluster.leader()).nodeId
-      await world.ask(remove(gone), book => !book.includes(gone))
+      await world.submitUntil(remove(gone), book => !book.includes(gone))
       await disturb()
       const three = [1, 2, 3, 4].filter(id => id !== gone)
       await world.settled(three)
       await cluster.node(gone).crash()
 
       const [old] = three as [number]
-      await world.ask(add(5, old), book => book.includes(5))
+      await world.submitUntil(add(5, old), book => book.includes(5))
       await disturb()
       const last = await world.settled([...three.slice(1), 5])
       t.same(last.store.reads.cluster()?.removed, [gone, old].sort())
@@ -184,18 +194,19 @@ t.test('a leader that is removed hands over before it goes', async t => {
   const { cluster } = world
   const leader = await cluster.leader()
   const { term } = leader.driver.status()
-  await world.ask(remove(leader.nodeId), book => !book.includes(leader.nodeId))
+  await world.submitUntil(remove(leader.nodeId), book => !book.includes(leader.nodeId))
   const next = await world.settled([1, 2, 3].filter(id => id !== leader.nodeId))
-  t.equal(next.driver.status().term, term + 1, 'one election, asked for')
+  t.equal(next.driver.status().term, term + 1, 'one election, caused by the transfer')
   await cluster.clock.run(5_000)
   t.equal(next.driver.status().term, term + 1, 'and the removed node unseats nobody')
 })
 
-t.test('a follower asks the leader for what only that knows', async t => {
+t.test('a follower fetches the replication progress from the leader', async t => {
   const world = await new GrowingCluster(12).begin()
   const { cluster } = world
   const leader = await cluster.leader()
   const follower = cluster.followersOf(leader).find(node => node.nodeId <= 3) as GatewayNode
+  // Wait until all nodes have caught up.
   await cluster.level()
   const view = await cluster.outcome(follower.gateway.leaderView(1_000))
   t.equal(view.leaderId, leader.nodeId)
@@ -213,34 +224,37 @@ t.test('a follower asks the leader for what only that knows', async t => {
   t.match(later.ending, { value: { voters: [1, 2, 3] } }, 'whoever leads next answers')
 })
 
-t.test('a voter that dies after a removal was wished for holds it, until it is back', async t => {
-  const world = await new GrowingCluster(7).begin()
-  const { cluster } = world
-  const leader = await cluster.leader()
-  const [goes, dies] = cluster.followersOf(leader).filter(({ nodeId }) => nodeId <= 3) as [
-    GatewayNode,
-    GatewayNode,
-  ]
-  await dies.crash()
-  await cluster.clock.run(2_000)
-  await cluster.outcome(leader.submit(remove(goes.nodeId)))
-  await cluster.clock.run(5_000)
-  t.same(leader.driver.status().membership.voters, [1, 2, 3], 'nothing is done')
-  const said = leader.record.lines.filter(({ message }) =>
-    message.startsWith('removing a node is on hold'),
-  )
-  t.equal(said.length, 1, 'and it is said, once')
-  t.match(said[0]?.fields, { nodeId: goes.nodeId, reason: /no majority/ })
-  await cluster.outcome(leader.submit({ type: 'member.keep', nodeId: goes.nodeId }))
-  await dies.start()
-  world.care(dies)
-  await cluster.clock.run(5_000)
-  t.same(leader.driver.status().membership.voters, [1, 2, 3], 'it was taken back')
-  await dies.crash()
-  await cluster.clock.run(2_000)
-  await cluster.outcome(leader.submit(remove(goes.nodeId)))
-  await cluster.clock.run(2_000)
-  await dies.start()
-  world.care(dies)
-  await world.settled([leader.nodeId, dies.nodeId].sort())
-})
+t.test(
+  'a removal that would lose the live majority is on hold until the dead voter is back',
+  async t => {
+    const world = await new GrowingCluster(7).begin()
+    const { cluster } = world
+    const leader = await cluster.leader()
+    const [leaving, failing] = cluster.followersOf(leader).filter(({ nodeId }) => nodeId <= 3) as [
+      GatewayNode,
+      GatewayNode,
+    ]
+    await failing.crash()
+    await cluster.clock.run(2_000)
+    await cluster.outcome(leader.submit(remove(leaving.nodeId)))
+    await cluster.clock.run(5_000)
+    t.same(leader.driver.status().membership.voters, [1, 2, 3], 'nothing is done')
+    const holdLines = leader.record.lines.filter(({ message }) =>
+      message.startsWith('removing a node is on hold'),
+    )
+    t.equal(holdLines.length, 1, 'and that is logged once')
+    t.match(holdLines[0]?.fields, { nodeId: leaving.nodeId, reason: /no majority/ })
+    await cluster.outcome(leader.submit({ type: 'member.keep', nodeId: leaving.nodeId }))
+    await failing.start()
+    world.startMemberJob(failing)
+    await cluster.clock.run(5_000)
+    t.same(leader.driver.status().membership.voters, [1, 2, 3], 'the removal was cancelled')
+    await failing.crash()
+    await cluster.clock.run(2_000)
+    await cluster.outcome(leader.submit(remove(leaving.nodeId)))
+    await cluster.clock.run(2_000)
+    await failing.start()
+    world.startMemberJob(failing)
+    await world.settled([leader.nodeId, failing.nodeId].sort())
+  },
+)

@@ -1,4 +1,5 @@
-// The leader's look at notification rules, over virtual time: it proposes what would change something, and nothing else.
+// The leader's check of notification rules, on virtual time: it proposes a review only when a region or country crosses
+// a rule's utilization threshold (in hundredths of a percent), in either direction.
 import t, { type Test } from 'tap'
 import { RuleJob } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
@@ -16,11 +17,12 @@ import { SimClock } from '../support/sim-clock.js'
 const EVERY_MS = 5_000
 const [CANADA, BRAZIL] = [2, 3]
 
-/** Regions by id, each of the country of its X; what a review does to crossings is what the ledger does. */
-class Watched {
+/** The rule job with a fake ledger. A region is a network 10.X.Y.0/24, and belongs to the country that owns its X. */
+class RuleWorld {
   readonly clock = new SimClock()
   readonly rules: NotificationRule[] = []
-  readonly told: Crossing[] = []
+  /** The thresholds that are currently crossed and have been notified. */
+  readonly notified: Crossing[] = []
   readonly allocated = new Map<number, { readonly x: number; readonly count: number }>()
   readonly proposed: Crossing[][] = []
   readonly warnings: string[] = []
@@ -44,7 +46,7 @@ class Watched {
           personal: {
             activeRules: ({ afterId, limit }) =>
               this.rules.filter(({ id, isActive }) => isActive && id > afterId).slice(0, limit),
-            crossingsOf: ruleId => this.told.filter(crossing => crossing.ruleId === ruleId),
+            crossingsOf: ruleId => this.notified.filter(crossing => crossing.ruleId === ruleId),
           },
           regions: {
             countries: () => [country(CANADA, 32, 47), country(BRAZIL, 48, 63)],
@@ -79,12 +81,12 @@ class Watched {
     this.index += 1
   }
 
-  look(times = 1): Promise<void> {
+  runChecks(times = 1): Promise<void> {
     return this.clock.run(times * (EVERY_MS + 500))
   }
 
-  /** As `rule kind id`. */
-  get said(): readonly string[] {
+  /** Each proposed crossing as "ruleId resourceType resourceId". */
+  get proposals(): readonly string[] {
     return this.proposed
       .flat()
       .map(({ ruleId, resourceType, resourceId }) => [ruleId, resourceType, resourceId].join(' '))
@@ -99,15 +101,15 @@ class Watched {
     return { regions, allocated }
   }
 
-  #use({ resourceType, resourceId }: Crossing): number | null {
+  #utilization({ resourceType, resourceId }: Crossing): number | null {
     if (resourceType === 'region') {
       const region = this.allocated.get(resourceId)
       return region === undefined ? null : Math.floor((10_000 * region.count) / 254)
     }
     const [first, last] = resourceId === CANADA ? [32, 47] : [48, 63]
-    const own = [...this.allocated.values()].filter(({ x }) => x >= first && x <= last)
-    const count = own.reduce((sum, region) => sum + region.count, 0)
-    return own.length === 0 ? 0 : Math.floor((10_000 * count) / (254 * own.length))
+    const regions = [...this.allocated.values()].filter(({ x }) => x >= first && x <= last)
+    const count = regions.reduce((sum, region) => sum + region.count, 0)
+    return regions.length === 0 ? 0 : Math.floor((10_000 * count) / (254 * regions.length))
   }
 
   #submit(command: Command) {
@@ -123,15 +125,15 @@ class Watched {
   #review(crossing: Crossing): void {
     const { ruleId, resourceType, resourceId } = crossing
     const rule = this.rules.find(({ id }) => id === ruleId)
-    const use = this.#use(crossing)
-    const isOver =
+    const utilization = this.#utilization(crossing)
+    const isCleared =
       rule === undefined ||
-      use === null ||
+      utilization === null ||
       !watches(rule, resourceType, resourceId) ||
-      !isCrossed(rule, use)
-    const at = this.told.findIndex(each => JSON.stringify(each) === JSON.stringify(crossing))
-    if (isOver && at >= 0) this.told.splice(at, 1)
-    if (!isOver && at < 0) this.told.push(crossing)
+      !isCrossed(rule, utilization)
+    const at = this.notified.findIndex(each => JSON.stringify(each) === JSON.stringify(crossing))
+    if (isCleared && at >= 0) this.notified.splice(at, 1)
+    if (!isCleared && at < 0) this.notified.push(crossing)
   }
 }
 
@@ -141,120 +143,130 @@ function country(id: number, xFirst: number, xLast: number): Country {
 }
 
 t.test(
-  'a region that comes to a threshold is told of once, and again when it was below',
+  'a region is proposed once when it reaches a threshold, and again when it drops below',
   async t => {
-    const world = new Watched(t)
+    const world = new RuleWorld(t)
     world.rule({ resourceType: 'region' })
     world.region(10, 203)
-    await world.look()
-    t.strictSame(world.said, [], '79.9 %')
+    await world.runChecks()
+    t.strictSame(world.proposals, [], '79.9 %')
     world.region(10, 204)
-    await world.look(5)
-    t.strictSame(world.said, ['1 region 10'])
+    await world.runChecks(5)
+    t.strictSame(world.proposals, ['1 region 10'])
     world.region(10, 100)
-    await world.look(3)
-    t.strictSame(world.said, ['1 region 10', '1 region 10'], 'and that it is over')
-    t.strictSame(world.told, [])
+    await world.runChecks(3)
+    t.strictSame(
+      world.proposals,
+      ['1 region 10', '1 region 10'],
+      'the second proposal clears the crossing',
+    )
+    t.strictSame(world.notified, [])
     world.region(10, 254)
-    await world.look(3)
-    t.equal(world.said.length, 3)
+    await world.runChecks(3)
+    t.equal(world.proposals.length, 3)
     t.strictSame(world.warnings, [])
   },
 )
 
 t.test('a country is as full as all its regions together', async t => {
-  const world = new Watched(t)
+  const world = new RuleWorld(t)
   world.rule({ resourceType: 'country', threshold: 5000 })
   world.region(10, 254, 32)
   world.region(11, 0, 47)
   world.region(12, 126, 48)
-  await world.look()
-  t.strictSame(world.said, [`1 country ${CANADA}`])
-  t.equal(world.regionsRead, 0, 'by their sums')
+  await world.runChecks()
+  t.strictSame(world.proposals, [`1 country ${CANADA}`])
+  t.equal(world.regionsRead, 0, 'computed from totals, without reading regions')
 })
 
-t.test('a rule watches what it names, and of either kind when it names none', async t => {
-  const world = new Watched(t)
-  for (const id of [10, 11, 12]) world.region(id, 254)
-  world.rule({ resourceType: 'region', resourceIds: [11, 999] })
-  await world.look()
-  t.strictSame(world.said, ['1 region 11'])
-  t.equal(world.regionsRead, 2, 'and no other is read')
-  world.rule()
-  await world.look(2)
-  t.strictSame(world.said.slice(1).sort(), [
-    '2 country 2',
-    '2 region 10',
-    '2 region 11',
-    '2 region 12',
-  ])
-})
+t.test(
+  'a rule watches the resources it names, or all regions and countries if it names none',
+  async t => {
+    const world = new RuleWorld(t)
+    for (const id of [10, 11, 12]) world.region(id, 254)
+    world.rule({ resourceType: 'region', resourceIds: [11, 999] })
+    await world.runChecks()
+    t.strictSame(world.proposals, ['1 region 11'])
+    t.equal(world.regionsRead, 2, 'and no other is read')
+    world.rule()
+    await world.runChecks(2)
+    t.strictSame(world.proposals.slice(1).sort(), [
+      '2 country 2',
+      '2 region 10',
+      '2 region 11',
+      '2 region 12',
+    ])
+  },
+)
 
-t.test('what a rule told of and watches no more, or is gone, is forgotten', async t => {
-  const world = new Watched(t)
+t.test('a crossing is cleared when its resource is deleted or no longer watched', async t => {
+  const world = new RuleWorld(t)
   world.region(10, 254)
   world.region(11, 254)
   world.rule({ resourceType: 'region' })
-  await world.look()
-  t.equal(world.told.length, 2)
+  await world.runChecks()
+  t.equal(world.notified.length, 2)
   world.allocated.delete(10)
   world.index += 1
-  await world.look(2)
-  t.match(world.told, [{ resourceId: 11 }])
+  await world.runChecks(2)
+  t.match(world.notified, [{ resourceId: 11 }])
   const [rule] = world.rules
   if (rule !== undefined) world.rules[0] = { ...rule, resourceType: 'country' }
   world.index += 1
-  await world.look(2)
-  t.match(world.told, [{ resourceType: 'country', resourceId: CANADA }])
+  await world.runChecks(2)
+  t.match(world.notified, [{ resourceType: 'country', resourceId: CANADA }])
 })
 
 t.test('rules that are off, or whose user is gone, are left alone', async t => {
-  const world = new Watched(t)
+  const world = new RuleWorld(t)
   world.region(10, 254)
   world.rule({ isActive: false })
   world.rule({ userId: 2 })
-  await world.look(3)
-  t.strictSame(world.said, [])
+  await world.runChecks(3)
+  t.strictSame(world.proposals, [])
   t.equal(world.regionsRead, 0)
 })
 
 t.test('many crossings are proposed a hundred at a time', async t => {
-  const world = new Watched(t)
+  const world = new RuleWorld(t)
   for (let id = 1; id <= 250; id += 1) world.region(id, 254)
   world.rule({ resourceType: 'region' })
-  await world.look(2)
+  await world.runChecks(2)
   t.strictSame(
     world.proposed.map(({ length }) => length),
     [100, 100, 50],
   )
 })
 
-t.test('who follows, with effects off, and where nothing happened, looks at nothing', async t => {
-  const world = new Watched(t)
-  world.rule({ resourceType: 'region' })
-  world.region(10, 10)
-  world.isLeader = false
-  await world.look(3)
-  world.isLeader = true
-  world.effectsOff = true
-  await world.look(3)
-  t.equal(world.regionsRead, 0)
-  world.effectsOff = false
-  await world.look(5)
-  t.equal(world.regionsRead, 1)
-})
+t.test(
+  'nothing is read on a follower, with background jobs off, or when nothing changed',
+  async t => {
+    const world = new RuleWorld(t)
+    world.rule({ resourceType: 'region' })
+    world.region(10, 10)
+    world.isLeader = false
+    await world.runChecks(3)
+    world.isLeader = true
+    world.effectsOff = true
+    await world.runChecks(3)
+    t.equal(world.regionsRead, 0)
+    world.effectsOff = false
+    await world.runChecks(5)
+    t.equal(world.regionsRead, 1)
+  },
+)
 
-t.test('without a leader it is tried again without a word; a bug is logged', async t => {
-  const world = new Watched(t)
+t.test('a missing leader is retried silently; a bug is logged', async t => {
+  const world = new RuleWorld(t)
   world.rule({ resourceType: 'region' })
   world.region(10, 254)
   world.failure = new GatewayError('no-leader', 'known', 'no leader')
-  await world.look(2)
+  await world.runChecks(2)
   t.strictSame(world.warnings, [])
   world.failure = new Error('a bug')
-  await world.look()
+  await world.runChecks()
   t.match(world.warnings, [/will retry/])
   world.failure = null
-  await world.look()
-  t.strictSame(world.said, ['1 region 10'])
+  await world.runChecks()
+  t.strictSame(world.proposals, ['1 region 10'])
 })

@@ -1,4 +1,5 @@
-// States are compared at one entry while clients write; whoever differs from the majority is found, the leader too.
+// Nodes compare hashes of their state at the same log index while clients write. A node that differs from the majority
+// is detected, even if it is the leader.
 import t from 'tap'
 import { StateComparison } from '../../src/effects/index.js'
 import { Store } from '../../src/store/index.js'
@@ -7,24 +8,24 @@ import { allocate, GatewayCluster, type GatewayNode } from '../support/gateway-c
 
 const EVERY_MS = 1000
 
-class Compared {
+class ComparingCluster {
   readonly cluster = new GatewayCluster({ seed: 7, nodeIds: [1, 2, 3] })
   readonly diverged = new Map<number, number>()
   readonly comparedAt = new Map<number, number>()
   readonly #comparisons = new Map<number, StateComparison>()
-  /** Schema of a node's state, where it is not 1. */
+  /** The schema version by node id; the default is 1. */
   readonly schemas = new Map<number, number>()
   mismatches = 0
   networkId = 0
 
   async begin(): Promise<this> {
     this.networkId = (await this.cluster.begin('10.0.0.0/16')).networkId
-    for (const node of this.cluster.nodes) this.watch(node)
+    for (const node of this.cluster.nodes) this.startComparison(node)
     return this
   }
 
-  /** As a daemon does it, at each start. */
-  watch(node: GatewayNode): void {
+  /** Starts the state comparison on a node, as the server does at each start. */
+  startComparison(node: GatewayNode): void {
     const { nodeId, driver, process, record } = node
     const comparison = new StateComparison(
       {
@@ -55,7 +56,7 @@ class Compared {
     }
   }
 
-  /** A byte of a claim is another one than it was, as a broken disk or a bug would have it. */
+  /** Restarts the node with one allocation row altered, as by a broken disk or a bug. */
   async corrupt(node: GatewayNode): Promise<void> {
     const db = openImage(node.store.serialize(), 1 << 20)
     db.prepare("UPDATE claims SET hostname = 'other' WHERE id = 1").run()
@@ -64,7 +65,7 @@ class Compared {
     this.#comparisons.get(node.nodeId)?.close()
     await node.crash(image)
     await node.start()
-    this.watch(node)
+    this.startComparison(node)
   }
 
   async write(count: number): Promise<void> {
@@ -76,33 +77,33 @@ class Compared {
 }
 
 t.test('equal states are compared at one entry while writes go on', async t => {
-  const compared = await new Compared().begin()
+  const compared = await new ComparingCluster().begin()
   const { clock } = compared.cluster
   for (let round = 0; round < 5; round++) {
     await compared.write(30)
     await clock.run(EVERY_MS)
   }
-  t.equal(compared.comparedAt.size, 3, 'every node was told')
+  t.equal(compared.comparedAt.size, 3, 'every node took part')
   t.equal(new Set(compared.comparedAt.values()).size, 1)
   t.ok(Number(compared.comparedAt.get(1)) > 60, `at entry ${compared.comparedAt.get(1)}`)
   t.equal(compared.mismatches, 0)
   t.equal(compared.diverged.size, 0)
 })
 
-for (const whom of ['follower', 'leader'] as const) {
-  t.test(`a ${whom} whose state differs from the others' is found, and nobody else`, async t => {
-    const compared = await new Compared().begin()
+for (const role of ['follower', 'leader'] as const) {
+  t.test(`a ${role} whose state differs from the others' is found, and nobody else`, async t => {
+    const compared = await new ComparingCluster().begin()
     const { cluster } = compared
     await compared.write(10)
     await cluster.level()
     const leader = await cluster.leader()
-    const bad = whom === 'leader' ? leader : cluster.nodes.find(node => node !== leader)
+    const bad = role === 'leader' ? leader : cluster.nodes.find(node => node !== leader)
     if (bad === undefined) throw new Error('there are three nodes')
     await compared.corrupt(bad)
     await cluster.level()
-    if (whom === 'leader') {
-      const now = await cluster.leader()
-      if (now !== bad) now.driver.transferLeadership(bad.nodeId)
+    if (role === 'leader') {
+      const current = await cluster.leader()
+      if (current !== bad) current.driver.transferLeadership(bad.nodeId)
       await cluster.clock.runUntil(() => bad.driver.status().role === 'leader')
     }
     await cluster.clock.runUntil(() => compared.diverged.size > 0)
@@ -112,8 +113,8 @@ for (const whom of ['follower', 'leader'] as const) {
   })
 }
 
-t.test('during an upgrade states of two schemas are no difference', async t => {
-  const compared = await new Compared().begin()
+t.test('during an upgrade, states with different schemas are not a mismatch', async t => {
+  const compared = await new ComparingCluster().begin()
   const { cluster } = compared
   await compared.write(10)
   await cluster.level()
@@ -128,8 +129,8 @@ t.test('during an upgrade states of two schemas are no difference', async t => {
   t.equal(compared.diverged.size, 0)
 })
 
-t.test('without a majority nobody is taken out, and people are told', async t => {
-  const compared = await new Compared().begin()
+t.test('without a majority a mismatch is counted, but no node is declared diverged', async t => {
+  const compared = await new ComparingCluster().begin()
   const { cluster } = compared
   await compared.write(10)
   await cluster.level()
@@ -143,16 +144,16 @@ t.test('without a majority nobody is taken out, and people are told', async t =>
   t.equal(compared.diverged.size, 0)
 })
 
-t.test('a hash is of the very entry that was asked for, or none', async t => {
-  const compared = await new Compared().begin()
+t.test('hashAt returns the hash at exactly the requested index, or null', async t => {
+  const compared = await new ComparingCluster().begin()
   const [node] = compared.cluster.nodes as [GatewayNode]
   t.ok(node.store instanceof Store)
   const now = node.store.appliedIndex()
-  t.equal(await node.store.hashAt(now - 1), null, 'that is over')
+  t.equal(await node.store.hashAt(now - 1), null, 'that index has passed')
   t.equal(await node.store.hashAt(now), await node.stateHash())
   const first = node.store.hashAt(now + 1000)
   const second = node.store.hashAt(now + 3)
-  t.equal(await first, null, 'the newer wish takes its place')
+  t.equal(await first, null, 'a newer request replaces the pending one')
   await compared.write(6)
   t.match(await second, /^[0-9a-f]{64}$/)
 })

@@ -1,4 +1,4 @@
-// What somebody sends to see whether it arrives, against a real receiver and a real mail server.
+// Test deliveries (a trial webhook or mail that a user requests), against a real receiver and a real mail server.
 import t from 'tap'
 import {
   openMailer,
@@ -22,7 +22,7 @@ const noSettings: Settings = {
   },
 }
 
-function trialsWith(settings: Settings = noSettings): TestDeliveries {
+function deliveriesWith(settings: Settings = noSettings): TestDeliveries {
   const open = (sealed: string) => (sealed.startsWith('sealed ') ? sealed.slice(7) : null)
   return new TestDeliveries({
     openSecret: open,
@@ -37,36 +37,39 @@ function trialsWith(settings: Settings = noSettings): TestDeliveries {
   })
 }
 
-t.test('a webhook is sent a test that is signed as events are', async t => {
+t.test('a test delivery is signed like a real event', async t => {
   const receiver = await new WebhookReceiver().open()
   t.teardown(() => receiver.close())
   receiver.secrets.set('/hook', 'whsec_1')
   const hook = { url: `${receiver.url}/hook`, secret: 'sealed whsec_1' }
-  t.match(await trialsWith().webhook(hook, signal), { statusCode: 200, error: null })
+  t.match(await deliveriesWith().webhook(hook, signal), { statusCode: 200, error: null })
   t.match(receiver.received, [{ event: 'test', attempt: 1, signatureIsGood: true }])
   t.strictSame(JSON.parse(receiver.received[0]?.body ?? ''), {
     ...{ event_type: 'test', timestamp: '2026-01-31T12:00:00Z', data: {} },
   })
   receiver.statusOf = () => 500
-  t.match(await trialsWith().webhook(hook, signal), { statusCode: 500, error: /500/ })
+  t.match(await deliveriesWith().webhook(hook, signal), { statusCode: 500, error: /500/ })
 })
 
-t.test('why a webhook cannot be reached is said', async t => {
+t.test('a failed test delivery reports the reason', async t => {
   const receiver = await new WebhookReceiver().open()
   const { url } = receiver
   await receiver.close()
-  const gone = await trialsWith().webhook({ url, secret: 'sealed s' }, signal)
+  const gone = await deliveriesWith().webhook({ url, secret: 'sealed s' }, signal)
   t.match(gone, { statusCode: null, responseMs: null, error: String })
-  const lost = await trialsWith().webhook({ url, secret: 'of another cluster' }, signal)
-  t.match(lost.error, /another cluster secret/)
+  const undecryptable = await deliveriesWith().webhook(
+    { url, secret: 'of another cluster' },
+    signal,
+  )
+  t.match(undecryptable.error, /another cluster secret/)
 })
 
-t.test('a test mail goes to where alerts go', async t => {
-  t.match(await trialsWith().mail(signal), /not set/)
+t.test('a test mail goes to the alert address', async t => {
+  t.match(await deliveriesWith().mail(signal), /not set/)
   const server = await new MailServer().open()
   t.teardown(() => server.close())
   const settings = { ...noSettings, smtpHost: '127.0.0.1', smtpPort: server.port }
-  const trials = trialsWith({ ...settings, alertEmail: 'network@example.com' })
+  const trials = deliveriesWith({ ...settings, alertEmail: 'network@example.com' })
   t.equal(await trials.mail(signal), null)
   t.match(server.taken, [{ to: ['network@example.com'], subject: '[IPAM] Test' }])
   server.judgeRecipient = () => ({ code: 550, text: 'nobody here' })

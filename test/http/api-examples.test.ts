@@ -1,4 +1,5 @@
-// The examples of the API pages, sent one after the other: each must succeed. In a browser: test/web/docs.long.test.ts.
+// Sends the request examples of the OpenAPI document in order; each must succeed. The browser version of this test is
+// test/web/docs.long.test.ts.
 import t from 'tap'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
 import {
@@ -10,8 +11,8 @@ import {
 } from '../support/api-examples.js'
 import { until } from '../system/until.js'
 
-/** What earlier answers say that parameters of other endpoints are, by the document's links. */
-class Linked {
+/** Path parameters taken from earlier responses, following the OpenAPI `links`. */
+class LinkedParameters {
   readonly #values = new Map<string, string>()
 
   async note({ responses }: OpenApiOperation, response: Response, text: string): Promise<void> {
@@ -36,14 +37,14 @@ class Linked {
 
 t.test('each example of a request body works on a new system, from top to bottom', async t => {
   const { url } = await startNewSystem(t)
-  const onNewMachines = await startNewMachines(t)
+  const withTestAddresses = await startNewMachines(t)
   const document = (await (await fetch(`${url}/openapi.json`)).json()) as OpenApiDocument
-  const linked = new Linked()
+  const linked = new LinkedParameters()
   let cookie = ''
   const send = async (method: string, path: string, contentType: string, body: string) => {
     const headers = { cookie, 'content-type': contentType }
     const response = await fetch(url + path, { method, headers, body })
-    // A page of this server: from the example of a sign-in on, its user asks.
+    // Keep the session cookie as a browser would, so requests after a sign-in example run as that user.
     cookie = response.headers.get('set-cookie')?.split(';', 1)[0] ?? cookie
     return response
   }
@@ -63,7 +64,7 @@ t.test('each example of a request body works on a new system, from top to bottom
     const body =
       typeof example.body === 'string'
         ? example.body
-        : onNewMachines(JSON.stringify(example.body ?? null))
+        : withTestAddresses(JSON.stringify(example.body ?? null))
     const response = await send(method.toUpperCase(), path, contentType, body)
     const text = await response.text()
     if (response.ok) await linked.note(operation, response, text)

@@ -1,4 +1,5 @@
-// Who may ask on each surface, and what a node does that has not heard of everything yet.
+// Authentication and permissions on `/api/v1` ("core") and `/api` ("office"), also on a node that lags behind the log.
+// Commands in `gateway.unheard` are committed, but not yet applied on this node.
 import { networkInterfaces } from 'node:os'
 import t from 'tap'
 import { WebSocket } from 'ws'
@@ -21,7 +22,7 @@ const deactivate = (office: Office, name: string): Command => {
 }
 
 t.test(
-  'where core is open no token is needed; a good one names who acts, a bad one is refused',
+  'in open mode no token is needed; a valid one names the actor, an invalid one is refused',
   async t => {
     const office = await startOffice(t)
     const { h } = office
@@ -31,7 +32,7 @@ t.test(
     t.equal(h.gateway.submitsAsked.at(-1)?.context.principal, null)
     const reader = await office.token('reader')
     t.equal((await office.as(reader, 'POST', NETWORKS, { cidr: '10.1.0.0/24' })).status, 201)
-    t.equal(actorOf(), 'reader', 'permissions are not asked')
+    t.equal(actorOf(), 'reader', 'permissions are not checked')
     for (const path of [NETWORKS, POOLS, '/metrics', '/api/v1/cluster/status']) {
       t.equal((await office.as(reader, 'GET', path)).status, 200, path)
       const bad = await office.as(`${reader.slice(0, -4)}AAAA`, 'GET', path)
@@ -83,7 +84,7 @@ t.test('where core requires a token, roles decide', async t => {
   t.match(last?.context.principal, { userId: 1, permission: 'admin', kind: 'access' })
 })
 
-const asked = [
+const requests = [
   ['GET', NETWORKS, undefined],
   ['GET', `${NETWORKS}?level=weak`, undefined],
   ['GET', POOLS, undefined],
@@ -96,13 +97,13 @@ const asked = [
   ['POST', '/api/v1/cluster/transfer', {}],
 ] as const
 
-t.test('a node that has not heard of a deactivation refuses all the same', async t => {
+t.test('a node that has not applied a deactivation yet still refuses the user', async t => {
   for (const auth of ['open', 'required'] as const) {
     const office = await startOffice(t, { auth })
     const { gateway } = office.h
     const { token: permanent } = await office.permanentToken(await office.token('manager'))
     for (const kind of ['access', 'permanent'])
-      for (const [method, path, body] of asked) {
+      for (const [method, path, body] of requests) {
         if (kind === 'permanent' && path.endsWith('/refresh')) continue
         const token = kind === 'access' ? await office.token('manager') : permanent
         gateway.unheard.push(deactivate(office, 'manager'))
@@ -115,32 +116,29 @@ t.test('a node that has not heard of a deactivation refuses all the same', async
   }
 })
 
-t.test(
-  'a node that has not heard of a user, key, token or role asks before it refuses',
-  async t => {
-    const office = await startOffice(t, { auth: 'required' })
-    const { gateway } = office.h
-    const key = { ...makeSigningKey(systemRandom), createdMs: 0, retiresMs: null }
-    const { clusterUuid = '' } = gateway.store.reads.cluster() ?? {}
-    const order = { user: office.user('reader'), key, clusterUuid, nowMs: gateway.timeMs }
-    const { text } = await issueAccessToken(order, systemRandom)
-    const { id, secret } = key
-    gateway.unheard.push({ type: 'signing-key.rotate', id, secret, keepMs: 9e6, onlyFirst: false })
-    t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200, 'a new key')
-    gateway.unheard.push({ type: 'user.update', id: 3, ifRevision: null, set: { role: 'manager' } })
-    t.equal((await office.as(text, 'POST', NETWORKS, CIDR)).status, 201, 'a new role')
-    const before = gateway.readsAsked.length
-    t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200)
-    t.equal(gateway.readsAsked.length, before + 1, 'what it knows it does not ask')
-    for (const bad of ['nonsense', `${text}x`, `${text.slice(0, -4)}AAAA`, 'ipam_short']) {
-      const asked = gateway.readsAsked.length
-      t.equal((await office.as(bad, 'GET', NETWORKS)).status, 401)
-      t.equal(gateway.readsAsked.length, asked, 'what is wrong in itself is refused at once')
-    }
-  },
-)
+t.test('a node that lags behind on a key or role catches up before it refuses', async t => {
+  const office = await startOffice(t, { auth: 'required' })
+  const { gateway } = office.h
+  const key = { ...makeSigningKey(systemRandom), createdMs: 0, retiresMs: null }
+  const { clusterUuid = '' } = gateway.store.reads.cluster() ?? {}
+  const request = { user: office.user('reader'), key, clusterUuid, nowMs: gateway.timeMs }
+  const { text } = await issueAccessToken(request, systemRandom)
+  const { id, secret } = key
+  gateway.unheard.push({ type: 'signing-key.rotate', id, secret, keepMs: 9e6, onlyFirst: false })
+  t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200, 'a new key')
+  gateway.unheard.push({ type: 'user.update', id: 3, ifRevision: null, set: { role: 'manager' } })
+  t.equal((await office.as(text, 'POST', NETWORKS, CIDR)).status, 201, 'a new role')
+  const before = gateway.readsAsked.length
+  t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200)
+  t.equal(gateway.readsAsked.length, before + 1, 'no extra read for a known token')
+  for (const bad of ['nonsense', `${text}x`, `${text.slice(0, -4)}AAAA`, 'ipam_short']) {
+    const readCount = gateway.readsAsked.length
+    t.equal((await office.as(bad, 'GET', NETWORKS)).status, 401)
+    t.equal(gateway.readsAsked.length, readCount, 'a malformed or forged token needs no read')
+  }
+})
 
-t.test('at level none a token is answered by a node that hears no leader', async t => {
+t.test('at read level none, a node without contact to a leader still accepts tokens', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   const { gateway } = office.h
@@ -151,20 +149,20 @@ t.test('at level none a token is answered by a node that hears no leader', async
   for (const path of [NETWORKS, '/api/auth/profile', '/api/subnets'])
     t.equal((await office.as(token, 'GET', `${path}?level=none`)).status, 200, path)
   const stale = await office.as(token, 'GET', `${NETWORKS}?level=none&freshness=5s`)
-  t.match(stale, { status: 503, json: { reason: 'too-stale' } }, 'only who asks for it is refused')
+  t.match(stale, { status: 503, json: { reason: 'too-stale' } }, 'refused only with `freshness`')
 })
 
-t.test('a node that has just started hears first whose token is over', async t => {
+t.test('a node that has just started catches up before it accepts a token', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   const { gateway } = office.h
-  const own = `${NETWORKS}?level=none`
+  const localRead = `${NETWORKS}?level=none`
   office.h.raftStatus = { ...followerOfNone, leaderHeardMs: null }
   gateway.unheard.push({ type: 'user.update', id: 3, ifRevision: null, set: { isActive: false } })
-  t.equal((await office.as(token, 'GET', own)).status, 401, 'deactivated while it was down')
+  t.equal((await office.as(token, 'GET', localRead)).status, 401, 'deactivated while it was down')
 })
 
-t.test('a node without a leader still tells of itself', async t => {
+t.test('a node without a leader still serves its metrics and status', async t => {
   const office = await startOffice(t, { auth: 'required' })
   const token = await office.token('reader')
   office.h.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
@@ -188,36 +186,33 @@ t.test(
   },
 )
 
-t.test(
-  'members are changed, and backups taken, from beyond this machine by admins only',
-  async t => {
-    const addresses = Object.values(networkInterfaces()).flatMap(list => list ?? [])
-    const outer = addresses.find(({ internal, family }) => !internal && family === 'IPv4')
-    if (outer === undefined) {
-      t.pass('this machine has no other address')
-      return
-    }
-    const office = await startOffice(t, { listen: [{ host: '0.0.0.0', port: 0 }] })
-    const keep = ['POST', '/api/v1/cluster/keep', { node_id: 9 }] as const
-    t.equal((await office.h.call(...keep)).status, 404, 'from this machine')
-    const [admin, manager] = [await office.token('admin'), await office.token('manager')]
-    office.h.url = `http://${outer.address}:${office.h.port}`
-    for (const [method, path, body] of [
-      keep,
-      ['DELETE', '/api/v1/cluster/nodes/9', undefined],
-      ['GET', '/api/v1/backup', undefined],
-    ] as const) {
-      t.equal((await office.h.call(method, path, body)).status, 401, `${path} without a token`)
-      t.equal((await office.as(manager, method, path, body)).status, 403, `${path} as manager`)
-      const { status } = await office.as(admin, method, path, body)
-      t.notOk([401, 403].includes(status), `${path} as admin: ${status}`)
-    }
-    t.equal((await office.as(admin, ...keep)).status, 404)
-    t.equal((await office.h.call('GET', NETWORKS)).status, 200, 'everything else is open')
-  },
-)
+t.test('from another machine, only admins may change members or take backups', async t => {
+  const addresses = Object.values(networkInterfaces()).flatMap(list => list ?? [])
+  const outer = addresses.find(({ internal, family }) => !internal && family === 'IPv4')
+  if (outer === undefined) {
+    t.pass('this machine has no other address')
+    return
+  }
+  const office = await startOffice(t, { listen: [{ host: '0.0.0.0', port: 0 }] })
+  const keep = ['POST', '/api/v1/cluster/keep', { node_id: 9 }] as const
+  t.equal((await office.h.call(...keep)).status, 404, 'from this machine')
+  const [admin, manager] = [await office.token('admin'), await office.token('manager')]
+  office.h.url = `http://${outer.address}:${office.h.port}`
+  for (const [method, path, body] of [
+    keep,
+    ['DELETE', '/api/v1/cluster/nodes/9', undefined],
+    ['GET', '/api/v1/backup', undefined],
+  ] as const) {
+    t.equal((await office.h.call(method, path, body)).status, 401, `${path} without a token`)
+    t.equal((await office.as(manager, method, path, body)).status, 403, `${path} as manager`)
+    const { status } = await office.as(admin, method, path, body)
+    t.notOk([401, 403].includes(status), `${path} as admin: ${status}`)
+  }
+  t.equal((await office.as(admin, ...keep)).status, 404)
+  t.equal((await office.h.call('GET', NETWORKS)).status, 200, 'everything else is open')
+})
 
-t.test('a watch ends with the sign-in that it began with', async t => {
+t.test('a watch ends when its user is deactivated or logs out', async t => {
   const office = await startOffice(t, { watchHeartbeatMs: 20 })
   const { h } = office
   let text = ''
@@ -247,7 +242,7 @@ t.test('a watch ends with the sign-in that it began with', async t => {
   t.equal(await closed, 4401, 'a logout is noticed at the next heartbeat')
 })
 
-t.test('every route that needs a token reads, submits, or says that it does neither', async t => {
+t.test('every GET route that needs a token declares `reads` or `direct`', async t => {
   for (const surface of [coreSurface, poolsSurface, officeSurface])
     for (const route of surface.routes) {
       if (route.permission === 'open' || route.method !== 'GET') continue
@@ -262,6 +257,6 @@ t.test('a token is refused once its key was dropped', async t => {
   t.equal(refusal(await office.as(token, 'GET', '/api/users')), '401 TOKEN_INVALID')
 })
 
-async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await new Promise(resolve => setTimeout(resolve, 5))
+async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise(resolve => setTimeout(resolve, 5))
 }

@@ -1,4 +1,5 @@
-// A backup over HTTP: whole, at the level asked for, one at a time, and gone when its client is.
+// Backups over HTTP: complete, at the requested read level, one at a time, and cleaned up when the client leaves. Also
+// the switch for background jobs ("effects").
 import { randomBytes } from 'node:crypto'
 import { connect } from 'node:net'
 import t from 'tap'
@@ -7,12 +8,13 @@ import { NoRoomError } from '../../src/store/index.js'
 import { copyOf } from '../support/fake-gateway.js'
 import { begunWith } from './harness.js'
 
+/** Five MiB plus a partial chunk. */
 const STATE = randomBytes((5 << 20) + 77)
 
-const begun = begunWith()
+const start = begunWith()
 
-t.test('a backup has at least what was answered before it', async t => {
-  const h = await begun(t)
+t.test('a backup contains at least every write acknowledged before it', async t => {
+  const h = await start(t)
   let released = 0
   h.gateway.takeCopy = index => ({ ...copyOf(index + 5, STATE), release: () => released++ })
   for (const level of ['linearizable', 'none'] as const) {
@@ -29,42 +31,39 @@ t.test('a backup has at least what was answered before it', async t => {
   t.equal(released, 2)
 })
 
-t.test(
-  'there is one backup at a time, and a client that leaves makes room for the next',
-  async t => {
-    const h = await begun(t)
-    let reads = 0
-    let release = () => {}
-    const released = new Promise<void>(resolve => {
-      release = resolve
-    })
-    h.gateway.takeCopy = index => {
-      const copy = copyOf(index, STATE)
-      const read = (offset: number, bytes: number) => {
-        reads++
-        return copy.read(offset, bytes)
-      }
-      return { ...copy, read, release }
+t.test('only one backup runs at a time, and a client that disconnects frees the slot', async t => {
+  const h = await start(t)
+  let reads = 0
+  let release = () => {}
+  const released = new Promise<void>(resolve => {
+    release = resolve
+  })
+  h.gateway.takeCopy = index => {
+    const copy = copyOf(index, STATE)
+    const read = (offset: number, bytes: number) => {
+      reads++
+      return copy.read(offset, bytes)
     }
-    const socket = connect(h.port, '127.0.0.1')
-    socket.on('error', () => {})
-    socket.pause()
-    socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
-    while (reads === 0) await new Promise(resolve => setTimeout(resolve, 5))
-    const refused = await h.call('GET', '/api/v1/backup')
-    t.match(refused, { status: 429, json: { reason: 'backup-under-way' } })
-    t.ok(refused.headers.get('retry-after'))
-    t.ok(reads < 6, 'a client that does not read is not read for')
-    socket.destroy()
-    await released
-    const next = await fetch(`${h.url}/api/v1/backup`)
-    t.equal(next.status, 200)
-    await next.arrayBuffer()
-  },
-)
+    return { ...copy, read, release }
+  }
+  const socket = connect(h.port, '127.0.0.1')
+  socket.on('error', () => {})
+  socket.pause()
+  socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
+  while (reads === 0) await new Promise(resolve => setTimeout(resolve, 5))
+  const refused = await h.call('GET', '/api/v1/backup')
+  t.match(refused, { status: 429, json: { reason: 'backup-under-way' } })
+  t.ok(refused.headers.get('retry-after'))
+  t.ok(reads < 6, 'backpressure stops the reading of the copy')
+  socket.destroy()
+  await released
+  const next = await fetch(`${h.url}/api/v1/backup`)
+  t.equal(next.status, 200)
+  await next.arrayBuffer()
+})
 
-t.test('a client that takes nothing is cut', async t => {
-  const h = await begun(t, { answerStallMs: 50 })
+t.test('a client that reads nothing is disconnected', async t => {
+  const h = await start(t, { answerStallMs: 50 })
   let release = () => {}
   const released = new Promise<void>(resolve => {
     release = resolve
@@ -80,8 +79,8 @@ t.test('a client that takes nothing is cut', async t => {
   socket.destroy()
 })
 
-t.test('an error is answered, or cuts the file once it has begun', async t => {
-  const h = await begun(t)
+t.test('an error gives an error response, or aborts a download that has begun', async t => {
+  const h = await start(t)
   h.gateway.takeCopy = () => Promise.reject(new NoRoomError('There is no room for a copy.'))
   t.match(await h.call('GET', '/api/v1/backup'), {
     status: 507,
@@ -99,13 +98,13 @@ t.test('an error is answered, or cuts the file once it has begun', async t => {
 })
 
 t.test('effects are shown and switched', async t => {
-  const h = await begun(t)
-  const at = '/api/v1/effects'
-  t.match(await h.call('GET', at), { status: 200, json: { enabled: true } })
-  t.match(await h.call('POST', at, { enabled: false }), { status: 200, json: { enabled: false } })
-  t.match(await h.call('GET', at), { json: { enabled: false } })
+  const h = await start(t)
+  const path = '/api/v1/effects'
+  t.match(await h.call('GET', path), { status: 200, json: { enabled: true } })
+  t.match(await h.call('POST', path, { enabled: false }), { status: 200, json: { enabled: false } })
+  t.match(await h.call('GET', path), { json: { enabled: false } })
   t.match((await h.call('GET', '/api/v1/audit?limit=1')).json, [
     { action: 'effects_switched', details: 'Switched effects off', resource: 'cluster' },
   ])
-  t.match(await h.call('POST', at, {}), { status: 400 })
+  t.match(await h.call('POST', path, {}), { status: 400 })
 })

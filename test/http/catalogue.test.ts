@@ -1,11 +1,11 @@
-// The catalogue of tags and custom fields on the office surface.
+// Tag definitions and custom fields in the `/api` endpoints (the "office" API).
 import t from 'tap'
 import { refusal, startOffice } from './office.js'
 
 const TAGS = '/api/tags'
 const FIELDS = '/api/custom-fields'
 const NOW = '2024-01-15T10:30:00Z'
-/** As the office surface writes them. */
+/** Sample request bodies. */
 const production = { name: 'production', color: '#ff0000', description: '生产环境' }
 const department = {
   entity_type: 'ip',
@@ -16,26 +16,26 @@ const department = {
 }
 const times = { created_at: NOW, updated_at: NOW }
 
-t.test('a tag is made, read, changed and deleted as the document has it', async t => {
+t.test('a tag is created, read, updated and deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  const made = await office.as(manager, 'POST', TAGS, production)
-  t.equal(made.status, 201)
-  t.strictSame(made.json, { id: 1, ...production, ...times })
-  t.equal(made.headers.get('location'), `${TAGS}/1`)
+  const created = await office.as(manager, 'POST', TAGS, production)
+  t.equal(created.status, 201)
+  t.strictSame(created.json, { id: 1, ...production, ...times })
+  t.equal(created.headers.get('location'), `${TAGS}/1`)
   const bare = await office.as(manager, 'POST', TAGS, { name: 'env=test' })
   t.match(bare.json, { id: 2, name: 'env=test', color: null, description: null })
   const read = await office.as(manager, 'GET', `${TAGS}/1`)
-  t.strictSame(read.json, made.json)
+  t.strictSame(read.json, created.json)
   const etag = String(read.headers.get('etag'))
-  t.equal(etag, made.headers.get('etag'))
-  const known = { 'if-none-match': etag }
-  t.equal((await office.as(manager, 'GET', `${TAGS}/1`, undefined, known)).status, 304)
-  const set = { color: '#00FF00', description: null }
-  const changed = await office.as(manager, 'PUT', `${TAGS}/1`, set, { 'if-match': etag })
-  t.strictSame(changed.json, { ...made.json, color: '#00ff00', description: null })
+  t.equal(etag, created.headers.get('etag'))
+  const ifNoneMatch = { 'if-none-match': etag }
+  t.equal((await office.as(manager, 'GET', `${TAGS}/1`, undefined, ifNoneMatch)).status, 304)
+  const update = { color: '#00FF00', description: null }
+  const changed = await office.as(manager, 'PUT', `${TAGS}/1`, update, { 'if-match': etag })
+  t.strictSame(changed.json, { ...created.json, color: '#00ff00', description: null })
   for (const method of ['PUT', 'DELETE']) {
-    const body = method === 'PUT' ? set : undefined
+    const body = method === 'PUT' ? update : undefined
     const answer = await office.as(manager, method, `${TAGS}/1`, body, { 'if-match': etag })
     t.equal(refusal(answer), '412 REVISION_MISMATCH', method)
   }
@@ -46,13 +46,13 @@ t.test('a tag is made, read, changed and deleted as the document has it', async 
   t.equal(refusal(await office.as(manager, 'GET', `${TAGS}/1`)), '404 RESOURCE_NOT_FOUND')
 })
 
-t.test('a custom field too; lists are of one entity type where one is asked for', async t => {
+t.test('a custom field is created, filtered by entity type, updated and deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  const made = await office.as(manager, 'POST', FIELDS, department)
-  t.equal(made.status, 201)
-  t.strictSame(made.json, { id: 1, ...department, ...times })
-  t.equal(made.headers.get('location'), `${FIELDS}/1`)
+  const created = await office.as(manager, 'POST', FIELDS, department)
+  t.equal(created.status, 201)
+  t.strictSame(created.json, { id: 1, ...department, ...times })
+  t.equal(created.headers.get('location'), `${FIELDS}/1`)
   const select = { field_type: 'select', field_options: ['north', 'south'], is_required: true }
   const other = { entity_type: 'subnet', field_name: 'department', ...select }
   t.match((await office.as(manager, 'POST', FIELDS, other)).json, { id: 2, ...other })
@@ -77,34 +77,37 @@ t.test('a custom field too; lists are of one entity type where one is asked for'
   t.equal(refusal(await office.as(manager, 'DELETE', `${FIELDS}/1`)), '404 RESOURCE_NOT_FOUND')
 })
 
-t.test('everybody reads, who may update writes, and a token is always needed', async t => {
-  const office = await startOffice(t)
-  const manager = await office.token('manager')
-  await office.as(manager, 'POST', TAGS, production)
-  await office.as(manager, 'POST', FIELDS, department)
-  t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
-  const reader = await office.token('reader')
-  for (const [path, body, set] of [
-    [TAGS, { name: 'x' }, { color: null }],
-    [FIELDS, { ...department, field_name: 'x' }, { is_required: true }],
-  ] as const) {
-    for (const read of [path, `${path}/1`]) {
-      t.equal((await office.as(reader, 'GET', read)).status, 200, read)
-      t.equal(refusal(await office.h.call('GET', read)), '401 UNAUTHORIZED', read)
-    }
-    for (const [method, at, sent] of [
-      ['POST', path, body],
-      ['PUT', `${path}/1`, set],
-      ['DELETE', `${path}/1`, undefined],
+t.test(
+  'every role can read, writing needs the update permission, and a token is always needed',
+  async t => {
+    const office = await startOffice(t)
+    const manager = await office.token('manager')
+    await office.as(manager, 'POST', TAGS, production)
+    await office.as(manager, 'POST', FIELDS, department)
+    t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
+    const reader = await office.token('reader')
+    for (const [path, body, update] of [
+      [TAGS, { name: 'x' }, { color: null }],
+      [FIELDS, { ...department, field_name: 'x' }, { is_required: true }],
     ] as const) {
-      const refused = await office.as(reader, method, at, sent)
-      t.equal(refusal(refused), '403 INSUFFICIENT_PERMISSIONS', `${method} ${at}`)
-      t.equal(refusal(await office.h.call(method, at, sent)), '401 UNAUTHORIZED')
+      for (const read of [path, `${path}/1`]) {
+        t.equal((await office.as(reader, 'GET', read)).status, 200, read)
+        t.equal(refusal(await office.h.call('GET', read)), '401 UNAUTHORIZED', read)
+      }
+      for (const [method, target, sent] of [
+        ['POST', path, body],
+        ['PUT', `${path}/1`, update],
+        ['DELETE', `${path}/1`, undefined],
+      ] as const) {
+        const refused = await office.as(reader, method, target, sent)
+        t.equal(refusal(refused), '403 INSUFFICIENT_PERMISSIONS', `${method} ${target}`)
+        t.equal(refusal(await office.h.call(method, target, sent)), '401 UNAUTHORIZED')
+      }
     }
-  }
-})
+  },
+)
 
-t.test('invalid fields are refused by name, in the language asked for', async t => {
+t.test('invalid fields are refused and named, in the language asked for', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', TAGS, production)
@@ -151,30 +154,33 @@ t.test('invalid fields are refused by name, in the language asked for', async t 
     t.equal(refusal(twice), `422 ${code}`)
     t.match(twice.json.error, { message: chinese, details: { existing_id: 1 } })
     for (const id of ['99', '0', 'x', 'tag-1'])
-      for (const [method, set] of [
+      for (const [method, update] of [
         ['GET', undefined],
         ['PUT', path === TAGS ? { color: null } : { is_required: true }],
         ['DELETE', undefined],
       ] as const) {
-        const answer = await office.as(manager, method, `${path}/${id}`, set)
+        const answer = await office.as(manager, method, `${path}/${id}`, update)
         t.equal(refusal(answer), '404 RESOURCE_NOT_FOUND', `${method} ${path}/${id}`)
       }
   }
 })
 
-t.test('strangers on the core surface see nothing of it', async t => {
-  const office = await startOffice(t)
-  const admin = await office.token('admin')
-  await office.as(admin, 'POST', TAGS, production)
-  await office.as(admin, 'POST', FIELDS, department)
-  await office.as(admin, 'PUT', '/api/system/config', { smtp_port: 25 })
-  const { text } = await office.h.call('GET', '/api/v1/audit')
-  t.notMatch(text, /tag|production|department|smtp/)
-  const actions = office.h.gateway.rows.changes().map(({ action }) => action)
-  t.strictSame(actions.slice(-3), ['tag.created', 'custom-field.created', 'settings.updated'])
-})
+t.test(
+  'the unauthenticated audit log of /api/v1 hides tags, custom fields and settings',
+  async t => {
+    const office = await startOffice(t)
+    const admin = await office.token('admin')
+    await office.as(admin, 'POST', TAGS, production)
+    await office.as(admin, 'POST', FIELDS, department)
+    await office.as(admin, 'PUT', '/api/system/config', { smtp_port: 25 })
+    const { text } = await office.h.call('GET', '/api/v1/audit')
+    t.notMatch(text, /tag|production|department|smtp/)
+    const actions = office.h.gateway.rows.changes().map(({ action }) => action)
+    t.strictSame(actions.slice(-3), ['tag.created', 'custom-field.created', 'settings.updated'])
+  },
+)
 
-t.test('a retry with the same key is answered as the first try was', async t => {
+t.test('a retry with the same idempotency key gets the same response', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }

@@ -1,4 +1,4 @@
-// A check of many addresses holds nobody up.
+// A conflict check of many addresses does not block the event loop.
 import t from 'tap'
 import { startOffice } from './office.js'
 
@@ -9,21 +9,21 @@ t.test('many addresses are checked a few at a time, and others are served betwee
   await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.0.0.2' })
   const { reads } = h.gateway.store
   const lookUp = reads.occupants.bind(reads)
-  let [atOnce, most] = [0, 0]
-  const slowly: typeof lookUp = (...of) => {
+  let [lookUpsThisTurn, maxPerTurn] = [0, 0]
+  const slowLookUp: typeof lookUp = (...args) => {
     const untilMs = performance.now() + 1
     while (performance.now() < untilMs);
-    atOnce += 1
-    most = Math.max(most, atOnce)
+    lookUpsThisTurn += 1
+    maxPerTurn = Math.max(maxPerTurn, lookUpsThisTurn)
     setImmediate(() => {
-      atOnce = 0
+      lookUpsThisTurn = 0
     })
-    return lookUp(...of)
+    return lookUp(...args)
   }
-  Object.assign(reads, { occupants: slowly })
+  Object.assign(reads, { occupants: slowLookUp })
   const ip_addresses = Array.from({ length: 300 }, () => '10.0.0.2')
   const reader = await office.token('reader')
   const { json } = await office.as(reader, 'POST', '/api/ips/conflict-check', { ip_addresses })
   t.match(json.data.at(-1), { status: 'allocated', allocation_id: 1 })
-  t.ok(most > 0 && most <= 32, `${most} in one go`)
+  t.ok(maxPerTurn > 0 && maxPerTurn <= 32, `${maxPerTurn} in one go`)
 })

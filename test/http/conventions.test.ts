@@ -1,12 +1,13 @@
-// Headers and parameters that hold on every endpoint: revisions, tags, keys, levels, timeouts, methods, authentication.
+// Headers and parameters common to all endpoints: revisions, ETags, idempotency keys, read levels, timeouts, methods
+// and authentication.
 import t from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { begunWith, startHarness } from './harness.js'
 
-const begun = begunWith('10.0.0.0/24')
+const start = begunWith('10.0.0.0/24')
 
-t.test('every answer names node, leader, revision and request', async t => {
-  const h = await begun(t)
+t.test('every response has headers for node, leader, revision and request id', async t => {
+  const h = await start(t)
   h.leaderIs(3)
   for (const path of ['/api/v1/networks', '/api/v1/networks/net-9', '/nope', '/livez', '/docs']) {
     const { headers } = await h.call('GET', path, undefined, { 'x-request-id': 'mine-7' })
@@ -16,15 +17,15 @@ t.test('every answer names node, leader, revision and request', async t => {
     t.equal(headers.get('x-request-id'), 'mine-7', path)
     t.equal(headers.get('x-content-type-options'), 'nosniff', path)
   }
-  const made = await h.call('GET', '/livez', undefined, { 'x-request-id': 'has space' })
-  t.match(made.headers.get('x-request-id'), /^[0-9a-f]{8}-[0-9a-z]+$/)
+  const withInvalidId = await h.call('GET', '/livez', undefined, { 'x-request-id': 'has space' })
+  t.match(withInvalidId.headers.get('x-request-id'), /^[0-9a-f]{8}-[0-9a-z]+$/)
   const write = await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   t.equal(write.headers.get('ipam-revision'), '3')
   t.equal(write.headers.get('location'), '/api/v1/allocations/alloc-1')
 })
 
-t.test('an ETag makes a second read cheap and a late change harmless', async t => {
-  const h = await begun(t)
+t.test('an ETag gives 304 on a repeated read and 412 on a stale write', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   await h.call('POST', '/api/v1/vrfs', { name: 'blue' })
   for (const [path, tag] of [
@@ -40,8 +41,8 @@ t.test('an ETag makes a second read cheap and a late change harmless', async t =
     }
     t.equal((await h.call('GET', path, undefined, { 'if-none-match': '"77"' })).status, 200)
     const patch = { description: 'new' }
-    for (const never of ['"77"', `W/${tag}`, '"abc"'])
-      t.equal((await h.call('PATCH', path, patch, { 'if-match': never })).status, 412, never)
+    for (const mismatch of ['"77"', `W/${tag}`, '"abc"'])
+      t.equal((await h.call('PATCH', path, patch, { 'if-match': mismatch })).status, 412, mismatch)
     for (const bad of ['2', 'x', `${tag}, 5`])
       t.equal((await h.call('PATCH', path, patch, { 'if-match': bad })).status, 400, bad)
     const changed = await h.call('PATCH', path, patch, { 'if-match': tag })
@@ -54,7 +55,7 @@ t.test('an ETag makes a second read cheap and a late change harmless', async t =
 })
 
 t.test('a release names the revision in the body or in If-Match, and both must agree', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const path = '/api/v1/allocations/alloc-1/release'
   await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   t.equal((await h.call('POST', path, { revision: 2 })).status, 412)
@@ -63,32 +64,35 @@ t.test('a release names the revision in the body or in If-Match, and both must a
   t.equal((await h.call('POST', path, { revision: 3 }, { 'if-match': '"3"' })).status, 204)
 })
 
-t.test('the same Idempotency-Key gives the same answer, and says so', async t => {
-  const h = await begun(t)
-  const key = { 'idempotency-key': 'order-66' }
-  const body = { network_id: 'net-1', hostname: 'a' }
-  const first = await h.call('POST', '/api/v1/allocations', body, key)
-  t.equal(first.headers.get('ipam-original-revision'), null)
-  const reordered = '{"hostname":"a",  "network_id":"net-1"}'
-  const second = await h.call('POST', '/api/v1/allocations', reordered, key)
-  t.equal(second.status, 201)
-  t.equal(second.text, first.text)
-  t.equal(second.headers.get('ipam-original-revision'), '3')
-  t.equal(second.headers.get('ipam-revision'), '4')
-  const other = await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' }, key)
-  t.match(other, { status: 422, json: { reason: 'idempotency-key-reused' } })
-  const elsewhere = await h.call('POST', '/api/v1/networks', { cidr: '10.1.0.0/24' }, key)
-  t.equal(elsewhere.status, 201, 'another path is another scope')
-  for (const bad of ['', 'x'.repeat(256), 'a b', 'é'])
-    t.equal(
-      (await h.call('POST', '/api/v1/allocations', body, { 'idempotency-key': bad })).status,
-      400,
-      bad,
-    )
-})
+t.test(
+  'the same Idempotency-Key replays the response, marked with its original revision',
+  async t => {
+    const h = await start(t)
+    const key = { 'idempotency-key': 'order-66' }
+    const body = { network_id: 'net-1', hostname: 'a' }
+    const first = await h.call('POST', '/api/v1/allocations', body, key)
+    t.equal(first.headers.get('ipam-original-revision'), null)
+    const reordered = '{"hostname":"a",  "network_id":"net-1"}'
+    const second = await h.call('POST', '/api/v1/allocations', reordered, key)
+    t.equal(second.status, 201)
+    t.equal(second.text, first.text)
+    t.equal(second.headers.get('ipam-original-revision'), '3')
+    t.equal(second.headers.get('ipam-revision'), '4')
+    const other = await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' }, key)
+    t.match(other, { status: 422, json: { reason: 'idempotency-key-reused' } })
+    const elsewhere = await h.call('POST', '/api/v1/networks', { cidr: '10.1.0.0/24' }, key)
+    t.equal(elsewhere.status, 201, 'another path is another scope')
+    for (const bad of ['', 'x'.repeat(256), 'a b', 'é'])
+      t.equal(
+        (await h.call('POST', '/api/v1/allocations', body, { 'idempotency-key': bad })).status,
+        400,
+        bad,
+      )
+  },
+)
 
 t.test('a replayed refusal says when it was first refused', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const key = { 'idempotency-key': 'k' }
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' }, key)
   const again = await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' }, key)
@@ -97,13 +101,18 @@ t.test('a replayed refusal says when it was first refused', async t => {
 })
 
 t.test('reads carry the level, age and revision that were asked for', async t => {
-  const h = await begun(t)
-  const asked = () => h.gateway.readsAsked.at(-1)
+  const h = await start(t)
+  const lastRead = () => h.gateway.readsAsked.at(-1)
   const path = '/api/v1/networks'
   await h.call('GET', path)
-  t.same(asked(), { level: 'linearizable', freshnessMs: null, minRevision: 0, timeoutMs: 10_000 })
+  t.same(lastRead(), {
+    level: 'linearizable',
+    freshnessMs: null,
+    minRevision: 0,
+    timeoutMs: 10_000,
+  })
   await h.call('GET', `${path}?level=weak&min_revision=2`, undefined, { 'request-timeout': '0.5' })
-  t.same(asked(), { level: 'weak', freshnessMs: null, minRevision: 2, timeoutMs: 500 })
+  t.same(lastRead(), { level: 'weak', freshnessMs: null, minRevision: 2, timeoutMs: 500 })
   for (const [text, freshnessMs] of [
     ['5s', 5000],
     ['500ms', 500],
@@ -111,7 +120,7 @@ t.test('reads carry the level, age and revision that were asked for', async t =>
     ['1h', 3_600_000],
   ] as const) {
     await h.call('GET', `${path}/net-1?level=none&freshness=${text}`)
-    t.match(asked(), { level: 'none', freshnessMs })
+    t.match(lastRead(), { level: 'none', freshnessMs })
   }
   for (const bad of [
     'level=strong',
@@ -129,7 +138,7 @@ t.test('reads carry the level, age and revision that were asked for', async t =>
 })
 
 t.test('Request-Timeout bounds the wait for an outcome', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const body = { network_id: 'net-1' }
   const path = '/api/v1/allocations'
   await h.call('POST', path, body)
@@ -140,33 +149,36 @@ t.test('Request-Timeout bounds the wait for an outcome', async t => {
     t.equal((await h.call('POST', path, body, { 'request-timeout': bad })).status, 400, bad)
 })
 
-t.test('a missing outcome is 503, says what is known, and when to come back', async t => {
-  const h = await begun(t)
-  for (const code of [
-    'no-leader',
-    'timeout',
-    'overloaded',
-    'not-understood',
-    'stopping',
-    'too-stale',
-    'waiting',
-    'removed',
-  ] as const)
-    for (const outcome of ['known', 'unknown'] as const) {
-      h.gateway.failure = new GatewayError(code, outcome, 'no leader within 10 s')
-      for (const answer of [
-        await h.call('GET', '/api/v1/networks'),
-        await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' }),
-      ]) {
-        t.match(answer, { status: 503, json: { code: 503, reason: code, outcome } })
-        t.match(answer.headers.get('retry-after'), /^\d+$/)
-        t.match(answer.json.error, outcome === 'known' ? 'Nothing was changed' : 'is unknown')
+t.test(
+  'a gateway failure is a 503 with Retry-After that says whether the outcome is known',
+  async t => {
+    const h = await start(t)
+    for (const code of [
+      'no-leader',
+      'timeout',
+      'overloaded',
+      'not-understood',
+      'stopping',
+      'too-stale',
+      'waiting',
+      'removed',
+    ] as const)
+      for (const outcome of ['known', 'unknown'] as const) {
+        h.gateway.failure = new GatewayError(code, outcome, 'no leader within 10 s')
+        for (const answer of [
+          await h.call('GET', '/api/v1/networks'),
+          await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' }),
+        ]) {
+          t.match(answer, { status: 503, json: { code: 503, reason: code, outcome } })
+          t.match(answer.headers.get('retry-after'), /^\d+$/)
+          t.match(answer.json.error, outcome === 'known' ? 'Nothing was changed' : 'is unknown')
+        }
       }
-    }
-})
+  },
+)
 
-t.test('a bug is a 500 that tells nothing but the request id, and is logged', async t => {
-  const h = await begun(t)
+t.test('a bug is a 500 that reveals only the request id, and is logged', async t => {
+  const h = await start(t)
   h.gateway.failure = new Error('secret detail')
   const answer = await h.call('GET', '/api/v1/networks', undefined, { 'x-request-id': 'r-1' })
   t.match(answer, { status: 500, json: { code: 500, reason: 'internal', error: /r-1/ } })
@@ -174,8 +186,8 @@ t.test('a bug is a 500 that tells nothing but the request id, and is logged', as
   t.match(h.logged.at(-1), { level: 'error', fields: { requestId: 'r-1' } })
 })
 
-t.test('unknown paths and methods are answered in the envelope', async t => {
-  const h = await begun(t)
+t.test('unknown paths and methods get the standard JSON error body', async t => {
+  const h = await start(t)
   for (const path of ['/api/v1/nope', '/api/v1', '/nope', '/cluster/x', '/api/v1/networks/a/b'])
     t.match(await h.call('GET', path), { status: 404, json: { code: 404, error: /\w/ } }, path)
   const wrong = await h.call('PUT', '/api/v1/networks/net-1', {})
@@ -192,7 +204,7 @@ t.test('unknown paths and methods are answered in the envelope', async t => {
 })
 
 t.test('HEAD is a GET without the body', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const get = await h.call('GET', '/api/v1/networks/net-1')
   const head = await h.call('HEAD', '/api/v1/networks/net-1')
   t.equal(head.status, 200)
@@ -200,8 +212,8 @@ t.test('HEAD is a GET without the body', async t => {
   t.equal(head.headers.get('content-length'), get.headers.get('content-length'))
 })
 
-t.test('writes carry who asked, and from where', async t => {
-  const h = await begun(t)
+t.test('writes record the actor, client address and user agent', async t => {
+  const h = await start(t)
   const headers = { 'user-agent': 'x'.repeat(300) }
   await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' }, headers)
   t.same(h.gateway.submitsAsked.at(-1)?.context.origin, {
@@ -211,8 +223,8 @@ t.test('writes carry who asked, and from where', async t => {
   })
 })
 
-t.test('a page of another site cannot write, its own pages can', async t => {
-  const h = await begun(t)
+t.test('a page of another origin cannot write, a same-origin page can', async t => {
+  const h = await start(t)
   const body = { network_id: 'net-1' }
   for (const [headers, status] of [
     [{ origin: 'http://evil.example' }, 403],
@@ -251,8 +263,8 @@ t.test('when a token is required, only health and documentation are open', async
   }
 })
 
-t.test('a network has another ETag when the VRF that it shows has another name', async t => {
-  const h = await begun(t)
+t.test('the ETag of a network changes when its VRF is renamed', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/vrfs', { name: 'blue' })
   const { json } = await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'blue' })
   const path = `/api/v1/networks/${json.id}`
@@ -274,22 +286,22 @@ t.test('a network has another ETag when the VRF that it shows has another name',
   await h.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'pink' })
   const known = String((await h.call('GET', path)).headers.get('etag'))
   await h.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'grey' })
-  const larger = (tag: string) =>
+  const resize = (tag: string) =>
     h.call(
       'POST',
       `${path}/resize`,
       { cidr: '10.0.0.0/23' },
       { 'if-match': tag, 'idempotency-key': tag },
     )
-  t.equal((await larger(known)).status, 412, 'also when its size is changed')
+  t.equal((await resize(known)).status, 412, 'also when its size is changed')
   const newest = String((await h.call('GET', path)).headers.get('etag'))
-  const first = await larger(newest)
+  const first = await resize(newest)
   t.match(first, { status: 200, json: { vrf: 'grey', cidr: '10.0.0.0/23' } })
-  t.match(await larger(newest), { status: 200, text: first.text }, 'a retry has the same answer')
+  t.match(await resize(newest), { status: 200, text: first.text }, 'a retry has the same answer')
 })
 
 t.test('If-Match takes a list, of which one is enough', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const { json } = await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   const path = `/api/v1/allocations/${json.id}`
   const headers = {

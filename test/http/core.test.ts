@@ -1,12 +1,12 @@
-// The core surface from outside: its endpoints and what they answer.
+// The main `/api/v1` endpoints (the "core" API): networks, allocations, VRFs, the audit log and cluster status.
 import t from 'tap'
 import { HOLD_HOURS_MAX } from '../../src/ledger/index.js'
 import { begunWith, Harness } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 
-t.test("the document's workflow runs from creating a network to deleting it", async t => {
-  const h = await begun(t)
+t.test('the basic workflow, from creating a network to deleting it', async t => {
+  const h = await start(t)
   const network = await h.call('POST', '/api/v1/networks', {
     cidr: '10.0.0.0/24',
     description: 'Test network',
@@ -60,8 +60,8 @@ t.test("the document's workflow runs from creating a network to deleting it", as
   t.equal((await h.call('GET', '/api/v1/networks/net-1')).status, 404)
 })
 
-t.test('a count gives one contiguous run, and the statistics of the document follow', async t => {
-  const h = await begun(t)
+t.test('a count allocates one contiguous range, and the statistics reflect it', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24' })
   const run = await h.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
@@ -85,41 +85,44 @@ t.test('a count gives one contiguous run, and the statistics of the document fol
 })
 
 t.test('large IPv6 figures are exact integers', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '2001:db8::/32' })
   const stats = await h.call('GET', '/api/v1/networks/net-1/stats')
   t.match(stats.text, `"total_ips":${2n ** 96n - 1n},`)
   t.match(stats.text, '"first_available":"2001:db8::1"')
 })
 
-t.test('an allocation can be a certain address, a block, tagged, changed, renewed', async t => {
-  const h = await begun(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16', tags: ['prod', 'site=lab'] })
-  const address = await h.call('POST', '/api/v1/allocations', {
-    network_id: 'net-1',
-    ip: '10.0.7.9',
-    count: 1,
-    tags: ['web'],
-  })
-  t.match(address.json, { ip: '10.0.7.9', tags: ['web'], allocated_cidr: null })
-  const block = await h.call('POST', '/api/v1/allocations', {
-    network_id: 'net-1',
-    prefix_length: 24,
-  })
-  t.match(block.json, { ip: '10.0.1.0', end_ip: '10.0.1.255', allocated_cidr: '10.0.1.0/24' })
-  const changed = await h.call('PATCH', '/api/v1/allocations/alloc-1', {
-    hostname: 'db-1.example.com',
-    tags: null,
-  })
-  t.match(changed.json, { hostname: 'db-1.example.com', tags: [] })
-  const renewed = await h.call('POST', '/api/v1/allocations/alloc-1/renew', { ttl_hours: 0.5 })
-  t.match(renewed.json, { expires_at: '2024-01-15T11:00:00Z' })
-  const kept = await h.call('POST', '/api/v1/allocations/alloc-1/renew', { ttl_hours: null })
-  t.match(kept.json, { expires_at: null })
-})
+t.test(
+  'an allocation can be a specific address or a block, and be tagged, changed and renewed',
+  async t => {
+    const h = await start(t)
+    await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16', tags: ['prod', 'site=lab'] })
+    const address = await h.call('POST', '/api/v1/allocations', {
+      network_id: 'net-1',
+      ip: '10.0.7.9',
+      count: 1,
+      tags: ['web'],
+    })
+    t.match(address.json, { ip: '10.0.7.9', tags: ['web'], allocated_cidr: null })
+    const block = await h.call('POST', '/api/v1/allocations', {
+      network_id: 'net-1',
+      prefix_length: 24,
+    })
+    t.match(block.json, { ip: '10.0.1.0', end_ip: '10.0.1.255', allocated_cidr: '10.0.1.0/24' })
+    const changed = await h.call('PATCH', '/api/v1/allocations/alloc-1', {
+      hostname: 'db-1.example.com',
+      tags: null,
+    })
+    t.match(changed.json, { hostname: 'db-1.example.com', tags: [] })
+    const renewed = await h.call('POST', '/api/v1/allocations/alloc-1/renew', { ttl_hours: 0.5 })
+    t.match(renewed.json, { expires_at: '2024-01-15T11:00:00Z' })
+    const kept = await h.call('POST', '/api/v1/allocations/alloc-1/renew', { ttl_hours: null })
+    t.match(kept.json, { expires_at: null })
+  },
+)
 
 t.test('a network can be the next free child, in a VRF, and be changed', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
   const child = await h.call('POST', '/api/v1/networks', { parent: 'net-1', prefix_length: 24 })
   t.match(child, { status: 201, json: { cidr: '10.0.0.0/24', vrf: 'default' } })
@@ -152,8 +155,8 @@ t.test('a network can be the next free child, in a VRF, and be changed', async t
   t.equal((await h.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 204)
 })
 
-t.test('a bulk does all of its steps or none', async t => {
-  const h = await begun(t)
+t.test('a bulk request applies all of its steps or none', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
   const done = await h.call('POST', '/api/v1/allocations/bulk', {
     steps: [
@@ -182,20 +185,20 @@ t.test('a bulk does all of its steps or none', async t => {
 })
 
 t.test('host bits are cleared and the canonical form is returned', async t => {
-  const h = await begun(t)
-  for (const [given, kept] of [
+  const h = await start(t)
+  for (const [input, canonical] of [
     ['10.1.2.3/8', '10.0.0.0/8'],
     ['2001:0DB8:0:0::1/64', '2001:db8::/64'],
     ['192.0.2.1/32', '192.0.2.1/32'],
     ['0.0.0.0/0', '0.0.0.0/0'],
   ] as const) {
-    const created = await h.call('POST', '/api/v1/networks', { cidr: given })
-    t.equal(created.json.cidr, kept, given)
+    const created = await h.call('POST', '/api/v1/networks', { cidr: input })
+    t.equal(created.json.cidr, canonical, input)
   }
 })
 
-t.test('the audit log is newest first, in the words of the document', async t => {
-  const h = await begun(t)
+t.test('the audit log describes each change, newest first', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24', hold_hours: 1 })
   await h.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
@@ -236,10 +239,10 @@ t.test('the audit log is newest first, in the words of the document', async t =>
     t.equal((await h.call('GET', `/api/v1/audit?limit=${limit}`)).status, 400, `limit=${limit}`)
 })
 
-t.test('the audit log reads on past what it does not show, and as far as asked', async t => {
-  const h = await begun(t)
+t.test('the audit log returns up to `limit` entries, 100 by default', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
-  for (let made = 0; made < 600; made++)
+  for (let count = 0; count < 600; count++)
     h.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
@@ -299,8 +302,8 @@ t.test('cluster status shows this node, the members and the leader', async t => 
   t.match(hash.json, { applied_index: 1, hash: /^[0-9a-f]{64}$/ })
 })
 
-t.test('every Raft role has its word', async t => {
-  for (const [role, word, state] of [
+t.test('every Raft role has a name in the status', async t => {
+  for (const [role, roleName, state] of [
     ['follower', 'follower', 'StateFollower'],
     ['candidate', 'candidate', 'StateCandidate'],
     ['pre-candidate', 'candidate', 'StatePreCandidate'],
@@ -309,12 +312,12 @@ t.test('every Raft role has its word', async t => {
     h.raftStatus = { ...h.raftStatus, role }
     await h.start()
     const { json } = await h.call('GET', '/api/v1/cluster/status')
-    t.match(json, { role: word, raft_state: state, leader_id: null })
+    t.match(json, { role: roleName, raft_state: state, leader_id: null })
     await h.server.close()
   }
 })
 
-t.test('each member tells of its machine, and a clock that is wrong stands out', async t => {
+t.test("the status shows each member's machine, and a wrong clock stands out", async t => {
   const h = new Harness()
   h.raftStatus = {
     ...h.raftStatus,
@@ -358,7 +361,7 @@ t.test('a node that runs alone is a cluster of one', async t => {
   t.equal(json.members.length, 1)
 })
 
-t.test('in standalone mode nothing else can be asked of a cluster', async t => {
+t.test('in standalone mode the other cluster endpoints return 404', async t => {
   const h = new Harness()
   h.mode = 'standalone'
   await h.start()

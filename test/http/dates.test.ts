@@ -1,10 +1,10 @@
-// Days and times that clients send, wherever a surface takes one.
+// Validation of dates and timestamps, in every query parameter and body field that takes one.
 import t from 'tap'
 import { startIpam } from './ipam.js'
 
-const NEVER = { day: '2027-02-30', time: '2027-02-30T00:00:00Z' }
+const IMPOSSIBLE = { day: '2027-02-30', time: '2027-02-30T00:00:00Z' }
 const PAST = '2020-01-01T00:00:00Z'
-/** How the schema of every day and time begins. */
+/** Recognizes a date or timestamp by the start of its schema's pattern. */
 const isDate = (pattern: unknown) => String(pattern).startsWith('^\\d{4}-\\d{2}-\\d{2}')
 
 t.test('30 February is refused by every filter', async t => {
@@ -13,8 +13,8 @@ t.test('30 February is refused by every filter', async t => {
   for (const [path, { get }] of Object.entries(ipam.office.h.documented?.document.paths ?? {}))
     for (const { name, schema } of get?.parameters ?? []) {
       if (!isDate(schema.pattern)) continue
-      const { status, text } = await ipam.as('admin', 'GET', `${path}?${name}=${NEVER.day}`)
-      t.ok([400, 422].includes(status) && text.includes(name), `${path}?${name}=${NEVER.day}`)
+      const { status, text } = await ipam.as('admin', 'GET', `${path}?${name}=${IMPOSSIBLE.day}`)
+      t.ok([400, 422].includes(status) && text.includes(name), `${path}?${name}=${IMPOSSIBLE.day}`)
       const plus = await ipam.as('admin', 'GET', `${path}?${name}=2024-01-15T12:00:00+01:00`)
       const takesTimes = String(schema.pattern).includes('T')
       t.equal(plus.status === 200, takesTimes, `${path}: ${name} with a plus that is not encoded`)
@@ -23,7 +23,7 @@ t.test('30 February is refused by every filter', async t => {
   t.ok(tried >= 8, `${tried} filters`)
 })
 
-t.test('30 February and what is over are refused by every end', async t => {
+t.test('30 February and past dates are refused by every expiry field', async t => {
   const ipam = await startIpam(t)
   await ipam.as('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
   const rows = [
@@ -31,7 +31,7 @@ t.test('30 February and what is over are refused by every end', async t => {
     ['POST', '/api/auth/permanent-tokens', '/api/auth/permanent-tokens', 'expires_at'],
   ] as const
   for (const [method, , path, field] of rows) {
-    for (const value of [NEVER.time, NEVER.day, PAST]) {
+    for (const value of [IMPOSSIBLE.time, IMPOSSIBLE.day, PAST]) {
       const { status, text } = await ipam.as('manager', method, path, { [field]: value })
       t.ok(status === 422 && text.includes(field), `${method} ${path} ${value}`)
     }
@@ -51,7 +51,7 @@ t.test('30 February and what is over are refused by every end', async t => {
         if (isDate(pattern))
           t.ok(
             rows.some(row => row[0].toLowerCase() === method && row[1] === path),
-            `${method} ${path} ${field} is tried here`,
+            `${method} ${path} ${field} is covered by this test`,
           )
     }
 })

@@ -1,9 +1,9 @@
-// Holds every answer of the test server against the OpenAPI document that the same server gives.
+// Validates the test server's responses against the OpenAPI document that the same server publishes.
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
 
 export class Documented {
-  static readonly #known = new Map<string, Documented>()
+  static readonly #cache = new Map<string, Documented>()
 
   readonly #ajv: Ajv2020
   readonly #validators = new Map<string, ValidateFunction>()
@@ -13,14 +13,14 @@ export class Documented {
   static async at(url: string, options = ''): Promise<Documented> {
     const key = `${new URL(url).pathname} ${options}`
     const documented =
-      Documented.#known.get(key) ??
+      Documented.#cache.get(key) ??
       new Documented((await (await fetch(url)).json()) as OpenApiDocument)
-    Documented.#known.set(key, documented)
+    Documented.#cache.set(key, documented)
     return documented
   }
 
   private constructor(readonly document: OpenApiDocument) {
-    // Whether its schemas are schemas is another test's subject.
+    // Another test checks that the schemas themselves are valid.
     const code = { optimize: false }
     this.#ajv = new Ajv2020({ strict: false, allErrors: true, validateSchema: false, code })
     for (const pattern of Object.keys(document.paths))
@@ -38,7 +38,7 @@ export class Documented {
     return null
   }
 
-  /** @returns what is wrong with the answer, or null. Paths that are not documented are not judged. */
+  /** @returns how the response differs from the document, or null. Undocumented paths are not checked. */
   objection(method: string, path: string, status: number, type: string | null, body: string) {
     const found = this.operation(method, path)
     if (found === null) return null
@@ -47,10 +47,10 @@ export class Documented {
     const types = Object.keys(response.content ?? {})
     const [first] = types
     if (first === undefined) return body === '' ? null : `${status} should have no body`
-    const essence = type?.split(';', 1)[0] ?? ''
-    if (first !== 'application/octet-stream' && !types.includes(essence))
+    const mediaType = type?.split(';', 1)[0] ?? ''
+    if (first !== 'application/octet-stream' && !types.includes(mediaType))
       return `${method} ${path}: ${status} should be ${types.join(' or ')}, not ${type}`
-    if (essence !== 'application/json' || found.operation.operationId === 'openApi') return null
+    if (mediaType !== 'application/json' || found.operation.operationId === 'openApi') return null
     const pointer = `${found.pointer}/responses/${status}/content/application~1json/schema`
     const validate = this.#validator(pointer)
     if (validate(JSON.parse(body))) return null
@@ -58,14 +58,15 @@ export class Documented {
   }
 
   #validator(pointer: string): ValidateFunction {
-    const known = this.#validators.get(pointer)
-    if (known !== undefined) return known
-    const made = this.#ajv.compile({ $ref: `api#${encodeURI(pointer)}` })
-    this.#validators.set(pointer, made)
-    return made
+    const cached = this.#validators.get(pointer)
+    if (cached !== undefined) return cached
+    const compiled = this.#ajv.compile({ $ref: `api#${encodeURI(pointer)}` })
+    this.#validators.set(pointer, compiled)
+    return compiled
   }
 }
 
+/** Escapes one segment of a JSON Pointer (RFC 6901). */
 function escapePointer(text: string): string {
   return text.replaceAll('~', '~0').replaceAll('/', '~1')
 }

@@ -1,37 +1,37 @@
-// What an overview asks: leases and reservations that end next, conflicts, what happened since.
+// The lists behind a dashboard: leases and reservations that expire next, conflicts, and changes since a given time.
 import t from 'tap'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const PATH = '/api/v1/allocations'
 
-/** The page behind the one that was answered. */
-function nextOf(headers: Headers): string {
+/** The URL of the next page, from the Link header. */
+function nextPageUrl(headers: Headers): string {
   return /<([^>]+)>/.exec(headers.get('link') ?? '')?.[1] ?? ''
 }
 
-t.test('leases are listed by their ends, a page at a time', async t => {
-  const h = await begun(t)
+t.test('leases are listed by expiry, a page at a time', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
   for (const ttl_hours of [5, null, 1, 3, 3, 48])
     await h.call('POST', PATH, { network_id: 'net-1', ttl_hours })
   const idsOf = (rows: { id: string }[]) => rows.map(({ id }) => id)
   const first = await h.call('GET', `${PATH}?sort=expires_at&limit=2`)
   t.strictSame(idsOf(first.json), ['alloc-3', 'alloc-4'])
-  const second = await h.call('GET', nextOf(first.headers))
+  const second = await h.call('GET', nextPageUrl(first.headers))
   t.strictSame(idsOf(second.json), ['alloc-5', 'alloc-1'])
-  const last = await h.call('GET', nextOf(second.headers))
+  const last = await h.call('GET', nextPageUrl(second.headers))
   t.strictSame(idsOf(last.json), ['alloc-6'])
   t.equal(last.headers.get('link'), null)
   const before = new Date(h.gateway.timeMs + 3 * 3_600_000).toISOString()
   const soon = await h.call('GET', `${PATH}?sort=expires_at&expires_before=${before}&limit=9`)
-  t.strictSame(idsOf(soon.json), ['alloc-3'], 'what ends at that very time is not before it')
+  t.strictSame(idsOf(soon.json), ['alloc-3'], 'expires_before is exclusive')
   for (const wrong of ['sort=id', 'sort=expires_at&network_id=net-1'])
     t.equal((await h.call('GET', `${PATH}?${wrong}`)).status, 400, wrong)
 })
 
-t.test('reservations are listed, and by their ends', async t => {
-  const h = await begun(t)
+t.test('reservations are listed, also by expiry', async t => {
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
   const ends = [null, '2031-01-01T00:00:00Z', '2030-01-01T00:00:00Z']
   const steps = ends.map((until, at) => ({
@@ -48,7 +48,7 @@ t.test('reservations are listed, and by their ends', async t => {
 })
 
 t.test('conflicts are listed, and what happened since a time', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
   const mac = (digit: number) => ({ mac_address: `02:00:00:00:00:0${digit}` })
   for (const digit of [1, 2]) await h.call('POST', PATH, { network_id: 'net-1', ...mac(digit) })

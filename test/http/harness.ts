@@ -1,4 +1,5 @@
-// A real HTTP server on a free loopback port over the fake gateway, and a client that reads answers as text and JSON.
+// Test harness: a real HTTP server on a free loopback port, backed by a fake gateway (the layer between HTTP and Raft),
+// and a client that returns responses as text and JSON.
 import type { AddressInfo } from 'node:net'
 import { Registry } from 'prom-client'
 import type { Test } from 'tap'
@@ -29,52 +30,54 @@ export type Reply = {
   readonly headers: Headers
   readonly text: string
   /** Parsed when it is JSON; null otherwise. */
-  // biome-ignore lint/suspicious/noExplicitAny: answers are looked into freely by tests.
+  // biome-ignore lint/suspicious/noExplicitAny: tests read arbitrary fields of responses.
   readonly json: any
 }
 
 export type Logged = { readonly level: string; readonly fields: object; readonly message: string }
 
-/** Argon2's least: no test here is about its strength. */
+/** Argon2's minimum parameters, to keep the tests fast. */
 const cheapParameters = { memoryKib: 8, passes: 1, lanes: 1 }
 
-/** Most tests ask faster than people do. */
+/** Rate limits are off by default, since most tests would exceed them. */
 const noLimits = { ...defaultHttpOptions.limits, enabled: false }
 
-/** What a server under test stands on. */
+/** The gateway behind a server under test. */
 export type TestGateway = GatewayView &
   Pick<FakeGateway, 'apply' | 'failure' | 'store' | 'submitsAsked' | 'timeMs'>
 
 export class Harness<Gateway extends TestGateway = FakeGateway> {
   readonly gateway: Gateway
   readonly checks: ReadinessCheck[] = []
-  /** What was tried, and what came of it. */
+  /** The test deliveries requested so far: a webhook's URL, or 'mail'. */
   readonly tried: string[] = []
+  /** Makes test deliveries fail with this message. */
   trialError: string | null = null
   readonly logged: Logged[] = []
   readonly registry = new Registry()
-  /** To whom leadership was to go. */
+  /** The target node of each requested leadership transfer. */
   readonly transfers: number[] = []
   raftStatus: RaftStatusView = followerOfNone
   mode: 'cluster' | 'standalone' = 'cluster'
+  /** The software version of each node, by node id. */
   readonly programs = new Map([[1, { program: '1.0.0', commandVersion: 2 }]])
-  /** This node was told that it is no member any more. */
+  /** Whether this node has been removed from the cluster. */
   removed = false
-  /** Why requests wait until `serve`. */
+  /** The reason given to requests that arrive before `serve` is called. */
   waitsFor = 'waiting for node 2 of the new cluster'
   url = ''
   port = 0
   server!: HttpServer
   hasher!: PasswordHasher
-  /** As of a node without a cluster secret, unless a test puts another one here before the start. */
+  /** Encrypts stored secrets. It has no cluster secret, unless a test replaces it before the start. */
   sealer = new Sealer(null, systemRandom)
-  /** The server's timers. */
+  /** Schedules the server's timers; a test may replace it. */
   after = afterTimeout
-  /** How often a password was held against a hash. */
+  /** How many times a password was verified against a hash. */
   verifications = 0
-  /** Every answer of `call` is held against it. */
+  /** The OpenAPI document that `call` validates every response against. */
   documented: Documented | null = null
-  /** The options that the document depends on. */
+  /** The options that the OpenAPI document depends on; its cache key. */
   #documentOptions = ''
   #onStatus: (status: { leaderId: number }) => void = () => undefined
 
@@ -87,7 +90,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     return this.serve()
   }
 
-  /** As a node does that is still starting: requests wait. */
+  /** Listens like a node that is still starting: requests wait until `serve` is called. */
   async listen(options: Partial<HttpOptions> = {}): Promise<this> {
     const level = (name: string) => (fields: object, message: string) => {
       this.logged.push({ level: name, fields, message })
@@ -129,7 +132,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     return this
   }
 
-  /** The node has started. */
+  /** Finishes the start, so that requests are served. */
   async serve(): Promise<this> {
     const { gateway, hasher } = this
     this.server.serve({
@@ -184,7 +187,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     return this
   }
 
-  /** The real thing, which counts. */
+  /** The real Argon2, wrapped to count verifications. */
   #argon2(): Argon2 {
     return {
       hash: (password, parameters) => nativeArgon2.hash(password, parameters),
@@ -199,7 +202,10 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     this.#onStatus({ leaderId })
   }
 
-  /** Asks, and holds the answer against the OpenAPI document. @throws when it is not as documented */
+  /**
+   * Sends a request.
+   * @throws if the response does not match the OpenAPI document
+   */
   async call(
     method: string,
     path: string,
@@ -215,15 +221,18 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     const response = await fetch(url, init)
     const text = await response.text()
     const type = response.headers.get('content-type')
-    // As it was sent: dots in a path are gone by then.
+    // Use the path as it was sent, with `.` and `..` segments resolved.
     const sent = url.pathname + url.search
     const objection = this.documented?.objection(method, sent, response.status, type, text) ?? null
     if (objection !== null) throw new Error(objection)
-    return { status: response.status, headers: response.headers, text, json: parsed(text) }
+    return { status: response.status, headers: response.headers, text, json: parseJsonOrNull(text) }
   }
 }
 
-/** A server for one test, closed with it. @param cidr of a network that is there from the beginning */
+/**
+ * Starts a server that is closed when the test ends.
+ * @param cidr a network to create first
+ */
 export async function startHarness(
   t: Test,
   options: Partial<HttpOptions> = {},
@@ -235,12 +244,15 @@ export async function startHarness(
   return harness
 }
 
-/** Every test of a file begins alike. @param cidr of a network that is there from the beginning */
+/**
+ * Returns a `startHarness` for all tests of a file.
+ * @param cidr a network to create first
+ */
 export function begunWith(cidr?: string) {
   return (t: Test, options: Partial<HttpOptions> = {}) => startHarness(t, options, cidr)
 }
 
-function parsed(text: string) {
+function parseJsonOrNull(text: string) {
   try {
     return JSON.parse(text)
   } catch {
@@ -253,6 +265,7 @@ function afterTimeout(delayMs: number, callback: () => void): () => void {
   return () => clearTimeout(timer)
 }
 
+/** The Raft status of a follower that knows no leader. */
 export const followerOfNone: RaftStatusView = {
   role: 'follower',
   term: 0,

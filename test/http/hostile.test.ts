@@ -1,4 +1,4 @@
-// Clients that mean no good: values that are nested without end, and connections that are held open or begun over and over.
+// Hostile clients: deeply nested JSON, connections that are held open, and repeated protocol upgrades.
 import { connect, type Socket } from 'node:net'
 import t from 'tap'
 import { until } from '../system/until.js'
@@ -9,7 +9,7 @@ const DEPTHS = [1_000, 10_000, 400_000]
 const nested = (depth: number, open: string, close: string) =>
   open.repeat(depth) + close.repeat(depth)
 
-t.test('a value that is nested without end is a client’s error, and shown in short', async t => {
+t.test('a deeply nested value is a 400 with a short response', async t => {
   const h = await startHarness(t)
   for (const depth of DEPTHS)
     for (const value of [
@@ -28,7 +28,7 @@ t.test('a value that is nested without end is a client’s error, and shown in s
   )
 })
 
-t.test('so is one where anything may stand', async t => {
+t.test('a deeply nested value is also refused in free-form fields', async t => {
   const ipam = await startIpam(t)
   for (const depth of DEPTHS) {
     const value = nested(depth, '[', ']')
@@ -46,8 +46,8 @@ t.test('so is one where anything may stand', async t => {
   }
 })
 
-/** A raw connection; `text` so far, and when the server has closed its side. */
-async function wireTo(port: number) {
+/** Opens a raw connection. `text` is what has arrived so far; `ended` resolves when the server closes its side. */
+async function connectRaw(port: number) {
   const socket: Socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true })
   const wire = {
     socket,
@@ -62,32 +62,32 @@ async function wireTo(port: number) {
   return wire
 }
 
-async function connectionsOf(h: Harness): Promise<number> {
+async function connectionCount(h: Harness): Promise<number> {
   const [, count] = /^http_connections (\d+)$/m.exec(await h.registry.metrics()) ?? []
   return Number(count)
 }
 
-t.test('who asks for a WebSocket where there is none holds no connection', async t => {
+t.test('a WebSocket upgrade on an ordinary path does not keep the connection open', async t => {
   const h = await startHarness(t)
-  const before = await connectionsOf(h)
-  const wire = await wireTo(h.port)
+  const before = await connectionCount(h)
+  const wire = await connectRaw(h.port)
   const upgrade = 'Connection: Upgrade\r\nUpgrade: websocket\r\n'
   wire.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${upgrade}\r\n`)
   await wire.ended
   t.match(wire.text, /^HTTP\/1\.1 200 /)
-  // This side stays open, and says nothing.
-  await until('it is closed', async () => (await connectionsOf(h)) === before)
-  t.equal(await connectionsOf(h), before)
+  // The client keeps its side open and sends nothing.
+  await until('it is closed', async () => (await connectionCount(h)) === before)
+  t.equal(await connectionCount(h), before)
   wire.socket.destroy()
 })
 
-t.test('offers of HTTP/2 over and over on one connection pile nothing up', async t => {
+t.test('repeated HTTP/2 upgrade offers on one connection leak no listeners', async t => {
   const h = await startHarness(t)
   const warnings: string[] = []
   const warned = ({ message }: Error) => warnings.push(message)
   process.on('warning', warned)
   t.teardown(() => process.off('warning', warned))
-  const wire = await wireTo(h.port)
+  const wire = await connectRaw(h.port)
   const offer = 'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AA\r\n'
   for (let at = 1; at <= 30; at += 1) {
     wire.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${offer}\r\n`)
@@ -98,13 +98,13 @@ t.test('offers of HTTP/2 over and over on one connection pile nothing up', async
   wire.socket.destroy()
 })
 
-t.test('who takes nothing of his answer holds no connection for ever', async t => {
+t.test('a client that reads none of its responses is disconnected', async t => {
   const h = await startHarness(t, { stallMs: 300, keepAliveMs: 200 })
-  const wire = await wireTo(h.port)
+  const wire = await connectRaw(h.port)
   wire.socket.pause()
   for (let at = 0; at < 100; at += 1)
     wire.socket.write('GET /openapi.json HTTP/1.1\r\nHost: x\r\n\r\n')
-  await until('the connection is given up', async () => (await connectionsOf(h)) === 0)
-  t.equal(await connectionsOf(h), 0)
+  await until('the connection is given up', async () => (await connectionCount(h)) === 0)
+  t.equal(await connectionCount(h), 0)
   wire.socket.destroy()
 })

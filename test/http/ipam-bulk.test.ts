@@ -1,22 +1,22 @@
-// Tags for many regions and hosts: at once, or as a job.
+// Bulk tagging of regions (/24 networks) and hosts under `/ipam`: done at once, or as a background job.
 import t from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
 const PATH = '/ipam/bulk/tags'
 
-const bulk = (ipam: Ipam, resource_ids: readonly string[], more = {}, name = 'manager') =>
-  ipam.as(name, 'POST', PATH, {
+const bulk = (ipam: Ipam, resource_ids: readonly string[], more = {}, username = 'manager') =>
+  ipam.as(username, 'POST', PATH, {
     resource_type: 'region',
     resource_ids,
     operation: 'add',
     tags: { environment: 'production' },
     ...more,
   })
-const unknown = (ipam: Ipam, count: number) =>
+const unknownRegionIds = (ipam: Ipam, count: number) =>
   Array.from({ length: count }, (_, n) => ipam.uuid('region', 1000 + n))
 const tagsOf = ({ gateway }: Ipam, id: number) => gateway.store.reads.network(id)?.tags
 
-t.test('up to a hundred are tagged at once, each by itself', async t => {
+t.test('up to a hundred resources are tagged at once, each with its own result', async t => {
   const ipam = await startIpam(t)
   const id = ipam.region(5, 1, 'One', ['team=net'])
   const [known, ...others] = [ipam.uuid('region', id), ipam.uuid('region', 999), 'invalid_id']
@@ -50,7 +50,7 @@ t.test('hosts are tagged as regions are', async t => {
 t.test('more than a hundred become a job', async t => {
   const ipam = await startIpam(t)
   const id = ipam.region(5, 1)
-  const ids = [ipam.uuid('region', id), ...unknown(ipam, 119)]
+  const ids = [ipam.uuid('region', id), ...unknownRegionIds(ipam, 119)]
   const queued = await bulk(ipam, ids)
   t.equal(queued.status, 202)
   const { job_id, status_url } = queued.json
@@ -62,19 +62,22 @@ t.test('more than a hundred become a job', async t => {
   })
   t.equal(queued.headers.get('location'), status_url)
   const read = async (name = 'manager') => (await ipam.as(name, 'GET', status_url)).json
-  const begun = await read()
-  t.match(begun, {
+  const pending = await read()
+  t.match(pending, {
     job_id,
     status: 'pending',
     progress: { total: 120, processed: 0, successful: 0, failed: 0 },
     completed_at: null,
   })
-  t.notOk('results' in begun)
+  t.notOk('results' in pending)
 
   ipam.gateway.apply({ type: 'job.advance', id: 1, from: 0, count: 50 })
-  const going = await read()
-  t.match(going, { status: 'processing', progress: { processed: 50, successful: 1, failed: 49 } })
-  t.notOk('results' in going)
+  const processing = await read()
+  t.match(processing, {
+    status: 'processing',
+    progress: { processed: 50, successful: 1, failed: 49 },
+  })
+  t.notOk('results' in processing)
   ipam.gateway.timeMs += 60_000
   for (const from of [50, 100]) ipam.gateway.apply({ type: 'job.advance', id: 1, from, count: 50 })
   const done = await read()
@@ -88,16 +91,20 @@ t.test('more than a hundred become a job', async t => {
   t.match(done.results[119], { resource_id: ids[119], success: false, error: /.+/ })
   t.strictSame(tagsOf(ipam, id), ['environment=production'])
   t.equal((await ipam.as('admin', 'GET', status_url)).status, 200)
-  t.equal(refusal(await ipam.as('reader', 'GET', status_url)), '404 not_found', 'not his')
+  t.equal(
+    refusal(await ipam.as('reader', 'GET', status_url)),
+    '404 not_found',
+    "another user's job",
+  )
   t.equal(refusal(await ipam.as('manager', 'GET', '/ipam/bulk/jobs/none')), '404 not_found')
 })
 
 t.test('too many, repeated or no resources are refused', async t => {
   const ipam = await startIpam(t)
-  const [one = ''] = unknown(ipam, 1)
+  const [one = ''] = unknownRegionIds(ipam, 1)
   for (const [ids, more] of [
     [[], {}],
-    [unknown(ipam, 501), {}],
+    [unknownRegionIds(ipam, 501), {}],
     [[one, one], {}],
     [[one, one.toUpperCase()], {}],
     [[one], { operation: 'erase' }],

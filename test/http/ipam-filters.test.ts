@@ -1,31 +1,31 @@
-// Saved filters: the newest fifty of each user.
+// Saved filters under `/ipam/preferences`: the newest fifty of each user are kept.
 import t from 'tap'
 import { refusal, startIpam } from './ipam.js'
 
 const PATH = '/ipam/preferences/filters'
 const criteria = { resource_type: 'region', tags: { environment: 'production' } }
 
-t.test('a filter is kept as it was given, and deleted by its id', async t => {
+t.test('a filter is stored unchanged, and deleted by its id', async t => {
   const ipam = await startIpam(t)
-  const made = await ipam.as('reader', 'POST', PATH, { name: 'High utilization', criteria })
-  t.equal(made.status, 201)
-  t.strictSame(Object.keys(made.json), ['filter_id', 'name', 'created_at'])
-  t.match(made.json, {
+  const created = await ipam.as('reader', 'POST', PATH, { name: 'High utilization', criteria })
+  t.equal(created.status, 201)
+  t.strictSame(Object.keys(created.json), ['filter_id', 'name', 'created_at'])
+  t.match(created.json, {
     filter_id: /^filter_[0-9a-f]{8}-[0-9a-f-]{27}$/,
     created_at: '2025-11-12T10:00:00Z',
   })
   const listed = async (name: string) => (await ipam.as(name, 'GET', PATH)).json.filters
-  t.strictSame(await listed('reader'), [{ ...made.json, criteria }])
+  t.strictSame(await listed('reader'), [{ ...created.json, criteria }])
   t.strictSame(await listed('other'), [])
 
-  const path = `${PATH}/${made.json.filter_id}`
-  t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found', 'not his')
+  const path = `${PATH}/${created.json.filter_id}`
+  t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found', "another user's filter")
   t.equal((await ipam.as('reader', 'DELETE', path)).status, 204)
   t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
   t.strictSame(await listed('reader'), [])
 })
 
-t.test('with one too many the oldest goes', async t => {
+t.test('the fifty-first filter evicts the oldest', async t => {
   const ipam = await startIpam(t)
   for (let n = 1; n <= 51; n++)
     await ipam.as('reader', 'POST', PATH, { name: `Filter ${n}`, criteria: { n } })

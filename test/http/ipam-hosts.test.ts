@@ -1,9 +1,10 @@
-// Hosts on /ipam: allocations in regions, whoever made them.
+// The `/ipam/hosts` endpoints. A host is an allocation in a region (a network 10.X.Y.0/24, where X identifies the
+// country), whichever API created it.
 import t from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'
-const said = {
+const hostFields = {
   device_type: 'VM',
   os_type: 'Ubuntu 22.04',
   application: 'PostgreSQL',
@@ -15,8 +16,8 @@ const said = {
   tags: { environment: 'production' },
 }
 
-/** With a region 10.5.23.0/24. */
-async function begun(t: Parameters<typeof startIpam>[0]) {
+/** Starts a server with the region 10.5.23.0/24. */
+async function start(t: Parameters<typeof startIpam>[0]) {
   const ipam = await startIpam(t)
   const network = ipam.region(5, 23, 'Production')
   return { ipam, network, region: ipam.uuid('region', network) }
@@ -25,7 +26,7 @@ async function begun(t: Parameters<typeof startIpam>[0]) {
 const hostPath = (ipam: Ipam, id: number) => `/ipam/hosts/${ipam.uuid('host', id)}`
 
 t.test('a host gets the lowest free address, and is read by its id and its address', async t => {
-  const { ipam, region } = await begun(t)
+  const { ipam, region } = await start(t)
   const next = await ipam.as('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
   t.strictSame(next.json, {
     region_id: region,
@@ -34,11 +35,11 @@ t.test('a host gets the lowest free address, and is read by its id and its addre
     y_octet: 23,
     z_octet: 1,
   })
-  const body = { region_id: region, hostname: 'DB-Server-01', ...said, device_type: 'vm' }
-  const made = await ipam.as('manager', 'POST', '/ipam/hosts', body)
-  t.equal(made.status, 201, made.text)
-  const { host_id: id, ...shown } = made.json
-  t.strictSame(shown, {
+  const body = { region_id: region, hostname: 'DB-Server-01', ...hostFields, device_type: 'vm' }
+  const created = await ipam.as('manager', 'POST', '/ipam/hosts', body)
+  t.equal(created.status, 201, created.text)
+  const { host_id: id, ...fields } = created.json
+  t.strictSame(fields, {
     hostname: 'db-server-01',
     ip_address: '10.5.23.1',
     x_octet: 5,
@@ -47,18 +48,18 @@ t.test('a host gets the lowest free address, and is read by its id and its addre
     region_id: region,
     region_name: 'Production',
     country_code: 'US',
-    ...said,
+    ...hostFields,
     status: 'Active',
     created_by: 'manager',
     created_at: NOW,
     updated_at: NOW,
     expires_at: null,
   })
-  t.equal(made.headers.get('location'), `/ipam/hosts/${id}`)
+  t.equal(created.headers.get('location'), `/ipam/hosts/${id}`)
   for (const path of [`/ipam/hosts/${id}`, '/ipam/hosts/by-ip/10.5.23.1']) {
     const read = await ipam.as('reader', 'GET', path)
-    t.strictSame(read.json, made.json, path)
-    t.equal(read.headers.get('etag'), made.headers.get('etag'))
+    t.strictSame(read.json, created.json, path)
+    t.equal(read.headers.get('etag'), created.headers.get('etag'))
   }
   const twice = await ipam.as('manager', 'POST', '/ipam/hosts', body)
   t.equal(refusal(twice), '409 conflict')
@@ -68,18 +69,18 @@ t.test('a host gets the lowest free address, and is read by its id and its addre
   t.equal((await ipam.as('reader', 'GET', '/api/ips/10.5.23.2')).json.hostname, 'b')
 })
 
-t.test('a host of another surface is one here, and a block is none', async t => {
-  const { ipam, network } = await begun(t)
-  const make = (place: object) =>
+t.test('an address or range allocated through /api/v1 is a host, but a block is not', async t => {
+  const { ipam, network } = await start(t)
+  const allocate = (place: object) =>
     ipam.as('manager', 'POST', '/api/v1/allocations', { network_id: `net-${network}`, ...place })
-  await make({ ip: '10.5.23.7', hostname: 'seven', ttl_hours: 1 })
-  await make({ count: 3 })
-  await make({ prefix_length: 28 })
+  await allocate({ ip: '10.5.23.7', hostname: 'seven', ttl_hours: 1 })
+  await allocate({ count: 3 })
+  await allocate({ prefix_length: 28 })
   const seven = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.7')
   t.match(seven.json, { hostname: 'seven', device_type: null, tags: {} })
   t.equal(seven.json.expires_at, '2025-11-12T11:00:00Z')
-  const run = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.2')
-  t.match(run.json, { ip_address: '10.5.23.1', end_ip_address: '10.5.23.3', hostname: null })
+  const range = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.2')
+  t.match(range.json, { ip_address: '10.5.23.1', end_ip_address: '10.5.23.3', hostname: null })
   for (const ip of ['10.5.23.17', '10.5.23.200', '10.6.0.1', '::1'])
     t.equal(refusal(await ipam.as('reader', 'GET', `/ipam/hosts/by-ip/${ip}`)), '404 not_found', ip)
   const wrong = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.999')
@@ -89,7 +90,7 @@ t.test('a host of another surface is one here, and a block is none', async t => 
   const { json } = await ipam.as('reader', 'POST', '/ipam/hosts/bulk-lookup', {
     host_ids: [ipam.uuid('host', 1), ipam.uuid('host', 3), 'nobody', ipam.uuid('host', 2)],
   })
-  t.strictSame(json.results, [seven.json, run.json])
+  t.strictSame(json.results, [seven.json, range.json])
   t.strictSame(json.not_found, [ipam.uuid('host', 3), 'nobody'])
   const byIp = await ipam.as('reader', 'POST', '/ipam/hosts/bulk-lookup', {
     ip_addresses: ['10.5.23.7', '10.5.23.99'],
@@ -98,12 +99,12 @@ t.test('a host of another surface is one here, and a block is none', async t => 
 })
 
 t.test('many hosts are made at once, all or none', async t => {
-  const { ipam, region } = await begun(t)
+  const { ipam, region } = await start(t)
   const body = { region_id: region, count: 3, hostname_prefix: 'Web', tags: { tier: '1' } }
-  const made = await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)
-  t.equal(made.status, 201, made.text)
-  t.equal(made.json.count, 3)
-  t.match(made.json.hosts, [
+  const created = await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)
+  t.equal(created.status, 201, created.text)
+  t.equal(created.json.count, 3)
+  t.match(created.json.hosts, [
     { hostname: 'web-001', ip_address: '10.5.23.1', tags: { tier: '1' } },
     { hostname: 'web-002', ip_address: '10.5.23.2' },
     { hostname: 'web-003', ip_address: '10.5.23.3' },
@@ -113,11 +114,11 @@ t.test('many hosts are made at once, all or none', async t => {
     const wrong = await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...body, count })
     t.strictSame(wrong.json.details, { count: 'Must be between 1 and 100' })
   }
-  const odd = await ipam.as('manager', 'POST', '/ipam/hosts/batch', {
+  const badPrefix = await ipam.as('manager', 'POST', '/ipam/hosts/batch', {
     ...body,
     hostname_prefix: 'a_b',
   })
-  t.strictSame(Object.keys(odd.json.details), ['hostname_prefix'], odd.text)
+  t.strictSame(Object.keys(badPrefix.json.details), ['hostname_prefix'], badPrefix.text)
   const full = { ...body, hostname_prefix: 'a', count: 100 }
   for (const hostname_prefix of ['a', 'b'])
     await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...full, hostname_prefix })
@@ -129,18 +130,23 @@ t.test('many hosts are made at once, all or none', async t => {
   t.match(over.json.details, { wanted: '100', free: '51' })
 })
 
-t.test('a host is changed with the ETag of its newest state', async t => {
-  const { ipam, network } = await begun(t)
+t.test('a host is updated only with its current ETag', async t => {
+  const { ipam, network } = await start(t)
   const [id = 0] = ipam.hosts(network, 'a', 'b')
   const path = hostPath(ipam, id)
   const read = await ipam.as('reader', 'GET', path)
   const etag = { 'if-match': String(read.headers.get('etag')) }
-  const set = { hostname: 'C', status: 'Active', ...said, device_type: 'container' }
-  const changed = await ipam.as('manager', 'PATCH', path, set, etag)
-  t.strictSame(changed.json, { ...read.json, ...said, hostname: 'c', device_type: 'Container' })
-  t.equal(refusal(await ipam.as('manager', 'PATCH', path, set, etag)), '412 revision_mismatch')
-  const less = await ipam.as('manager', 'PATCH', path, { os_type: '', notes: null, tags: {} })
-  t.strictSame(less.json, { ...changed.json, os_type: null, notes: null, tags: {} })
+  const update = { hostname: 'C', status: 'Active', ...hostFields, device_type: 'container' }
+  const changed = await ipam.as('manager', 'PATCH', path, update, etag)
+  t.strictSame(changed.json, {
+    ...read.json,
+    ...hostFields,
+    hostname: 'c',
+    device_type: 'Container',
+  })
+  t.equal(refusal(await ipam.as('manager', 'PATCH', path, update, etag)), '412 revision_mismatch')
+  const cleared = await ipam.as('manager', 'PATCH', path, { os_type: '', notes: null, tags: {} })
+  t.strictSame(cleared.json, { ...changed.json, os_type: null, notes: null, tags: {} })
   const rows = [
     [{ hostname: 'b' }, '409 conflict'],
     [{ hostname: '-b-' }, '400 validation_error', 'hostname'],
@@ -158,8 +164,8 @@ t.test('a host is changed with the ETag of its newest state', async t => {
   }
 })
 
-t.test('a host is released once, by its id, and a retry is answered as before', async t => {
-  const { ipam, network } = await begun(t)
+t.test('a host is released once, and a retry gets the same response', async t => {
+  const { ipam, network } = await start(t)
   const [a = 0, b = 0, c = 0] = ipam.hosts(network, 'a', 'b', 'c')
   const path = hostPath(ipam, a)
   t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
@@ -191,7 +197,7 @@ t.test('a host is released once, by its id, and a retry is answered as before', 
 })
 
 t.test('many hosts are released at once, all or none', async t => {
-  const { ipam, network } = await begun(t)
+  const { ipam, network } = await start(t)
   const ids = ipam.hosts(network, 'a', 'b', 'c').map(id => ipam.uuid('host', id))
   const path = '/ipam/hosts/bulk-release'
   const [a, b, c] = ids
@@ -201,8 +207,8 @@ t.test('many hosts are released at once, all or none', async t => {
   )
   const twice = { host_ids: [a, a], reason: 'old' }
   t.equal(refusal(await ipam.as('manager', 'POST', path, twice)), '400 validation_error')
-  const spelled = { host_ids: [a, a?.toUpperCase()], reason: 'old' }
-  const same = await ipam.as('manager', 'POST', path, spelled)
+  const otherCase = { host_ids: [a, a?.toUpperCase()], reason: 'old' }
+  const same = await ipam.as('manager', 'POST', path, otherCase)
   t.strictSame(same.json.details, { host_ids: 'Must be listed only once' })
   await ipam.as('manager', 'POST', path, { host_ids: [c], reason: 'old' })
   const late = await ipam.as('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
@@ -217,35 +223,45 @@ t.test('many hosts are released at once, all or none', async t => {
   })
 })
 
-t.test('a Reserved region gives no address, whoever asks', async t => {
-  const { ipam, region } = await begun(t)
+t.test('a Reserved region hands out no address', async t => {
+  const { ipam, region } = await start(t)
   await ipam.as('manager', 'PATCH', `/ipam/regions/${region}`, { status: 'Reserved' })
-  const made = await ipam.as('manager', 'POST', '/ipam/hosts', { region_id: region, hostname: 'a' })
-  t.equal(refusal(made), '409 conflict')
-  t.equal(made.json.details.region_id, region)
+  const refused = await ipam.as('manager', 'POST', '/ipam/hosts', {
+    region_id: region,
+    hostname: 'a',
+  })
+  t.equal(refusal(refused), '409 conflict')
+  t.equal(refused.json.details.region_id, region)
   const next = await ipam.as('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
   t.equal(refusal(next), '409 conflict')
-  const lost = await ipam.as('manager', 'POST', '/ipam/hosts', { region_id: 'x', hostname: 'a' })
-  t.equal(refusal(lost), '404 not_found')
+  const unknownRegion = await ipam.as('manager', 'POST', '/ipam/hosts', {
+    region_id: 'x',
+    hostname: 'a',
+  })
+  t.equal(refusal(unknownRegion), '404 not_found')
 })
 
 t.test('a host has comments', async t => {
-  const { ipam, network } = await begun(t)
+  const { ipam, network } = await start(t)
   const [id = 0] = ipam.hosts(network, 'a')
   const path = `${hostPath(ipam, id)}/comments`
-  const said = await ipam.as('manager', 'POST', path, { text: 'Noisy fan' })
-  t.equal(said.status, 201)
-  t.strictSame((await ipam.as('reader', 'GET', path)).json.results, [said.json])
-  const nobody = `${hostPath(ipam, 99)}/comments`
-  t.equal(refusal(await ipam.as('manager', 'POST', nobody, { text: 'x' })), '404 not_found')
-  t.equal(refusal(await ipam.as('reader', 'GET', nobody)), '404 not_found')
+  const comment = await ipam.as('manager', 'POST', path, { text: 'Noisy fan' })
+  t.equal(comment.status, 201)
+  t.strictSame((await ipam.as('reader', 'GET', path)).json.results, [comment.json])
+  const unknownHostPath = `${hostPath(ipam, 99)}/comments`
+  t.equal(
+    refusal(await ipam.as('manager', 'POST', unknownHostPath, { text: 'x' })),
+    '404 not_found',
+  )
+  t.equal(refusal(await ipam.as('reader', 'GET', unknownHostPath)), '404 not_found')
 })
 
-t.test('an address stands where its octets say, as far as there is anything', async t => {
-  const { ipam, network, region } = await begun(t)
+t.test('an address is interpreted into country, region and host, where they exist', async t => {
+  const { ipam, network, region } = await start(t)
   ipam.hosts(network, 'a')
-  const ask = (ip_address: string) => ipam.as('reader', 'POST', '/ipam/interpret', { ip_address })
-  const whole = (await ask('10.5.23.1')).json
+  const interpret = (ip_address: string) =>
+    ipam.as('reader', 'POST', '/ipam/interpret', { ip_address })
+  const whole = (await interpret('10.5.23.1')).json
   t.match(whole, {
     ip_address: '10.5.23.1',
     x_octet: 5,
@@ -256,21 +272,21 @@ t.test('an address stands where its octets say, as far as there is anything', as
     region: { region_id: region, region_name: 'Production', host_count: 1 },
     host: { hostname: 'a', ip_address: '10.5.23.1' },
   })
-  const free = (await ask('10.5.23.2')).json
+  const free = (await interpret('10.5.23.2')).json
   t.equal(free.region.region_id, region)
   t.notOk('host' in free)
-  t.strictSame((await ask('10.0.1.2')).json, {
+  t.strictSame((await interpret('10.0.1.2')).json, {
     ip_address: '10.0.1.2',
     x_octet: 0,
     y_octet: 1,
     z_octet: 2,
   })
   for (const ip of ['192.168.1.1', '::1', 'x', '10.1.2'])
-    t.strictSame(Object.keys((await ask(ip)).json.details), ['ip_address'], ip)
+    t.strictSame(Object.keys((await interpret(ip)).json.details), ['ip_address'], ip)
 })
 
-t.test('hosts are listed newest first, by pages and conditions', async t => {
-  const { ipam, network, region } = await begun(t)
+t.test('hosts are listed newest first, with paging and filters', async t => {
+  const { ipam, network, region } = await start(t)
   const other = ipam.uuid('region', ipam.region(5, 24))
   for (const body of [
     { region_id: region, hostname: 'alpha', owner: 'Ops', device_type: 'VM' },
@@ -297,23 +313,23 @@ t.test('hosts are listed newest first, by pages and conditions', async t => {
   t.match(json.pagination, { page: 2, total_count: 3, total_pages: 2, has_next: false })
   t.strictSame(Object.keys(json), ['results', 'pagination'])
   const empty = await ipam.as('reader', 'GET', '/ipam/hosts?owner=&device_type=&status=&region_id=')
-  t.equal(empty.json.pagination.total_count, 3, 'an empty filter is none')
+  t.equal(empty.json.pagination.total_count, 3, 'an empty filter is ignored')
 })
 
-t.test('a host that went with its region is called as it was asked for', async t => {
-  const { ipam, network, region } = await begun(t)
+t.test('a host deleted with its region is a 404 that names the requested UUID', async t => {
+  const { ipam, network, region } = await start(t)
   const [id = 0] = ipam.hosts(network, 'a')
   await ipam.as('manager', 'DELETE', `/ipam/regions/${region}?reason=old&cascade=true`)
   const [path, uuid] = [hostPath(ipam, id), ipam.uuid('host', id)]
-  for (const [method, place, body] of [
+  for (const [method, target, body] of [
     ['GET', path],
     ['PATCH', path, { owner: 'x' }],
     ['DELETE', `${path}?reason=x`],
     ['POST', `${path}/comments`, { text: 'x' }],
     ['POST', '/ipam/shares', { resource_type: 'host', resource_id: uuid }],
   ] as const) {
-    const late = await ipam.as('manager', method, place, body)
-    t.equal(refusal(late), '404 not_found', place)
-    t.equal(late.json.message, `Host not found: ${uuid}.`, `${method} ${place}`)
+    const late = await ipam.as('manager', method, target, body)
+    t.equal(refusal(late), '404 not_found', target)
+    t.equal(late.json.message, `Host not found: ${uuid}.`, `${method} ${target}`)
   }
 })

@@ -1,4 +1,4 @@
-// The limits of the ipam surface as clients of /ipam meet them.
+// The rate limits of the `/ipam` endpoints, as clients see them.
 import t, { type Test } from 'tap'
 import { defaultHttpOptions, type IpamLimits } from '../../src/http/index.js'
 import { limitTable } from '../../src/http/surfaces/ipam/limits.js'
@@ -12,11 +12,11 @@ function begin(t: Test, ipam: Partial<IpamLimits> = {}) {
   return startIpam(t, { limits: { ...limits, ipam: { ...limits.ipam, ...ipam } } })
 }
 
-/** What of the most constrained limit there is, and is left. */
-const standing = ({ headers }: Reply) =>
+/** The rate-limit headers as "<remaining> of <limit>". They describe the tightest limit that applies. */
+const quotaLeft = ({ headers }: Reply) =>
   `${headers.get('x-ratelimit-remaining')} of ${headers.get('x-ratelimit-limit')}`
 
-t.test('each limit holds on the routes that its line of the documents is about', async t => {
+t.test('each limit applies to the intended routes', async t => {
   const routesOf = (wanted: string) => {
     const limit = limitTable(limits).find(({ name }) => name === wanted)
     if (typeof limit?.routes !== 'function') throw new Error(`${wanted} goes by no routes`)
@@ -34,10 +34,13 @@ t.test('each limit holds on the routes that its line of the documents is about',
   const queries = routesOf('ipam-queries')
   t.ok(queries.every(line => line.startsWith('GET ')))
   t.ok(queries.includes('GET /ipam/webhooks'))
-  t.notOk(queries.includes('GET /ipam/shares/:share'), 'what is public counts a minute only')
+  t.notOk(
+    queries.includes('GET /ipam/shares/:share'),
+    'public links have only the per-minute limit',
+  )
 })
 
-t.test('every answer says how its caller stands, whatever it says besides', async t => {
+t.test('every response has rate-limit headers, including errors', async t => {
   const ipam = await begin(t)
   const { h } = ipam.office
   const nowSeconds = ipam.gateway.timeMs / 1000
@@ -54,19 +57,19 @@ t.test('every answer says how its caller stands, whatever it says besides', asyn
     [await h.call('GET', '/ipam/shares/none'), 404, '95 of 100'],
   ] as const) {
     t.equal(reply.status, status, reply.text)
-    t.equal(standing(reply), left, reply.text)
+    t.equal(quotaLeft(reply), left, reply.text)
     const reset = Number(reply.headers.get('x-ratelimit-reset'))
     t.ok(reset > nowSeconds && reset <= nowSeconds + 3600, `epoch seconds: ${reset}`)
   }
   ipam.gateway.failure = new Error('no leader')
   const failed = await ipam.as('other', 'GET', '/ipam/quotas/me')
-  t.match([failed.status, standing(failed)], [500, '99 of 100'])
+  t.match([failed.status, quotaLeft(failed)], [500, '99 of 100'])
 })
 
-t.test('beyond the limit of an hour the answer says which, and when to come again', async t => {
+t.test('over an hourly limit, the 429 names the limit and when to retry', async t => {
   const ipam = await begin(t, { webhooksPerHour: 1 })
   const ask = () => ipam.as('manager', 'POST', '/ipam/webhooks', {})
-  t.match(standing(await ask()), '0 of 1')
+  t.match(quotaLeft(await ask()), '0 of 1')
   const over = await ask()
   t.equal(refusal(over), '429 rate_limit_exceeded')
   t.equal(over.json.message, 'Too many requests. Please try again later.')
@@ -74,14 +77,14 @@ t.test('beyond the limit of an hour the answer says which, and when to come agai
   t.equal(limit, '1 requests per hour')
   t.ok(retry_after > 3590 && retry_after <= 3600, `${retry_after}`)
   t.equal(over.headers.get('retry-after'), String(retry_after))
-  t.equal(standing(over), '0 of 1')
+  t.equal(quotaLeft(over), '0 of 1')
   t.equal((await ipam.as('manager', 'GET', '/ipam/webhooks')).status, 200, 'another operation')
   t.not((await ipam.as('admin', 'POST', '/ipam/webhooks', {})).status, 429, 'another user')
   const { text } = await ipam.office.h.call('GET', '/metrics')
   t.match(text, /http_rate_limited_total\{rule="ipam-webhooks"\} 1\n/)
 })
 
-t.test('beyond the limit of a minute nobody waits in line', async t => {
+t.test('over the per-minute limit, requests are refused rather than queued', async t => {
   const ipam = await begin(t, { perMinute: 2 })
   const ask = () => ipam.as('reader', 'GET', '/ipam/quotas/me')
   for (let n = 0; n < 2; n++) t.equal((await ask()).status, 200)
@@ -91,10 +94,14 @@ t.test('beyond the limit of a minute nobody waits in line', async t => {
   for (let n = 0; n < 2; n++) t.equal((await h.call('GET', '/ipam/nowhere')).status, 404)
   t.equal(refusal(await h.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
   t.equal(refusal(await h.call('GET', '/ipam/shares/x')), '429 rate_limit_exceeded')
-  t.equal((await ipam.as('manager', 'GET', '/ipam/quotas/me')).status, 200, 'who is signed in')
+  t.equal(
+    (await ipam.as('manager', 'GET', '/ipam/quotas/me')).status,
+    200,
+    'a signed-in user has a separate quota',
+  )
 })
 
-t.test('what only reads counts an hour as well', async t => {
+t.test('reads also have an hourly limit', async t => {
   const ipam = await begin(t, { queriesPerHour: 2 })
   for (const path of ['/ipam/webhooks', '/ipam/preferences'])
     t.equal((await ipam.as('reader', 'GET', path)).status, 200)
@@ -103,26 +110,26 @@ t.test('what only reads counts an hour as well', async t => {
   t.equal((await ipam.as('reader', 'PUT', '/ipam/preferences', {})).status, 200)
 })
 
-t.test('switched off, nothing is limited and nothing said', async t => {
+t.test('with limits off, nothing is refused and no headers are sent', async t => {
   const ipam = await startIpam(t, { limits: { ...limits, enabled: false } })
   for (let n = 0; n < 120; n++) {
     const reply = await ipam.as('reader', 'GET', '/ipam/nowhere')
-    t.match([reply.status, standing(reply)], [404, 'null of null'])
+    t.match([reply.status, quotaLeft(reply)], [404, 'null of null'])
   }
   t.strictSame((await ipam.as('reader', 'GET', '/ipam/quotas/me')).json.rate_limits, [])
 })
 
-t.test('other surfaces are not concerned, but for unknown paths of /api', async t => {
+t.test('the /ipam limits do not apply to other paths', async t => {
   const ipam = await begin(t, { perMinute: 1 })
   const { h } = ipam.office
   for (const path of ['/api/v1/networks', '/nowhere', '/api/v1/nowhere'])
     for (let n = 0; n < 2; n++)
       t.equal((await h.call('GET', path)).headers.get('x-ratelimit-limit'), null, path)
   const { headers } = await h.call('GET', '/api/nowhere')
-  t.equal(headers.get('x-ratelimit-limit'), '10', 'the office surface has its own')
+  t.equal(headers.get('x-ratelimit-limit'), '10', '/api has its own limit')
 })
 
-t.test('a user sees his things, and his limits', async t => {
+t.test('a user can read their own quotas and limits', async t => {
   const ipam = await begin(t, { sharesPerHour: 7 })
   const { json } = await ipam.as('reader', 'GET', '/api/v1/ipam/quotas/me')
   t.equal(json.user_id, `user_${ipam.office.user('reader').id}`)

@@ -1,10 +1,13 @@
-// Notifications, as rules raise them: listed, marked, dismissed.
+// The notifications that utilization rules raise: listing them, marking them as read and dismissing them.
 import t, { type Test } from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
 const PATH = '/ipam/notifications'
 
-/** Gives the reader that many notifications, a second apart, each of its own rule and region; the first is critical. */
+/**
+ * Gives the user "reader" `count` notifications, a second apart, each from its own rule and region. The first is
+ * critical.
+ */
 async function begin(t: Test, count: number) {
   const ipam = await startIpam(t)
   const regions: number[] = []
@@ -28,7 +31,7 @@ async function begin(t: Test, count: number) {
   return { ipam, regions }
 }
 
-/** As the leader does it. */
+/** Submits the review that the leader would propose, which raises the notification. */
 function review({ gateway }: Ipam, ruleId: number, resourceId: number) {
   gateway.apply({
     type: 'rules.review',
@@ -36,20 +39,20 @@ function review({ gateway }: Ipam, ruleId: number, resourceId: number) {
   })
 }
 
-t.test('they are listed, the newest first, by page, state and severity', async t => {
+t.test('notifications are listed newest first, by page, read state and severity', async t => {
   const { ipam, regions } = await begin(t, 3)
   const list = async (query = '', name = 'reader') =>
     (await ipam.as(name, 'GET', `${PATH}${query}`)).json
   const all = await list()
-  const about = ipam.uuid('region', regions[2] ?? 0)
+  const regionUuid = ipam.uuid('region', regions[2] ?? 0)
   t.equal(all.notifications.length, 3)
   t.match(all.notifications[0], {
     notification_type: 'capacity_warning',
     severity: 'warning',
     message: /10\.5\.2\.0\/24/,
     resource_type: 'region',
-    resource_id: about,
-    resource_link: `/ipam/regions/${about}`,
+    resource_id: regionUuid,
+    resource_link: `/ipam/regions/${regionUuid}`,
     is_read: false,
     read_at: null,
     created_at: '2025-11-12T10:00:03Z',
@@ -69,7 +72,7 @@ t.test('they are listed, the newest first, by page, state and severity', async t
     t.equal(refusal(await ipam.as('reader', 'GET', PATH + query)), '400 validation_error', query)
 })
 
-t.test('marked as read it counts no more as unread, and back again', async t => {
+t.test('a notification can be marked as read, and as unread again', async t => {
   const { ipam } = await begin(t, 2)
   const unread = async () => (await ipam.as('reader', 'GET', `${PATH}/unread`)).json
   const before = await unread()
@@ -84,7 +87,11 @@ t.test('marked as read it counts no more as unread, and back again', async t => 
   const mark = (is_read: unknown, name = 'reader') => ipam.as(name, 'PATCH', path, { is_read })
   t.strictSame((await mark(true)).json, { success: true, read_at: '2025-11-12T10:00:02Z' })
   ipam.gateway.timeMs += 5000
-  t.match((await mark(true)).json, { read_at: '2025-11-12T10:00:02Z' }, 'said twice')
+  t.match(
+    (await mark(true)).json,
+    { read_at: '2025-11-12T10:00:02Z' },
+    'marking it again keeps the time',
+  )
   t.match(await unread(), { unread_count: 1, recent: [before.recent[1]] })
   t.match((await ipam.as('reader', 'GET', `${PATH}?is_read=true`)).json.notifications, [
     { notification_id: before.recent[0].notification_id, is_read: true },
@@ -92,10 +99,10 @@ t.test('marked as read it counts no more as unread, and back again', async t => 
   t.strictSame((await mark(false)).json, { success: true, read_at: null })
   t.equal((await unread()).unread_count, 2)
   t.equal(refusal(await mark('yes')), '400 validation_error')
-  t.equal(refusal(await mark(true, 'other')), '404 not_found', 'not his')
+  t.equal(refusal(await mark(true, 'other')), '404 not_found', "another user's")
 })
 
-t.test('of many unread ones the newest ten are shown', async t => {
+t.test('the unread summary shows the newest ten', async t => {
   const { ipam } = await begin(t, 12)
   const { json } = await ipam.as('reader', 'GET', `${PATH}/unread`)
   t.equal(json.unread_count, 12)
@@ -103,10 +110,14 @@ t.test('of many unread ones the newest ten are shown', async t => {
   t.equal(json.recent[0].created_at, '2025-11-12T10:00:12Z')
 })
 
-t.test('a dismissed one is gone', async t => {
+t.test('a dismissed notification is gone', async t => {
   const { ipam } = await begin(t, 1)
   const [{ notification_id: id }] = (await ipam.as('reader', 'GET', PATH)).json.notifications
-  t.equal(refusal(await ipam.as('other', 'DELETE', `${PATH}/${id}`)), '404 not_found', 'not his')
+  t.equal(
+    refusal(await ipam.as('other', 'DELETE', `${PATH}/${id}`)),
+    '404 not_found',
+    "another user's",
+  )
   t.equal((await ipam.as('reader', 'DELETE', `${PATH}/${id}`)).status, 204)
   t.equal(refusal(await ipam.as('reader', 'DELETE', `${PATH}/${id}`)), '404 not_found')
   t.equal(refusal(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')

@@ -1,4 +1,4 @@
-// Preferences: a document of each user over defaults.
+// `/ipam/preferences`: a JSON document per user, merged over the defaults.
 import t from 'tap'
 import { refusal, startIpam } from './ipam.js'
 
@@ -26,7 +26,7 @@ t.test('a user without preferences has the defaults', async t => {
 t.test('changes are merged into earlier ones, over the defaults', async t => {
   const ipam = await startIpam(t)
   const put = (body: object) => ipam.as('reader', 'PUT', PATH, body)
-  const shown = async (name = 'reader') => (await ipam.as(name, 'GET', PATH)).json
+  const stored = async (name = 'reader') => (await ipam.as(name, 'GET', PATH)).json
   t.strictSame((await put({ dashboard_layout: { widgets: ['forecast'] } })).json, {
     success: true,
     updated_at: '2025-11-12T10:00:00Z',
@@ -37,17 +37,17 @@ t.test('changes are merged into earlier ones, over the defaults', async t => {
     dashboard_layout: { widgets: ['forecast'], refresh_interval: 600 },
     theme_preference: 'ocean-depths',
   }
-  t.strictSame(await shown(), changed)
-  t.strictSame(await shown('other'), defaults, 'everybody has his own')
+  t.strictSame(await stored(), changed)
+  t.strictSame(await stored('other'), defaults, 'other users are unaffected')
 
   await put({ theme_preference: null, dashboard_layout: { widgets: null }, mine: { a: [1] } })
-  t.strictSame(await shown(), {
+  t.strictSame(await stored(), {
     ...defaults,
     dashboard_layout: { ...defaults.dashboard_layout, refresh_interval: 600 },
     mine: { a: [1] },
   })
   await put({ dashboard_layout: null })
-  t.strictSame((await shown()).dashboard_layout, defaults.dashboard_layout)
+  t.strictSame((await stored()).dashboard_layout, defaults.dashboard_layout)
 })
 
 t.test('filters are shown with the preferences, and are not set through them', async t => {
@@ -61,13 +61,17 @@ t.test('filters are shown with the preferences, and are not set through them', a
   t.match(refused.json.details, { saved_filters: /preferences\/filters/ })
 })
 
-t.test('what is too much, too deep or of another kind is refused', async t => {
+t.test('preferences that are too large, too deep or of the wrong type are refused', async t => {
   const ipam = await startIpam(t)
   const put = (body: unknown) => ipam.as('reader', 'PUT', PATH, body)
   const half = 'x'.repeat(26_000)
   t.equal((await put({ notes: half })).status, 200)
-  t.equal(refusal(await put({ more: half })), '400 validation_error', 'with what is there')
-  t.equal(refusal(await put({ more: `${half}${half}` })), '400 validation_error', 'by itself')
+  t.equal(refusal(await put({ more: half })), '400 validation_error', 'too large once merged')
+  t.equal(
+    refusal(await put({ more: `${half}${half}` })),
+    '400 validation_error',
+    'too large by itself',
+  )
   for (const body of [
     [],
     'text',
@@ -77,7 +81,7 @@ t.test('what is too much, too deep or of another kind is refused', async t => {
   ])
     t.equal(refusal(await put(body)), '400 validation_error', JSON.stringify(body))
   const deep = `{"mine":${'['.repeat(100_000)}${']'.repeat(100_000)}}`
-  t.equal(refusal(await put(deep)), '400 validation_error', 'deeper than a stack')
+  t.equal(refusal(await put(deep)), '400 validation_error', 'deep enough to overflow the stack')
   const { json } = await ipam.as('reader', 'GET', PATH)
   t.strictSame(json, { ...defaults, notes: half }, 'nothing of it was kept')
 })

@@ -1,4 +1,4 @@
-// Countries and regions on /ipam.
+// Countries and regions under `/ipam`. A region is a network 10.X.Y.0/24, and each country owns a range of X.
 import t from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
@@ -10,7 +10,7 @@ const production = {
   tags: { environment: 'production', department: 'engineering', bare: '' },
 }
 
-async function make(ipam: Ipam, body: object) {
+async function createRegion(ipam: Ipam, body: object) {
   const made = await ipam.as('manager', 'POST', '/ipam/regions', body)
   if (made.status !== 201) throw new Error(made.text)
   return made.json
@@ -18,10 +18,13 @@ async function make(ipam: Ipam, body: object) {
 
 t.test('a region is made at the lowest free range of its country, read and changed', async t => {
   const ipam = await startIpam(t)
-  const made = await ipam.as('manager', 'POST', '/ipam/regions', { country: 'us', ...production })
-  t.equal(made.status, 201, made.text)
-  const { region_id: id, ...shown } = made.json
-  t.strictSame(shown, {
+  const created = await ipam.as('manager', 'POST', '/ipam/regions', {
+    country: 'us',
+    ...production,
+  })
+  t.equal(created.status, 201, created.text)
+  const { region_id: id, ...fields } = created.json
+  t.strictSame(fields, {
     region_name: 'Production Network',
     country: 'United States',
     country_code: 'US',
@@ -42,32 +45,35 @@ t.test('a region is made at the lowest free range of its country, read and chang
     created_at: NOW,
     updated_at: NOW,
   })
-  t.equal(made.headers.get('location'), `/ipam/regions/${id}`)
+  t.equal(created.headers.get('location'), `/ipam/regions/${id}`)
   for (const path of [`/ipam/regions/${id}`, `/api/v1/ipam/regions/${id.toUpperCase()}`]) {
     const read = await ipam.as('reader', 'GET', path)
-    t.strictSame(read.json, made.json, path)
-    t.equal(read.headers.get('etag'), made.headers.get('etag'))
+    t.strictSame(read.json, created.json, path)
+    t.equal(read.headers.get('etag'), created.headers.get('etag'))
   }
-  const etag = { 'if-match': String(made.headers.get('etag')) }
-  const set = { status: 'Reserved', owner: null, tags: { tier: '1' } }
+  const etag = { 'if-match': String(created.headers.get('etag')) }
+  const update = { status: 'Reserved', owner: null, tags: { tier: '1' } }
   const path = `/ipam/regions/${id}`
-  const changed = await ipam.as('manager', 'PATCH', path, set, etag)
-  t.strictSame(changed.json, { ...made.json, ...set })
+  const changed = await ipam.as('manager', 'PATCH', path, update, etag)
+  t.strictSame(changed.json, { ...created.json, ...update })
   const late = await ipam.as('manager', 'PATCH', path, { owner: 'x' }, etag)
   t.equal(refusal(late), '412 revision_mismatch')
   const core = await ipam.as('reader', 'GET', '/api/v1/networks')
   t.match(core.json, [{ cidr: '10.1.0.0/24', tags: ['tier=1'] }])
 })
 
-t.test('where a region is to be is said in one way', async t => {
+t.test('a region is placed by country, CIDR or octets, but by only one of them', async t => {
   const ipam = await startIpam(t)
-  const made = async (place: object, name: string) =>
-    (await make(ipam, { ...place, region_name: name })).cidr
-  t.equal(await made({ country_code: 'GB' }, 'a'), '10.72.0.0/24')
-  t.equal(await made({ country: 'united kingdom' }, 'b'), '10.72.1.0/24')
-  t.equal(await made({ country: 'united kingdom', country_code: 'gb' }, 'b2'), '10.72.2.0/24')
-  t.equal(await made({ cidr: '10.5.23.0/24' }, 'c'), '10.5.23.0/24')
-  t.equal(await made({ x_octet: 5, y_octet: 24 }, 'd'), '10.5.24.0/24')
+  const createdCidr = async (place: object, name: string) =>
+    (await createRegion(ipam, { ...place, region_name: name })).cidr
+  t.equal(await createdCidr({ country_code: 'GB' }, 'a'), '10.72.0.0/24')
+  t.equal(await createdCidr({ country: 'united kingdom' }, 'b'), '10.72.1.0/24')
+  t.equal(
+    await createdCidr({ country: 'united kingdom', country_code: 'gb' }, 'b2'),
+    '10.72.2.0/24',
+  )
+  t.equal(await createdCidr({ cidr: '10.5.23.0/24' }, 'c'), '10.5.23.0/24')
+  t.equal(await createdCidr({ x_octet: 5, y_octet: 24 }, 'd'), '10.5.24.0/24')
   const rows = [
     [{}, '400 validation_error', 'country'],
     [{ country: 'US', cidr: '10.5.1.0/24' }, '400 validation_error', 'country'],
@@ -93,11 +99,11 @@ t.test('where a region is to be is said in one way', async t => {
     country: 'GB',
     region_name: 'a',
   })
-  t.equal(refusal(again), '409 conflict', 'a name is its country’s once')
+  t.equal(refusal(again), '409 conflict', 'a region name is unique within its country')
   t.match(again.json.message, /already a region named a: [0-9a-f-]{36}\.$/)
 })
 
-t.test('every field that is wrong is named, in the words of the documents', async t => {
+t.test('every invalid field is named, with a reason', async t => {
   const ipam = await startIpam(t)
   const body = {
     x_octet: 300,
@@ -127,7 +133,7 @@ t.test('every field that is wrong is named, in the words of the documents', asyn
   t.strictSame(unknown.json.details, { colour: 'It is not known here' })
   t.match(unknown.json.message, /known here: country, country_code, /)
   const anywhere = await ipam.as('reader', 'GET', '/ipam/regions?country=&country_code=&owner=')
-  t.equal(anywhere.status, 200, 'an empty filter is none')
+  t.equal(anywhere.status, 200, 'an empty filter is ignored')
   const half = await ipam.as('manager', 'POST', '/ipam/regions', { x_octet: 5, region_name: 'a' })
   t.match(half.json.message, /^Missing field y_octet: /)
   const blank = await ipam.as('manager', 'POST', '/ipam/regions', {
@@ -139,7 +145,7 @@ t.test('every field that is wrong is named, in the words of the documents', asyn
   })
 })
 
-t.test('a permission that is missing is called as the ipam surface calls it', async t => {
+t.test('a 401 or 403 names the missing permission as ipam:<permission>', async t => {
   const ipam = await startIpam(t)
   const body = { country: 'US', region_name: 'a' }
   const forbidden = await ipam.as('reader', 'POST', '/ipam/regions', body)
@@ -148,13 +154,13 @@ t.test('a permission that is missing is called as the ipam surface calls it', as
   t.strictSame([nobody.status, nobody.json.details], [401, { permission: 'ipam:read' }])
 })
 
-t.test('regions are listed newest first, by pages and conditions', async t => {
+t.test('regions are listed newest first, with paging and filters', async t => {
   const ipam = await startIpam(t)
-  await make(ipam, { country: 'US', region_name: 'Alpha', owner: 'Ops' })
+  await createRegion(ipam, { country: 'US', region_name: 'Alpha', owner: 'Ops' })
   ipam.gateway.timeMs += 1000
-  await make(ipam, { country: 'JP', region_name: 'Beta', owner: 'ops' })
+  await createRegion(ipam, { country: 'JP', region_name: 'Beta', owner: 'ops' })
   ipam.gateway.timeMs += 1000
-  const gamma = await make(ipam, { country: 'US', region_name: 'Gamma alpha' })
+  const gamma = await createRegion(ipam, { country: 'US', region_name: 'Gamma alpha' })
   await ipam.as('manager', 'PATCH', `/ipam/regions/${gamma.region_id}`, { status: 'Reserved' })
   const names = async (query: string) => {
     const { json } = await ipam.as('reader', 'GET', `/ipam/regions?${query}`)
@@ -180,7 +186,7 @@ t.test('regions are listed newest first, by pages and conditions', async t => {
   t.strictSame(await names('page=9'), [])
 })
 
-t.test('what would be next is what is next, and a full country is 409', async t => {
+t.test('preview-next shows the next free region, and a full country is 409', async t => {
   const ipam = await startIpam(t)
   const path = '/ipam/regions/preview-next?country='
   const narrow = { x_start: 240, x_end: 240, continent: 'Sea', country: 'Nowhere' }
@@ -231,8 +237,8 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
   t.equal(refusal(await ipam.as('manager', 'DELETE', `${path}?reason=%20`)), '400 validation_error')
   t.equal(refusal(await ipam.as('reader', 'DELETE', `${path}?reason=old`)), '403 forbidden')
   const key = { 'idempotency-key': 'retire-1' }
-  const asked = `${path}?reason=old&cascade=true`
-  const gone = await ipam.as('manager', 'DELETE', asked, undefined, key)
+  const retirePath = `${path}?reason=old&cascade=true`
+  const gone = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
   t.strictSame(gone.json, {
     status: 'success',
     message: 'The region was retired.',
@@ -240,11 +246,11 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
     cascade: true,
     hosts_retired: 2,
   })
-  const repeated = await ipam.as('manager', 'DELETE', asked, undefined, key)
+  const repeated = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
   t.strictSame([repeated.status, repeated.json], [200, gone.json])
   t.equal(refusal(await ipam.as('reader', 'GET', path)), '404 not_found')
-  for (const [method, place, body] of [
-    ['DELETE', asked],
+  for (const [method, target, body] of [
+    ['DELETE', retirePath],
     ['PATCH', path, { owner: 'x' }],
     ['POST', `${path}/comments`, { text: 'x' }],
     ['POST', '/ipam/hosts', { region_id: ipam.uuid('region', network), hostname: 'c' }],
@@ -254,13 +260,13 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
       { resource_type: 'region', resource_id: ipam.uuid('region', network) },
     ],
   ] as const) {
-    const late = await ipam.as('manager', method, place, body)
-    t.equal(refusal(late), '404 not_found', place)
-    t.equal(late.json.message, `Region not found: ${ipam.uuid('region', network)}.`, place)
+    const late = await ipam.as('manager', method, target, body)
+    t.equal(refusal(late), '404 not_found', target)
+    t.equal(late.json.message, `Region not found: ${ipam.uuid('region', network)}.`, target)
   }
 })
 
-t.test('ids of other things name no region', async t => {
+t.test('the id of anything but a region is a 404', async t => {
   const ipam = await startIpam(t)
   const network = ipam.region(5, 23)
   ipam.gateway.apply({
@@ -396,7 +402,7 @@ t.test('a country is added, changed and taken out of the table', async t => {
   t.equal(refusal(await ipam.as('admin', 'DELETE', `${path}/NZ`)), '404 not_found')
 })
 
-t.test('a region whose X is nobody’s is of no country', async t => {
+t.test('a region whose X belongs to no country has null country fields', async t => {
   const ipam = await startIpam(t)
   const path = `/ipam/regions/${ipam.uuid('region', ipam.region(0, 7))}`
   t.match((await ipam.as('reader', 'GET', path)).json, {

@@ -1,11 +1,12 @@
-// Reservations on /ipam, as the ipam surface have them.
+// `/ipam/reservations`: reserving a region (a network 10.X.Y.0/24) or a host address, and converting the reservation
+// into a real region or host.
 import t from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
 const PATH = '/ipam/reservations'
 const NOW = '2025-11-12T10:00:00Z'
-/** As the ipam surface writes it. */
-const q1 = {
+/** A sample request that reserves the region 10.5.23.0/24; `z_octet` is ignored for regions. */
+const regionRequest = {
   resource_type: 'region',
   x_octet: 5,
   y_octet: 23,
@@ -13,17 +14,17 @@ const q1 = {
   reason: 'Reserved for Q1 2026 expansion',
   expires_in_days: 30,
 }
-const host = { resource_type: 'host', x_octet: 5, y_octet: 23, z_octet: 100 }
+const hostRequest = { resource_type: 'host', x_octet: 5, y_octet: 23, z_octet: 100 }
 
 const reserve = (ipam: Ipam, body: object, name = 'manager') => ipam.as(name, 'POST', PATH, body)
 
-t.test('a region is reserved, read, listed and converted as the documents have it', async t => {
+t.test('a region is reserved, read, listed and converted', async t => {
   const ipam = await startIpam(t)
-  const made = await reserve(ipam, q1)
-  t.equal(made.status, 201, made.text)
-  const { reservation_id: id, ...shown } = made.json
+  const created = await reserve(ipam, regionRequest)
+  t.equal(created.status, 201, created.text)
+  const { reservation_id: id, ...fields } = created.json
   t.match(id, /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
-  t.strictSame(shown, {
+  t.strictSame(fields, {
     user_id: `user_${ipam.office.user('manager').id}`,
     resource_type: 'region',
     x_octet: 5,
@@ -38,11 +39,11 @@ t.test('a region is reserved, read, listed and converted as the documents have i
     metadata: {},
     resource_id: null,
   })
-  t.equal(made.headers.get('location'), `${PATH}/${id}`)
+  t.equal(created.headers.get('location'), `${PATH}/${id}`)
   const path = `${PATH}/${id}`
-  t.strictSame((await ipam.as('manager', 'GET', path)).json, made.json)
+  t.strictSame((await ipam.as('manager', 'GET', path)).json, created.json)
   const page = await ipam.as('manager', 'GET', `${PATH}?status=active&resource_type=region`)
-  t.strictSame(page.json.results, [made.json])
+  t.strictSame(page.json.results, [created.json])
   t.equal(page.json.pagination.total_count, 1)
   const body = {
     region_name: 'Production Network',
@@ -71,7 +72,7 @@ t.test('a region is reserved, read, listed and converted as the documents have i
 t.test('an address is reserved and becomes a host of its region', async t => {
   const ipam = await startIpam(t)
   const network = ipam.region(5, 23, 'Production')
-  const made = await reserve(ipam, { ...host, reason: 'Database' })
+  const made = await reserve(ipam, { ...hostRequest, reason: 'Database' })
   t.match(made.json, { z_octet: 100, reserved_address: '10.5.23.100', expires_at: null })
   const path = `${PATH}/${made.json.reservation_id}/convert`
   const body = {
@@ -104,20 +105,23 @@ t.test('an address is reserved and becomes a host of its region', async t => {
   })
 })
 
-t.test('what is not valid is said for every field', async t => {
+t.test('every invalid field is reported', async t => {
   const ipam = await startIpam(t)
   const rows = [
     [
-      { ...q1, x_octet: 256, expires_in_days: 91 },
+      { ...regionRequest, x_octet: 256, expires_in_days: 91 },
       { x_octet: 'Must be between 0 and 255', expires_in_days: 'Must be between 1 and 90' },
     ],
-    [{ ...q1, expires_in_days: 0 }, { expires_in_days: 'Must be between 1 and 90' }],
-    [{ ...q1, y_octet: undefined }, { y_octet: 'It is missing' }],
-    [{ ...q1, resource_type: 'country' }, { resource_type: 'Must be one of region, host' }],
-    [{ ...host, z_octet: undefined }, { z_octet: 'It is missing: a host has one' }],
-    [{ ...host, z_octet: null }, { z_octet: 'It is missing: a host has one' }],
-    [{ ...host, z_octet: 0 }, { z_octet: 'Must be between 1 and 254' }],
-    [{ ...host, z_octet: 255 }, { z_octet: 'Must be between 1 and 254' }],
+    [{ ...regionRequest, expires_in_days: 0 }, { expires_in_days: 'Must be between 1 and 90' }],
+    [{ ...regionRequest, y_octet: undefined }, { y_octet: 'It is missing' }],
+    [
+      { ...regionRequest, resource_type: 'country' },
+      { resource_type: 'Must be one of region, host' },
+    ],
+    [{ ...hostRequest, z_octet: undefined }, { z_octet: 'It is missing: a host has one' }],
+    [{ ...hostRequest, z_octet: null }, { z_octet: 'It is missing: a host has one' }],
+    [{ ...hostRequest, z_octet: 0 }, { z_octet: 'Must be between 1 and 254' }],
+    [{ ...hostRequest, z_octet: 255 }, { z_octet: 'Must be between 1 and 254' }],
   ] as const
   for (const [body, details] of rows) {
     const answer = await reserve(ipam, body)
@@ -133,25 +137,25 @@ t.test('what is not valid is said for every field', async t => {
 t.test('taken addresses cannot be reserved', async t => {
   const ipam = await startIpam(t)
   ipam.hosts(ipam.region(5, 23), 'a')
-  for (const body of [q1, { ...host, z_octet: 1 }]) {
+  for (const body of [regionRequest, { ...hostRequest, z_octet: 1 }]) {
     const answer = await reserve(ipam, body)
     t.equal(refusal(answer), '409 conflict', answer.text)
   }
-  t.equal((await reserve(ipam, { ...q1, y_octet: 24 })).status, 201)
-  t.equal(refusal(await reserve(ipam, { ...q1, y_octet: 24 }, 'admin')), '409 conflict')
-  t.equal((await reserve(ipam, { ...host, y_octet: 24 })).status, 201, 'within one’s own')
-  const others = await reserve(ipam, { ...host, y_octet: 24, z_octet: 7 }, 'admin')
+  t.equal((await reserve(ipam, { ...regionRequest, y_octet: 24 })).status, 201)
+  t.equal(refusal(await reserve(ipam, { ...regionRequest, y_octet: 24 }, 'admin')), '409 conflict')
+  t.equal((await reserve(ipam, { ...hostRequest, y_octet: 24 })).status, 201, 'within one’s own')
+  const others = await reserve(ipam, { ...hostRequest, y_octet: 24, z_octet: 7 }, 'admin')
   t.equal(refusal(others), '409 conflict')
   t.match(others.json.details.holder, {
     ...{ kind: 'reservation', hostname: null, reserved_by: 'manager' },
     until: '2025-12-12T10:00:00Z',
   })
-  t.equal(refusal(await reserve(ipam, q1, 'reader')), '403 forbidden')
+  t.equal(refusal(await reserve(ipam, regionRequest, 'reader')), '403 forbidden')
 })
 
-t.test('a host is made where a region is: without one it is a conflict', async t => {
+t.test('converting a host reservation outside any region is a conflict', async t => {
   const ipam = await startIpam(t)
-  const { reservation_id: id } = (await reserve(ipam, host)).json
+  const { reservation_id: id } = (await reserve(ipam, hostRequest)).json
   const refused = await ipam.as('manager', 'POST', `${PATH}/${id}/convert`, { hostname: 'a' })
   t.equal(refusal(refused), '409 conflict')
   await ipam.as('manager', 'POST', '/api/v1/networks', { cidr: '10.5.23.0/24' })
@@ -164,23 +168,23 @@ t.test('a host is made where a region is: without one it is a conflict', async t
   t.equal(made.status, 201, made.text)
 })
 
-t.test('a conversion names the step that is missing', async t => {
+t.test('a refused conversion names the missing step or field', async t => {
   const ipam = await startIpam(t)
-  const region = (await reserve(ipam, q1)).json.reservation_id
-  const address = (await reserve(ipam, host)).json.reservation_id
+  const region = (await reserve(ipam, regionRequest)).json.reservation_id
+  const address = (await reserve(ipam, hostRequest)).json.reservation_id
   const path = `${PATH}/${address}/convert`
   const covered = await ipam.as('manager', 'POST', path, { hostname: 'a' })
   t.equal(refusal(covered), '409 conflict')
   t.equal(covered.json.details.reservation_id, region)
   const body = { region_name: 'Production' }
-  for (const [wrong, field, says] of [
+  for (const [wrong, field, expectedMessage] of [
     [{}, 'region_name', /^Missing field region_name/],
     [{ ...body, hostname: 'a' }, 'hostname', /^Invalid value "a" for hostname/],
     [{ ...body, notes: 'b' }, 'notes', /^Invalid value "b" for notes/],
   ] as const) {
     const refused = await ipam.as('manager', 'POST', `${PATH}/${region}/convert`, wrong)
     t.strictSame(Object.keys(refused.json.details), [field], JSON.stringify(wrong))
-    t.match(refused.json.message, says)
+    t.match(refused.json.message, expectedMessage)
   }
   t.equal((await ipam.as('manager', 'POST', `${PATH}/${region}/convert`, body)).status, 201)
   const nameless = await ipam.as('manager', 'POST', path, {})
@@ -190,29 +194,29 @@ t.test('a conversion names the step that is missing', async t => {
   t.equal(made.headers.get('location'), `/ipam/hosts/${made.json.resource_id}`)
 })
 
-t.test('nobody but an admin knows of another one’s reservation', async t => {
+t.test("only an admin can see another user's reservation", async t => {
   const ipam = await startIpam(t)
-  const mine = (await reserve(ipam, q1)).json
-  const his = (await reserve(ipam, { ...q1, y_octet: 24 }, 'admin')).json
-  const path = `${PATH}/${his.reservation_id}`
+  const mine = (await reserve(ipam, regionRequest)).json
+  const admins = (await reserve(ipam, { ...regionRequest, y_octet: 24 }, 'admin')).json
+  const path = `${PATH}/${admins.reservation_id}`
   t.equal(refusal(await ipam.as('manager', 'GET', path)), '404 not_found')
   t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '404 not_found')
   const convert = await ipam.as('manager', 'POST', `${path}/convert`, { region_name: 'x' })
   t.equal(refusal(convert), '404 not_found')
   t.strictSame((await ipam.as('manager', 'GET', PATH)).json.results, [mine])
-  t.strictSame((await ipam.as('admin', 'GET', PATH)).json.results, [his])
-  t.strictSame((await ipam.as('admin', 'GET', `${PATH}?all=true`)).json.results, [his, mine])
+  t.strictSame((await ipam.as('admin', 'GET', PATH)).json.results, [admins])
+  t.strictSame((await ipam.as('admin', 'GET', `${PATH}?all=true`)).json.results, [admins, mine])
   t.equal(refusal(await ipam.as('manager', 'GET', `${PATH}?all=true`)), '403 forbidden')
-  const my = `${PATH}/${mine.reservation_id}`
-  t.strictSame((await ipam.as('admin', 'GET', my)).json, mine)
-  const taken = await ipam.as('admin', 'POST', `${my}/convert`, { region_name: 'x' })
-  t.equal(refusal(taken), '404 not_found', 'an admin converts only his own')
-  t.equal((await ipam.as('admin', 'DELETE', my)).status, 204)
+  const myPath = `${PATH}/${mine.reservation_id}`
+  t.strictSame((await ipam.as('admin', 'GET', myPath)).json, mine)
+  const taken = await ipam.as('admin', 'POST', `${myPath}/convert`, { region_name: 'x' })
+  t.equal(refusal(taken), '404 not_found', 'even an admin cannot convert it')
+  t.equal((await ipam.as('admin', 'DELETE', myPath)).status, 204)
 })
 
-t.test('a reservation is cancelled, and one that is over only hidden', async t => {
+t.test('DELETE cancels an active reservation, and only hides a converted one', async t => {
   const ipam = await startIpam(t)
-  const { json: first } = await reserve(ipam, q1)
+  const { json: first } = await reserve(ipam, regionRequest)
   const path = `${PATH}/${first.reservation_id}`
   t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
   const key = { 'idempotency-key': 'cancel-1' }
@@ -220,18 +224,18 @@ t.test('a reservation is cancelled, and one that is over only hidden', async t =
   t.equal((await ipam.as('manager', 'DELETE', path, undefined, key)).status, 204, 'a retry')
   t.equal(refusal(await ipam.as('manager', 'GET', path)), '404 not_found')
   t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '404 not_found')
-  const { json: second } = await reserve(ipam, q1)
-  const over = `${PATH}/${second.reservation_id}`
-  await ipam.as('manager', 'POST', `${over}/convert`, { region_name: 'Production' })
-  t.equal((await ipam.as('manager', 'DELETE', over)).status, 204)
-  t.equal(refusal(await ipam.as('manager', 'GET', over)), '404 not_found')
+  const { json: second } = await reserve(ipam, regionRequest)
+  const convertedPath = `${PATH}/${second.reservation_id}`
+  await ipam.as('manager', 'POST', `${convertedPath}/convert`, { region_name: 'Production' })
+  t.equal((await ipam.as('manager', 'DELETE', convertedPath)).status, 204)
+  t.equal(refusal(await ipam.as('manager', 'GET', convertedPath)), '404 not_found')
   t.strictSame((await ipam.as('manager', 'GET', PATH)).json.results, [])
   t.equal((await ipam.as('manager', 'GET', '/ipam/regions')).json.pagination.total_count, 1)
   for (const id of ['x', ipam.uuid('region', 1), '550e8400-e29b-41d4-a716-446655440000'])
     t.equal(refusal(await ipam.as('manager', 'GET', `${PATH}/${id}`)), '404 not_found', id)
 })
 
-t.test('a reservation of another surface is shown only inside 10.0.0.0/8', async t => {
+t.test('a reservation made through /api is listed only if it is inside 10.0.0.0/8', async t => {
   const ipam = await startIpam(t)
   for (const network of ['192.168.1.0/24', '10.5.0.0/16'])
     await ipam.as('manager', 'POST', '/api/subnets', { network })

@@ -1,4 +1,4 @@
-// Notification rules: made, narrowed, changed in part.
+// Notification rules (utilization thresholds for regions or countries): creation, validation, updates and deletion.
 import t, { type Test } from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
@@ -10,14 +10,14 @@ async function begin(t: Test) {
   return { ipam, regions }
 }
 
-const make = (ipam: Ipam, conditions: object, more = {}) =>
+const createRule = (ipam: Ipam, conditions: object, more = {}) =>
   ipam.as('reader', 'POST', PATH, { rule_name: 'High utilization', conditions, ...more })
 const listed = async (ipam: Ipam, name = 'reader') => (await ipam.as(name, 'GET', PATH)).json.rules
 
-t.test('a rule says which percentage, of what, and how loud', async t => {
+t.test('a rule has a threshold, the resources it watches, and a severity', async t => {
   const { ipam, regions } = await begin(t)
   const [region] = regions
-  const bare = await make(ipam, { utilization_threshold: 80.5 })
+  const bare = await createRule(ipam, { utilization_threshold: 80.5 })
   t.equal(bare.status, 201)
   t.match(bare.json, {
     rule_id: /^[0-9a-f-]{36}$/,
@@ -32,14 +32,14 @@ t.test('a rule says which percentage, of what, and how loud', async t => {
   t.strictSame(Object.keys(bare.json.conditions), ['utilization_threshold'])
   const conditions = { utilization_threshold: 90, resource_type: 'region', resource_ids: [region] }
   const more = { severity: 'critical', notification_channels: ['in_app'] }
-  const narrow = await make(ipam, conditions, more)
+  const narrow = await createRule(ipam, conditions, more)
   t.match(narrow.json, { conditions, severity: 'critical' })
   const ofCountry = {
     utilization_threshold: 0,
     resource_type: 'country',
     resource_ids: ['US', 'in'],
   }
-  const countries = await make(ipam, ofCountry)
+  const countries = await createRule(ipam, ofCountry)
   t.strictSame(countries.json.conditions, { ...ofCountry, resource_ids: ['US', 'IN'] })
   t.strictSame(
     (await listed(ipam)).map(({ rule_id }: { rule_id: string }) => rule_id),
@@ -48,7 +48,7 @@ t.test('a rule says which percentage, of what, and how loud', async t => {
   t.strictSame(await listed(ipam, 'other'), [])
 })
 
-t.test('details name each field that is wrong once, also one inside another', async t => {
+t.test('details name each invalid field once, including nested fields', async t => {
   const { ipam } = await begin(t)
   const detailsOf = async (body: object) =>
     (await ipam.as('reader', 'POST', PATH, body)).json.details
@@ -68,21 +68,24 @@ t.test('details name each field that is wrong once, also one inside another', as
   t.strictSame(await detailsOf([]), { body: 'Must be object' })
 })
 
-t.test('conditions that cannot be are refused', async t => {
+t.test('invalid conditions are refused', async t => {
   const { ipam, regions } = await begin(t)
-  const at = { utilization_threshold: 80 }
-  for (const [conditions, says] of [
+  const threshold = { utilization_threshold: 80 }
+  for (const [conditions, expected] of [
     [{}, '400 validation_error'],
     [{ utilization_threshold: -1 }, '400 validation_error'],
     [{ utilization_threshold: 100.1 }, '400 validation_error'],
-    [{ ...at, resource_type: 'host' }, '400 validation_error'],
-    [{ ...at, resource_ids: regions }, '400 validation_error'],
-    [{ ...at, resource_type: 'region', resource_ids: ['US'] }, '404 not_found'],
-    [{ ...at, resource_type: 'region', resource_ids: [ipam.uuid('region', 99)] }, '404 not_found'],
-    [{ ...at, resource_type: 'country', resource_ids: ['Atlantis'] }, '404 not_found'],
-    [{ ...at, free: 7 }, '400 validation_error'],
+    [{ ...threshold, resource_type: 'host' }, '400 validation_error'],
+    [{ ...threshold, resource_ids: regions }, '400 validation_error'],
+    [{ ...threshold, resource_type: 'region', resource_ids: ['US'] }, '404 not_found'],
+    [
+      { ...threshold, resource_type: 'region', resource_ids: [ipam.uuid('region', 99)] },
+      '404 not_found',
+    ],
+    [{ ...threshold, resource_type: 'country', resource_ids: ['Atlantis'] }, '404 not_found'],
+    [{ ...threshold, free: 7 }, '400 validation_error'],
   ] as const)
-    t.equal(refusal(await make(ipam, conditions)), says, JSON.stringify(conditions))
+    t.equal(refusal(await createRule(ipam, conditions)), expected, JSON.stringify(conditions))
   for (const more of [
     { notification_channels: ['email'] },
     { notification_channels: [] },
@@ -90,21 +93,21 @@ t.test('conditions that cannot be are refused', async t => {
     { rule_name: '' },
     { rule_name: '  ' },
   ]) {
-    const reply = await make(ipam, at, more)
+    const reply = await createRule(ipam, threshold, more)
     t.equal(refusal(reply), '400 validation_error', JSON.stringify(more))
     const [field = ''] = Object.keys(more)
     t.match(Object.keys(reply.json.details).join(), field)
   }
-  const high = await make(ipam, { utilization_threshold: 100.1 })
+  const high = await createRule(ipam, { utilization_threshold: 100.1 })
   t.strictSame(high.json.details, {
     'conditions.utilization_threshold': 'Must be between 0 and 100',
   })
 })
 
-t.test('a change leaves what it does not name', async t => {
+t.test('an update keeps the fields it does not mention', async t => {
   const { ipam, regions } = await begin(t)
   const [one, two] = regions
-  const made = await make(ipam, {
+  const made = await createRule(ipam, {
     utilization_threshold: 80,
     resource_type: 'region',
     resource_ids: [one],
@@ -131,15 +134,19 @@ t.test('a change leaves what it does not name', async t => {
   t.strictSame((await listed(ipam))[0].conditions, { utilization_threshold: 90 })
 
   t.equal(refusal(await change({})), '400 validation_error')
-  t.equal(refusal(await change({ is_active: true }, 'other')), '404 not_found', 'not his')
-  t.equal(refusal(await change({ is_active: true }, 'admin')), '404 not_found', 'nor an admin’s')
+  t.equal(
+    refusal(await change({ is_active: true }, 'other')),
+    '404 not_found',
+    "another user's rule",
+  )
+  t.equal(refusal(await change({ is_active: true }, 'admin')), '404 not_found', 'even for an admin')
 })
 
 t.test('a rule is deleted by whoever made it, or an admin', async t => {
   const { ipam } = await begin(t)
   const conditions = { utilization_threshold: 80 }
   for (const name of ['reader', 'admin']) {
-    const path = `${PATH}/${(await make(ipam, conditions)).json.rule_id}`
+    const path = `${PATH}/${(await createRule(ipam, conditions)).json.rule_id}`
     t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found')
     t.equal((await ipam.as(name, 'DELETE', path)).status, 204, name)
     t.equal(refusal(await ipam.as(name, 'DELETE', path)), '404 not_found')

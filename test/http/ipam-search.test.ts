@@ -1,4 +1,5 @@
-// Searches: what each condition means, the order of hits, and pages of regions and hosts together.
+// `/ipam/search`: what each filter matches, the order of results, and paging over regions (/24 networks) and hosts
+// together.
 import t, { type Test } from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
 import { type Ipam, refusal, startIpam } from './ipam.js'
@@ -7,7 +8,7 @@ const DAY_MS = 86_400_000
 
 type World = { readonly ipam: Ipam; readonly regions: readonly number[] }
 
-/** Regions in the US, the US and GB; hosts with names, tags and owners, a run among them. */
+/** Creates two regions in the US and one in GB, with hosts in each. The host "pool" is a range of three addresses. */
 async function begin(t: Test): Promise<World> {
   const ipam = await startIpam(t)
   const { gateway } = ipam
@@ -41,22 +42,21 @@ async function begin(t: Test): Promise<World> {
   return { ipam, regions }
 }
 
-type Shown = {
+type Hit = {
   type: string
   region_name: string
   hostname?: string
   ip_address?: string
   relevance_score: number
 }
-const nameOf = ({ type, region_name, hostname }: Shown) =>
-  type === 'host' ? hostname : region_name
+const nameOf = ({ type, region_name, hostname }: Hit) => (type === 'host' ? hostname : region_name)
 
 const search = (ipam: Ipam, parameters: Record<string, string | number>) => {
   const text = new URLSearchParams()
   for (const [name, value] of Object.entries(parameters)) text.set(name, String(value))
   return ipam.as('reader', 'GET', `/ipam/search?${text}`)
 }
-const found = async (ipam: Ipam, parameters: Record<string, string | number>) => {
+const foundNames = async (ipam: Ipam, parameters: Record<string, string | number>) => {
   const { status, json, text } = await search(ipam, parameters)
   if (status !== 200) throw new Error(text)
   return json.results.map(nameOf)
@@ -74,7 +74,7 @@ const everything = [
   'pool',
 ]
 
-t.test('what is found is shown as the ipam surface shows it', async t => {
+t.test('the response format of a search', async t => {
   const { ipam, regions } = await begin(t)
   const { json } = await search(ipam, { ip_range: '10.5.23.1-10.5.23.1' })
   const region = {
@@ -105,19 +105,19 @@ t.test('what is found is shown as the ipam surface shows it', async t => {
   })
 })
 
-t.test('without conditions it is everything, regions first, then by address', async t => {
+t.test('without filters everything is returned: regions first, then by address', async t => {
   const { ipam } = await begin(t)
-  t.same(await found(ipam, {}), everything)
-  t.same(await found(ipam, { resource_type: 'region' }), everything.slice(0, 3))
-  t.same(await found(ipam, { resource_type: 'host' }), everything.slice(3))
+  t.same(await foundNames(ipam, {}), everything)
+  t.same(await foundNames(ipam, { resource_type: 'region' }), everything.slice(0, 3))
+  t.same(await foundNames(ipam, { resource_type: 'host' }), everything.slice(3))
 })
 
-t.test('each condition says what it says, and all are to hold', async t => {
+t.test('each filter selects the expected results, and filters combine with AND', async t => {
   const { ipam } = await begin(t)
   const cases: [Record<string, string>, string[]][] = [
     [{ ip_address: '10.5.2' }, ['Production Network', 'Lab', 'web', 'web-1', 'db-web', 'web-2']],
     [{ ip_address: '10.5.23.2' }, ['web-1', 'Production Network']],
-    // One in the middle of a run.
+    // An address in the middle of a range.
     [{ ip_address: '10.72.0.3' }, ['Pre-Production', 'pool']],
     [{ ip_address: '10.9' }, []],
     [{ cidr: '10.5.0.0/16' }, ['Production Network', 'Lab', 'web', 'web-1', 'db-web', 'web-2']],
@@ -140,13 +140,13 @@ t.test('each condition says what it says, and all are to hold', async t => {
     [{ q: '10.72.' }, ['Pre-Production', 'db', 'pool']],
     [{ hostname: ' ' }, everything],
   ]
-  for (const [asked, wanted] of cases)
-    t.same(await found(ipam, asked), wanted, JSON.stringify(asked))
+  for (const [filters, wanted] of cases)
+    t.same(await foundNames(ipam, filters), wanted, JSON.stringify(filters))
 })
 
-t.test('tags go by their logic, and a key may stand twice', async t => {
+t.test('tags combine with AND or OR, and a key may appear twice', async t => {
   const { ipam } = await begin(t)
-  const tagged = (tags: string) => found(ipam, { tags })
+  const tagged = (tags: string) => foundNames(ipam, { tags })
   t.same(
     await tagged('{"logic":"OR","tags":{"environment":"production","environment":"staging"}}'),
     ['Production Network', 'Lab'],
@@ -158,10 +158,10 @@ t.test('tags go by their logic, and a key may stand twice', async t => {
   t.equal(refusal(await search(ipam, { tags: '{' })), '400 validation_error')
 })
 
-t.test('hits are ranked by how much of a name was asked for', async t => {
+t.test('an exact match ranks above a prefix match, and that above a substring match', async t => {
   const { ipam } = await begin(t)
-  const scores = async (asked: Record<string, string>) =>
-    (await search(ipam, asked)).json.results.map((hit: Shown) => [nameOf(hit), hit.relevance_score])
+  const scores = async (filters: Record<string, string>) =>
+    (await search(ipam, filters)).json.results.map((hit: Hit) => [nameOf(hit), hit.relevance_score])
   t.same(await scores({ hostname: 'web' }), [
     ['web', 1],
     ['web-1', 0.9],
@@ -183,15 +183,18 @@ t.test('hits are ranked by how much of a name was asked for', async t => {
   ])
 })
 
-t.test('the end of an address finds hosts, and the region only where it says which', async t => {
-  const { ipam } = await begin(t)
-  t.strictSame(await found(ipam, { q: '.1' }), ['web', 'web-2', 'db'])
-  t.strictSame(await found(ipam, { q: '.23.2' }), ['web-1', 'Production Network'])
-  t.strictSame(await found(ipam, { q: '.5.24.1' }), ['web-2', 'Lab'])
-  t.strictSame(await found(ipam, { q: '.5.1' }), [], '10.5.23.0/24 has no such address')
-})
+t.test(
+  'an address suffix finds hosts, and also the region if it includes the third octet',
+  async t => {
+    const { ipam } = await begin(t)
+    t.strictSame(await foundNames(ipam, { q: '.1' }), ['web', 'web-2', 'db'])
+    t.strictSame(await foundNames(ipam, { q: '.23.2' }), ['web-1', 'Production Network'])
+    t.strictSame(await foundNames(ipam, { q: '.5.24.1' }), ['web-2', 'Lab'])
+    t.strictSame(await foundNames(ipam, { q: '.5.1' }), [], '10.5.23.0/24 has no such address')
+  },
+)
 
-t.test('regions and hosts are sorted together by what is wanted', async t => {
+t.test('regions and hosts are sorted together by sort_by', async t => {
   const { ipam } = await begin(t)
   const lab = ['Lab', 'web-2']
   const production = ['Production Network', 'web', 'web-1', 'db-web']
@@ -286,9 +289,10 @@ t.test('regions and hosts are sorted together by what is wanted', async t => {
       ],
     ],
   ]
-  for (const [sort_by, wanted] of cases) t.same(await found(ipam, { sort_by }), wanted, sort_by)
+  for (const [sort_by, wanted] of cases)
+    t.same(await foundNames(ipam, { sort_by }), wanted, sort_by)
   const { json } = await search(ipam, { hostname: 'web', sort_by: 'relevance_score' })
-  const scores: number[] = json.results.map((hit: Shown) => hit.relevance_score)
+  const scores: number[] = json.results.map((hit: Hit) => hit.relevance_score)
   t.ok(new Set(scores).size > 1)
   t.same(
     scores,
@@ -297,18 +301,18 @@ t.test('regions and hosts are sorted together by what is wanted', async t => {
   )
 })
 
-t.test('an order that there is not is refused', async t => {
+t.test('an invalid sort_by is refused', async t => {
   const { ipam } = await begin(t)
-  const asked = async (sort_by: string, more = {}) =>
+  const refusalFor = async (sort_by: string, more = {}) =>
     refusal(await search(ipam, { sort_by, ...more }))
-  t.equal(await asked('colour:asc'), '400 validation_error')
-  t.equal(await asked('country:up'), '400 validation_error')
-  t.equal(await asked('country:asc:desc'), '400 validation_error')
-  t.equal(await asked('relevance:asc'), '400 validation_error')
-  t.equal(await asked('country:asc,relevance', { hostname: 'web' }), '400 validation_error')
+  t.equal(await refusalFor('colour:asc'), '400 validation_error')
+  t.equal(await refusalFor('country:up'), '400 validation_error')
+  t.equal(await refusalFor('country:asc:desc'), '400 validation_error')
+  t.equal(await refusalFor('relevance:asc'), '400 validation_error')
+  t.equal(await refusalFor('country:asc,relevance', { hostname: 'web' }), '400 validation_error')
 })
 
-t.test('pages of any size together are the list, in any order', async t => {
+t.test('pages of any size add up to the full list, in every sort order', async t => {
   const { ipam } = await begin(t)
   const orders = [
     '',
@@ -319,11 +323,11 @@ t.test('pages of any size together are the list, in any order', async t => {
     'type:asc',
   ]
   for (const sort_by of orders) {
-    const whole = await found(ipam, { sort_by })
+    const whole = await foundNames(ipam, { sort_by })
     for (const page_size of [1, 2, 4]) {
       const pages: string[] = []
       for (let page = 1; page <= Math.ceil(9 / page_size); page++) {
-        pages.push(...(await found(ipam, { sort_by, page, page_size })))
+        pages.push(...(await foundNames(ipam, { sort_by, page, page_size })))
       }
       t.same(pages, whole, `${sort_by} by ${page_size}`)
     }
@@ -337,14 +341,14 @@ t.test('pages of any size together are the list, in any order', async t => {
     has_next: true,
     has_prev: true,
   })
-  t.same(await found(ipam, { page: 7 }), [], 'behind the end')
+  t.same(await foundNames(ipam, { page: 7 }), [], 'past the last page')
 })
 
-t.test('a search is kept until something is written', async t => {
+t.test('a cached search is invalidated by a write', async t => {
   const { ipam, regions } = await begin(t)
-  t.same(await found(ipam, { hostname: 'fresh' }), [])
+  t.same(await foundNames(ipam, { hostname: 'fresh' }), [])
   ipam.hosts(regions[0] ?? 0, 'fresh')
-  t.same(await found(ipam, { hostname: 'fresh' }), ['fresh'])
+  t.same(await foundNames(ipam, { hostname: 'fresh' }), ['fresh'])
   ipam.gateway.apply({
     type: 'region.retire',
     id: regions[0] ?? 0,
@@ -352,7 +356,7 @@ t.test('a search is kept until something is written', async t => {
     cascade: true,
     reason: null,
   })
-  t.same(await found(ipam, { hostname: 'fresh' }), [], 'its region is gone')
+  t.same(await foundNames(ipam, { hostname: 'fresh' }), [], 'its region is gone')
 })
 
 t.test('values that make no sense are refused, and named', async t => {
@@ -371,8 +375,8 @@ t.test('values that make no sense are refused, and named', async t => {
     { page_size: '101' },
     { colour: 'blue' },
   ]
-  for (const asked of refused) {
-    t.equal(refusal(await search(ipam, asked)), '400 validation_error', JSON.stringify(asked))
+  for (const filters of refused) {
+    t.equal(refusal(await search(ipam, filters)), '400 validation_error', JSON.stringify(filters))
   }
 })
 

@@ -1,4 +1,4 @@
-// Public links: who makes them, what they show, and how views are counted.
+// Shares (public links to a country, region or host): who creates them, what they show, and how views are counted.
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Ipam, refusal, startIpam } from './ipam.js'
@@ -18,14 +18,14 @@ const share = (ipam: Ipam, body: object, name = 'reader', headers = {}) =>
   ipam.as(name, 'POST', '/ipam/shares', body, headers)
 const open = (ipam: Ipam, token: string) => ipam.office.h.call('GET', `/ipam/shares/${token}`)
 
-t.test('a share is made by whoever may read, for seven days unless he says', async t => {
+t.test('any reader can create a share, valid for seven days by default', async t => {
   const { ipam, region } = await begin(t)
-  const made = await share(ipam, { resource_type: 'region', resource_id: region })
-  t.equal(made.status, 201)
-  t.match(made.json, {
+  const created = await share(ipam, { resource_type: 'region', resource_id: region })
+  t.equal(created.status, 201)
+  t.match(created.json, {
     share_id: /^[0-9a-f-]{36}$/,
     share_token: /^[a-z0-9]{26}$/,
-    share_url: `${ipam.office.h.url}/ipam/shares/${made.json.share_token}`,
+    share_url: `${ipam.office.h.url}/ipam/shares/${created.json.share_token}`,
     resource_type: 'region',
     resource_id: region,
     description: null,
@@ -35,16 +35,16 @@ t.test('a share is made by whoever may read, for seven days unless he says', asy
     expires_at: '2025-11-19T10:00:00Z',
     is_active: true,
   })
-  t.match(made.headers.get('cache-control'), 'no-store')
+  t.match(created.headers.get('cache-control'), 'no-store')
   const long = { expires_in_days: 30, description: 'overview' }
   const other = await share(ipam, { resource_type: 'region', resource_id: region, ...long })
   t.match(other.json, { expires_at: '2025-12-12T10:00:00Z', description: 'overview' })
-  t.not(other.json.share_token, made.json.share_token)
+  t.not(other.json.share_token, created.json.share_token)
 })
 
-t.test('what is shown keeps ids, owners and comments back', async t => {
+t.test('a share does not expose ids, owners or comments', async t => {
   const { ipam, region, host } = await begin(t)
-  const shown = async (resource_type: string, resource_id: string) => {
+  const sharedData = async (resource_type: string, resource_id: string) => {
     const { json, text } = await share(ipam, { resource_type, resource_id })
     t.ok(json.share_token, text)
     const seen = await open(ipam, json.share_token)
@@ -52,7 +52,7 @@ t.test('what is shown keeps ids, owners and comments back', async t => {
     t.match(seen.json, { resource_type, shared_by: 'reader', created_at: '2025-11-12T10:00:00Z' })
     return seen.json.resource_data
   }
-  t.strictSame(await shown('region', region), {
+  t.strictSame(await sharedData('region', region), {
     region_name: 'Production Network',
     cidr: '10.5.23.0/24',
     status: 'Active',
@@ -68,9 +68,9 @@ t.test('what is shown keeps ids, owners and comments back', async t => {
     host_count: 2,
     utilization: 0.8,
   }
-  t.strictSame(await shown('country', 'US'), country)
-  t.strictSame(await shown('country', 'united states'), country, 'by its name as well')
-  t.strictSame(await shown('host', host), {
+  t.strictSame(await sharedData('country', 'US'), country)
+  t.strictSame(await sharedData('country', 'united states'), country, 'by its name as well')
+  t.strictSame(await sharedData('host', host), {
     hostname: 'db-1',
     ip_address: '10.5.23.1',
     status: 'Active',
@@ -84,7 +84,7 @@ t.test('what is shown keeps ids, owners and comments back', async t => {
 
 t.test('what cannot be shared is refused', async t => {
   const { ipam, region, host } = await begin(t)
-  for (const [body, says] of [
+  for (const [body, expected] of [
     [{ resource_type: 'region', resource_id: host }, '404 not_found'],
     [{ resource_type: 'region', resource_id: ipam.uuid('region', 99) }, '404 not_found'],
     [{ resource_type: 'host', resource_id: 'none' }, '404 not_found'],
@@ -98,12 +98,12 @@ t.test('what cannot be shared is refused', async t => {
       '400 validation_error',
     ],
   ] as const)
-    t.equal(refusal(await share(ipam, body)), says, JSON.stringify(body).slice(0, 100))
+    t.equal(refusal(await share(ipam, body)), expected, JSON.stringify(body).slice(0, 100))
   const nobody = await ipam.office.h.call('POST', '/ipam/shares', {})
   t.equal(refusal(nobody), '401 unauthorized')
 })
 
-t.test('a link opens until it is over, revoked, or its resource or user are gone', async t => {
+t.test('a link works until it expires, is revoked, or its resource or user is gone', async t => {
   const { ipam, region, regionId, host, hostId } = await begin(t)
   const make = async (resource_type: string, resource_id: string, name = 'reader') =>
     (await share(ipam, { resource_type, resource_id }, name)).json
@@ -114,7 +114,7 @@ t.test('a link opens until it is over, revoked, or its resource or user are gone
     t.equal((await open(ipam, share_token)).status, 200)
 
   const path = `/ipam/shares/${revoked.share_id}`
-  t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found', 'not his')
+  t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found', "another user's share")
   t.equal((await ipam.as('reader', 'DELETE', path)).status, 204)
   t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
   t.equal(refusal(await open(ipam, revoked.share_token)), '404 not_found', 'revoked')
@@ -125,14 +125,14 @@ t.test('a link opens until it is over, revoked, or its resource or user are gone
   const set = { isActive: false }
   const { id } = ipam.office.user('other')
   ipam.gateway.apply({ type: 'user.update', id, ifRevision: null, set })
-  t.equal(refusal(await open(ipam, other.share_token)), '404 not_found', 'a user who is off')
+  t.equal(refusal(await open(ipam, other.share_token)), '404 not_found', 'its user is deactivated')
   ipam.gateway.apply({ type: 'user.update', id, ifRevision: null, set: { isActive: true } })
   t.equal((await open(ipam, other.share_token)).status, 200)
 
   const retire = { ifRevision: null, cascade: true, reason: null }
   const last = await make('region', region)
   ipam.gateway.timeMs += 8 * DAY_MS
-  t.equal(refusal(await open(ipam, last.share_token)), '404 not_found', 'over')
+  t.equal(refusal(await open(ipam, last.share_token)), '404 not_found', 'expired')
   const fresh = await make('region', region, 'admin')
   ipam.gateway.apply({ type: 'region.retire', id: regionId, ...retire })
   t.equal(refusal(await open(ipam, fresh.share_token)), '404 not_found', 'the region is gone')
@@ -145,7 +145,7 @@ t.test('an admin may revoke what somebody else shares', async t => {
   t.equal(refusal(await open(ipam, json.share_token)), '404 not_found')
 })
 
-t.test('a user lists his own shares, the newest first, with their views', async t => {
+t.test('users list their own shares, newest first, with view counts', async t => {
   const { ipam, region } = await begin(t)
   const body = { resource_type: 'region', resource_id: region }
   const first = (await share(ipam, body)).json
@@ -166,28 +166,29 @@ t.test('a user lists his own shares, the newest first, with their views', async 
   t.match(headers.get('cache-control'), 'no-store')
 })
 
-t.test('views that come while others are counted are counted together', async t => {
+t.test('views that arrive during a count are batched into the next command', async t => {
   const { ipam, region } = await begin(t)
   const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
-  const doors: (() => void)[] = []
-  ipam.gateway.beforeSubmit = () => new Promise(resolve => doors.push(() => resolve()))
+  // Each submit blocks until the test calls its resolver.
+  const blockedSubmits: (() => void)[] = []
+  ipam.gateway.beforeSubmit = () => new Promise(resolve => blockedSubmits.push(() => resolve()))
   const before = ipam.gateway.submitsAsked.length
-  let asked = 0
+  let readCount = 0
   const read = ipam.gateway.read.bind(ipam.gateway)
   ipam.gateway.read = context => {
-    asked += 1
+    readCount += 1
     return read(context)
   }
   const seen = Array.from({ length: 6 }, () => open(ipam, json.share_token))
   const commands = () => ipam.gateway.submitsAsked.slice(before).map(({ command }) => command)
-  while (doors.length === 0) await new Promise(setImmediate)
-  // The first one's command still waits when all have asked.
-  while (asked < seen.length) await new Promise(setImmediate)
+  while (blockedSubmits.length === 0) await new Promise(setImmediate)
+  // Keep the first view's command blocked until all six requests have arrived.
+  while (readCount < seen.length) await new Promise(setImmediate)
   await new Promise(resolve => setTimeout(resolve, 100))
   t.equal(commands().length, 1, 'one at a time')
-  doors.shift()?.()
-  while (doors.length === 0) await new Promise(setImmediate)
-  doors.shift()?.()
+  blockedSubmits.shift()?.()
+  while (blockedSubmits.length === 0) await new Promise(setImmediate)
+  blockedSubmits.shift()?.()
   for (const reply of await Promise.all(seen)) t.equal(reply.status, 200)
   ipam.gateway.beforeSubmit = () => Promise.resolve()
   const counts = commands().map(command =>
@@ -209,7 +210,7 @@ t.test('a view that cannot be counted is answered all the same', async t => {
   t.ok(Date.now() - startedMs < 5000)
 })
 
-t.test('a link that cannot be opened by a bug stands in no log', async t => {
+t.test('a 500 on a share link does not log the token', async t => {
   const { ipam, region } = await begin(t)
   const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
   ipam.gateway.failure = new Error('a bug')
@@ -232,7 +233,7 @@ t.test('with the same Idempotency-Key it is the same link', async t => {
   t.equal(refusal(await share(ipam, body, 'reader', key)), '404 not_found', 'revoked meanwhile')
 })
 
-t.test('links lead to where people reach the server', async t => {
+t.test('a share URL uses the public URL, or the host forwarded by a trusted proxy', async t => {
   const outside = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'ipam.example.com' }
   for (const [options, headers, base] of [
     [{ publicUrl: 'https://ipam.example.com/' }, {}, 'https://ipam.example.com'],
@@ -253,7 +254,7 @@ t.test('links lead to where people reach the server', async t => {
   }
 })
 
-t.test('how long a share may hold is said as the ipam surface says it', async t => {
+t.test('an expiry out of range is refused with the allowed range', async t => {
   const { ipam, region } = await begin(t)
   for (const expires_in_days of [0, 91]) {
     const body = { resource_type: 'region', resource_id: region, expires_in_days }
@@ -264,26 +265,26 @@ t.test('how long a share may hold is said as the ipam surface says it', async t 
 
 t.test('an admin sees the shares of everybody, by pages', async t => {
   const { ipam, region } = await begin(t)
-  const made: string[] = []
+  const shareIds: string[] = []
   for (const name of ['reader', 'other', 'manager']) {
     ipam.gateway.timeMs += 1000
     const body = { resource_type: 'region', resource_id: region }
-    made.unshift((await share(ipam, body, name)).json.share_id)
+    shareIds.unshift((await share(ipam, body, name)).json.share_id)
   }
   const path = '/ipam/shares?all=true'
   const { json } = await ipam.as('admin', 'GET', `${path}&page_size=2`)
   t.match(json.shares, [
-    { share_id: made[0], created_by: 'manager' },
-    { share_id: made[1], created_by: 'other' },
+    { share_id: shareIds[0], created_by: 'manager' },
+    { share_id: shareIds[1], created_by: 'other' },
   ])
   t.equal(json.shares.length, 2)
   t.match(json.pagination, { page: 1, total_count: 3, total_pages: 2, has_next: true })
   const second = (await ipam.as('admin', 'GET', `${path}&page_size=2&page=2`)).json
-  t.match(second.shares, [{ share_id: made[2], created_by: 'reader' }])
+  t.match(second.shares, [{ share_id: shareIds[2], created_by: 'reader' }])
   t.equal(second.shares.length, 1)
   t.equal(refusal(await ipam.as('manager', 'GET', path)), '403 forbidden')
   const own = (await ipam.as('admin', 'GET', '/ipam/shares?all=false')).json
-  t.strictSame(own, { shares: [] }, 'one’s own list is whole')
+  t.strictSame(own, { shares: [] }, 'one’s own list is not paged')
   const paged = await ipam.as('reader', 'GET', '/ipam/shares?page=1')
   t.strictSame(paged.json.details, { page: 'It can only be used with all=true' })
 })

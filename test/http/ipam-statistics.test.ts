@@ -1,11 +1,11 @@
-// The dashboard, forecasts and trends, over a store with regions and hosts of known days.
+// `/ipam/statistics`: the dashboard, forecasts and trends, over regions and hosts created on known days.
 import t, { type Test } from 'tap'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
 const DAY_MS = 86_400_000
 /** A Thursday. */
 const FIRST_DAY_MS = Date.UTC(2025, 9, 30, 8)
-/** On which hosts were added. */
+/** The last day on which hosts were added. */
 const LAST_DAY_MS = FIRST_DAY_MS + 9 * DAY_MS
 const NOW = '2025-11-12T10:00:00Z'
 const NOW_MS = Date.parse(NOW)
@@ -28,7 +28,7 @@ async function begin(t: Test) {
 const read = (ipam: Ipam, path: string, name = 'reader') =>
   ipam.as(name, 'GET', `/ipam/statistics/${path}`)
 
-/** By somebody who signs in at that time: a token from later is refused. */
+/** Moves the clock to `timeMs` and signs in again before reading, since a token issued in the future is refused. */
 async function readOn(ipam: Ipam, timeMs: number, path: string) {
   ipam.gateway.timeMs = timeMs
   const token = await ipam.office.token('reader')
@@ -60,7 +60,7 @@ t.test('the dashboard sums up all data', async t => {
         utilization: 0,
       },
     ],
-    // From November 6th to 12th: hosts of the 6th, 7th and 8th.
+    // The last seven days, 6 to 12 November, include the hosts of the 6th, 7th and 8th.
     recent_activity_count: 6,
     capacity_warnings: 0,
     generated_at: NOW,
@@ -80,19 +80,23 @@ t.test('a region that is 80 % full counts as a warning', async t => {
   t.equal(json.top_countries[0].country_code, 'GB', 'the fullest first')
 })
 
-t.test('the dashboard is kept until something is written, for each user', async t => {
+t.test('the dashboard is cached per user until the next write', async t => {
   const { ipam, quiet } = await begin(t)
   const { json: first } = await read(ipam, 'dashboard')
   ipam.gateway.timeMs += 60_000
   t.strictSame((await read(ipam, 'dashboard')).json, first, 'generated_at stays')
   const other = await read(ipam, 'dashboard', 'other')
-  t.equal(other.json.generated_at, '2025-11-12T10:01:00Z', 'another user has his own')
+  t.equal(
+    other.json.generated_at,
+    '2025-11-12T10:01:00Z',
+    'another user has a separate cache entry',
+  )
   ipam.hosts(quiet, 'new')
   const { json: second } = await read(ipam, 'dashboard')
   t.match(second, { total_hosts: 21, generated_at: '2025-11-12T10:01:00Z' }, 'a write is seen')
 })
 
-t.test('a region is forecast by what it was in the last 90 days', async t => {
+t.test('a region is forecast from its last 90 days', async t => {
   const { ipam, busy } = await begin(t)
   const id = ipam.uuid('region', busy)
   const { status, json } = await readOn(ipam, LAST_DAY_MS, `forecast/region/${id}`)
@@ -125,7 +129,7 @@ t.test('a country is forecast over all of its addresses, by its code or name', a
   }
 })
 
-t.test('what has too little history, and every host, is not forecast', async t => {
+t.test('a host, or a resource with too little history, gets no forecast', async t => {
   const { ipam, quiet, hosts } = await begin(t)
   const insufficient = (current_data_points: number) => ({
     status: 'insufficient_data',
@@ -143,14 +147,14 @@ t.test('what has too little history, and every host, is not forecast', async t =
 
 t.test('there is no forecast of what does not exist', async t => {
   const { ipam, busy, hosts } = await begin(t)
-  const asked = (path: string) => read(ipam, `forecast/${path}`)
-  t.equal(refusal(await asked('country/XX')), '404 not_found')
-  t.equal(refusal(await asked(`region/${ipam.uuid('host', busy)}`)), '404 not_found')
-  t.equal(refusal(await asked('host/123')), '404 not_found')
+  const forecast = (path: string) => read(ipam, `forecast/${path}`)
+  t.equal(refusal(await forecast('country/XX')), '404 not_found')
+  t.equal(refusal(await forecast(`region/${ipam.uuid('host', busy)}`)), '404 not_found')
+  t.equal(refusal(await forecast('host/123')), '404 not_found')
   const [host = 0] = hosts
   ipam.gateway.apply({ type: 'allocation.release', id: host, ifRevision: null })
-  t.equal(refusal(await asked(`host/${ipam.uuid('host', host)}`)), '404 not_found')
-  t.equal(refusal(await asked('subnet/1')), '400 validation_error')
+  t.equal(refusal(await forecast(`host/${ipam.uuid('host', host)}`)), '404 not_found')
+  t.equal(refusal(await forecast('subnet/1')), '400 validation_error')
 })
 
 t.test('trends have every day of the period, both ends included', async t => {
@@ -205,7 +209,7 @@ t.test('trends by weeks and months begin with the first day of each', async t =>
   ])
 })
 
-t.test('trends are of a kind and of a country where that is said', async t => {
+t.test('trends can be filtered by resource type and country', async t => {
   const { ipam } = await begin(t)
   ipam.region(240, 1, 'of no country')
   const total = async (query: string) =>
@@ -218,7 +222,7 @@ t.test('trends are of a kind and of a country where that is said', async t => {
   t.equal(await total('country_code=gb&resource_type=host'), 0)
 })
 
-t.test('trends are of the last 30 days, or 30 up to the end, unless the start is said', async t => {
+t.test('without a start date, trends cover the 30 days up to the end date or today', async t => {
   const { ipam } = await begin(t)
   const period = async (query: string) => {
     const { time_series: series, summary } = (await read(ipam, `trends?${query}`)).json
@@ -229,17 +233,17 @@ t.test('trends are of the last 30 days, or 30 up to the end, unless the start is
   t.same(await period('start_date=2025-11-11T12:00:00Z'), [2, '2025-11-11', '2025-11-12'])
 })
 
-t.test('a period that is none, or too long, is refused', async t => {
+t.test('an invalid or overlong period is refused', async t => {
   const { ipam } = await begin(t)
-  const asked = async (query: string) => refusal(await read(ipam, `trends?${query}`))
-  t.equal(await asked('start_date=2025-11-02&end_date=2025-11-01'), '400 validation_error')
-  t.equal(await asked('start_date=2010-01-01&end_date=2025-11-01'), '400 validation_error')
-  t.equal(await asked('start_date=2025-02-30'), '400 validation_error')
-  t.equal(await asked('group_by=year'), '400 validation_error')
-  t.equal(await asked('country_code=XX'), '404 not_found')
+  const refusalFor = async (query: string) => refusal(await read(ipam, `trends?${query}`))
+  t.equal(await refusalFor('start_date=2025-11-02&end_date=2025-11-01'), '400 validation_error')
+  t.equal(await refusalFor('start_date=2010-01-01&end_date=2025-11-01'), '400 validation_error')
+  t.equal(await refusalFor('start_date=2025-02-30'), '400 validation_error')
+  t.equal(await refusalFor('group_by=year'), '400 validation_error')
+  t.equal(await refusalFor('country_code=XX'), '404 not_found')
 })
 
-t.test('statistics are for those who have signed in, under both names of the surface', async t => {
+t.test('statistics need a sign-in, and are also served under /api/v1/ipam', async t => {
   const { ipam } = await begin(t)
   const { h } = ipam.office
   t.equal((await h.call('GET', '/ipam/statistics/dashboard')).status, 401)

@@ -1,8 +1,8 @@
-// The tags of a search: JSON of which every key counts.
+// Parsing the `tags` parameter of a search: JSON in which, unlike with JSON.parse, duplicate keys all count.
 import t from 'tap'
 import { readTagQuery } from '../../src/http/surfaces/ipam/tag-query.js'
 
-t.test('a key that stands twice counts twice', async t => {
+t.test('a key that appears twice counts twice', async t => {
   const text =
     '{"logic": "OR", "tags": {"environment": "production", "environment": "staging", "a": "b"}}'
   t.same(readTagQuery(text), {
@@ -11,10 +11,10 @@ t.test('a key that stands twice counts twice', async t => {
   })
 })
 
-t.test('values may be lists, numbers and truths; an empty one is the key alone', async t => {
+t.test('values may be lists, numbers or booleans; an empty value means the key alone', async t => {
   const text = ' {"tags":{"env":["a","b"],"row":7,"on":true,"wan":"","q":"\\"\\u0041,"}} '
-  const found = readTagQuery(text)
-  t.same(found, { tags: ['env=a', 'env=b', 'row=7', 'on=true', 'wan', 'q="A,'], any: false })
+  const query = readTagQuery(text)
+  t.same(query, { tags: ['env=a', 'env=b', 'row=7', 'on=true', 'wan', 'q="A,'], any: false })
   t.same(readTagQuery('{"tags":{}}'), { tags: [], any: false })
   t.same(readTagQuery('{"tags":{"a":"b"},"tags":{"c":"d","a":"b"}}').tags, ['a=b', 'c=d'])
 })

@@ -1,4 +1,4 @@
-// The best of many, held against sorting them all.
+// Property test: `TopK` keeps the same items as sorting everything and taking the first k.
 import fc from 'fast-check'
 import t from 'tap'
 import { TopK } from '../../src/http/surfaces/ipam/top-k.js'
@@ -11,7 +11,7 @@ const items = fc.uniqueArray(fc.record({ id: fc.nat({ max: 200 }), timeMs: fc.na
 type Dated = { readonly id: number; readonly timeMs: number }
 const newestFirst = (one: Dated, other: Dated) => other.timeMs - one.timeMs || other.id - one.id
 
-t.test('a page of the best is that of the sorted list', async t => {
+t.test('a page of the top k equals the same page of the sorted list', async t => {
   fc.assert(
     fc.property(items, fc.nat({ max: 70 }), fc.integer({ min: 1, max: 20 }), (all, skip, limit) => {
       const best = new TopK(skip + limit, newestFirst)

@@ -1,27 +1,27 @@
-// Webhooks: made with a secret that is shown once, changed, deleted, and what was sent to them.
+// `/ipam/webhooks`: creation (the secret is shown only once), updates, deletion, and the list of deliveries.
 import t from 'tap'
 import { WEBHOOK_SECRET } from '../../src/auth/index.js'
 import { type Ipam, refusal, startIpam } from './ipam.js'
 
 const PATH = '/ipam/webhooks'
-const order = {
+const request = {
   webhook_url: 'https://app.example.com/hooks/ipam',
   events: ['region.created', 'host.allocated'],
   description: 'Production monitoring',
 }
 
-const make = (ipam: Ipam, more = {}, headers = {}) =>
-  ipam.as('manager', 'POST', PATH, { ...order, ...more }, headers)
+const createWebhook = (ipam: Ipam, more = {}, headers = {}) =>
+  ipam.as('manager', 'POST', PATH, { ...request, ...more }, headers)
 const listed = async (ipam: Ipam, name = 'manager') =>
   (await ipam.as(name, 'GET', PATH)).json.webhooks
 
-t.test('the secret is in the answer that makes it, and sealed everywhere else', async t => {
+t.test('the secret is returned only on creation, and stored encrypted', async t => {
   const ipam = await startIpam(t)
   const { sealer } = ipam.office.h
-  const made = await make(ipam)
-  t.equal(made.status, 201)
-  t.match(made.json, {
-    ...order,
+  const created = await createWebhook(ipam)
+  t.equal(created.status, 201)
+  t.match(created.json, {
+    ...request,
     webhook_id: /^[0-9a-f-]{36}$/,
     secret_key: /^whsec_[\w-]{43}$/,
     is_active: true,
@@ -29,30 +29,34 @@ t.test('the secret is in the answer that makes it, and sealed everywhere else', 
     failure_count: 0,
     created_at: '2025-11-12T10:00:00Z',
   })
-  t.match(made.headers.get('cache-control'), 'no-store')
+  t.match(created.headers.get('cache-control'), 'no-store')
   const { command } = ipam.gateway.submitsAsked.at(-1) ?? {}
   if (command?.type !== 'webhook.create') throw new Error('no webhook was submitted')
-  t.notMatch(command.secret, made.json.secret_key)
-  t.equal(sealer.open(command.secret, WEBHOOK_SECRET), made.json.secret_key)
-  const { secret_key: _, ...rest } = made.json
-  t.strictSame(await listed(ipam), [rest])
+  t.notMatch(command.secret, created.json.secret_key)
+  t.equal(sealer.open(command.secret, WEBHOOK_SECRET), created.json.secret_key)
+  const { secret_key: _, ...withoutSecret } = created.json
+  t.strictSame(await listed(ipam), [withoutSecret])
   t.strictSame(await listed(ipam, 'reader'), [])
-  t.not((await make(ipam)).json.secret_key, made.json.secret_key)
+  t.not((await createWebhook(ipam)).json.secret_key, created.json.secret_key)
 })
 
 t.test('with the same Idempotency-Key it is the same webhook with its secret', async t => {
   const ipam = await startIpam(t)
   const key = { 'idempotency-key': 'once' }
-  const first = await make(ipam, {}, key)
-  const again = await make(ipam, {}, key)
+  const first = await createWebhook(ipam, {}, key)
+  const again = await createWebhook(ipam, {}, key)
   t.equal(again.status, 201)
   t.strictSame(again.json, first.json)
   t.equal((await listed(ipam)).length, 1)
   await ipam.as('manager', 'DELETE', `${PATH}/${first.json.webhook_id}`)
-  t.equal(refusal(await make(ipam, {}, key)), '409 conflict', 'it is gone, and its secret with it')
+  t.equal(
+    refusal(await createWebhook(ipam, {}, key)),
+    '409 conflict',
+    'it is gone, and its secret with it',
+  )
 })
 
-t.test('what cannot be told, or where, is refused', async t => {
+t.test('an invalid URL or event list is refused', async t => {
   const ipam = await startIpam(t)
   const many = Array.from({ length: 11 }, () => 'region.created')
   for (const more of [
@@ -68,18 +72,18 @@ t.test('what cannot be told, or where, is refused', async t => {
     { events: ['region.created', 'region.created'] },
     { secret_key: 'mine' },
   ])
-    t.equal(refusal(await make(ipam, more)), '400 validation_error', JSON.stringify(more))
-  t.equal(refusal(await ipam.as('reader', 'POST', PATH, order)), '403 forbidden')
-  t.equal(refusal(await ipam.office.h.call('POST', PATH, order)), '401 unauthorized')
+    t.equal(refusal(await createWebhook(ipam, more)), '400 validation_error', JSON.stringify(more))
+  t.equal(refusal(await ipam.as('reader', 'POST', PATH, request)), '403 forbidden')
+  t.equal(refusal(await ipam.office.h.call('POST', PATH, request)), '401 unauthorized')
 })
 
-t.test('it is changed in part, and switched on again', async t => {
+t.test('a webhook can be partly updated, and switched off and on', async t => {
   const ipam = await startIpam(t)
-  const { json } = await make(ipam)
+  const { json } = await createWebhook(ipam)
   const path = `${PATH}/${json.webhook_id}`
   const change = (body: object, name = 'manager') => ipam.as(name, 'PATCH', path, body)
   const off = await change({ is_active: false })
-  t.match(off.json, { webhook_id: json.webhook_id, is_active: false, events: order.events })
+  t.match(off.json, { webhook_id: json.webhook_id, is_active: false, events: request.events })
   t.notOk('secret_key' in off.json)
   const other = { webhook_url: 'http://other.example.com/', events: ['capacity.warning'] }
   t.match((await change({ ...other, description: null, is_active: true })).json, {
@@ -95,15 +99,15 @@ t.test('it is changed in part, and switched on again', async t => {
   t.equal(refusal(await ipam.as('manager', 'PATCH', nowhere, { is_active: true })), '404 not_found')
 })
 
-t.test('its attempts are listed, the latest first, for its user and admins', async t => {
+t.test('delivery attempts are listed newest first, for the owner and admins', async t => {
   const ipam = await startIpam(t)
-  const { json } = await make(ipam)
+  const { json } = await createWebhook(ipam)
   ipam.region(5, 1)
   const position = { revision: ipam.gateway.store.appliedIndex(), n: 0 }
   const attempt = { position, event: 'region.created', responseMs: 145, retryMs: 2000 } as const
   const failed = { ...attempt, attempt: 1, statusCode: 500, error: 'HTTP 500' }
-  const taken = { ...attempt, attempt: 2, statusCode: 200, error: null }
-  for (const reported of [failed, taken]) {
+  const delivered = { ...attempt, attempt: 2, statusCode: 200, error: null }
+  for (const reported of [failed, delivered]) {
     ipam.gateway.timeMs += 1000
     ipam.gateway.apply({
       type: 'deliveries.record',
@@ -125,20 +129,20 @@ t.test('its attempts are listed, the latest first, for its user and admins', asy
   ])
   const [{ delivery_id: id }, { delivery_id: same }] = page.deliveries
   t.match(id, /^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
-  t.equal(id, same, 'of one event')
+  t.equal(id, same, 'attempts of one event share an id')
   t.match(page.pagination, { total_count: 2, total_pages: 1 })
   t.match((await ipam.as('admin', 'GET', `${path}?page=2&page_size=1`)).json, {
     deliveries: [{ attempt_number: 1 }],
     pagination: { page: 2, has_prev: true },
   })
   t.match(await listed(ipam), [{ last_delivery: '2025-11-12T10:00:02Z', failure_count: 0 }])
-  t.equal(refusal(await ipam.as('reader', 'GET', path)), '404 not_found', 'not his')
+  t.equal(refusal(await ipam.as('reader', 'GET', path)), '404 not_found', "another user's webhook")
   t.equal(refusal(await ipam.as('manager', 'GET', `${PATH}/x/deliveries`)), '404 not_found')
 })
 
-t.test('deleted it is gone', async t => {
+t.test('a deleted webhook is gone', async t => {
   const ipam = await startIpam(t)
-  const path = `${PATH}/${(await make(ipam)).json.webhook_id}`
+  const path = `${PATH}/${(await createWebhook(ipam)).json.webhook_id}`
   t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
   t.equal((await ipam.as('manager', 'DELETE', path)).status, 204)
   t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '404 not_found')
@@ -148,9 +152,9 @@ t.test('deleted it is gone', async t => {
 
 t.test('an admin sees the webhooks of everybody, by pages and without their secrets', async t => {
   const ipam = await startIpam(t)
-  const { secret_key: _, ...first } = (await make(ipam)).json
+  const { secret_key: _, ...first } = (await createWebhook(ipam)).json
   ipam.gateway.timeMs += 1000
-  const own = await ipam.as('admin', 'POST', PATH, order)
+  const own = await ipam.as('admin', 'POST', PATH, request)
   const path = `${PATH}?all=true`
   const { json } = await ipam.as('admin', 'GET', `${path}&page=2&page_size=1`)
   t.strictSame(json.webhooks, [first])
@@ -165,18 +169,18 @@ t.test('an admin sees the webhooks of everybody, by pages and without their secr
   t.strictSame(paged.json.details, { page_size: 'It can only be used with all=true' })
 })
 
-t.test('a webhook is tried by who may change it, also while it is off', async t => {
+t.test('whoever may change a webhook can send it a test, even while it is off', async t => {
   const ipam = await startIpam(t)
-  const { webhook_id: id } = (await make(ipam)).json
+  const { webhook_id: id } = (await createWebhook(ipam)).json
   await ipam.as('manager', 'PATCH', `${PATH}/${id}`, { is_active: false })
-  const taken = await ipam.as('manager', 'POST', `${PATH}/${id}/test`)
-  t.strictSame(taken.json, { status_code: 204, response_time_ms: 12, error_message: null })
+  const delivered = await ipam.as('manager', 'POST', `${PATH}/${id}/test`)
+  t.strictSame(delivered.json, { status_code: 204, response_time_ms: 12, error_message: null })
   ipam.office.h.trialError = 'the connection was refused'
   t.strictSame((await ipam.as('admin', 'POST', `${PATH}/${id}/test`)).json, {
     ...{ status_code: null, response_time_ms: null },
     error_message: 'the connection was refused',
   })
-  t.strictSame(ipam.office.h.tried, [order.webhook_url, order.webhook_url])
+  t.strictSame(ipam.office.h.tried, [request.webhook_url, request.webhook_url])
   t.equal((await ipam.as('reader', 'POST', `${PATH}/${id}/test`)).status, 403)
   t.equal((await ipam.as('manager', 'POST', `${PATH}/none/test`)).status, 404)
 })

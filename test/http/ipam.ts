@@ -1,4 +1,5 @@
-// A server with the /ipam surface over a real store, people who sign in, and regions and hosts for tests to work on.
+// Test harness for the `/ipam` endpoints: a server over a real store, signed-in users, and helpers that create regions
+// and hosts.
 import type { Test } from 'tap'
 import { Sealer, systemRandom } from '../../src/auth/index.js'
 import type { HttpOptions } from '../../src/http/index.js'
@@ -11,6 +12,7 @@ export class Ipam {
   readonly tokens: { readonly [name: string]: string }
 
   constructor(
+    /** The underlying harness for the `/api` endpoints, which holds the server and its users. */
     readonly office: Office<StoreGateway>,
     tokens: { readonly [name: string]: string },
   ) {
@@ -21,7 +23,10 @@ export class Ipam {
     return this.office.h.gateway
   }
 
-  /** A region 10.X.Y.0/24. @returns the id of its network */
+  /**
+   * Creates the region 10.X.Y.0/24.
+   * @returns the id of its network
+   */
   region(x: number, y: number, name = `Region ${x}.${y}`, tags: readonly string[] = []): number {
     const outcome = this.gateway.apply({
       type: 'region.create',
@@ -32,7 +37,10 @@ export class Ipam {
     throw new Error(`no region was made: ${JSON.stringify(outcome)}`)
   }
 
-  /** Hosts at the lowest free addresses of a region. @returns the ids of their allocations */
+  /**
+   * Creates hosts at the lowest free addresses of a region.
+   * @returns the ids of their allocations
+   */
   hosts(regionId: number, ...hostnames: string[]): number[] {
     const outcome = this.gateway.apply({
       type: 'hosts.create',
@@ -47,17 +55,18 @@ export class Ipam {
     throw new Error(`no hosts were made: ${JSON.stringify(outcome)}`)
   }
 
+  /** The public UUID for an internal id. 'c-1' is the UUID of the test cluster. */
   uuid(kind: Parameters<typeof uuidIn>[1], id: number): string {
     return uuidIn('c-1', kind, id)
   }
 
-  /** As a user by his name. */
+  /** Sends a request as the named user. */
   as(name: string, method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
     return this.office.as(this.tokens[name] ?? '', method, path, body, headers)
   }
 }
 
-/** With the users admin, manager, reader and other (both of role user), all signed in. */
+/** Starts a server with four signed-in users: admin, manager, and reader and other (both with the role "user"). */
 export async function startIpam(t: Test, options: Partial<HttpOptions> = {}): Promise<Ipam> {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
@@ -71,7 +80,7 @@ export async function startIpam(t: Test, options: Partial<HttpOptions> = {}): Pr
   return new Ipam(office, tokens)
 }
 
-/** What is said in this surface's envelope: status, word. */
+/** The status and error code of an `/ipam` error response, such as "404 not_found". */
 export function refusal({ status, json }: Reply): string {
   return `${status} ${json?.error}`
 }

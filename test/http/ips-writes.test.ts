@@ -1,4 +1,4 @@
-// Allocating, reserving and releasing addresses on the office surface.
+// Allocating, reserving and releasing addresses through `/api/ips` (part of the "office" API).
 import t from 'tap'
 import type { Office } from './office.js'
 import { refusal, startOffice } from './office.js'
@@ -19,14 +19,14 @@ const allocate = (office: Office, token: string, body: object = {}, headers = {}
 t.test('the lowest free address is allocated, or the one that is asked for', async t => {
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')
-  const made = await allocate(
+  const created = await allocate(
     office,
     manager,
     { hostname: 'server01', assigned_to: '张三' },
     { 'accept-language': 'zh' },
   )
-  t.equal(made.status, 200)
-  t.match(made.json, {
+  t.equal(created.status, 200)
+  t.match(created.json, {
     id: 1,
     ip_address: '10.0.0.2',
     status: 'allocated',
@@ -36,7 +36,7 @@ t.test('the lowest free address is allocated, or the one that is asked for', asy
     assigned_to: '张三',
     allocated_by: office.user('manager').id,
   })
-  t.equal(made.headers.get('location'), `${PATH}/10.0.0.2`)
+  t.equal(created.headers.get('location'), `${PATH}/10.0.0.2`)
   t.match((await allocate(office, manager, { ip_address: '10.0.0.6' })).json, {
     ip_address: '10.0.0.6',
     message: 'The IP address was allocated.',
@@ -51,31 +51,31 @@ t.test('the lowest free address is allocated, or the one that is asked for', asy
 })
 
 t.test(
-  'an allocation of the core surface has the same details, and says them only where there are any',
+  'an allocation made through /api/v1 has the same details, omitted when none is set',
   async t => {
     const office = await startWithSubnet(t)
     const manager = await office.token('manager')
     const path = '/api/v1/allocations'
     const bare = await office.h.call('POST', path, { network_id: 'net-1' })
     t.notOk('mac_address' in bare.json)
-    const said = {
+    const details = {
       device_type: 'printer',
       location: 'hall',
       assigned_to: 'anna',
       custom_fields: { floor: 3 },
     }
-    const made = await office.h.call('POST', path, {
+    const created = await office.h.call('POST', path, {
       network_id: 'net-1',
       mac_address: 'AABB.CCDD.EEFF',
-      ...said,
+      ...details,
     })
-    t.match(made.json, { mac_address: 'aa:bb:cc:dd:ee:ff', ...said })
-    t.match((await office.as(manager, 'GET', `${PATH}/${made.json.ip}`)).json, {
+    t.match(created.json, { mac_address: 'aa:bb:cc:dd:ee:ff', ...details })
+    t.match((await office.as(manager, 'GET', `${PATH}/${created.json.ip}`)).json, {
       mac_address: 'aa:bb:cc:dd:ee:ff',
       allocated_by: null,
-      ...said,
+      ...details,
     })
-    const changed = await office.h.call('PATCH', `${path}/${made.json.id}`, {
+    const changed = await office.h.call('PATCH', `${path}/${created.json.id}`, {
       mac_address: '00:00:00:00:00:01',
       location: null,
     })
@@ -93,12 +93,12 @@ t.test(
       [{ custom_fields: { floor: 'x'.repeat(1001) } }, 'custom_fields.floor'],
       [{ serial: 1 }, 'serial'],
     ] as const)
-      for (const [method, at] of [
+      for (const [method, target] of [
         ['POST', path],
-        ['PATCH', `${path}/${made.json.id}`],
+        ['PATCH', `${path}/${created.json.id}`],
       ] as const) {
         const sent = method === 'POST' ? { network_id: 'net-1', ...body } : body
-        const answer = await office.h.call(method, at, sent)
+        const answer = await office.h.call(method, target, sent)
         t.match(answer, { status: 400, json: { reason: 'invalid', field } }, `${method} ${field}`)
       }
     const transaction = await office.h.call('POST', '/api/v1/transactions', {
@@ -108,7 +108,7 @@ t.test(
   },
 )
 
-t.test('what is taken is not given again, whoever has it', async t => {
+t.test('a taken address is not handed out again, whoever holds it', async t => {
   const office = await startWithSubnet(t)
   const [manager, admin] = [await office.token('manager'), await office.token('admin')]
   await allocate(office, manager, { hostname: 'web' })
@@ -127,7 +127,11 @@ t.test('what is taken is not given again, whoever has it', async t => {
   }
   t.match((await allocate(office, manager)).json, { ip_address: '10.0.0.4' })
   const own = await allocate(office, admin, { ip_address: '10.0.0.3' })
-  t.match(own.json, { status: 'allocated', ip_address: '10.0.0.3' }, 'the own reservation')
+  t.match(
+    own.json,
+    { status: 'allocated', ip_address: '10.0.0.3' },
+    'a user can allocate their own reservation',
+  )
   for (const expected of ['10.0.0.5', '10.0.0.6'])
     t.equal((await allocate(office, manager)).json.ip_address, expected)
   const full = await allocate(office, manager, {}, { 'accept-language': 'zh' })
@@ -135,7 +139,7 @@ t.test('what is taken is not given again, whoever has it', async t => {
   t.equal(full.json.error.message, '网段中没有可用的IP地址')
 })
 
-t.test('what cannot be allocated or reserved is refused by name', async t => {
+t.test('an invalid allocation or reservation is refused with the field and the reason', async t => {
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', '/api/subnets', { network: '10.0.0.4/31' })
@@ -207,10 +211,10 @@ t.test('a reservation is its holder’s until it is released', async t => {
     await office.token('admin'),
   ]
   const body = { reason: '为新服务器预留', reserved_until: '2024-12-31T23:59:59Z' }
-  const made = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/reserve`, body, {
+  const reserved = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/reserve`, body, {
     'accept-language': 'zh',
   })
-  t.match(made.json, {
+  t.match(reserved.json, {
     id: null,
     ip_address: '10.0.0.2',
     subnet_id: 1,
@@ -220,8 +224,8 @@ t.test('a reservation is its holder’s until it is released', async t => {
     reserved_until: '2024-12-31T23:59:59Z',
     message: 'IP地址保留成功',
   })
-  const { message: _message, ...shown } = made.json
-  t.strictSame((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, shown)
+  const { message: _message, ...fields } = reserved.json
+  t.strictSame((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, fields)
   const theirs = await office.as(
     other,
     'PUT',
@@ -254,54 +258,57 @@ t.test('a reservation is its holder’s until it is released', async t => {
   t.match((await office.as(manager, 'GET', `${PATH}/10.0.0.3`)).json, { status: 'available' })
 })
 
-t.test('one address is released; a run, a block, a gateway and what is free are not', async t => {
-  const office = await startWithSubnet(t)
-  const manager = await office.token('manager')
-  const release = (ip: string, headers = {}) =>
-    office.as(manager, 'PUT', `${PATH}/${ip}/release`, { reason: '设备下线' }, headers)
-  const made = await allocate(office, manager)
-  const late = await release('10.0.0.2', { 'if-match': '"1"' })
-  t.equal(refusal(late), '412 REVISION_MISMATCH')
-  const freed = await release('10.0.0.2', { 'if-match': String(made.headers.get('etag')) })
-  t.match(freed.json, { id: null, status: 'available', hostname: null, subnet_id: 1 })
-  t.match((await office.h.call('GET', '/api/v1/allocations/alloc-1')).json, {
-    status: 'released',
-    release_reason: '设备下线',
-  })
-  await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
-  await office.h.call('POST', '/api/v1/ip-pools', {
-    name: 'p',
-    cidr: '10.9.0.0/24',
-    pool_type: 'ipv4',
-  })
-  await office.h.call('POST', '/api/v1/ip-pools/p/allocate', { prefix_length: 32 })
-  await office.h.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 1 })
-  await allocate(office, manager, { ip_address: '10.0.0.6' })
-  t.match((await release('10.0.0.6')).json, {
-    status: 'reserved',
-    reserved_until: '2024-01-15T11:30:00Z',
-  })
-  for (const [ip, code, message] of [
-    ['10.0.0.1', '422 IP_IS_GATEWAY', '该IP地址是网段的网关，不能释放'],
-    ['10.0.0.3', '422 IP_IN_RANGE', '该IP地址属于一段地址的分配，请释放整段'],
-    ['10.9.0.0', '422 IP_IN_RANGE', '该IP地址属于一段地址的分配，请释放整段'],
-    ['10.0.0.4', '422 IP_NOT_ALLOCATED', 'IP地址未被分配或保留'],
-    ['10.0.0.6', '422 IP_HELD', 'IP地址已释放，仍在保留期内'],
-    ['192.0.2.1', '404 RESOURCE_NOT_FOUND', 'IP地址不属于任何网段'],
-    ['10.0.0', '422 INVALID_IP_FORMAT', 'IP地址格式无效'],
-  ] as const) {
-    const answer = await release(ip, { 'accept-language': 'zh' })
-    t.equal(refusal(answer), code, ip)
-    t.equal(answer.json.error.message, message, ip)
-  }
-  t.match((await release('10.0.0.3')).json.error.details, {
-    allocation_id: 2,
-    ip_address: '10.0.0.2',
-    end_ip_address: '10.0.0.3',
-  })
-})
+t.test(
+  'a single address can be released; a range, block, gateway or free address cannot',
+  async t => {
+    const office = await startWithSubnet(t)
+    const manager = await office.token('manager')
+    const release = (ip: string, headers = {}) =>
+      office.as(manager, 'PUT', `${PATH}/${ip}/release`, { reason: '设备下线' }, headers)
+    const created = await allocate(office, manager)
+    const late = await release('10.0.0.2', { 'if-match': '"1"' })
+    t.equal(refusal(late), '412 REVISION_MISMATCH')
+    const freed = await release('10.0.0.2', { 'if-match': String(created.headers.get('etag')) })
+    t.match(freed.json, { id: null, status: 'available', hostname: null, subnet_id: 1 })
+    t.match((await office.h.call('GET', '/api/v1/allocations/alloc-1')).json, {
+      status: 'released',
+      release_reason: '设备下线',
+    })
+    await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
+    await office.h.call('POST', '/api/v1/ip-pools', {
+      name: 'p',
+      cidr: '10.9.0.0/24',
+      pool_type: 'ipv4',
+    })
+    await office.h.call('POST', '/api/v1/ip-pools/p/allocate', { prefix_length: 32 })
+    await office.h.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 1 })
+    await allocate(office, manager, { ip_address: '10.0.0.6' })
+    t.match((await release('10.0.0.6')).json, {
+      status: 'reserved',
+      reserved_until: '2024-01-15T11:30:00Z',
+    })
+    for (const [ip, code, message] of [
+      ['10.0.0.1', '422 IP_IS_GATEWAY', '该IP地址是网段的网关，不能释放'],
+      ['10.0.0.3', '422 IP_IN_RANGE', '该IP地址属于一段地址的分配，请释放整段'],
+      ['10.9.0.0', '422 IP_IN_RANGE', '该IP地址属于一段地址的分配，请释放整段'],
+      ['10.0.0.4', '422 IP_NOT_ALLOCATED', 'IP地址未被分配或保留'],
+      ['10.0.0.6', '422 IP_HELD', 'IP地址已释放，仍在保留期内'],
+      ['192.0.2.1', '404 RESOURCE_NOT_FOUND', 'IP地址不属于任何网段'],
+      ['10.0.0', '422 INVALID_IP_FORMAT', 'IP地址格式无效'],
+    ] as const) {
+      const answer = await release(ip, { 'accept-language': 'zh' })
+      t.equal(refusal(answer), code, ip)
+      t.equal(answer.json.error.message, message, ip)
+    }
+    t.match((await release('10.0.0.3')).json.error.details, {
+      allocation_id: 2,
+      ip_address: '10.0.0.2',
+      end_ip_address: '10.0.0.3',
+    })
+  },
+)
 
-t.test('readers read, and what a write needs is its own permission', async t => {
+t.test('each write needs its own permission, which readers lack', async t => {
   const office = await startWithSubnet(t)
   const [manager, reader] = [await office.token('manager'), await office.token('reader')]
   const writes = [
@@ -321,7 +328,7 @@ t.test('readers read, and what a write needs is its own permission', async t => 
   }
 })
 
-t.test('a retry with the same key is answered as the first try was', async t => {
+t.test('a retry with the same idempotency key gets the same response', async t => {
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }
@@ -336,18 +343,19 @@ t.test('a retry with the same key is answered as the first try was', async t => 
     t.strictSame([again.status, again.text], [200, first.text], path)
   }
   const other = { 'idempotency-key': 'k-2' }
-  const free = () => office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, {}, other)
-  t.equal(refusal(await free()), '422 IP_NOT_ALLOCATED')
+  const release = () => office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, {}, other)
+  t.equal(refusal(await release()), '422 IP_NOT_ALLOCATED')
   await allocate(office, manager, { ip_address: '10.0.0.2' })
-  t.equal(refusal(await free()), '422 IP_NOT_ALLOCATED', 'refusals are kept, too')
+  t.equal(refusal(await release()), '422 IP_NOT_ALLOCATED', 'refusals are replayed too')
   t.match((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, { status: 'allocated' })
 })
 
-t.test('a release ends what the newest state has, not what this node knew', async t => {
+t.test('a release sees the latest state, even on a node that lags behind', async t => {
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')
   await allocate(office, manager)
   const { gateway } = office.h
+  // Committed, but not yet applied on this node.
   gateway.unheard.push({ type: 'allocation.release', id: 1, ifRevision: null })
   const answer = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`)
   t.equal(refusal(answer), '422 IP_NOT_ALLOCATED')

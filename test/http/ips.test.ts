@@ -1,4 +1,5 @@
-// Addresses on the office surface: lists, search, single ones, history, conflicts.
+// Reading addresses through `/api/ips` (part of the "office" API): lists, search, single addresses, history and
+// conflicts.
 
 import t from 'tap'
 import { addressOrders, FinderBusyError } from '../../src/store/index.js'
@@ -9,7 +10,7 @@ import { type Office, refusal, startOffice } from './office.js'
 const PATH = '/api/ips'
 const NOW = '2024-01-15T10:30:00Z'
 
-/** Of 10.0.0.0/29: the gateway .1, web .2 in conflict, .3 reserved, .4 kept back, .5 and .6 a run. */
+/** Creates 10.0.0.0/28 with the gateway .1, .2 in a MAC conflict, .3 reserved, .4 on hold, and the range .5 to .6. */
 async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise<Office> {
   const office = await startOffice(t)
   const manager = await office.token('manager')
@@ -33,14 +34,15 @@ async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise
 }
 
 type Row = { ip_address: string; status: string; id: number | null }
-const told = (rows: readonly Row[]) =>
+/** Each row as "<last octet> <status> <allocation id>". */
+const summarize = (rows: readonly Row[]) =>
   rows.map(({ ip_address, status, id }) => `${ip_address.split('.').at(-1)} ${status} ${id}`)
 
 t.test('an address is shown with all that is known of it', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', '/api/subnets', { network: '10.0.0.0/29' })
-  const said = {
+  const details = {
     mac_address: '00:11:22:33:44:55',
     hostname: 'server01',
     device_type: 'server',
@@ -50,27 +52,27 @@ t.test('an address is shown with all that is known of it', async t => {
     tags: ['production', 'web'],
     custom_fields: { department: 'IT部门' },
   }
-  await office.as(manager, 'POST', `${PATH}/allocate`, { subnet_id: 1, ...said })
+  await office.as(manager, 'POST', `${PATH}/allocate`, { subnet_id: 1, ...details })
   const read = await office.as(manager, 'GET', `${PATH}/10.0.0.1`)
   t.strictSame(read.json, {
     id: 1,
     ip_address: '10.0.0.1',
     subnet_id: 1,
     status: 'allocated',
-    ...said,
+    ...details,
     allocated_at: NOW,
     allocated_by: office.user('manager').id,
     created_at: NOW,
     updated_at: NOW,
   })
-  const known = { 'if-none-match': String(read.headers.get('etag')) }
-  t.equal((await office.as(manager, 'GET', `${PATH}/10.0.0.1`, undefined, known)).status, 304)
+  const ifNoneMatch = { 'if-none-match': String(read.headers.get('etag')) }
+  t.equal((await office.as(manager, 'GET', `${PATH}/10.0.0.1`, undefined, ifNoneMatch)).status, 304)
   const free = await office.as(manager, 'GET', `${PATH}/10.0.0.2`)
   t.match(free.json, { id: null, status: 'available', hostname: null, tags: [], created_at: NOW })
   t.equal(free.headers.get('etag'), null)
 })
 
-t.test('what takes up addresses is listed without a subnet, every address with one', async t => {
+t.test('without a subnet only addresses in use are listed; with one, every address is', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const rows = async (query: string) => (await office.as(reader, 'GET', `${PATH}${query}`)).json
@@ -110,7 +112,7 @@ t.test('what takes up addresses is listed without a subnet, every address with o
     ['?search=44:66', [taken[1]]],
     ['?search=nobody', []],
   ] as const)
-    t.strictSame(told((await rows(query)).data), expected, query)
+    t.strictSame(summarize((await rows(query)).data), expected, query)
   t.strictSame((await rows('?subnet_id=1&size=5')).pagination, {
     page: 1,
     size: 5,
@@ -128,8 +130,8 @@ t.test('what takes up addresses is listed without a subnet, every address with o
     ip_address: '10.0.0.5',
     end_ip_address: undefined,
   })
-  const of_subnet = await office.as(reader, 'GET', '/api/subnets/1/ips?order=desc&size=3')
-  t.strictSame(told(of_subnet.json.data), all.toReversed().slice(0, 3))
+  const ofSubnet = await office.as(reader, 'GET', '/api/subnets/1/ips?order=desc&size=3')
+  t.strictSame(summarize(ofSubnet.json.data), all.toReversed().slice(0, 3))
 })
 
 t.test('the first page of a huge subnet is as quick as any, and counts are exact', async t => {
@@ -159,7 +161,7 @@ t.test('search looks into the fields that are named', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const rows = async (query: string) =>
-    told((await office.as(reader, 'GET', `${PATH}/search${query}`)).json.data)
+    summarize((await office.as(reader, 'GET', `${PATH}/search${query}`)).json.data)
   const web = ['2 conflict 1']
   for (const [query, expected] of [
     ['?q=web', web],
@@ -176,7 +178,7 @@ t.test('search looks into the fields that are named', async t => {
     t.strictSame(await rows(query), expected, query)
 })
 
-t.test('a total that was not counted to its end is said to be a minimum', async t => {
+t.test('a total that hits the counting limit is flagged as a minimum', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   office.h.gateway.finder.countedMax = 2
@@ -187,10 +189,14 @@ t.test('a total that was not counted to its end is said to be a minimum', async 
   t.equal(refusal(busy), '503 SEARCH_NOT_READY')
   t.equal(busy.json.error.message, '搜索索引正在建立，请稍后再试')
   t.equal(busy.headers.get('retry-after'), '2')
-  t.equal((await office.as(reader, 'GET', `${PATH}?subnet_id=1`)).status, 200, 'it needs no finder')
+  t.equal(
+    (await office.as(reader, 'GET', `${PATH}?subnet_id=1`)).status,
+    200,
+    'this list needs no search index',
+  )
 })
 
-t.test('history tells the newest first, in the words of the document', async t => {
+t.test('the history of an address is listed newest first', async t => {
   const office = await startWithAddresses(t)
   const manager = await office.token('manager')
   await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason: '设备下线' })
@@ -243,7 +249,7 @@ t.test('history tells the newest first, in the words of the document', async t =
   t.strictSame((await office.as(manager, 'GET', `${PATH}/10.0.0.9/history`)).json.data, [])
 })
 
-t.test('a conflict check tells of each address who has it', async t => {
+t.test('a conflict check reports who holds each address', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const ip_addresses = [2, 1, 3, 4, 6, 7, 0].map(last => `10.0.0.${last}`)
@@ -280,10 +286,10 @@ t.test('a conflict check tells of each address who has it', async t => {
   t.match(json.data[2], { reservation_id: 1, reserved_by: 'manager' })
   await office.h.call('PATCH', '/api/v1/allocations/alloc-1', { mac_address: '00:11:22:33:44:66' })
   const settled = await office.as(reader, 'POST', `${PATH}/conflict-check`, { ip_addresses })
-  t.strictSame(settled.json.conflicts, [], 'said once more')
+  t.strictSame(settled.json.conflicts, [], 'confirming the MAC resolves the conflict')
 })
 
-t.test('invalid parameters are refused by name, in the language asked for', async t => {
+t.test('invalid parameters are refused and named, in the language asked for', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const check = `${PATH}/conflict-check`
@@ -393,12 +399,12 @@ t.test('addresses are sorted by each of their fields', async t => {
     const [token, text] = [n === 0 ? admin : manager, `text${4 - digit}`]
     await office.as(token, 'POST', '/api/subnets', { network: `10.0.${digit}.0/24` })
     const texts = ['hostname', 'device_type', 'location', 'assigned_to', 'description']
-    const said = Object.fromEntries(texts.map(field => [field, text]))
+    const fields = Object.fromEntries(texts.map(field => [field, text]))
     const mac_address = `00:11:22:33:44:0${n}`
-    await office.as(token, 'POST', `${PATH}/allocate`, { subnet_id: n + 1, mac_address, ...said })
+    await office.as(token, 'POST', `${PATH}/allocate`, { subnet_id: n + 1, mac_address, ...fields })
     office.h.gateway.timeMs += 1000
   }
-  // The status last: a reservation has few of the other fields.
+  // Sort by status last: it needs a reservation, which lacks most of the other fields.
   for (const field of [...addressOrders.filter(name => name !== 'status'), 'status']) {
     if (field === 'status')
       await office.as(manager, 'PUT', `${PATH}/10.0.1.9/reserve`, { reason: 'printer' })

@@ -1,9 +1,9 @@
-// Messages of the office surface in the language that the client reads best.
+// The messages of the `/api` endpoints (the "office" API) follow Accept-Language: English or Chinese.
 import t from 'tap'
 import { languageOf } from '../../src/http/request/language.js'
 import { refusal, startOffice } from './office.js'
 
-t.test('the language wanted most is spoken, else the own one', t => {
+t.test("the client's preferred language is chosen, otherwise the server's locale", t => {
   for (const [header, locale, language] of [
     [undefined, 'en', 'en'],
     [undefined, 'zh', 'zh'],
@@ -25,7 +25,7 @@ t.test('the language wanted most is spoken, else the own one', t => {
   t.end()
 })
 
-t.test('errors and messages follow it, and say which it is', async t => {
+t.test('errors are translated, and Content-Language names the language', async t => {
   const office = await startOffice(t)
   const zh = { 'accept-language': 'zh-CN,zh;q=0.9' }
   const token = await office.token('reader')
@@ -68,24 +68,24 @@ t.test('errors and messages follow it, and say which it is', async t => {
   t.equal(english.headers.get('content-language'), 'en')
 })
 
-t.test('where nothing is asked for, the locale of the server is spoken', async t => {
+t.test('without Accept-Language the locale of the server is used', async t => {
   const office = await startOffice(t, { locale: 'zh' })
   t.equal((await office.login('x', 'y')).json.error.message, '用户名或密码错误')
   const core = await office.h.call('GET', '/api/v1/networks/net-9')
-  t.match(core.json.error, /^Network net-9 not found/, 'other surfaces speak English')
+  t.match(core.json.error, /^Network net-9 not found/, '/api/v1 stays in English')
   t.equal(core.headers.get('content-language'), null)
 })
 
-t.test('whatever is unknown under /api answers in the envelope of this surface', async t => {
+t.test('unknown paths and methods under /api get the /api error format', async t => {
   const office = await startOffice(t)
-  for (const [method, path, said] of [
+  for (const [method, path, expected] of [
     ['GET', '/api', '404 RESOURCE_NOT_FOUND'],
     ['GET', '/api/subnet', '404 RESOURCE_NOT_FOUND'],
     ['DELETE', '/api/auth/login', '405 METHOD_NOT_ALLOWED'],
     ['GET', '/api/users/%zz', '400 INVALID_REQUEST'],
     ['POST', '/api/auth/login', '422 INVALID_REQUEST'],
   ] as const)
-    t.equal(refusal(await office.h.call(method, path)), said, path)
+    t.equal(refusal(await office.h.call(method, path)), expected, path)
   t.equal(refusal(await office.h.call('POST', '/api/auth/login', '{"a"')), '400 INVALID_REQUEST')
   t.equal((await office.h.call('GET', '/api/v1/nothing')).json.code, 404, 'but not under /api/v1')
 })

@@ -1,4 +1,4 @@
-// Lists: complete and streamed without limit, paged with it, and never silently cut.
+// Lists under `/api/v1`: streamed in full without `limit`, paged with it, and never silently truncated.
 import { connect } from 'node:net'
 import t, { type Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
@@ -9,10 +9,10 @@ const MANY = 450
 
 type Identified = { readonly id: string }
 
-async function begun(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
+async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
   const h = await startHarness(t, options)
   await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
-  for (let made = 0; made < MANY; made++)
+  for (let count = 0; count < MANY; count++)
     h.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
@@ -26,7 +26,7 @@ async function begun(t: Test, options: Partial<HttpOptions> = {}): Promise<Harne
 }
 
 t.test('a list without limit is complete, however long', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const all = await h.call('GET', '/api/v1/allocations')
   t.equal(all.status, 200)
   t.same(
@@ -47,8 +47,8 @@ t.test('a list of nothing is an empty array', async t => {
   t.equal((await h.call('GET', '/api/v1/allocations?limit=5')).text, '[]')
 })
 
-t.test('pages follow their links to the end, each once, with the filter kept', async t => {
-  const h = await begun(t)
+t.test('following the links returns every row once and keeps the filter', async t => {
+  const h = await start(t)
   const seen: string[] = []
   let path: string | null = '/api/v1/allocations?network_id=net-1&limit=100'
   const sizes: number[] = []
@@ -69,8 +69,8 @@ t.test('pages follow their links to the end, each once, with the filter kept', a
   t.equal(exact.headers.get('link'), null)
 })
 
-t.test('a scan that fails midway cuts the list; one that fails at once is an error', async t => {
-  const h = await begun(t)
+t.test('a scan that fails midway aborts the response; one that fails at once is a 500', async t => {
+  const h = await start(t)
   let slices = 0
   h.gateway.beforeSlice = async () => {
     if (++slices === 3) throw new Error('disk broken')
@@ -82,9 +82,9 @@ t.test('a scan that fails midway cuts the list; one that fails at once is an err
 })
 
 t.test(
-  'only so many lists are streamed at once, and a client that leaves frees its place',
+  'concurrent list streams are limited, and a client that disconnects frees its slot',
   async t => {
-    const h = await begun(t, { listsMax: 1 })
+    const h = await start(t, { listsMax: 1 })
     let release: () => void = () => undefined
     const held = new Promise<void>(resolve => {
       release = resolve
@@ -96,7 +96,7 @@ t.test(
     )
     let second = await h.call('GET', '/api/v1/allocations?limit=1')
     while (second.status !== 503) {
-      // The first may not have arrived yet; then this one is the first, and is given up.
+      // If the first request has not arrived yet, this probe takes the slot instead and is aborted.
       const probe = new AbortController()
       const answer = fetch(`${h.url}/api/v1/allocations`, { signal: probe.signal })
       const status = await Promise.race([
@@ -120,9 +120,9 @@ t.test(
 )
 
 t.test('a stream goes no faster than its client reads', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   let slices = 0
-  // An endless list: only a client that does not read can stop it being read on.
+  // An endless list: only backpressure from the client can stop the scan.
   h.gateway.store.scans.allocations = async function* (_filter, signal) {
     const page = h.gateway.rows.allocations().slice(0, 100)
     while (!signal.aborted) {
@@ -143,9 +143,9 @@ t.test('a stream goes no faster than its client reads', async t => {
   await new Promise(resolve => socket.once('close', resolve))
 })
 
-t.test('a list that the store has no room for is 503, and nothing is lost', async t => {
-  const h = await begun(t)
-  // biome-ignore lint/correctness/useYield: it fails before the first slice, as a scan that may not begin does.
+t.test('a list is a 503 when the store already runs too many scans', async t => {
+  const h = await start(t)
+  // biome-ignore lint/correctness/useYield: it fails before the first slice, like a scan that is refused.
   h.gateway.store.scans.allocations = async function* () {
     throw new ScanError('too-many-scans', 'too many lists and reports are being read')
   }
@@ -157,7 +157,7 @@ t.test('a list that the store has no room for is 503, and nothing is lost', asyn
   t.equal(answer.headers.get('retry-after'), '1')
 })
 
-t.test('what has a CIDR or an address is found in one VRF, or in all of many', async t => {
+t.test('a CIDR or address is looked up in one VRF, or across thousands', async t => {
   const h = await startHarness(t)
   const vrfs = 3000
   for (let n = 2; n <= vrfs; n += 1)

@@ -1,4 +1,4 @@
-// Whatever is sent, the answer is a client's error in the envelope, never a 500.
+// Malformed requests get a 4xx with the standard JSON error body, never a 500.
 import { connect } from 'node:net'
 import fc from 'fast-check'
 import t from 'tap'
@@ -6,10 +6,10 @@ import { jsonErrorPosition } from '../../src/http/request/json-position.js'
 import { canonicalJson } from '../../src/http/request/request-headers.js'
 import { begunWith } from './harness.js'
 
-const begun = begunWith('10.0.0.0/24')
+const start = begunWith('10.0.0.0/24')
 
 t.test('malformed JSON is 400 and names the position', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   for (const [text, position] of [
     ['{"a":x}', 5],
     ['{a:1}', 1],
@@ -39,7 +39,7 @@ t.test('malformed JSON is 400 and names the position', async t => {
 })
 
 t.test('the position of an error is where the text stops being a prefix of JSON', async t => {
-  let judged = 0
+  let runs = 0
   const fragments = fc.array(
     fc.constantFrom(
       '{',
@@ -61,7 +61,7 @@ t.test('the position of an error is where the text stops being a prefix of JSON'
   )
   fc.assert(
     fc.property(fragments, parts => {
-      judged++
+      runs++
       const text = parts.join('')
       try {
         JSON.parse(text)
@@ -73,11 +73,11 @@ t.test('the position of an error is where the text stops being a prefix of JSON'
     }),
     { numRuns: 2000 },
   )
-  t.equal(judged, 2000)
+  t.equal(runs, 2000)
 })
 
-t.test('only JSON in UTF-8 without compression is taken', async t => {
-  const h = await begun(t)
+t.test('only uncompressed JSON in UTF-8 is accepted', async t => {
+  const h = await start(t)
   const body = JSON.stringify({ cidr: '10.7.0.0/24' })
   const send = (headers: Record<string, string>) =>
     h.call('POST', '/api/v1/networks', body, headers)
@@ -97,17 +97,17 @@ t.test('only JSON in UTF-8 without compression is taken', async t => {
   })
 })
 
-t.test('a byte order mark and the type of merge patches are taken', async t => {
-  const h = await begun(t)
-  const made = await h.call('POST', '/api/v1/networks', '\uFEFF{"cidr":"10.1.0.0/24"}')
-  t.equal(made.status, 201)
+t.test('a byte order mark and the merge-patch content type are accepted', async t => {
+  const h = await start(t)
+  const created = await h.call('POST', '/api/v1/networks', '\uFEFF{"cidr":"10.1.0.0/24"}')
+  t.equal(created.status, 201)
   const type = { 'content-type': 'application/merge-patch+json' }
   const changed = await h.call('PATCH', '/api/v1/networks/net-2', { description: 'x' }, type)
   t.match(changed, { status: 200, json: { description: 'x' } })
 })
 
-t.test('a body that is too large is 413, and the connection can go on', async t => {
-  const h = await begun(t, { bodyBytesMax: 1000 })
+t.test('a body that is too large is 413, and later requests still work', async t => {
+  const h = await start(t, { bodyBytesMax: 1000 })
   const large = JSON.stringify({ cidr: '10.0.0.0/8', description: 'x'.repeat(1000) })
   t.match(await h.call('POST', '/api/v1/networks', large), { status: 413, json: { code: 413 } })
   const chunked = await fetch(`${h.url}/api/v1/networks`, {
@@ -129,8 +129,8 @@ t.test('a body that is too large is 413, and the connection can go on', async t 
   t.equal((await h.call('POST', '/api/v1/networks', padded)).status, 201)
 })
 
-t.test('what is no HTTP is answered in the envelope and closed', async t => {
-  const h = await begun(t, { headerBytesMax: 2048 })
+t.test('invalid HTTP gets a JSON error; absolute and asterisk request targets work', async t => {
+  const h = await start(t, { headerBytesMax: 2048 })
   const nonsense = await raw(h.port, 'BLAH\r\n\r\n')
   t.match(nonsense, /^HTTP\/1\.1 400 Bad Request\r\n/)
   t.match(nonsense, /"code":400/)
@@ -147,7 +147,7 @@ t.test('what is no HTTP is answered in the envelope and closed', async t => {
 })
 
 t.test('no body, path or query makes a 500', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   const value = fc.oneof(
     fc.jsonValue({ maxDepth: 2 }),
@@ -242,7 +242,7 @@ t.test('canonical JSON does not depend on the order of keys', async t => {
   )
 })
 
-/** Sends bytes as they are; resolves with everything that comes back. */
+/** Sends raw bytes, and resolves with everything received until the connection closes. */
 function raw(port: number, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1')

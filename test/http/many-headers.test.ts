@@ -1,16 +1,16 @@
-// Headers that node:http would drop without a word: those beyond the hundredth, and the second of a kind.
+// Headers that node:http would drop silently: those beyond the hundredth, and duplicates.
 import { request } from 'node:http'
 import t, { type Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { startHarness } from './harness.js'
 
-type Sent = readonly (readonly [name: string, value: string])[]
+type HeaderList = readonly (readonly [name: string, value: string])[]
 
 async function start(t: Test, options: Partial<HttpOptions> = {}) {
   const h = await startHarness(t, options, '10.0.0.0/24')
-  const send = (method: string, path: string, headers: Sent) =>
+  const send = (method: string, path: string, headers: HeaderList) =>
     new Promise<{ status: number; text: string }>((resolve, reject) => {
-      // Exactly as they are given, in this order.
+      // node:http rather than fetch, so that duplicate headers are sent separately and in order.
       const sent = request(`${h.url}${path}`, { method, agent: false }, response => {
         let text = ''
         response.on('data', piece => {
@@ -29,8 +29,8 @@ async function start(t: Test, options: Partial<HttpOptions> = {}) {
   return { h, send }
 }
 
-/** With the client's own Host and Connection, `count` in all; the last is the one that matters. */
-const padded = (count: number, last: readonly [string, string]): Sent => [
+/** Filler headers followed by `last`, making `count` in total with the client's own Host and Connection. */
+const padded = (count: number, last: readonly [string, string]): HeaderList => [
   ...Array.from({ length: count - 3 }, (_, n) => [`x-${n}`, 'y'] as const),
   last,
 ]
@@ -41,26 +41,29 @@ t.test('a hundred headers are read to the last one', async t => {
   t.equal((await send('DELETE', '/api/v1/networks/net-1', padded(100, stale))).status, 412)
 })
 
-t.test('a request with more is refused, on every surface, and does nothing', async t => {
-  const { h, send } = await start(t, { trustedProxies: ['127.0.0.1'] })
-  for (const count of [101, 128, 129, 500])
-    for (const [method, path] of [
-      ['DELETE', '/api/v1/networks/net-1'],
-      ['GET', '/api/v1/ip-pools'],
-      ['GET', '/api/subnets'],
-      ['GET', '/ipam/regions'],
-      ['OPTIONS', '/api/v1/networks'],
-      ['GET', '/livez'],
-    ] as const) {
-      const headers = padded(count, ['X-Forwarded-For', '198.51.100.1'])
-      const { status, text } = await send(method, path, headers)
-      t.equal(status, 431, `${count} headers: ${method} ${path}`)
-      t.match(text, 'more than 100 headers')
-    }
-  t.equal((await h.call('GET', '/api/v1/networks/net-1')).status, 200)
-})
+t.test(
+  'a request with more than a hundred is refused on every path, and has no effect',
+  async t => {
+    const { h, send } = await start(t, { trustedProxies: ['127.0.0.1'] })
+    for (const count of [101, 128, 129, 500])
+      for (const [method, path] of [
+        ['DELETE', '/api/v1/networks/net-1'],
+        ['GET', '/api/v1/ip-pools'],
+        ['GET', '/api/subnets'],
+        ['GET', '/ipam/regions'],
+        ['OPTIONS', '/api/v1/networks'],
+        ['GET', '/livez'],
+      ] as const) {
+        const headers = padded(count, ['X-Forwarded-For', '198.51.100.1'])
+        const { status, text } = await send(method, path, headers)
+        t.equal(status, 431, `${count} headers: ${method} ${path}`)
+        t.match(text, 'more than 100 headers')
+      }
+    t.equal((await h.call('GET', '/api/v1/networks/net-1')).status, 200)
+  },
+)
 
-t.test('of two tokens neither is taken, nor of two content types', async t => {
+t.test('a request with two Authorization headers is refused', async t => {
   const { send } = await start(t)
   const tokens = ['a', 'b'].map(text => ['Authorization', `Bearer ${text}`] as const)
   t.equal((await send('GET', '/api/subnets', tokens)).status, 401)

@@ -1,8 +1,9 @@
-// Tags, tenants, sites, roles and RIRs as NetBox's clients use them: by id or slug, and borne as tags on all surfaces.
+// Tags, tenants, sites, roles and RIRs in the NetBox API: referenced by id or slug, and stored as plain tags (such as
+// `tenant=acme`) that the other APIs see too.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 
-t.test('a tenant is named by its slug, shown where it is borne, and stays while it is', async t => {
+t.test('a tenant is referenced by slug, and cannot be deleted while in use', async t => {
   const netbox = await startNetBox(t)
   const { url } = netbox
   const acme = await netbox.create('tenancy/tenants/', { name: 'Acme', slug: 'acme' })
@@ -11,8 +12,8 @@ t.test('a tenant is named by its slug, shown where it is borne, and stays while 
     prefix: '10.20.0.0/24',
     tenant: { slug: 'acme' },
   })
-  const shown = { id: acme.id, url: `${url}/api/tenancy/tenants/${acme.id}/`, name: 'Acme' }
-  t.match(prefix.tenant, shown)
+  const nestedTenant = { id: acme.id, url: `${url}/api/tenancy/tenants/${acme.id}/`, name: 'Acme' }
+  t.match(prefix.tenant, nestedTenant)
   const network = await netbox.elsewhere('GET', 'networks/net-1')
   t.match(network, { status: 200, json: { tags: ['tenant=acme'] } })
 
@@ -31,7 +32,7 @@ t.test('a tenant is named by its slug, shown where it is borne, and stays while 
   t.equal((await netbox.ask('GET', path)).status, 404)
 })
 
-t.test('all kinds of entries keep what clients say of them', async t => {
+t.test('tenants, sites, roles and RIRs store the fields that clients send', async t => {
   const netbox = await startNetBox(t)
   await netbox.create('extras/tags/', { name: 'Blue', slug: 'blue', color: '2196F3' })
   await netbox.create('tenancy/tenants/', { name: 'Acme', slug: 'acme', tags: [1] })
@@ -45,12 +46,16 @@ t.test('all kinds of entries keep what clients say of them', async t => {
     ['ipam/rirs/', { name: 'RFC 1918', slug: 'rfc-1918', is_private: true }],
   ] as const
   for (const [path, body] of cases) {
-    const made = await netbox.create(path, body)
+    const created = await netbox.create(path, body)
     const again = await netbox.ask('GET', `${path}?slug=${body.slug}`)
-    t.match(again, { json: { count: 1, results: [made] } }, path)
-    t.equal(made.name, body.name)
-    const same = await netbox.ask('PUT', `${path}${made.id}/`, body)
-    t.match(same, { status: 200, json: { last_updated: made.last_updated } }, `${path} unchanged`)
+    t.match(again, { json: { count: 1, results: [created] } }, path)
+    t.equal(created.name, body.name)
+    const same = await netbox.ask('PUT', `${path}${created.id}/`, body)
+    t.match(
+      same,
+      { status: 200, json: { last_updated: created.last_updated } },
+      `${path} unchanged`,
+    )
     const twice = await netbox.ask('POST', path, body)
     t.match(twice, { status: 400, json: { slug: [/already exists/] } }, path)
   }
@@ -61,13 +66,13 @@ t.test('all kinds of entries keep what clients say of them', async t => {
   t.match((await netbox.ask('GET', 'extras/tags/1/')).json, { color: '2196f3', tagged_items: 2 })
 })
 
-t.test('tags of other surfaces are objects, though nobody has entered them', async t => {
+t.test('tags set through /api/v1 appear as NetBox objects without being defined', async t => {
   const netbox = await startNetBox(t)
-  const made = await netbox.elsewhere('POST', 'networks', {
+  const created = await netbox.elsewhere('POST', 'networks', {
     cidr: '10.20.0.0/24',
     tags: ['env=prod', 'tenant=Big Corp'],
   })
-  t.equal(made.status, 201, made.text)
+  t.equal(created.status, 201, created.text)
   const { tags, tenant } = (await netbox.ask('GET', 'ipam/prefixes/1/')).json
   t.match(tags, [{ name: 'env=prod', slug: 'env-prod' }])
   t.match(tenant, { name: 'Big Corp', slug: 'big-corp' })

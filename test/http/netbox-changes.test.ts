@@ -1,4 +1,4 @@
-// Changes by NetBox's clients: what is sent back, leases, conditions, and lists.
+// Updates through the NetBox API: sending an object back unchanged, lease expiry, ETags and bulk requests.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 
@@ -8,7 +8,7 @@ const IP = 'ipam/ip-addresses/1/'
 t.test('an object of any kind can be sent back, which changes nothing', async t => {
   const netbox = await startNetBox(t)
   const { office, token } = netbox
-  // With what this surface would refuse, respell or not show.
+  // Include values that the NetBox API would refuse, normalize or hide.
   await office.as(token, 'POST', '/api/subnets', { network: '10.0.0.0/24', vlan_id: 77 })
   const tags = ['status=odd', 'büro', 'tenant=other', 'a']
   const lease = { network_id: 'net-1', hostname: 'Web', tags, ttl_hours: 2 }
@@ -64,27 +64,30 @@ t.test('null for a list or a flag, and the same tags once more, change nothing',
     t.equal((await netbox.ask('PATCH', PREFIX, body)).headers.get('etag'), headers.get('etag'))
 })
 
-t.test('expires is the end of the lease, unless a field of that name is defined', async t => {
-  const netbox = await startNetBox(t)
-  await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
-  const until = (expires: string | null) => ({ custom_fields: { expires } })
-  const end = async () =>
-    (await netbox.elsewhere('GET', 'allocations/alloc-1')).json.expires_at ?? null
-  const [first, second] = ['2030-02-01T00:00:00Z', '2030-03-01T00:00:00Z'] as const
-  await netbox.create(`${PREFIX}available-ips/`, until(first))
-  t.equal(await end(), first)
-  const renew = () => netbox.ask('PATCH', IP, until(second), { 'idempotency-key': 'once' })
-  t.match((await renew()).json, until(second))
-  t.match((await renew()).json, until(second), 'sent again')
-  t.equal(await end(), second)
-  t.equal((await netbox.ask('PATCH', IP, until('2020-01-01'))).status, 400)
-  t.same((await netbox.ask('PATCH', IP, until(null))).json.custom_fields, {})
-  await netbox.create('extras/custom-fields/', { name: 'expires' })
-  t.match((await netbox.ask('PATCH', IP, until(first))).json, until(first))
-  t.equal(await end(), null)
-})
+t.test(
+  'the custom field "expires" is the lease expiry, unless a field of that name is defined',
+  async t => {
+    const netbox = await startNetBox(t)
+    await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
+    const until = (expires: string | null) => ({ custom_fields: { expires } })
+    const leaseExpiry = async () =>
+      (await netbox.elsewhere('GET', 'allocations/alloc-1')).json.expires_at ?? null
+    const [first, second] = ['2030-02-01T00:00:00Z', '2030-03-01T00:00:00Z'] as const
+    await netbox.create(`${PREFIX}available-ips/`, until(first))
+    t.equal(await leaseExpiry(), first)
+    const renew = () => netbox.ask('PATCH', IP, until(second), { 'idempotency-key': 'once' })
+    t.match((await renew()).json, until(second))
+    t.match((await renew()).json, until(second), 'sent again')
+    t.equal(await leaseExpiry(), second)
+    t.equal((await netbox.ask('PATCH', IP, until('2020-01-01'))).status, 400)
+    t.same((await netbox.ask('PATCH', IP, until(null))).json.custom_fields, {})
+    await netbox.create('extras/custom-fields/', { name: 'expires' })
+    t.match((await netbox.ask('PATCH', IP, until(first))).json, until(first))
+    t.equal(await leaseExpiry(), null)
+  },
+)
 
-t.test('an ETag changes with what is shown, and If-Match holds', async t => {
+t.test('an ETag changes with nested objects too, and If-Match is enforced', async t => {
   const netbox = await startNetBox(t)
   const { id: vrf } = await netbox.create('ipam/vrfs/', { name: 'a' })
   await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24', vrf })
@@ -106,7 +109,7 @@ t.test('an ETag changes with what is shown, and If-Match holds', async t => {
   )
 })
 
-t.test('a list may not give a route distinguisher twice', async t => {
+t.test('a bulk request may not use a route distinguisher twice', async t => {
   const netbox = await startNetBox(t)
   const [path, rd] = ['ipam/vrfs/', '65000:1']
   const refused = { status: 400, json: [{}, { rd: [String] }] }
@@ -132,7 +135,7 @@ t.test('a list may not give a route distinguisher twice', async t => {
     path,
     [2, 3].map(id => ({ id, name: 'a' })),
   )
-  t.match(renamed.json, [{}, { name: [String] }], 'an error stands at its item')
+  t.match(renamed.json, [{}, { name: [String] }], 'the error is at the index of its item')
   for (const time of ['first', 'again'])
     t.equal(
       (await netbox.ask('POST', path, { name: 'c', rd }, { 'idempotency-key': 'c' })).status,

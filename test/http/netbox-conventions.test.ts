@@ -1,8 +1,8 @@
-// What NetBox's clients expect of every object, on VRFs: slashes, tokens, lists, bodies, errors.
+// Conventions common to all NetBox objects, tested on VRFs: trailing slashes, tokens, lists, bodies and errors.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 
-t.test('a client begins with the version, with or without a token', async t => {
+t.test('the API version can be read with or without a token', async t => {
   const { office, url, ask } = bound(await startNetBox(t))
   for (const path of ['/api/', '/api/status/', '/api/status']) {
     const { status, headers } = await office.h.call('GET', path)
@@ -24,11 +24,14 @@ t.test(
   'an object is made, read, changed and deleted, with a slash at the end or without',
   async t => {
     const { ask, url } = bound(await startNetBox(t))
-    const made = await ask('POST', 'ipam/vrfs', { name: ' Mgmt ', description: '', parent: 7 })
-    t.match(made, { status: 201, json: { id: 2, display: 'Mgmt', name: 'Mgmt', description: '' } })
-    t.equal(made.json.url, `${url}/api/ipam/vrfs/2/`)
-    t.equal((await ask('GET', 'ipam/vrfs/2')).text, made.text)
-    t.equal((await ask('GET', 'ipam/vrfs/2/')).text, made.text)
+    const created = await ask('POST', 'ipam/vrfs', { name: ' Mgmt ', description: '', parent: 7 })
+    t.match(created, {
+      status: 201,
+      json: { id: 2, display: 'Mgmt', name: 'Mgmt', description: '' },
+    })
+    t.equal(created.json.url, `${url}/api/ipam/vrfs/2/`)
+    t.equal((await ask('GET', 'ipam/vrfs/2')).text, created.text)
+    t.equal((await ask('GET', 'ipam/vrfs/2/')).text, created.text)
     const changed = await ask('PATCH', 'ipam/vrfs/2/', { description: 'Management' })
     t.match(changed, { status: 200, json: { name: 'Mgmt', description: 'Management' } })
     t.match(await ask('PUT', 'ipam/vrfs/2/', { name: 'Mgmt' }), {
@@ -57,7 +60,7 @@ t.test('lists have pages, filters, an order and a short form', async t => {
   const first = await list('limit=2')
   t.match(first, { count: 5, next: `${url}/api/ipam/vrfs/?limit=2&offset=2`, previous: null })
   t.same(namesOf(first), ['a', 'b'])
-  // As netbox-python follows the link.
+  // netbox-python repeats `limit` when it follows the link.
   const second = await list('limit=2&offset=2&limit=2')
   t.same(namesOf(second), ['c', 'd'])
   t.match(second.previous, /offset=0/)
@@ -93,7 +96,7 @@ t.test('lists have pages, filters, an order and a short form', async t => {
   t.same(await list('nam=b'), { nam: ['Unknown filter.'] })
 })
 
-t.test('errors name the field, in lists at the place of the item', async t => {
+t.test('errors name the field, and in a bulk request appear at the index of the item', async t => {
   const { ask } = bound(await startNetBox(t))
   t.same((await ask('POST', 'ipam/vrfs/', {})).json, { name: ['This field is required.'] })
   const list = await ask('POST', 'ipam/vrfs/', [{ name: 'a' }, { name: '' }])
@@ -116,12 +119,12 @@ t.test('several are changed and deleted by their ids', async t => {
   t.equal((await ask('GET', 'ipam/vrfs/')).json.count, 0)
 })
 
-t.test('conditions and keys hold as elsewhere', async t => {
+t.test('ETags and idempotency keys work as in the other APIs', async t => {
   const { ask } = bound(await startNetBox(t))
   const key = { 'idempotency-key': 'once' }
-  const made = await ask('POST', 'ipam/vrfs/', { name: 'a' }, key)
-  t.same((await ask('POST', 'ipam/vrfs/', { name: 'a' }, key)).json, made.json)
-  const tag = made.headers.get('etag') ?? ''
+  const created = await ask('POST', 'ipam/vrfs/', { name: 'a' }, key)
+  t.same((await ask('POST', 'ipam/vrfs/', { name: 'a' }, key)).json, created.json)
+  const tag = created.headers.get('etag') ?? ''
   t.equal((await ask('GET', 'ipam/vrfs/2/', undefined, { 'if-none-match': tag })).status, 304)
   t.equal((await ask('PATCH', 'ipam/vrfs/2/', { name: 'b' }, { 'if-match': tag })).status, 200)
   t.equal((await ask('PATCH', 'ipam/vrfs/2/', { name: 'c' }, { 'if-match': tag })).status, 412)
@@ -131,7 +134,7 @@ t.test('conditions and keys hold as elsewhere', async t => {
   t.equal((await ask('DELETE', 'ipam/vrfs/2/')).status, 404)
 })
 
-t.test('OPTIONS answers with fields, and browsers still get their permission', async t => {
+t.test('OPTIONS describes the fields, and a CORS preflight still works', async t => {
   const { ask, office } = bound(
     await startNetBox(t, { corsOrigins: ['https://tools.example.com'] }),
   )
@@ -142,7 +145,7 @@ t.test('OPTIONS answers with fields, and browsers still get their permission', a
   t.match(preflight.headers.get('access-control-allow-methods'), /POST/)
 })
 
-/** Its methods without their object. */
+/** Binds `ask`, so that the result can be destructured. */
 function bound(netbox: Awaited<ReturnType<typeof startNetBox>>) {
   return { office: netbox.office, url: netbox.url, ask: netbox.ask.bind(netbox) }
 }

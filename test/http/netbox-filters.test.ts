@@ -1,9 +1,9 @@
-// Filters find a thing however the client spells what it asks for.
+// NetBox filters match regardless of how the client spells a value (case, Unicode form, time zone, MAC format).
 import t from 'tap'
 import { TAGS_MAX } from '../../src/ledger/index.js'
 import { startNetBox } from './netbox.js'
 
-t.test('filters go by the meaning of a value', async t => {
+t.test('filters compare normalized values', async t => {
   const netbox = await startNetBox(t)
   netbox.office.h.gateway.timeMs = Date.parse('2030-01-15T10:30:00.250Z')
   const { id: vlan } = await netbox.create('ipam/vlans/', { vid: 3, name: 'web' })
@@ -42,7 +42,7 @@ t.test('filters go by the meaning of a value', async t => {
   )
 })
 
-t.test('a tag is found among more than are listed', async t => {
+t.test('a tag is found even beyond the TAGS_MAX tags that are listed', async t => {
   const netbox = await startNetBox(t)
   await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/16' })
   for (let from = 0; from <= TAGS_MAX; from += 50) {
@@ -55,7 +55,7 @@ t.test('a tag is found among more than are listed', async t => {
   t.equal((await netbox.ask('PATCH', 'ipam/prefixes/1/', { tags: [{ slug }] })).status, 200)
 })
 
-t.test('an export by tag has VRFs, pools and numbers that bear it', async t => {
+t.test('an export by tag includes the VRFs, pools and numbers that have the tag', async t => {
   const netbox = await startNetBox(t)
   const tags = [(await netbox.create('extras/tags/', { name: 'blue' })).id]
   await netbox.create('ipam/vrfs/', [{ name: 'a', tags }, { name: 'b' }])

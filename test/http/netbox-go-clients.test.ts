@@ -1,4 +1,5 @@
-// go-netbox refuses a whole answer if a required field is missing or an empty text, or an id needs more than 32 bits.
+// Compatibility with go-netbox, which rejects a whole response if a required field is missing or empty, or an id needs
+// more than 32 bits.
 import t from 'tap'
 import type { Reply } from './harness.js'
 import { startNetBox } from './netbox.js'
@@ -25,15 +26,15 @@ const objects: readonly {
     fields: ['family', 'start_address', 'end_address', 'size'],
   },
 ]
-const OF_ALL = ['id', 'url', 'display']
+const COMMON_FIELDS = ['id', 'url', 'display']
 const INT32_MAX = 2 ** 31 - 1
 
-/** In the object and in those that it shows. */
+/** The required fields that are missing or empty, in the object and in its nested objects. */
 function missingIn(object: Reply['json'], fields: readonly string[]): string[] {
   const missing = fields.filter(name => object[name] === undefined || object[name] === '')
   const links = Object.entries(object).filter(([, value]) => (value as Reply['json'])?.url)
   const within = links.flatMap(([name, link]) =>
-    missingIn(link, OF_ALL).map(field => `${name}.${field}`),
+    missingIn(link, COMMON_FIELDS).map(field => `${name}.${field}`),
   )
   return [...missing, ...within]
 }
@@ -41,16 +42,16 @@ function missingIn(object: Reply['json'], fields: readonly string[]): string[] {
 t.test('every object has the fields that Go programs require', async t => {
   const netbox = await startNetBox(t)
   for (const { path, body, fields } of objects) {
-    const made = await netbox.create(path, body)
+    const created = await netbox.create(path, body)
     const { json: list } = await netbox.ask('GET', path)
-    for (const object of [made, list.results[0]]) {
-      t.same(missingIn(object, [...OF_ALL, ...fields]), [], path)
+    for (const object of [created, list.results[0]]) {
+      t.same(missingIn(object, [...COMMON_FIELDS, ...fields]), [], path)
       t.ok(object.id <= INT32_MAX)
     }
     t.same(Object.keys(list), ['count', 'next', 'previous', 'results'])
-    // A client that misses a field in the short form asks there for the rest.
-    const { status } = await netbox.ask('GET', made.url.replace(`${netbox.url}/api/`, ''))
-    t.equal(status, 200, made.url)
+    // Clients fetch this URL when a field is missing from the brief form.
+    const { status } = await netbox.ask('GET', created.url.replace(`${netbox.url}/api/`, ''))
+    t.equal(status, 200, created.url)
   }
   const free = 'ipam/prefixes/1/available-'
   const [ip] = (await netbox.ask('GET', `${free}ips/`)).json

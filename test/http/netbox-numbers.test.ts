@@ -1,8 +1,9 @@
-// VLANs, AS numbers and route targets as NetBox's clients use them: numbers of pools, those without a group in pools unseen.
+// VLANs, AS numbers and route targets in the NetBox API. They are stored in number pools; those without a group or
+// range go into hidden pools.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 
-t.test('VLANs are in groups, each with numbers of its own, or in none', async t => {
+t.test('VLANs belong to a group with its own id range, or to none', async t => {
   const netbox = await startNetBox(t)
   const ask = netbox.ask.bind(netbox)
   await netbox.create('dcim/sites/', { name: 'HQ', slug: 'hq' })
@@ -20,13 +21,13 @@ t.test('VLANs are in groups, each with numbers of its own, or in none', async t 
   t.match(web, { status: { value: 'reserved' }, role: { slug: 'servers' } })
   const taken = await ask('POST', 'ipam/vlans/', { vid: 101, name: 'x', group: campus.id })
   t.match(taken, { status: 400, json: { vid: [/101 is taken/] } })
-  // In no group, and each site by itself.
-  const loose = [
+  // Without a group, each site has its own VLAN ids.
+  const ungrouped = [
     { vid: 101, name: 'a' },
     { vid: 102, name: 'b' },
     { vid: 101, name: 'c', site: 1 },
   ]
-  t.match(await ask('POST', 'ipam/vlans/', loose), { status: 201, json: [{ group: null }] })
+  t.match(await ask('POST', 'ipam/vlans/', ungrouped), { status: 201, json: [{ group: null }] })
   t.match(await ask('GET', 'ipam/vlans/?vid=101'), { json: { count: 3 } })
   t.match(await ask('GET', `ipam/vlans/?vid=101&group_id=${campus.id}`), { json: { count: 1 } })
   t.match(await ask('GET', 'ipam/vlan-groups/'), { json: { count: 1 } })
@@ -53,7 +54,7 @@ t.test('VLANs are in groups, each with numbers of its own, or in none', async t 
   t.equal((await ask('GET', path)).status, 404)
 })
 
-t.test('AS numbers and route targets are there once, whichever pool they are of', async t => {
+t.test('AS numbers are unique across pools, and route targets must be well formed', async t => {
   const netbox = await startNetBox(t)
   const ask = netbox.ask.bind(netbox)
   await netbox.create('ipam/rirs/', { name: 'RFC 6996', slug: 'rfc-6996' })
@@ -81,26 +82,26 @@ t.test('a VRF keeps its route distinguisher, tenant and tags', async t => {
   await netbox.create('tenancy/tenants/', { name: 'Acme', slug: 'acme' })
   await netbox.create('extras/tags/', { name: 'Blue', slug: 'blue' })
   const body = { name: 'Mgmt', rd: '65000:1', tenant: 1, tags: [2], custom_fields: { floor: 3 } }
-  const made = await netbox.create('ipam/vrfs/', body)
-  t.match(made, { rd: '65000:1', tenant: { slug: 'acme' }, custom_fields: { floor: 3 } })
-  t.match(made.tags, [{ slug: 'blue' }])
+  const created = await netbox.create('ipam/vrfs/', body)
+  t.match(created, { rd: '65000:1', tenant: { slug: 'acme' }, custom_fields: { floor: 3 } })
+  t.match(created.tags, [{ slug: 'blue' }])
   t.match(await netbox.ask('GET', 'ipam/vrfs/?tenant_id=1&rd=65000:1'), { json: { count: 1 } })
   const target = await netbox.create('ipam/route-targets/', { name: '65000:100' })
-  const set = { rd: null, tags: [], import_targets: [target.id] }
-  const changed = await netbox.ask('PATCH', `ipam/vrfs/${made.id}/`, set)
+  const update = { rd: null, tags: [], import_targets: [target.id] }
+  const changed = await netbox.ask('PATCH', `ipam/vrfs/${created.id}/`, update)
   t.match(changed.json.import_targets, [{ name: '65000:100', id: target.id }])
   t.match(changed.json, { rd: null, tags: [], tenant: { slug: 'acme' } })
 })
 
-t.test('a prefix names its VLAN, and is made with all that is said or not at all', async t => {
+t.test('a prefix references its VLAN, and a bulk create is all or nothing', async t => {
   const netbox = await startNetBox(t)
   const web = await netbox.create('ipam/vlans/', { vid: 30, name: 'web' })
   await netbox.create('ipam/vlan-groups/', { name: 'Lab' })
   const other = await netbox.create('ipam/vlans/', { vid: 30, name: 'lab', group: { slug: 'lab' } })
   const body = { vlan: web.id, comments: 'x', is_pool: true }
-  const made = await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', ...body })
-  t.match(made, { vlan: { id: web.id, name: 'web', vid: 30 }, comments: 'x', is_pool: true })
-  const path = `ipam/prefixes/${made.id}/`
+  const created = await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', ...body })
+  t.match(created, { vlan: { id: web.id, name: 'web', vid: 30 }, comments: 'x', is_pool: true })
+  const path = `ipam/prefixes/${created.id}/`
   t.match((await netbox.ask('PATCH', path, { vlan: other.id })).json, { vlan: { name: 'lab' } })
   t.match((await netbox.ask('PATCH', path, { vlan: null })).json, { vlan: null })
 
@@ -115,7 +116,7 @@ t.test('a prefix names its VLAN, and is made with all that is said or not at all
   t.match(right, { status: 201, json: [{ vlan: null }, { vlan: { name: 'web' } }] })
 })
 
-t.test('a group has a tenant, and is not empty with one VLAN', async t => {
+t.test('a group has a tenant, and one VLAN gives it a utilization above zero', async t => {
   const netbox = await startNetBox(t)
   const { id: tenant } = await netbox.create('tenancy/tenants/', { name: 'Acme' })
   const { id: group } = await netbox.create('ipam/vlan-groups/', { name: 'Campus', tenant })

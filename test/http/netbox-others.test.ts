@@ -1,46 +1,49 @@
-// Aggregates, custom fields, tokens, and what inventories and Prometheus ask NetBox for.
+// The rest of the NetBox API: aggregates, custom fields, tokens, and the requests of inventory tools and Prometheus.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 import { PASSWORD } from './office.js'
 
-t.test('an aggregate is a network with an RIR, and a prefix of before stays', async t => {
-  const netbox = await startNetBox(t)
-  const ask = netbox.ask.bind(netbox)
-  const rir = await netbox.create('ipam/rirs/', { name: 'RFC 1918', is_private: true })
-  t.equal(rir.slug, 'rfc-1918')
-  const body = { prefix: '10.0.0.0/8', rir: rir.id, date_added: '2026-03-01' }
-  const made = await netbox.create('ipam/aggregates/', body)
-  t.match(made, { ...body, rir: { slug: 'rfc-1918' }, display: '10.0.0.0/8' })
-  const twice = await ask('POST', 'ipam/aggregates/', body)
-  t.match(twice, { status: 400, json: { prefix: [/Duplicate/] } })
-  await netbox.create('ipam/prefixes/', { prefix: '172.16.0.0/12', description: 'Labs' })
-  const both = await netbox.create('ipam/aggregates/', { prefix: '172.16.0.0/12', rir: rir.id })
-  t.match(both, { id: 2, description: 'Labs' })
-  t.match(await ask('GET', `ipam/aggregates/?rir_id=${rir.id}`), { json: { count: 2 } })
-  t.equal((await ask('DELETE', 'ipam/aggregates/2/')).status, 204)
-  t.equal((await ask('GET', 'ipam/aggregates/2/')).status, 404)
-  t.match(await ask('GET', 'ipam/prefixes/2/'), { json: { description: 'Labs' } })
-  t.equal((await ask('DELETE', 'ipam/aggregates/1/')).status, 204)
-  t.equal((await ask('GET', 'ipam/prefixes/1/')).status, 404)
-})
+t.test(
+  'an aggregate is a network with an RIR; deleting it keeps a prefix that existed before',
+  async t => {
+    const netbox = await startNetBox(t)
+    const ask = netbox.ask.bind(netbox)
+    const rir = await netbox.create('ipam/rirs/', { name: 'RFC 1918', is_private: true })
+    t.equal(rir.slug, 'rfc-1918')
+    const body = { prefix: '10.0.0.0/8', rir: rir.id, date_added: '2026-03-01' }
+    const created = await netbox.create('ipam/aggregates/', body)
+    t.match(created, { ...body, rir: { slug: 'rfc-1918' }, display: '10.0.0.0/8' })
+    const twice = await ask('POST', 'ipam/aggregates/', body)
+    t.match(twice, { status: 400, json: { prefix: [/Duplicate/] } })
+    await netbox.create('ipam/prefixes/', { prefix: '172.16.0.0/12', description: 'Labs' })
+    const both = await netbox.create('ipam/aggregates/', { prefix: '172.16.0.0/12', rir: rir.id })
+    t.match(both, { id: 2, description: 'Labs' })
+    t.match(await ask('GET', `ipam/aggregates/?rir_id=${rir.id}`), { json: { count: 2 } })
+    t.equal((await ask('DELETE', 'ipam/aggregates/2/')).status, 204)
+    t.equal((await ask('GET', 'ipam/aggregates/2/')).status, 404)
+    t.match(await ask('GET', 'ipam/prefixes/2/'), { json: { description: 'Labs' } })
+    t.equal((await ask('DELETE', 'ipam/aggregates/1/')).status, 204)
+    t.equal((await ask('GET', 'ipam/prefixes/1/')).status, 404)
+  },
+)
 
-t.test('a custom field is one for addresses and prefixes together', async t => {
+t.test('one custom field can apply to both addresses and prefixes', async t => {
   const netbox = await startNetBox(t)
   const ask = netbox.ask.bind(netbox)
   const object_types = ['ipam.ipaddress', 'ipam.prefix']
   const about = { type: 'integer', label: 'Floor', description: 'Where it stands' }
-  const made = await netbox.create('extras/custom-fields/', {
+  const created = await netbox.create('extras/custom-fields/', {
     name: 'floor',
     object_types,
     ...about,
   })
-  t.match(made, { object_types, type: { value: 'integer' }, label: 'Floor', display: 'Floor' })
-  t.match(await ask('GET', 'extras/custom-fields/?name=floor'), { json: { results: [made] } })
+  t.match(created, { object_types, type: { value: 'integer' }, label: 'Floor', display: 'Floor' })
+  t.match(await ask('GET', 'extras/custom-fields/?name=floor'), { json: { results: [created] } })
   const prefix = await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24' })
   t.same(prefix.custom_fields, { floor: null })
   const wrong = await ask('PATCH', 'ipam/prefixes/1/', { custom_fields: { floor: 'first' } })
   t.match(wrong, { status: 400, text: /must be a number/ })
-  const path = `extras/custom-fields/${made.id}/`
+  const path = `extras/custom-fields/${created.id}/`
   const changed = await ask('PATCH', path, { label: 'Storey', required: true })
   t.match(changed.json, { label: 'Storey', required: true, description: 'Where it stands' })
   t.equal((await ask('DELETE', path)).status, 204)
@@ -58,12 +61,12 @@ t.test('a name and a password get a token that works', async t => {
   t.match({ status, json }, { status: 201, json: { version: 1, key: /^ipam_/ } })
   t.ok(json.url.startsWith(`${url}/api/users/tokens/`))
   const headers = { authorization: `Token ${json.key}` }
-  const shown = await office.h.call('GET', new URL(json.url).pathname, undefined, headers)
-  t.match(shown, { status: 200, json: { id: json.id, user: { username: 'manager' } } })
-  t.notMatch(shown.text, json.key)
+  const fetched = await office.h.call('GET', new URL(json.url).pathname, undefined, headers)
+  t.match(fetched, { status: 200, json: { id: json.id, user: { username: 'manager' } } })
+  t.notMatch(fetched.text, json.key)
 })
 
-t.test('inventories find no device, and Prometheus every host name', async t => {
+t.test('device lists are empty, and Prometheus discovery lists active host names', async t => {
   const netbox = await startNetBox(t)
   const described = await fetch(`${netbox.url}/api/schema/?format=json`)
   const schema = (await described.json()) as {
@@ -107,27 +110,27 @@ t.test('inventories find no device, and Prometheus every host name', async t => 
   t.equal(found.json.length, 1)
 })
 
-t.test('a token has the limits that were asked for, or is not made', async t => {
+t.test('a token gets the requested restrictions, or is refused', async t => {
   const { h } = (await startNetBox(t)).office
   const user = { username: 'manager', password: PASSWORD }
   const provision = (limits: object) =>
     h.call('POST', '/api/users/tokens/provision/', { ...user, ...limits })
   const statusWith = async ({ key }: { key: string }) =>
     (await h.call('GET', '/api/ipam/vrfs/', undefined, { authorization: `Token ${key}` })).status
-  const { json: near } = await provision({
+  const { json: localToken } = await provision({
     expires: '2030-01-15T12:00:00+01:00',
     allowed_ips: ['127.0.0.1'],
   })
-  t.match(near, { expires: '2030-01-15T11:00:00Z', allowed_ips: ['127.0.0.1/32'] })
-  t.equal(await statusWith(near), 200)
+  t.match(localToken, { expires: '2030-01-15T11:00:00Z', allowed_ips: ['127.0.0.1/32'] })
+  t.equal(await statusWith(localToken), 200)
   t.equal(await statusWith((await provision({ allowed_ips: ['192.0.2.0/24'] })).json), 403)
   for (const wrong of [{ write_enabled: false }, { expires: '2020-01-01' }, { allowed_ips: ['x'] }])
     t.same(Object.keys((await provision(wrong)).json), Object.keys(wrong))
-  h.gateway.timeMs = Date.parse(near.expires)
-  t.equal(await statusWith(near), 403)
+  h.gateway.timeMs = Date.parse(localToken.expires)
+  t.equal(await statusWith(localToken), 403)
 })
 
-t.test('a day must be in the calendar', async t => {
+t.test('an impossible date is refused', async t => {
   const netbox = await startNetBox(t)
   const { id: rir } = await netbox.create('ipam/rirs/', { name: 'RIPE' })
   for (const [date_added, status] of [

@@ -1,11 +1,11 @@
-// Pages of many addresses: whatever way they are found, they are the same ones in the same order.
+// Paging through NetBox addresses: links, offsets and id cursors all return the same rows.
 import t from 'tap'
 import { type NetBox, startNetBox } from './netbox.js'
 
 const IPS = 'ipam/ip-addresses/'
 
-/** Addresses of networks within networks, and of a second VRF with the same ones, in the order of lists. */
-async function filled(t: Parameters<typeof startNetBox>[0]) {
+/** Creates the same 22 addresses in nested networks of two VRFs. `all` has the 44 addresses in list order. */
+async function startWithAddresses(t: Parameters<typeof startNetBox>[0]) {
   const netbox = await startNetBox(t)
   const { id: vrf } = await netbox.create('ipam/vrfs/', { name: 'Mgmt' })
   const cidrs = ['10.0.0.0/16', '10.0.1.0/24', '10.0.1.64/26', '10.0.3.0/24', '2001:db8::/64']
@@ -46,13 +46,13 @@ async function walk(netbox: NetBox, query: string, between = async () => {}): Pr
   return pages
 }
 
-t.test('by links, by number or by id, each address comes once', async t => {
-  const { netbox, all, vrf } = await filled(t)
+t.test('by links, by offset or by id, each address is returned once', async t => {
+  const { netbox, all, vrf } = await startWithAddresses(t)
   const pages = await walk(netbox, 'limit=7')
   t.same(pages.flatMap(addressesOf), all)
   t.ok(pages.every(({ count }) => count === all.length))
   for (let offset = 0; offset <= all.length; offset += 5) {
-    // Another client, of which nothing is remembered.
+    // A new user agent each time, so that the server has no remembered position for this client.
     const headers = { 'user-agent': `client ${offset}` }
     const path = `${IPS}?limit=5&offset=${offset}`
     const { json } = await netbox.ask('GET', path, undefined, headers)
@@ -75,8 +75,8 @@ t.test('by links, by number or by id, each address comes once', async t => {
   }
 })
 
-t.test('a walk misses nothing that was there while others write', async t => {
-  const { netbox, all } = await filled(t)
+t.test('paging misses no existing address while others are added', async t => {
+  const { netbox, all } = await startWithAddresses(t)
   let n = 9
   const pages = await walk(netbox, 'limit=7', async () => {
     n += 1
@@ -90,8 +90,8 @@ t.test('a walk misses nothing that was there while others write', async t => {
   t.equal(new Set(pages.flatMap(({ results }) => results.map(({ id }) => id))).size, seen.length)
 })
 
-t.test('the search index and the rows say the same', async t => {
-  const { netbox, all } = await filled(t)
+t.test('filters served by the search index agree with the stored rows', async t => {
+  const { netbox, all } = await startWithAddresses(t)
   const found = async (query: string) => (await walk(netbox, query)).flatMap(addressesOf)
   const reserved = all.filter((_, n) => statusOf(n % 22) === 'reserved')
   t.same(await found('status=reserved&limit=5'), reserved)
@@ -112,13 +112,14 @@ t.test('a client that deletes what it has read misses nothing', async t => {
     'ipam/roles/?',
   ]
   for (const list of lists) {
-    const { netbox } = await filled(t)
+    const { netbox } = await startWithAddresses(t)
     const named = Array.from({ length: 17 }, (_, n) => ({ vid: n + 1, name: `name-${n}` }))
     if (!list.startsWith(IPS)) await netbox.create(list, named)
     const all: Page = (await netbox.ask('GET', `${list}&limit=0`)).json
     const seen: Page['results'][number][] = []
     for (let path: string | undefined = `${list}&limit=5`; path !== undefined; ) {
-      // As pynetbox: the second page by offset, then by links, which need nothing remembered.
+      // Like pynetbox, fetch the second page by offset. Then follow links, with a new user agent to show that links
+      // need no position remembered by the server.
       const headers = seen.length > 5 ? { 'user-agent': `client ${seen.length}` } : {}
       const page: Page = (await netbox.ask('GET', path, undefined, headers)).json
       seen.push(...page.results)
@@ -129,8 +130,8 @@ t.test('a client that deletes what it has read misses nothing', async t => {
   }
 })
 
-t.test('an offset gives the same rows in any order as the whole list has there', async t => {
-  const { netbox, all } = await filled(t)
+t.test('in every sort order, an offset returns that slice of the full list', async t => {
+  const { netbox, all } = await startWithAddresses(t)
   const rows = async (query: string) =>
     addressesOf((await netbox.ask('GET', `${IPS}?${query}`)).json)
   const parents = 'parent=10.0.3.0/24&parent=10.0.0.0/22&vrf_id=2&vrf_id=null'

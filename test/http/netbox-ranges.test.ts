@@ -1,4 +1,4 @@
-// Ranges as NetBox's clients see them: each has its addresses.
+// IP ranges in the NetBox API. Unlike in NetBox itself, a range allocates its addresses.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 

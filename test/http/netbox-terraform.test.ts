@@ -1,5 +1,5 @@
-// The requests of Terraform's provider (e-breuninger/netbox) as its source makes them: after an apply, the next plan has
-// no differences.
+// Sends the requests that Terraform's NetBox provider (e-breuninger/netbox) makes. After an apply, the next plan must
+// show no differences.
 import t from 'tap'
 import type { Reply } from './harness.js'
 import { type NetBox, startNetBox } from './netbox.js'
@@ -10,30 +10,31 @@ type Json = Reply['json']
 /** A kind of resource, as the provider knows it. */
 type Resource = {
   readonly path: string
-  /** The whole object, which it sends with POST and with every change. */
+  /** The full object that the provider sends on creation and on every update. */
   readonly body: (wanted: Attributes, isChange: boolean) => object
-  /** What it reads of an answer. */
+  /** The attributes that the provider reads from a response. */
   readonly read: (json: Json) => Attributes
   readonly changeBy: 'PUT' | 'PATCH'
 }
 
-/** go-swagger leaves out texts without content, and sends null for links. */
-const orNothing = (name: string, value: unknown) => (value ? { [name]: value } : {})
+/** go-swagger omits empty strings (but sends null for references). */
+const omitIfEmpty = (name: string, value: unknown) => (value ? { [name]: value } : {})
+/** To clear a string in an update, the provider sends a single space. */
 const blankToDelete = (value: unknown, isChange: boolean) => value || (isChange ? ' ' : '')
 
 const prefix: Resource = {
   path: 'ipam/prefixes/',
   changeBy: 'PUT',
   body: (wanted, isChange) => ({
-    ...orNothing('description', blankToDelete(wanted.description, isChange)),
+    ...omitIfEmpty('description', blankToDelete(wanted.description, isChange)),
     ...{ is_pool: wanted.is_pool ?? false, mark_utilized: false, prefix: wanted.prefix },
     ...{ role: null, scope_id: null, scope_type: null, status: wanted.status, tags: [] },
     ...{ tenant: null, vlan: null, vrf: wanted.vrf_id ?? null },
   }),
   read: ({ prefix, status, description, is_pool, vrf, scope_type }) => ({
-    ...{ prefix, status: status.value, ...orNothing('description', description) },
-    ...{ ...orNothing('is_pool', is_pool), ...orNothing('vrf_id', vrf?.id) },
-    ...orNothing('scope_type', scope_type),
+    ...{ prefix, status: status.value, ...omitIfEmpty('description', description) },
+    ...{ ...omitIfEmpty('is_pool', is_pool), ...omitIfEmpty('vrf_id', vrf?.id) },
+    ...omitIfEmpty('scope_type', scope_type),
   }),
 }
 
@@ -42,20 +43,20 @@ const address: Resource = {
   changeBy: 'PUT',
   body: (wanted, isChange) => ({
     ...{ address: wanted.ip_address, assigned_object_id: null, assigned_object_type: '' },
-    ...orNothing('description', blankToDelete(wanted.description, isChange)),
-    ...orNothing('dns_name', blankToDelete(wanted.dns_name, isChange)),
+    ...omitIfEmpty('description', blankToDelete(wanted.description, isChange)),
+    ...omitIfEmpty('dns_name', blankToDelete(wanted.dns_name, isChange)),
     ...{ nat_inside: wanted.nat_inside_address_id ?? null, nat_outside: null },
     ...{ role: wanted.role ?? '', status: wanted.status, tags: [], tenant: null },
     vrf: wanted.vrf_id ?? null,
   }),
   read: json => ({
     ...{ ip_address: json.address, status: json.status.value },
-    ...orNothing('description', json.description),
-    ...orNothing('dns_name', json.dns_name),
-    ...orNothing('role', json.role?.value),
-    ...orNothing('vrf_id', json.vrf?.id),
-    ...orNothing('nat_inside_address_id', json.nat_inside?.id),
-    ...orNothing('interface_id', json.assigned_object_id),
+    ...omitIfEmpty('description', json.description),
+    ...omitIfEmpty('dns_name', json.dns_name),
+    ...omitIfEmpty('role', json.role?.value),
+    ...omitIfEmpty('vrf_id', json.vrf?.id),
+    ...omitIfEmpty('nat_inside_address_id', json.nat_inside?.id),
+    ...omitIfEmpty('interface_id', json.assigned_object_id),
   }),
 }
 
@@ -63,23 +64,26 @@ const vrf: Resource = {
   path: 'ipam/vrfs/',
   changeBy: 'PATCH',
   body: (wanted, isChange) => ({
-    ...orNothing('description', blankToDelete(wanted.description, isChange)),
+    ...omitIfEmpty('description', blankToDelete(wanted.description, isChange)),
     ...{ enforce_unique: true, export_targets: [], import_targets: [], name: wanted.name },
     ...{ rd: wanted.rd ?? null, tags: [], tenant: null },
   }),
   read: ({ name, description, rd }) => ({
-    ...{ name, ...orNothing('description', description), ...orNothing('rd', rd) },
+    ...{ name, ...omitIfEmpty('description', description), ...omitIfEmpty('rd', rd) },
   }),
 }
 
-/** Creates or changes, then reads, as `apply` does. @returns its id */
+/**
+ * Creates the resource, or updates it if `id` is given, as `terraform apply` does.
+ * @returns its id
+ */
 async function apply(netbox: NetBox, kind: Resource, wanted: Attributes, id?: number) {
-  const asked =
+  const reply =
     id === undefined
       ? await netbox.ask('POST', kind.path, kind.body(wanted, false))
       : await netbox.ask(kind.changeBy, `${kind.path}${id}/`, kind.body(wanted, true))
-  if (asked.status > 201) throw new Error(`${kind.path}: ${asked.status} ${asked.text}`)
-  return asked.json.id as number
+  if (reply.status > 201) throw new Error(`${kind.path}: ${reply.status} ${reply.text}`)
+  return reply.json.id as number
 }
 
 /** What the next plan compares with the configuration. */
@@ -88,7 +92,7 @@ async function state(netbox: NetBox, kind: Resource, id: number): Promise<Attrib
   return status === 404 ? null : kind.read(json)
 }
 
-t.test('what was applied is as it was wanted, also after changes', async t => {
+t.test('the state read back equals the configuration, also after updates', async t => {
   const netbox = await startNetBox(t)
   const check = async (kind: Resource, versions: readonly Attributes[]) => {
     let id: number | undefined
@@ -115,20 +119,20 @@ t.test('what was applied is as it was wanted, also after changes', async t => {
     { ip_address: '10.20.0.7/24', status: 'active', vrf_id },
   ])
 
-  // `destroy`, in the order of what depends on what.
-  const made = [
+  // `terraform destroy`: dependents first.
+  const created = [
     [address, ip],
     [address, inside],
     [prefix, prefixes],
     [vrf, vrf_id],
   ] as const
-  for (const [kind, id] of made) {
+  for (const [kind, id] of created) {
     t.equal((await netbox.ask('DELETE', `${kind.path}${id}/`)).status, 204)
     t.equal(await state(netbox, kind, id), null)
   }
 })
 
-t.test('what is taken from a prefix is described by a PUT', async t => {
+t.test('a block or address allocated from a prefix is then completed by a PUT', async t => {
   const netbox = await startNetBox(t)
   const parent = await apply(netbox, prefix, { prefix: '10.0.0.0/16', status: 'container' })
   const free = `ipam/prefixes/${parent}/available`

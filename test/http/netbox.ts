@@ -1,4 +1,4 @@
-// A server as NetBox's clients see it: every answer is held against the OpenAPI document that it gives them.
+// Test harness for the NetBox-compatible API. Every response is validated against the OpenAPI document at /api/schema/.
 import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -12,19 +12,28 @@ export class NetBox {
     readonly token: string,
   ) {}
 
-  /** @param path behind `/api/` */
+  /**
+   * Sends a request to the NetBox API.
+   * @param path relative to `/api/`
+   */
   ask(method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
     const authorization = `Token ${this.token}`
     return this.office.h.call(method, `/api/${path}`, body, { authorization, ...headers })
   }
 
-  /** What the same user sees and does on the surface of our own. @param path behind `/api/v1/` */
+  /**
+   * Sends a request to the native API as the same user.
+   * @param path relative to `/api/v1/`
+   */
   elsewhere(method: string, path: string, body?: unknown): Promise<Reply> {
     const authorization = `Bearer ${this.token}`
     return this.office.h.call(method, `/api/v1/${path}`, body, { authorization })
   }
 
-  /** What is made. @throws Error when it is not */
+  /**
+   * Creates an object and returns it.
+   * @throws unless the response is 201
+   */
   async create(path: string, body: object): Promise<Reply['json']> {
     const { status, json, text } = await this.ask('POST', path, body)
     if (status !== 201) throw new Error(`POST ${path}: ${status} ${text}`)
@@ -36,7 +45,7 @@ export class NetBox {
   }
 }
 
-/** Over the real store, with a permanent token of a manager. */
+/** Starts a server over the real store. Requests use a permanent token of the user named `role`. */
 export async function startNetBox(
   t: Test,
   options: Partial<HttpOptions> = {},

@@ -1,26 +1,27 @@
-// A network in use is resized, split, merged and moved, over HTTP and from the command line; what lies in it stays.
+// Resizing, splitting, merging and moving a network in use, over HTTP and from the command line. Its allocations
+// survive.
 import t from 'tap'
 import { ipam } from '../support/command-line.js'
 import { begunWith, type Harness } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const PATH = '/api/v1/networks'
 
-async function office(h: Harness): Promise<void> {
+async function createNetworkInUse(h: Harness): Promise<void> {
   await h.call('POST', PATH, { cidr: '10.0.0.0/24', description: 'Office' })
   for (const ip of ['10.0.0.5', '10.0.0.70'])
     await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip, hostname: `at-${ip}` })
 }
 
-/** Each address that somebody has, and in which network. */
-async function held(h: Harness) {
+/** Each allocated address with the id of its network. */
+async function allocated(h: Harness) {
   const { json } = await h.call('GET', '/api/v1/allocations')
   return json.map(({ ip, network_id }: { ip: string; network_id: string }) => `${ip} ${network_id}`)
 }
 
-t.test('a network in use becomes another', async t => {
-  const h = await begun(t)
-  await office(h)
+t.test('a network in use is resized, split, merged and moved', async t => {
+  const h = await start(t)
+  await createNetworkInUse(h)
   const larger = await h.call('POST', `${PATH}/net-1/resize`, { cidr: '10.0.0.0/23' })
   t.match(larger, { status: 200, json: { id: 'net-1', cidr: '10.0.0.0/23' } }, larger.text)
   await h.call('POST', `${PATH}/net-1/resize`, { cidr: '10.0.0.0/24' })
@@ -33,32 +34,35 @@ t.test('a network in use becomes another', async t => {
     { cidr: '10.0.0.192/26' },
   ])
   const ids = parts.json.map(({ id }: { id: string }) => id)
-  t.strictSame(await held(h), ['10.0.0.5 net-1', `10.0.0.70 ${ids[1]}`])
+  t.strictSame(await allocated(h), ['10.0.0.5 net-1', `10.0.0.70 ${ids[1]}`])
 
   const whole = await h.call('POST', `${PATH}/net-1/merge`, { with: ids.slice(1) })
   t.match(whole, { status: 200, json: { id: 'net-1', cidr: '10.0.0.0/24' } }, whole.text)
   await h.call('POST', '/api/v1/vrfs', { name: 'guest' })
   const moved = await h.call('POST', `${PATH}/net-1/move`, { vrf: 'guest' })
   t.match(moved, { status: 200, json: { id: 'net-1', vrf: 'guest' } }, moved.text)
-  t.strictSame(await held(h), ['10.0.0.5 net-1', '10.0.0.70 net-1'])
+  t.strictSame(await allocated(h), ['10.0.0.5 net-1', '10.0.0.70 net-1'])
 })
 
-t.test('what would leave an address to nobody is refused, and nothing is done', async t => {
-  const h = await begun(t)
-  await office(h)
-  const resize = (cidr: string) => h.call('POST', `${PATH}/net-1/resize`, { cidr })
-  t.match(await resize('10.0.0.0/26'), { status: 409, json: { error: /10\.0\.0\.70/ } })
-  t.match(await resize('10.9.0.0/24'), { status: 400 })
-  t.match(await resize('10.0.0.0/99'), { status: 400 })
-  t.match(await h.call('POST', `${PATH}/net-1/split`, { prefix_length: 20 }), { status: 400 })
-  t.match(await h.call('POST', `${PATH}/net-1/merge`, { with: ['net-9'] }), { status: 404 })
-  t.match(await h.call('POST', `${PATH}/net-1/move`, { vrf: 'nowhere' }), { status: 404 })
-  t.match((await h.call('GET', `${PATH}/net-1`)).json, { cidr: '10.0.0.0/24', vrf: 'default' })
-})
+t.test(
+  'a change that is invalid or would orphan an address is refused, without effect',
+  async t => {
+    const h = await start(t)
+    await createNetworkInUse(h)
+    const resize = (cidr: string) => h.call('POST', `${PATH}/net-1/resize`, { cidr })
+    t.match(await resize('10.0.0.0/26'), { status: 409, json: { error: /10\.0\.0\.70/ } })
+    t.match(await resize('10.9.0.0/24'), { status: 400 })
+    t.match(await resize('10.0.0.0/99'), { status: 400 })
+    t.match(await h.call('POST', `${PATH}/net-1/split`, { prefix_length: 20 }), { status: 400 })
+    t.match(await h.call('POST', `${PATH}/net-1/merge`, { with: ['net-9'] }), { status: 404 })
+    t.match(await h.call('POST', `${PATH}/net-1/move`, { vrf: 'nowhere' }), { status: 404 })
+    t.match((await h.call('GET', `${PATH}/net-1`)).json, { cidr: '10.0.0.0/24', vrf: 'default' })
+  },
+)
 
 t.test('ipam network resize, split, merge, move', async t => {
-  const h = await begun(t)
-  await office(h)
+  const h = await start(t)
+  await createNetworkInUse(h)
   await h.call('POST', '/api/v1/vrfs', { name: 'guest' })
   const network = async (...args: string[]) => {
     const { out, err } = await ipam(['network', ...args], { IPAM_SERVER: h.url })

@@ -2,10 +2,10 @@
 import t from 'tap'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 
 t.test('the next number of a pool', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const vlans = { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 101 }
   await h.call('POST', '/api/v1/number-pools', vlans)
   for (const next of ['100', '101', null]) {
@@ -17,7 +17,7 @@ t.test('the next number of a pool', async t => {
 })
 
 t.test('the next block of a pool, by its strategy', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const pool = { name: 'links', pool_type: 'ipv4', cidr: '10.0.0.0/24', strategy: 'last' }
   await h.call('POST', '/api/v1/ip-pools', pool)
   const next = (length: number) =>

@@ -1,4 +1,5 @@
-// Forms and typed clients send what they have nothing to say of: an empty filter is none, and null for an optional field is as if it were left out.
+// Forms and typed clients send fields that have no value. An empty filter is ignored, and null for an optional field is
+// the same as omitting it.
 import t from 'tap'
 import { startIpam } from './ipam.js'
 
@@ -25,13 +26,13 @@ t.test('every filter of every list may be empty', async t => {
   }
   t.ok(tried > 20, `${tried} lists`)
   const filters = { subnet_id: '', start_date: '', end_date: null }
-  const order = { report_type: 'utilization', format: 'json', filters }
-  t.equal((await ipam.as('admin', 'POST', '/api/reports/export', order)).status, 200)
+  const request = { report_type: 'utilization', format: 'json', filters }
+  t.equal((await ipam.as('admin', 'POST', '/api/reports/export', request)).status, 200)
   const wrong = await ipam.as('admin', 'GET', '/api/subnets?colour=')
-  t.equal(wrong.status, 422, 'what is not known is said all the same')
+  t.equal(wrong.status, 422, 'an unknown parameter is refused even when empty')
 })
 
-t.test('words of a filter may be written in letters of any size', async t => {
+t.test('enum values in filters are case-insensitive', async t => {
   const ipam = await startIpam(t)
   ipam.region(5, 23)
   for (const [path, wanted] of [
@@ -70,8 +71,8 @@ t.test('null for an optional field is as if it were left out', async t => {
       { country: 'US', cidr: null, x_octet: null, y_octet: null, region_name: 'a', tags: null },
     ],
   ] as const) {
-    const made = await ipam.as('manager', 'POST', path, body)
-    t.ok(made.status < 300, `${path}: ${made.text}`)
+    const created = await ipam.as('manager', 'POST', path, body)
+    t.ok(created.status < 300, `${path}: ${created.text}`)
   }
   for (const [path, body] of [
     ['/api/v1/networks/net-1', { hold_hours: null }],

@@ -1,17 +1,17 @@
-// /api/v1/number-pools: numbers of every kind, on the core surface.
+// `/api/v1/number-pools`: pools of VLAN ids, AS numbers, route targets and route distinguishers.
 import t from 'tap'
 import { watchEvent } from '../../src/http/surfaces/core/history.js'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const POOLS = '/api/v1/number-pools'
 const vlan = { name: 'office', kind: 'vlan', range_start: 100, range_end: 102 }
 
-t.test('VLAN ids: one by name, the lowest free, and back', async t => {
-  const h = await begun(t)
-  const made = await h.call('POST', POOLS, { ...vlan, admin_value: 'building 7' })
-  t.equal(made.status, 201)
-  t.same(made.json, {
+t.test('VLAN ids: allocating a specific one or the lowest free one, and releasing', async t => {
+  const h = await start(t)
+  const created = await h.call('POST', POOLS, { ...vlan, admin_value: 'building 7' })
+  t.equal(created.status, 201)
+  t.same(created.json, {
     id: 'numpool-1',
     name: 'office',
     description: null,
@@ -47,7 +47,7 @@ t.test('VLAN ids: one by name, the lowest free, and back', async t => {
   const next = async () => (await h.call('GET', `${POOLS}/office`)).json.next_free
   t.equal(await next(), '100')
   t.equal((await h.call('POST', `${POOLS}/office/allocate`)).json.value, '100')
-  t.equal(await next(), '102', 'what was taken by name is left out')
+  t.equal(await next(), '102', 'the explicitly allocated id is skipped')
   t.equal((await h.call('POST', `${POOLS}/office/allocate`, {})).json.value, '102')
   t.equal(await next(), null)
   t.match(await h.call('POST', `${POOLS}/office/allocate`), {
@@ -76,8 +76,8 @@ t.test('VLAN ids: one by name, the lowest free, and back', async t => {
   t.match((await h.call('GET', `${POOLS}/office`)).json, { allocated_count: 2 })
 })
 
-t.test('every kind is listed here, or one of them', async t => {
-  const h = await begun(t)
+t.test('pools of all kinds are listed, or filtered by kind', async t => {
+  const h = await start(t)
   const route = { format_type: 0, admin_value: '65000', range_start: 1, range_end: 9 }
   for (const body of [
     vlan,
@@ -101,7 +101,7 @@ t.test('every kind is listed here, or one of them', async t => {
 })
 
 t.test('bad input is 400 and names field and value', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', POOLS, vlan)
   const asn = { name: 'q', kind: 'asn', range_start: 1, range_end: 9 }
   for (const [path, body, field, value] of [
@@ -127,8 +127,8 @@ t.test('bad input is 400 and names field and value', async t => {
   t.equal((await h.call('GET', `${POOLS}?kind=mac`)).status, 400)
 })
 
-t.test('the audit log and the watch tell of numbers', async t => {
-  const h = await begun(t)
+t.test('the audit log and the watch stream report number changes', async t => {
+  const h = await start(t)
   await h.call('POST', POOLS, vlan)
   await h.call('PATCH', `${POOLS}/office`, { description: 'x' })
   await h.call('POST', `${POOLS}/office/allocate`, { allocated_to: 'it' })

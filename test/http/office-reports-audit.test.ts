@@ -1,4 +1,4 @@
-// The audit log and alerts of the office surface.
+// The audit log and alerts in the `/api` endpoints (the "office" API). `fill` creates the sample data.
 import t from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
 import { type Office, PASSWORD, refusal, startOffice } from './office.js'
@@ -15,7 +15,7 @@ async function entries(office: Office, token: string, query: string): Promise<En
   return json.data
 }
 
-t.test('the audit log says who did what from where, and what it was before', async t => {
+t.test('an audit entry has the user, action, client address, and old and new values', async t => {
   const office = await startOffice(t)
   await fill(office)
   const manager = await office.token('manager')
@@ -47,7 +47,7 @@ t.test('the audit log says who did what from where, and what it was before', asy
   t.match(reserved, { entity_type: 'ip', entity_id: 'uid-1' }, 'a reservation is about an address')
 })
 
-t.test('each line has its own id, and later lines have higher ones', async t => {
+t.test('each entry has its own id, and later entries have higher ones', async t => {
   const office = await startOffice(t)
   await fill(office)
   const ids = (await entries(office, await office.token('admin'), '?size=1000')).map(({ id }) =>
@@ -60,7 +60,7 @@ t.test('each line has its own id, and later lines have higher ones', async t => 
   )
 })
 
-t.test('days are included, and so are times to the second', async t => {
+t.test('date filters are inclusive, and accept times to the second', async t => {
   const office = await startOffice(t)
   await fill(office)
   const manager = await office.token('manager')
@@ -76,7 +76,7 @@ t.test('days are included, and so are times to the second', async t => {
   t.equal(await countOf('start_date=2024-01-17'), 0)
 })
 
-t.test('the audit log goes by pages', async t => {
+t.test('the audit log is paged', async t => {
   const office = await startOffice(t)
   await fill(office)
   const manager = await office.token('manager')
@@ -126,7 +126,7 @@ t.test('nothing that is secret is in the audit log', async t => {
     t.notOk(text.includes(hidden), hidden)
 })
 
-/** A network that is full, and a lease of which a day is left. */
+/** Raises two alerts: a full network, and a lease with one day left. */
 async function withAlerts(office: Office): Promise<void> {
   await office.h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
   await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ttl_hours: 24 * 30 })
@@ -140,7 +140,7 @@ function review(office: Office): void {
   apply(office, { type: 'alerts.review', ...subjects })
 }
 
-t.test('alerts that are open, the latest first, in the reader’s language', async t => {
+t.test('open alerts are listed in the reader’s language', async t => {
   const office = await startOffice(t)
   await withAlerts(office)
   const reader = await office.token('reader')
@@ -173,7 +173,7 @@ t.test('alerts that are open, the latest first, in the reader’s language', asy
   )
 })
 
-t.test('resolved alerts, all of them, those of one severity, page by page', async t => {
+t.test('alerts are filtered by status and severity, and paged', async t => {
   const office = await startOffice(t)
   await withAlerts(office)
   apply(office, { type: 'allocation.release', id: 2, ifRevision: null })

@@ -1,4 +1,4 @@
-// Reports as files: CSV and PDF, their names, and what is said of fonts.
+// Reports as CSV and PDF files: their contents, file names and fonts.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -10,8 +10,8 @@ const UTILIZATION = '/api/reports/utilization'
 const INVENTORY = '/api/reports/inventory'
 const zh = { 'accept-language': 'zh-CN' }
 
-/** As bytes: the harness reads text. */
-async function file(office: Office, token: string, path: string, init: RequestInit = {}) {
+/** Fetches a response as bytes; the harness would decode it as text. */
+async function download(office: Office, token: string, path: string, init: RequestInit = {}) {
   const headers = { authorization: `Bearer ${token}`, ...(init.headers as object) }
   const response = await fetch(office.h.url + path, { ...init, headers })
   const bytes = Buffer.from(await response.arrayBuffer())
@@ -20,11 +20,11 @@ async function file(office: Office, token: string, path: string, init: RequestIn
 
 const isPdf = (bytes: Buffer) => bytes.subarray(0, 5).toString() === '%PDF-'
 
-t.test('CSV has the columns that programs know, and nothing that runs', async t => {
+t.test('CSV has fixed columns, and spreadsheet formulas are escaped', async t => {
   const office = await startOffice(t)
   await fill(office)
   const reader = await office.token('reader')
-  const { headers, bytes } = await file(office, reader, `${INVENTORY}?format=csv`)
+  const { headers, bytes } = await download(office, reader, `${INVENTORY}?format=csv`)
   t.equal(headers.get('content-type'), 'text/csv; charset=utf-8; header=present')
   t.equal(headers.get('content-disposition'), 'inline; filename="ipam-inventory-2024-01-16.csv"')
   const lines = bytes.toString().split('\r\n')
@@ -37,7 +37,7 @@ t.test('CSV has the columns that programs know, and nothing that runs', async t 
     '192.168.1.50,192.168.1.0/24,reserved,,,,,system,for later,,2024-01-16T10:30:00Z',
     '',
   ])
-  const utilization = await file(office, reader, `${UTILIZATION}?format=csv`)
+  const utilization = await download(office, reader, `${UTILIZATION}?format=csv`)
   t.strictSame(utilization.bytes.toString().split('\r\n').slice(0, 2), [
     'subnet_id,network,total_ips,allocated_ips,reserved_ips,available_ips,utilization_rate,allocated_in_period,released_in_period',
     '1,192.168.1.0/24,254,7,1,246,2.76,4,1',
@@ -52,15 +52,15 @@ t.test(
     await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', hostname: 'a' })
     const reader = await office.token('reader')
     const path = `${INVENTORY}?format=csv`
-    const english = (await file(office, reader, path)).bytes
-    const chinese = (await file(office, reader, path, { headers: zh })).bytes
+    const english = (await download(office, reader, path)).bytes
+    const chinese = (await download(office, reader, path, { headers: zh })).bytes
     t.equal(chinese.subarray(0, 3).toString('hex'), 'efbbbf')
     t.ok(chinese.subarray(3).equals(english))
     await office.h.call('POST', '/api/v1/allocations', {
       network_id: 'net-1',
       description: 'Zürich',
     })
-    const more = (await file(office, reader, path)).bytes
+    const more = (await download(office, reader, path)).bytes
     t.equal(more.subarray(0, 3).toString('hex'), 'efbbbf')
   },
 )
@@ -71,7 +71,7 @@ t.test('an export is a file to be saved, in each format of each report', async t
   const manager = await office.token('manager')
   for (const report_type of ['utilization', 'inventory'])
     for (const format of ['json', 'csv', 'pdf']) {
-      const { status, headers, bytes } = await file(office, manager, '/api/reports/export', {
+      const { status, headers, bytes } = await download(office, manager, '/api/reports/export', {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ report_type, format, filters: { subnet_id: 1 } }),
@@ -84,7 +84,7 @@ t.test('an export is a file to be saved, in each format of each report', async t
     }
 })
 
-t.test('the document’s own example is a PDF', async t => {
+t.test('a utilization export with filters is a PDF', async t => {
   const office = await startOffice(t)
   await fill(office)
   const manager = await office.token('manager')
@@ -95,19 +95,19 @@ t.test('the document’s own example is a PDF', async t => {
   t.equal(answer.headers.get('content-type'), 'application/pdf')
 })
 
-t.test('a PDF in Chinese embeds what it needs of a font', async t => {
+t.test('a PDF in Chinese embeds a font', async t => {
   const office = await startOffice(t)
   await fill(office)
   const reader = await office.token('reader')
   for (const path of [UTILIZATION, INVENTORY]) {
-    const { bytes } = await file(office, reader, `${path}?format=pdf`, { headers: zh })
+    const { bytes } = await download(office, reader, `${path}?format=pdf`, { headers: zh })
     t.ok(isPdf(bytes), path)
     t.match(bytes.toString('latin1'), /\/FontFile[23] /, path)
   }
   t.strictSame(office.h.logged, [])
 })
 
-t.test('what no font has is in the log', async t => {
+t.test('an unreadable font and missing glyphs are logged', async t => {
   const fontPath = join(t.testdir(), 'no-font.ttf')
   writeFileSync(fontPath, 'this is no font')
   const office = await startOffice(t, { reports: { fontPath, pdfsMax: 2, pdfRowsMax: 100 } })
@@ -116,7 +116,7 @@ t.test('what no font has is in the log', async t => {
   const description = '\u{F0000}\u{F0001}'
   await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', description })
   const reader = await office.token('reader')
-  const { bytes } = await file(office, reader, `${INVENTORY}?format=pdf`)
+  const { bytes } = await download(office, reader, `${INVENTORY}?format=pdf`)
   t.ok(isPdf(bytes))
   t.match(office.h.logged, [
     { level: 'warn', message: 'the font for reports cannot be read' },
@@ -124,12 +124,12 @@ t.test('what no font has is in the log', async t => {
   ])
 })
 
-t.test('PDFs beyond those a node makes at one time are refused', async t => {
+t.test('PDFs beyond the concurrency limit are refused', async t => {
   const office = await startOffice(t, { reports: { fontPath: null, pdfsMax: 1, pdfRowsMax: 1 } })
   await fill(office)
   const reader = await office.token('reader')
   const path = `${INVENTORY}?format=pdf`
-  const answers = await Promise.all([1, 2, 3].map(() => file(office, reader, path)))
+  const answers = await Promise.all([1, 2, 3].map(() => download(office, reader, path)))
   t.strictSame(answers.map(({ status }) => status).sort(), [200, 503, 503])
-  t.equal((await file(office, reader, path)).status, 200, 'and the next one is made')
+  t.equal((await download(office, reader, path)).status, 200, 'and the next one is made')
 })

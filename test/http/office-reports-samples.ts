@@ -1,12 +1,12 @@
-// A server on which there is something to report.
+// Sample data for the tests of reports and the audit log.
 import type { Command } from '../../src/ledger/index.js'
 import type { Office } from './office.js'
 
 export const DAY_MS = 86_400_000
 
 /**
- * 192.168.1.0/24 with a gateway and claims of every kind, and an IPv6 network. What happens last happens a day later, on
- * 2024-01-16; one allocation, made by the manager, is released then.
+ * Creates 192.168.1.0/24 with a gateway, single addresses and a range, and an IPv6 network. A day later, on 2024-01-16,
+ * it allocates one more address, releases the manager's allocation and reserves an address.
  */
 export async function fill(office: Office): Promise<void> {
   const { gateway } = office.h

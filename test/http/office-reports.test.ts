@@ -1,4 +1,5 @@
-// What reports of the office surface say, and to whom.
+// The `/api/reports` endpoints: what the reports contain, and who may read and export them. `fill` creates the sample
+// data.
 import t from 'tap'
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { FinderBusyError } from '../../src/store/index.js'
@@ -40,7 +41,7 @@ t.test('the dashboard has the sums, the fullest subnets, and what happened last'
   const office = await startOffice(t)
   await fill(office)
   const { json } = await office.as(await office.token('reader'), 'GET', DASHBOARD)
-  t.strictSame(json.summary, sums, 'addresses of IPv4, subnets of both')
+  t.strictSame(json.summary, sums, 'addresses count IPv4 only; subnets count both families')
   t.match(json.subnet_utilization[0], {
     subnet_id: 1,
     network: '192.168.1.0/24',
@@ -65,23 +66,23 @@ t.test('the dashboard has the sums, the fullest subnets, and what happened last'
   t.equal(json.recent_activities[0].timestamp, '2024-01-16T10:30:00Z')
 })
 
-t.test('a dashboard is worked out once for a state, and a write is seen at once', async t => {
+t.test('the dashboard is cached until the next write', async t => {
   const office = await startOffice(t)
   await fill(office)
   const reader = await office.token('reader')
-  let asked = 0
+  let computations = 0
   const { reads } = office.h.gateway.store
   const inTreeOrder = reads.networksInTreeOrder.bind(reads)
   reads.networksInTreeOrder = vrfId => {
-    asked += 1
+    computations += 1
     return inTreeOrder(vrfId)
   }
   const before = await office.as(reader, 'GET', DASHBOARD)
   t.equal((await office.as(reader, 'GET', DASHBOARD)).text, before.text)
-  t.equal(asked, 1)
+  t.equal(computations, 1)
   apply(office, { type: 'allocation.release', id: 4, ifRevision: null })
   t.equal((await office.as(reader, 'GET', DASHBOARD)).json.summary.allocated_ips, 6)
-  t.equal(asked, 2)
+  t.equal(computations, 2)
 })
 
 t.test('utilization: every subnet, the sums, and each day of the period', async t => {
@@ -103,7 +104,7 @@ t.test('utilization: every subnet, the sums, and each day of the period', async 
   const { total_subnets: _, ...addresses } = sums
   t.match(json.summary, addresses)
   t.match(json.summary, { start_date: '2023-12-18', end_date: '2024-01-16' })
-  t.equal(json.allocation_trends.length, 30, 'days with nothing, too')
+  t.equal(json.allocation_trends.length, 30, 'including days without activity')
   t.strictSame(json.allocation_trends.slice(-3), [
     { date: '2024-01-14', allocated: 0, released: 0 },
     { date: '2024-01-15', allocated: 3, released: 0 },
@@ -118,7 +119,7 @@ t.test('utilization: every subnet, the sums, and each day of the period', async 
   t.strictSame(one.allocation_trends, [{ date: '2024-01-15', allocated: 3, released: 0 }])
 })
 
-t.test('inventory: whatever has addresses, one entry each', async t => {
+t.test('inventory: one entry for each gateway, allocation and reservation', async t => {
   const office = await startOffice(t)
   await fill(office)
   const reader = await office.token('reader')
@@ -185,21 +186,28 @@ t.test('an empty ledger has empty reports', async t => {
   t.match((await office.as(reader, 'GET', DASHBOARD)).json, { recent_activities: [] })
 })
 
-const order = { report_type: 'inventory', format: 'csv' }
+const exportRequest = { report_type: 'inventory', format: 'csv' }
 
-t.test('everybody reads reports; who may change things exports them', async t => {
+t.test('everybody reads reports; only managers and admins export them', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
   for (const path of [DASHBOARD, UTILIZATION, INVENTORY, '/api/reports/alerts']) {
     t.equal((await office.as(reader, 'GET', path)).status, 200, path)
     t.equal(refusal(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
   }
-  t.equal(refusal(await office.as(reader, 'POST', EXPORT, order)), '403 INSUFFICIENT_PERMISSIONS')
+  t.equal(
+    refusal(await office.as(reader, 'POST', EXPORT, exportRequest)),
+    '403 INSUFFICIENT_PERMISSIONS',
+  )
   for (const name of ['manager', 'admin'])
-    t.equal((await office.as(await office.token(name), 'POST', EXPORT, order)).status, 200, name)
+    t.equal(
+      (await office.as(await office.token(name), 'POST', EXPORT, exportRequest)).status,
+      200,
+      name,
+    )
 })
 
-t.test('two exports a minute', async t => {
+t.test('exports are limited to two a minute', async t => {
   const window = { points: 100, windowMs: 1000 }
   const { ipam } = defaultHttpOptions.limits
   const limits = { enabled: true, waitMs: 0, waitersMax: 10, keysMax: 10, ipam }
@@ -210,9 +218,13 @@ t.test('two exports a minute', async t => {
   const manager = await office.token('manager')
   const statuses: number[] = []
   for (let count = 0; count < 3; count++)
-    statuses.push((await office.as(manager, 'POST', EXPORT, order)).status)
+    statuses.push((await office.as(manager, 'POST', EXPORT, exportRequest)).status)
   t.strictSame(statuses, [200, 200, 429])
-  t.equal((await office.as(manager, 'GET', INVENTORY)).status, 200, 'which is no export')
+  t.equal(
+    (await office.as(manager, 'GET', INVENTORY)).status,
+    200,
+    'reading a report is not limited as an export',
+  )
 })
 
 type Row = readonly [path: string, field: string, english: RegExp, chinese: string]
@@ -246,7 +258,7 @@ const refused: readonly Row[] = [
   ['/api/reports/alerts?status=closed', 'status', /one of/, '必须是以下之一：open, resolved, all'],
 ]
 
-t.test('wrong parameters are refused by their name, in both languages', async t => {
+t.test('an invalid parameter is refused and named, in both languages', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
   for (const [path, field, english, chinese] of refused) {
@@ -263,8 +275,12 @@ t.test('wrong parameters are refused by their name, in both languages', async t 
     }
   const manager = await office.token('manager')
   const filters = { start_date: '2024-01-01' }
-  const answer = await office.as(manager, 'POST', EXPORT, { ...order, filters })
-  t.match(answer.json.error.details, { field: 'filters.start_date' }, 'it is of another report')
+  const answer = await office.as(manager, 'POST', EXPORT, { ...exportRequest, filters })
+  t.match(
+    answer.json.error.details,
+    { field: 'filters.start_date' },
+    'that filter belongs to another report',
+  )
 })
 
 t.test('while the search index is rebuilt, only what needs it answers 503', async t => {

@@ -1,4 +1,5 @@
-// A server on which people sign in: a key, an admin, and whoever a test adds; requests by their tokens.
+// Test harness for the `/api` endpoints (called the "office" API in the code): a server with a signing key and users
+// who can sign in.
 import type { Test } from 'tap'
 import { makeSigningKey, systemRandom } from '../../src/auth/index.js'
 import type { HttpOptions } from '../../src/http/index.js'
@@ -8,7 +9,7 @@ import { Harness, type Reply, type TestGateway } from './harness.js'
 
 export const PASSWORD = 'correct horse battery'
 
-/** No test waits for what is not its subject. */
+/** Wraps the HTTP harness `h` with helpers to add users, sign in and send authenticated requests. */
 export class Office<Gateway extends TestGateway = FakeGateway> {
   constructor(readonly h: Harness<Gateway>) {}
 
@@ -16,7 +17,7 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
     return this.h.gateway.store.reads.identities()
   }
 
-  /** A user with PASSWORD, as another node might have made him. */
+  /** Adds a user with `PASSWORD`, directly in the ledger rather than over HTTP. */
   async add(username: string, role: Role): Promise<User> {
     const passwordHash = await this.h.hasher.hash(PASSWORD)
     const email = `${username}@example.com`
@@ -41,14 +42,14 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
     return this.h.call('POST', '/api/auth/login', { username, password }, headers)
   }
 
-  /** An access token. */
+  /** Signs in and returns the access token. */
   async token(username: string): Promise<string> {
     const { json, text } = await this.login(username)
     if (typeof json?.access_token !== 'string') throw new Error(`no token: ${text}`)
     return json.access_token
   }
 
-  /** A permanent token of whoever holds the access token. */
+  /** Creates a permanent (API) token for the owner of the access token. */
   async permanentToken(
     token: string,
     body: object = {},
@@ -56,12 +57,13 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
     return (await this.as(token, 'POST', '/api/auth/permanent-tokens', body)).json
   }
 
+  /** Sends a request with a bearer token. */
   as(token: string, method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
     return this.h.call(method, path, body, { authorization: `Bearer ${token}`, ...headers })
   }
 }
 
-/** With the users admin, manager and reader (of role user), each with PASSWORD. */
+/** Starts a server with the users admin, manager and reader (role "user"), each with `PASSWORD`. */
 export function startOffice(
   t: Test,
   options?: Partial<HttpOptions>,
@@ -91,7 +93,7 @@ export function rotateKey({ gateway }: { readonly gateway: TestGateway }): void 
   gateway.apply({ type: 'signing-key.rotate', ...key, keepMs: 0, onlyFirst: false })
 }
 
-/** What is said in the office envelope: status, code. */
+/** The status and error code of an `/api` error response, such as "404 RESOURCE_NOT_FOUND". */
 export function refusal({ status, json }: Reply): string {
   return `${status} ${json?.error?.code}`
 }

@@ -1,4 +1,4 @@
-// Probes, metrics, documentation: what operators, balancers and tools ask.
+// The operational endpoints: health probes, metrics and API documentation.
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import t, { type Test } from 'tap'
 import { percentTenths } from '../../src/http/answer/percent.js'
@@ -7,32 +7,40 @@ import { isLoopback } from '../../src/http/index.js'
 import type { Json, OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 
-t.test('it says where a token is needed, and what for', async t => {
-  for (const auth of ['open', 'required'] as const) {
-    const h = await begun(t, { auth })
-    const { components, paths } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
-    t.match(components.securitySchemes, {
-      bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
-    })
-    const optional = auth === 'open' ? [{}] : []
-    for (const [path, method, security] of [
-      ['/api/v1/networks', 'get', [{ bearer: ['ipam:read'] }, ...optional]],
-      ['/api/v1/networks', 'post', [{ bearer: ['ipam:update'] }, ...optional]],
-      ['/api/users', 'get', [{ bearer: ['ipam:admin'] }]],
-      ['/api/auth/login', 'post', []],
-      ['/api/health', 'get', []],
-      ['/livez', 'get', []],
-    ] as const)
-      t.strictSame(paths[path]?.[method]?.security, security, `${auth}: ${method} ${path}`)
-  }
-})
+t.test(
+  'the OpenAPI document states which endpoints need a token, and which permission',
+  async t => {
+    for (const auth of ['open', 'required'] as const) {
+      const h = await start(t, { auth })
+      const { components, paths } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
+      t.match(components.securitySchemes, {
+        bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
+      })
+      const optional = auth === 'open' ? [{}] : []
+      for (const [path, method, security] of [
+        ['/api/v1/networks', 'get', [{ bearer: ['ipam:read'] }, ...optional]],
+        ['/api/v1/networks', 'post', [{ bearer: ['ipam:update'] }, ...optional]],
+        ['/api/users', 'get', [{ bearer: ['ipam:admin'] }]],
+        ['/api/auth/login', 'post', []],
+        ['/api/health', 'get', []],
+        ['/livez', 'get', []],
+      ] as const)
+        t.strictSame(paths[path]?.[method]?.security, security, `${auth}: ${method} ${path}`)
+    }
+  },
+)
 
 t.test('readyz names every check and the first that fails; health agrees with it', async t => {
-  const h = await begun(t)
-  const why: { [name: string]: string | null } = { started: null, leader: null, database: null }
-  for (const name of Object.keys(why)) h.checks.push({ name, check: () => why[name] ?? null })
+  const h = await start(t)
+  const failures: { [name: string]: string | null } = {
+    started: null,
+    leader: null,
+    database: null,
+  }
+  for (const name of Object.keys(failures))
+    h.checks.push({ name, check: () => failures[name] ?? null })
   const ready = await h.call('GET', '/readyz?verbose')
   t.equal(ready.status, 200)
   t.equal(ready.text, '[+]serving ok\n[+]started ok\n[+]leader ok\n[+]database ok\nready\n')
@@ -43,12 +51,15 @@ t.test('readyz names every check and the first that fails; health agrees with it
   })
   t.match(healthy.json, { version: '1.0.0', uptime: /^\d+s$/ })
   t.same(Object.keys(healthy.json), ['status', 'service', 'cluster_mode', 'version', 'uptime'])
-  why.leader = 'none for 12 s'
-  why.database = 'it does not answer'
-  const not = await h.call('GET', '/readyz')
-  t.equal(not.status, 503)
-  t.match(not.text, '[-]leader failed: none for 12 s\n[-]database failed: it does not answer\n')
-  t.match(not.text, /not ready: leader: none for 12 s\n$/)
+  failures.leader = 'none for 12 s'
+  failures.database = 'it does not answer'
+  const notReady = await h.call('GET', '/readyz')
+  t.equal(notReady.status, 503)
+  t.match(
+    notReady.text,
+    '[-]leader failed: none for 12 s\n[-]database failed: it does not answer\n',
+  )
+  t.match(notReady.text, /not ready: leader: none for 12 s\n$/)
   t.match(await h.call('GET', '/api/v1/health'), {
     status: 503,
     json: { status: 'unhealthy', reason: 'leader: none for 12 s' },
@@ -57,7 +68,7 @@ t.test('readyz names every check and the first that fails; health agrees with it
 })
 
 t.test('metrics count by route and status, never by path', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('GET', '/api/v1/networks/net-1')
   await h.call('HEAD', '/api/v1/networks/net-2')
   await h.call('GET', '/some/where')
@@ -73,12 +84,14 @@ t.test('metrics count by route and status, never by path', async t => {
   t.notMatch(text, 'some/where')
 })
 
-t.test('the documentation pages and all they load come from here', async t => {
-  const h = await begun(t)
+t.test('the documentation pages and all their assets are served by this server', async t => {
+  const h = await start(t)
   const docs = await h.call('GET', '/docs')
-  const own = [...docs.text.matchAll(/(?:src|href)="([^"]+)"/g)].map(([, path]) => path ?? '')
-  t.equal(own.length, 4)
-  for (const path of own) {
+  const assetPaths = [...docs.text.matchAll(/(?:src|href)="([^"]+)"/g)].map(
+    ([, path]) => path ?? '',
+  )
+  t.equal(assetPaths.length, 4)
+  for (const path of assetPaths) {
     t.match(path, /^\/docs\//)
     const asset = await h.call('GET', path)
     t.equal(asset.status, 200, path)
@@ -98,9 +111,9 @@ t.test('the documentation pages and all they load come from here', async t => {
 })
 
 t.test(
-  'the OpenAPI document is whole: unique ids, resolvable references, valid schemas',
+  'the OpenAPI document is consistent: unique ids, resolvable references, valid schemas',
   async t => {
-    const h = await begun(t)
+    const h = await start(t)
     const document = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
     t.match(document.openapi, /^3\.1\./)
     t.match(document.info, { title: 'IPAM', version: '1.0.0' })
@@ -142,13 +155,13 @@ t.test(
     }
     for (const [name, schema] of Object.entries(document.components.schemas)) {
       t.ok(ajv.compile({ $ref: `api#/components/schemas/${name}` }), name)
-      noneOf(t, schema, ['nullable', 'says'], name)
+      assertNoKeywords(t, schema, ['nullable', 'says'], name)
     }
   },
 )
 
-t.test('every endpoint of the core and pools surfaces is documented', async t => {
-  const h = await begun(t)
+t.test('the main /api/v1 and pool endpoints are documented', async t => {
+  const h = await start(t)
   const { paths } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
   for (const line of [
     'get /api/v1/networks',
@@ -182,8 +195,8 @@ t.test('every endpoint of the core and pools surfaces is documented', async t =>
   }
 })
 
-t.test("the pools surface's reference tables stand in the documentation", async t => {
-  const h = await begun(t)
+t.test('the documentation includes the reference tables for pools', async t => {
+  const h = await start(t)
   const { tags } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
   const page = (await h.call('GET', '/redoc')).text
   for (const [tag, rows] of [
@@ -198,7 +211,7 @@ t.test("the pools surface's reference tables stand in the documentation", async 
   }
 })
 
-t.test('loopback is what only this machine reaches', async t => {
+t.test('isLoopback accepts only loopback addresses and localhost', async t => {
   for (const host of [
     '127.0.0.1',
     '127.9.9.9',
@@ -245,10 +258,11 @@ t.test('percentages round half up from exact counts, times lose their fraction',
     t.equal(goDuration(ms), text)
 })
 
-/** Our own keywords must not leak into what tools read. */
-function noneOf(t: Test, schema: Json, keywords: readonly string[], where: string): void {
+/** Asserts that none of our non-standard schema keywords leaks into the published schema. */
+function assertNoKeywords(t: Test, schema: Json, keywords: readonly string[], where: string): void {
   for (const [key, value] of Object.entries(schema)) {
     t.notOk(keywords.includes(key), `${where}: ${key}`)
-    if (typeof value === 'object' && value !== null) noneOf(t, value as Json, keywords, where)
+    if (typeof value === 'object' && value !== null)
+      assertNoKeywords(t, value as Json, keywords, where)
   }
 }

@@ -1,10 +1,14 @@
-// Numbered pages while rows come and go: what was there all the time is shown once.
+// Paging by page number while rows are added and removed: a row that exists throughout appears exactly once.
 import t from 'tap'
 import { type Ipam, startIpam } from './ipam.js'
 
 type Row = { readonly [field: string]: string | number }
 
-/** @param between what happens before each further page @returns all rows in the order in which they were shown */
+/**
+ * Reads all pages of a list.
+ * @param list the response field that holds the rows
+ * @param between called before each page after the first
+ */
 async function walk(ipam: Ipam, path: string, list: string, between: (page: number) => void) {
   const rows: Row[] = []
   for (let page = 1, pages = 1; page <= pages && page < 20; page++) {
@@ -17,7 +21,7 @@ async function walk(ipam: Ipam, path: string, list: string, between: (page: numb
   return rows
 }
 
-t.test('rows that come in front push none into the next page', async t => {
+t.test('rows inserted before the current page cause no repeats on the next', async t => {
   const ipam = await startIpam(t)
   for (let y = 0; y < 12; y++) {
     ipam.gateway.timeMs += 1000
@@ -41,7 +45,7 @@ t.test('rows that come in front push none into the next page', async t => {
   t.equal(new Set(ids).size, ids.length, 'no entry twice')
 })
 
-t.test('rows that go in front pull none out of the next page', async t => {
+t.test('rows deleted before the current page cause none to be skipped', async t => {
   const ipam = await startIpam(t)
   for (let n = 1; n <= 23; n++)
     await ipam.as('manager', 'POST', '/api/subnets', { network: `10.7.${n}.0/24` })
@@ -59,24 +63,26 @@ t.test('rows that go in front pull none out of the next page', async t => {
     stayed,
   )
   const ips = await ipam.as('manager', 'GET', '/api/subnets/23/ips?size=3&page=2')
-  t.equal(ips.json.data.length, 3, 'a page alone is what its number says')
+  t.equal(ips.json.data.length, 3, 'a page can also be requested on its own')
 })
 
 type List = {
-  /** As the documentation names it. */
+  /** The path as it appears in the OpenAPI document. */
   readonly name: string
+  /** The URL to request, if it differs from `name`. */
   readonly path?: string
+  /** The response field that holds the rows. */
   readonly list: string
-  /** What tells its rows apart. */
+  /** The field that identifies a row. */
   readonly id: string
-  /** One more row, as time goes on. */
+  /** Adds the nth row. */
   readonly more: (n: number) => unknown
-  /** Takes a row away, or changes it. */
+  /** Removes or changes a row. */
   readonly less?: (row: Row) => unknown
 }
 
 /** Every list that has numbered pages. */
-async function listsOf(ipam: Ipam): Promise<List[]> {
+async function pagedLists(ipam: Ipam): Promise<List[]> {
   const as = async (method: string, path: string, body?: object) => {
     const reply = await ipam.as('manager', method, path, body)
     if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.text}`)
@@ -86,7 +92,8 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
   const [host = 0] = ipam.hosts(busy, 'commented')
   const region = `/ipam/regions/${ipam.uuid('region', busy)}`
   const hostPath = `/ipam/hosts/${ipam.uuid('host', host)}`
-  const say = (path: string) => (n: number) => as('POST', `${path}/comments`, { text: `no ${n}` })
+  const addComment = (path: string) => (n: number) =>
+    as('POST', `${path}/comments`, { text: `no ${n}` })
   const rule = {
     rule_name: 'full',
     conditions: { utilization_threshold: 0.1, resource_type: 'region' },
@@ -95,16 +102,21 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
   const hook = { webhook_url: 'https://example.com/hook', events: ['region.created'] }
   const { webhook_id } = await as('POST', '/ipam/webhooks', hook)
   const subnet = await as('POST', '/api/subnets', { network: '192.168.1.0/24' })
-  const attempted = (n: number) => {
+  const addDelivery = (n: number) => {
     ipam.region(9, n)
     const position = { revision: ipam.gateway.store.appliedIndex(), n: 0 }
-    const said = { event: 'region.created', responseMs: 1, retryMs: 0, attempt: 1 } as const
-    const attempts = [{ ...said, position, statusCode: 200, error: null }]
+    const attemptFields = {
+      event: 'region.created',
+      responseMs: 1,
+      retryMs: 0,
+      attempt: 1,
+    } as const
+    const attempts = [{ ...attemptFields, position, statusCode: 200, error: null }]
     const reports = [{ webhookId: 1, seen: position, attempts }]
     ipam.gateway.apply({ type: 'deliveries.record', reports })
   }
   const full: number[] = []
-  const alarm = async (n: number) => {
+  const addAlert = async (n: number) => {
     const { id } = await as('POST', '/api/subnets', { network: `10.200.${n}.0/29` })
     full.push(id)
     const subjects = { networkIds: full, allocationIds: [], forgetBeforeMs: 0 }
@@ -113,7 +125,7 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
   }
   const allocate = () => as('POST', '/api/ips/allocate', { subnet_id: subnet.id, hostname: 'web' })
   const release = ({ ip_address }: Row) => as('PUT', `/api/ips/${ip_address}/release`, {})
-  const gone = { gone: true }
+  const skipped = { gone: true }
   const ips = { list: 'data', id: 'ip_address', more: allocate, less: release }
   const latest = 'status=allocated&sort=allocated_at&order=desc'
   return [
@@ -126,7 +138,7 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
     {
       name: '/ipam/hosts/{id}/comments',
       path: `${hostPath}/comments`,
-      ...{ list: 'results', id: 'comment_id', more: say(hostPath) },
+      ...{ list: 'results', id: 'comment_id', more: addComment(hostPath) },
     },
     {
       name: '/ipam/regions',
@@ -135,7 +147,7 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
     {
       name: '/ipam/regions/{id}/comments',
       path: `${region}/comments`,
-      ...{ list: 'results', id: 'comment_id', more: say(region) },
+      ...{ list: 'results', id: 'comment_id', more: addComment(region) },
     },
     {
       name: '/ipam/reservations',
@@ -174,12 +186,12 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
       path: '/ipam/webhooks?all=true',
       ...{ list: 'webhooks', id: 'webhook_id', more: () => as('POST', '/ipam/webhooks', hook) },
       less: row =>
-        row.webhook_id === webhook_id ? gone : as('DELETE', `/ipam/webhooks/${row.webhook_id}`),
+        row.webhook_id === webhook_id ? skipped : as('DELETE', `/ipam/webhooks/${row.webhook_id}`),
     },
     {
       name: '/ipam/webhooks/{id}/deliveries',
       path: `/ipam/webhooks/${webhook_id}/deliveries`,
-      ...{ list: 'deliveries', id: 'delivery_id', more: attempted },
+      ...{ list: 'deliveries', id: 'delivery_id', more: addDelivery },
     },
     { name: '/api/ips', path: `/api/ips?${latest}`, ...ips },
     { name: '/api/ips/search', path: '/api/ips/search?q=web', ...ips },
@@ -197,27 +209,27 @@ async function listsOf(ipam: Ipam): Promise<List[]> {
       more: n => as('POST', '/api/subnets', { network: `172.16.${n}.0/24` }),
       less: ({ id }) => as('DELETE', `/api/subnets/${id}`),
     },
-    { name: '/api/reports/alerts', ...{ list: 'data', id: 'id', more: alarm } },
+    { name: '/api/reports/alerts', ...{ list: 'data', id: 'id', more: addAlert } },
     { name: '/api/audit-logs', ...{ list: 'data', id: 'id', more: n => ipam.region(10, n) } },
   ]
 }
 
-t.test('of every list each row that stays is shown once', async t => {
+t.test('in every list, each row that remains appears exactly once', async t => {
   const ipam = await startIpam(t)
-  const lists = await listsOf(ipam)
+  const lists = await pagedLists(ipam)
   const size = 3
   for (const { name, path = name, list, id, more, less } of lists) {
-    const who = path.endsWith('all=true') || name === '/api/audit-logs' ? 'admin' : 'manager'
+    const username = path.endsWith('all=true') || name === '/api/audit-logs' ? 'admin' : 'manager'
     let n = 0
     const add = async () => {
       ipam.gateway.timeMs += 1000
       await more(n++)
     }
-    for (let made = 0; made < 10; made++) await add()
-    const asked = (query: string) => `${path}${path.includes('?') ? '&' : '?'}${query}`
+    for (let count = 0; count < 10; count++) await add()
+    const urlWith = (query: string) => `${path}${path.includes('?') ? '&' : '?'}${query}`
     const pageSize = name.startsWith('/ipam') ? 'page_size' : 'size'
     const read = async (query: string) => {
-      const { json, text } = await ipam.as(who, 'GET', asked(query))
+      const { json, text } = await ipam.as(username, 'GET', urlWith(query))
       if (json?.[list] === undefined) throw new Error(`${name}: ${text}`)
       return json
     }
@@ -234,7 +246,7 @@ t.test('of every list each row that stays is shown once', async t => {
       // Now and then nothing happens between two pages.
       if (page % 3 === 0) continue
       if (page % 3 === 2 && less !== undefined) await less(row)
-      else for (let made = 0; made < size - 1; made++) await add()
+      else for (let count = 0; count < size - 1; count++) await add()
     }
     const last = new Set((await all()).map(row => row[id]))
     const stayed = first.filter(each => last.has(each))
@@ -247,6 +259,6 @@ t.test('of every list each row that stays is shown once', async t => {
     if (get?.parameters?.some(({ name }) => name === 'page'))
       t.ok(
         lists.some(({ name }) => name === path),
-        `${path} is tried here`,
+        `${path} is covered by this test`,
       )
 })

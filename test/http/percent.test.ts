@@ -1,7 +1,8 @@
+// Rounding of utilization percentages to one and two decimals.
 import t from 'tap'
 import { percentHundredths, percentTenths } from '../../src/http/answer/percent.js'
 
-t.test('only all is 100 %, and only nothing is 0 %', async t => {
+t.test('rounding never gives 100 % unless full, nor 0 % unless empty', async t => {
   for (const [part, whole, tenths, hundredths] of [
     [0n, 0n, 0, 0],
     [0n, 256n, 0, 0],

@@ -1,22 +1,25 @@
-// Pools of addresses as the pools surface has them, and what stands beside its fields.
+// `/api/v1/ip-pools`: pools that hand out address blocks, and how they appear in the other `/api/v1` endpoints.
 import t from 'tap'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const POOLS = '/api/v1/ip-pools'
 const dc = { name: 'dc', pool_type: 'ipv4', cidr: '10.100.0.0/24' }
 
-t.test('a pool is created, read, listed and deleted in the fields of the document', async t => {
-  const h = await begun(t)
-  const made = await h.call('POST', POOLS, { ...dc, description: 'DC1' })
-  t.equal(made.status, 201)
-  t.equal(made.headers.get('location'), `${POOLS}/dc`)
+t.test('a pool is created, read, listed and deleted, with exactly these fields', async t => {
+  const h = await start(t)
+  const created = await h.call('POST', POOLS, { ...dc, description: 'DC1' })
+  t.equal(created.status, 201)
+  t.equal(created.headers.get('location'), `${POOLS}/dc`)
   t.equal(
-    made.text,
+    created.text,
     '{"id":1,"name":"dc","description":"DC1","pool_type":"ipv4","cidr":"10.100.0.0/24","network_address":"10.100.0.0","broadcast_address":"10.100.0.255","total_addresses":256,"usable_addresses":256,"allocated_count":0,"available_count":256,"created_at":"2024-01-15T10:30:00Z"}',
   )
-  t.equal((await h.call('GET', POOLS)).text, `[${made.text}]`)
-  t.equal((await h.call('GET', `${POOLS}/dc`)).text, `${made.text.slice(0, -1)},"allocations":[]}`)
+  t.equal((await h.call('GET', POOLS)).text, `[${created.text}]`)
+  t.equal(
+    (await h.call('GET', `${POOLS}/dc`)).text,
+    `${created.text.slice(0, -1)},"allocations":[]}`,
+  )
   t.equal((await h.call('DELETE', `${POOLS}/dc`)).status, 204)
   t.equal((await h.call('GET', POOLS)).text, '[]')
   const again = await h.call('POST', POOLS, dc)
@@ -24,7 +27,7 @@ t.test('a pool is created, read, listed and deleted in the fields of the documen
 })
 
 t.test('blocks are aligned, lowest first, and released exactly', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', POOLS, dc)
   const body = { prefix_length: 30, description: 'link', allocated_to: 'router-01' }
   const link = await h.call('POST', `${POOLS}/dc/allocate`, body)
@@ -57,7 +60,7 @@ t.test('blocks are aligned, lowest first, and released exactly', async t => {
 })
 
 t.test('IPv6 figures are exact, and a /64 lists no addresses', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const pool = await h.call('POST', POOLS, {
     name: 'site',
     pool_type: 'ipv6',
@@ -78,7 +81,7 @@ t.test('IPv6 figures are exact, and a /64 lists no addresses', async t => {
 })
 
 t.test('of a block of 1,024 all addresses are listed, of a larger one none', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', POOLS, { name: 'big', pool_type: 'ipv4', cidr: '10.0.0.0/8' })
   const listed = await h.call('POST', `${POOLS}/big/allocate`, { prefix_length: 22 })
   t.equal(listed.json.ip_addresses.length, 1024)
@@ -89,8 +92,8 @@ t.test('of a block of 1,024 all addresses are listed, of a larger one none', asy
   t.equal(larger.json.subnet_mask, '255.255.248.0')
 })
 
-t.test('a pool may be one block as a whole', async t => {
-  const h = await begun(t)
+t.test('a whole pool can be allocated as one block', async t => {
+  const h = await start(t)
   await h.call('POST', POOLS, { name: 'one', pool_type: 'ipv4', cidr: '0.0.0.0/0' })
   const whole = await h.call('POST', `${POOLS}/one/allocate`, { prefix_length: 0 })
   t.match(whole.json, {
@@ -105,10 +108,10 @@ t.test('a pool may be one block as a whole', async t => {
   })
 })
 
-t.test('a strategy is shown only where it is not the first free block', async t => {
-  const h = await begun(t)
-  const made = await h.call('POST', POOLS, { ...dc, strategy: 'last' })
-  t.equal(made.json.strategy, 'last')
+t.test('the strategy is shown only if it is not the default, "first"', async t => {
+  const h = await start(t)
+  const created = await h.call('POST', POOLS, { ...dc, strategy: 'last' })
+  t.equal(created.json.strategy, 'last')
   const block = await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 30 })
   t.equal(block.json.allocated_cidr, '10.100.0.252/30')
   t.equal((await h.call('GET', POOLS)).json[0].strategy, 'last')
@@ -122,7 +125,7 @@ t.test('a strategy is shown only where it is not the first free block', async t 
 })
 
 t.test('a block with a time to live says when it expires, and is gone then', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await h.call('POST', POOLS, dc)
   const lease = { prefix_length: 30, ttl_hours: 1 }
   const block = await h.call('POST', `${POOLS}/dc/allocate`, lease)
@@ -132,54 +135,60 @@ t.test('a block with a time to live says when it expires, and is gone then', asy
   t.match((await h.call('GET', `${POOLS}/dc`)).json, { allocated_count: 0, allocations: [] })
 })
 
-t.test('the same space is seen on the core surface, and there a block can be released', async t => {
-  const h = await begun(t)
-  await h.call('POST', POOLS, dc)
-  t.equal((await h.call('GET', '/api/v1/networks')).json[0].cidr, '10.100.0.0/24')
-  await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 26, allocated_to: 'r1' })
-  const [block] = (await h.call('GET', '/api/v1/allocations')).json
-  t.match(block, { ip: '10.100.0.0', end_ip: '10.100.0.63', allocated_cidr: '10.100.0.0/26' })
-  const child = await h.call('POST', '/api/v1/networks', { cidr: '10.100.0.0/28' })
-  t.equal(child.status, 201, 'a block is a delegation')
-  t.match(await h.call('POST', `${POOLS}/dc/release`, { allocated_cidr: '10.100.0.0/26' }), {
-    status: 409,
-    json: { reason: 'block-in-use', network_ids: [child.json.id] },
-  })
-  const beside = await h.call('POST', '/api/v1/allocations', {
-    network_id: 'net-1',
-    prefix_length: 30,
-  })
-  t.match(beside.json, { allocated_cidr: '10.100.0.64/30' })
-  t.equal((await h.call('GET', `${POOLS}/dc/allocations`)).json.total_allocations, 2)
-  const path = `/api/v1/allocations/${beside.json.id}/release`
-  t.equal((await h.call('POST', path)).status, 204)
-  t.equal((await h.call('GET', `${POOLS}/dc/allocations`)).json.total_allocations, 1)
-})
+t.test(
+  'pools and blocks also appear as networks and allocations, and can be released there',
+  async t => {
+    const h = await start(t)
+    await h.call('POST', POOLS, dc)
+    t.equal((await h.call('GET', '/api/v1/networks')).json[0].cidr, '10.100.0.0/24')
+    await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 26, allocated_to: 'r1' })
+    const [block] = (await h.call('GET', '/api/v1/allocations')).json
+    t.match(block, { ip: '10.100.0.0', end_ip: '10.100.0.63', allocated_cidr: '10.100.0.0/26' })
+    const child = await h.call('POST', '/api/v1/networks', { cidr: '10.100.0.0/28' })
+    t.equal(child.status, 201, 'a network may be created inside a block')
+    t.match(await h.call('POST', `${POOLS}/dc/release`, { allocated_cidr: '10.100.0.0/26' }), {
+      status: 409,
+      json: { reason: 'block-in-use', network_ids: [child.json.id] },
+    })
+    const beside = await h.call('POST', '/api/v1/allocations', {
+      network_id: 'net-1',
+      prefix_length: 30,
+    })
+    t.match(beside.json, { allocated_cidr: '10.100.0.64/30' })
+    t.equal((await h.call('GET', `${POOLS}/dc/allocations`)).json.total_allocations, 2)
+    const path = `/api/v1/allocations/${beside.json.id}/release`
+    t.equal((await h.call('POST', path)).status, 204)
+    t.equal((await h.call('GET', `${POOLS}/dc/allocations`)).json.total_allocations, 1)
+  },
+)
 
-t.test('deleting a pool leaves the networks in its blocks, but not over addresses', async t => {
-  const h = await begun(t)
-  await h.call('POST', POOLS, dc)
-  await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 26 })
-  await h.call('POST', '/api/v1/networks', { cidr: '10.100.0.0/28' })
-  const address = await h.call('POST', '/api/v1/allocations', {
-    network_id: 'net-1',
-    ip: '10.100.0.200',
-  })
-  t.match(await h.call('DELETE', `${POOLS}/dc`), {
-    status: 409,
-    json: { reason: 'pool-in-use', allocations: 1, detail: /'dc'/ },
-  })
-  await h.call('POST', `/api/v1/allocations/${address.json.id}/release`)
-  t.equal((await h.call('DELETE', `${POOLS}/dc`)).status, 204)
-  t.same(
-    (await h.call('GET', '/api/v1/networks')).json.map(({ cidr }: { cidr: string }) => cidr),
-    ['10.100.0.0/28'],
-  )
-  t.same((await h.call('GET', '/api/v1/allocations')).json, [])
-})
+t.test(
+  'deleting a pool keeps the networks in its blocks, but is refused while it has addresses',
+  async t => {
+    const h = await start(t)
+    await h.call('POST', POOLS, dc)
+    await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 26 })
+    await h.call('POST', '/api/v1/networks', { cidr: '10.100.0.0/28' })
+    const address = await h.call('POST', '/api/v1/allocations', {
+      network_id: 'net-1',
+      ip: '10.100.0.200',
+    })
+    t.match(await h.call('DELETE', `${POOLS}/dc`), {
+      status: 409,
+      json: { reason: 'pool-in-use', allocations: 1, detail: /'dc'/ },
+    })
+    await h.call('POST', `/api/v1/allocations/${address.json.id}/release`)
+    t.equal((await h.call('DELETE', `${POOLS}/dc`)).status, 204)
+    t.same(
+      (await h.call('GET', '/api/v1/networks')).json.map(({ cidr }: { cidr: string }) => cidr),
+      ['10.100.0.0/28'],
+    )
+    t.same((await h.call('GET', '/api/v1/allocations')).json, [])
+  },
+)
 
-t.test('revisions, keys and levels hold as on every surface', async t => {
-  const h = await begun(t)
+t.test('ETags, idempotency keys and read levels work as in the other endpoints', async t => {
+  const h = await start(t)
   const key = { 'idempotency-key': 'k-1' }
   await h.call('POST', POOLS, dc)
   const first = await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 30 }, key)
@@ -204,8 +213,8 @@ t.test('revisions, keys and levels hold as on every surface', async t => {
   t.equal((await h.call('GET', `${POOLS}?level=strong`)).status, 400)
 })
 
-t.test('the audit log and the watch tell of pools and their blocks', async t => {
-  const h = await begun(t)
+t.test('the audit log reports changes to pools and their blocks', async t => {
+  const h = await start(t)
   await h.call('POST', POOLS, dc)
   await h.call('PATCH', `${POOLS}/dc`, { description: 'x' })
   await h.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 30 })

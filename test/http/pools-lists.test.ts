@@ -1,4 +1,4 @@
-// Long lists of a pool: complete and streamed, with the right total also while others write.
+// Long lists of a pool's allocations are streamed in full, with the right total even while others write.
 import t, { type Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { type Harness, startHarness } from './harness.js'
@@ -7,7 +7,7 @@ const IP = '/api/v1/ip-pools/p'
 const RT = '/api/v1/rtrd-pools/rt'
 const MANY = 450
 
-async function begun(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
+async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
   const h = await startHarness(t, options)
   const pool = { name: 'p', pool_type: 'ipv4', cidr: '10.0.0.0/16' }
   await h.call('POST', '/api/v1/ip-pools', pool)
@@ -19,11 +19,11 @@ async function begun(t: Test, options: Partial<HttpOptions> = {}): Promise<Harne
     range_start: 1,
     range_end: 9999,
   })
-  for (let made = 0; made < MANY; made++) takeBoth(h)
+  for (let count = 0; count < MANY; count++) allocateBlockAndNumber(h)
   return h
 }
 
-function takeBoth({ gateway }: Harness): void {
+function allocateBlockAndNumber({ gateway }: Harness): void {
   const facts = { description: 'x'.repeat(100), owner: null }
   gateway.apply({ type: 'block.allocate', pool: 'p', prefixLength: 30, ttlMs: null, ...facts })
   gateway.apply({ type: 'number.allocate', pool: 'rt', value: null, ...facts })
@@ -33,28 +33,25 @@ type Item = { readonly id: number }
 const upTo = (last: number) => Array.from({ length: last }, (_, index) => index + 1)
 const idsOf = (items: readonly Item[]) => items.map(({ id }) => id)
 
-t.test(
-  'lists and details of long pools are complete, in order, and end where they say',
-  async t => {
-    const h = await begun(t)
-    for (const path of [IP, RT]) {
-      const list = await h.call('GET', `${path}/allocations`)
-      t.same(Object.keys(list.json), ['pool_name', 'total_allocations', 'allocations'])
-      t.equal(list.json.total_allocations, MANY)
-      t.same(idsOf(list.json.allocations), upTo(MANY), path)
-      const detail = await h.call('GET', path)
-      t.equal(detail.status, 200)
-      t.ok(detail.headers.get('etag'), path)
-      t.same(detail.json.allocations, list.json.allocations)
-    }
-    t.equal((await h.call('GET', '/api/v1/number-pools/rt/allocations')).json.length, MANY)
-  },
-)
+t.test('lists and details of large pools are complete and in order', async t => {
+  const h = await start(t)
+  for (const path of [IP, RT]) {
+    const list = await h.call('GET', `${path}/allocations`)
+    t.same(Object.keys(list.json), ['pool_name', 'total_allocations', 'allocations'])
+    t.equal(list.json.total_allocations, MANY)
+    t.same(idsOf(list.json.allocations), upTo(MANY), path)
+    const detail = await h.call('GET', path)
+    t.equal(detail.status, 200)
+    t.ok(detail.headers.get('etag'), path)
+    t.same(detail.json.allocations, list.json.allocations)
+  }
+  t.equal((await h.call('GET', '/api/v1/number-pools/rt/allocations')).json.length, MANY)
+})
 
 t.test('total_allocations is the number of items, also while others write', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   h.gateway.beforeSlice = async () => {
-    takeBoth(h)
+    allocateBlockAndNumber(h)
     h.gateway.apply({ type: 'number.release', pool: 'rt', value: '65000:7', ifRevision: null })
   }
   for (let round = 0; round < 5; round++)
@@ -64,8 +61,8 @@ t.test('total_allocations is the number of items, also while others write', asyn
     }
 })
 
-t.test('pages follow their links, and say how many there are in all', async t => {
-  const h = await begun(t)
+t.test('every page has the overall total and links to the next', async t => {
+  const h = await start(t)
   for (const path of [IP, RT]) {
     const seen: number[] = []
     let next: string | null = `${path}/allocations?limit=200`
@@ -79,8 +76,8 @@ t.test('pages follow their links, and say how many there are in all', async t =>
   }
 })
 
-t.test('a list that fails midway is cut before its end', async t => {
-  const h = await begun(t)
+t.test('a list that fails midway is aborted', async t => {
+  const h = await start(t)
   let slices = 0
   h.gateway.beforeSlice = async () => {
     if (++slices === 3) throw new Error('disk broken')
@@ -90,8 +87,8 @@ t.test('a list that fails midway is cut before its end', async t => {
   t.match(await h.call('GET', IP), { status: 500, json: { detail: /request id/ } })
 })
 
-t.test('a list that has become empty is still whole', async t => {
-  const h = await begun(t)
+t.test('a list that has become empty is still valid JSON', async t => {
+  const h = await start(t)
   const none = async function* () {}
   h.gateway.store.scans.blocks = none
   t.same((await h.call('GET', `${IP}/allocations`)).json, {
@@ -102,13 +99,13 @@ t.test('a list that has become empty is still whole', async t => {
   t.same((await h.call('GET', IP)).json.allocations, [])
 })
 
-t.test('long lists of pools are streamed, and what is gone by then is left out', async t => {
+t.test('long lists of pools are streamed, and a pool deleted meanwhile is left out', async t => {
   const h = await startHarness(t)
-  for (let made = 0; made < 250; made++)
+  for (let index = 0; index < 250; index++)
     h.gateway.apply({
       type: 'pool.create',
-      name: `p${made}`,
-      cidr: `10.0.${made}.0/24`,
+      name: `p${index}`,
+      cidr: `10.0.${index}.0/24`,
       description: null,
       strategy: 'first',
     })

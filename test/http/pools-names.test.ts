@@ -1,10 +1,10 @@
-// Names of pools in paths: percent-encoded, and any script and sign.
+// Pool names in URL paths: any script or punctuation works when percent-encoded.
 import { connect } from 'node:net'
 import fc from 'fast-check'
 import t from 'tap'
 import { begunWith, type Harness } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const IP = '/api/v1/ip-pools'
 
 const names = [
@@ -26,9 +26,10 @@ const names = [
   ':name',
 ]
 
-async function lifeOf(h: Harness, name: string, cidr: string): Promise<readonly string[]> {
-  const made = await h.call('POST', IP, { name, pool_type: 'ipv4', cidr })
-  const path = made.headers.get('location') ?? ''
+/** Creates, uses and deletes a pool. Returns the name from four responses, or the last two bodies on failure. */
+async function runLifecycle(h: Harness, name: string, cidr: string): Promise<readonly string[]> {
+  const created = await h.call('POST', IP, { name, pool_type: 'ipv4', cidr })
+  const path = created.headers.get('location') ?? ''
   const detail = await h.call('GET', path)
   const block = await h.call('POST', `${path}/allocate`, { prefix_length: 30 })
   const list = await h.call('GET', `${path}/allocations`)
@@ -36,31 +37,32 @@ async function lifeOf(h: Harness, name: string, cidr: string): Promise<readonly 
   const freed = await h.call('POST', `${path}/release`, { allocated_cidr })
   const gone = await h.call('DELETE', path)
   if (freed.status !== 200 || gone.status !== 204) return [freed.text, gone.text]
-  return [made.json.name, detail.json.name, block.json.pool_name, list.json.pool_name]
+  return [created.json.name, detail.json.name, block.json.pool_name, list.json.pool_name]
 }
 
-t.test('every name that may be given is found under its encoding', async t => {
-  const h = await begun(t)
+t.test('every allowed name is found under its percent-encoding', async t => {
+  const h = await start(t)
   for (const [index, name] of names.entries())
-    t.same(await lifeOf(h, name, `10.${index}.0.0/24`), Array(4).fill(name), name)
+    t.same(await runLifecycle(h, name, `10.${index}.0.0/24`), Array(4).fill(name), name)
 })
 
-t.test('any text of 1 to 100 code points is a name, once it is one', async t => {
-  const h = await begun(t)
+t.test('any valid text of 1 to 100 code points works as a name', async t => {
+  const h = await start(t)
   const text = fc
     .string({ unit: 'binary', minLength: 1, maxLength: 100 })
+    // Exclude ".", "..", control characters and lone surrogates.
     .filter(name => /^(?!\.{1,2}$)[^\p{Cc}\p{Cs}]*$/u.test(name))
   await fc.assert(
     fc.asyncProperty(text, async name => {
-      const found = await lifeOf(h, name, '10.0.0.0/24')
-      return found.length === 4 && found.every(one => one === name)
+      const returnedNames = await runLifecycle(h, name, '10.0.0.0/24')
+      return returnedNames.length === 4 && returnedNames.every(one => one === name)
     }),
     { numRuns: 50 },
   )
 })
 
-t.test('the encoding may be more than is needed, and in either case', async t => {
-  const h = await begun(t)
+t.test('unnecessary escapes and either hex case are accepted', async t => {
+  const h = await start(t)
   await h.call('POST', IP, { name: 'a/b', pool_type: 'ipv4', cidr: '10.0.0.0/24' })
   for (const path of ['a%2Fb', 'a%2fb', '%61%2F%62'])
     t.equal((await h.call('GET', `${IP}/${path}`)).json.name, 'a/b', path)
@@ -69,8 +71,8 @@ t.test('the encoding may be more than is needed, and in either case', async t =>
   t.equal((await h.call('GET', `${IP}/a%252Fb`)).status, 404, 'decoded once')
 })
 
-t.test('a name that is not encoded at all is no valid request', async t => {
-  const h = await begun(t)
+t.test('a raw non-ASCII name in the path is a 400', async t => {
+  const h = await start(t)
   const answer = await new Promise<string>(resolve => {
     const socket = connect(h.port, '127.0.0.1')
     socket.setEncoding('utf8').once('data', (text: string) => {

@@ -1,8 +1,9 @@
-// The pools surface says no: bad input by name, in {detail}, with field and value for programs.
+// Errors of the IP and RT/RD pool endpoints. The body has a message in `detail`, and fields such as `reason` for
+// programs.
 import t from 'tap'
 import { begunWith, type Harness } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const IP = '/api/v1/ip-pools'
 const RTRD = '/api/v1/rtrd-pools'
 
@@ -24,7 +25,7 @@ async function withPools(h: Harness): Promise<Harness> {
 }
 
 t.test('bad input is 400 and names field and value', async t => {
-  const h = await withPools(await begun(t))
+  const h = await withPools(await start(t))
   const rows: readonly [string, object, string, string][] = [
     [IP, { ...ip, cidr: '10.0.0.0/33' }, 'cidr', '10.0.0.0/33'],
     [IP, { ...ip, cidr: '300.0.0.0/8' }, 'cidr', '300.0.0.0/8'],
@@ -102,8 +103,8 @@ t.test('bad input is 400 and names field and value', async t => {
     t.equal((await h.call('PATCH', path, body)).status, 400, `${path} ${JSON.stringify(body)}`)
 })
 
-t.test('what is not there is 404, in the words of the document', async t => {
-  const h = await withPools(await begun(t))
+t.test('a missing pool, block or value is a 404 with a specific message', async t => {
+  const h = await withPools(await start(t))
   await h.call('POST', `${IP}/p/allocate`, { prefix_length: 28 })
   await h.call('POST', `${RTRD}/rt/allocate`, {})
   const rows: readonly [string, string, object | undefined, string, RegExp][] = [
@@ -168,8 +169,8 @@ t.test('what is not there is 404, in the words of the document', async t => {
   t.equal((await h.call('POST', `${RTRD}/rt/release`, { value: '65000:1' })).status, 404)
 })
 
-t.test('what is in the way is 409, in the words of the document', async t => {
-  const h = await withPools(await begun(t))
+t.test('a duplicate or exhausted pool is a 409 with a specific message', async t => {
+  const h = await withPools(await start(t))
   t.match(await h.call('POST', IP, { ...ip, cidr: '10.9.0.0/24' }), {
     status: 409,
     json: { reason: 'pool-exists', existing_id: 1, detail: /^Pool name already exists: .*'p'/ },
@@ -182,7 +183,11 @@ t.test('what is in the way is 409, in the words of the document', async t => {
     status: 409,
     json: { reason: 'pool-exists', existing_id: 1, detail: /^Pool name already exists: .*'rt'/ },
   })
-  t.equal((await h.call('POST', RTRD, { ...rt, name: 'p' })).status, 201, 'names of two kinds')
+  t.equal(
+    (await h.call('POST', RTRD, { ...rt, name: 'p' })).status,
+    201,
+    'IP pools and number pools have separate names',
+  )
   await h.call('POST', `${IP}/p/allocate`, { prefix_length: 25 })
   t.match(await h.call('POST', `${IP}/p/allocate`, { prefix_length: 24 }), {
     status: 409,
@@ -193,15 +198,15 @@ t.test('what is in the way is 409, in the words of the document', async t => {
       detail: /^Pool exhausted - no available blocks: .*\/24/,
     },
   })
-  for (let made = 0; made < 9; made++) await h.call('POST', `${RTRD}/rt/allocate`)
+  for (let count = 0; count < 9; count++) await h.call('POST', `${RTRD}/rt/allocate`)
   t.match(await h.call('POST', `${RTRD}/rt/allocate`), {
     status: 409,
     json: { reason: 'pool-exhausted', detail: /^Pool exhausted - no available values: .*'rt'/ },
   })
 })
 
-t.test('every failure below its paths is {detail}: methods, paths, bodies, names', async t => {
-  const h = await withPools(await begun(t))
+t.test('bad methods, paths, bodies and names also get a {detail} body', async t => {
+  const h = await withPools(await start(t))
   for (const [method, path, status, body] of [
     ['PUT', `${IP}/p`, 405, {}],
     ['GET', `${IP}/p/allocate`, 405, undefined],
@@ -231,8 +236,8 @@ t.test('every failure below its paths is {detail}: methods, paths, bodies, names
   }
 })
 
-t.test('closed to strangers, health and the front page stay open', async t => {
-  const h = await begun(t, { auth: 'required' })
+t.test('when a token is required, health and the front page stay open', async t => {
+  const h = await start(t, { auth: 'required' })
   for (const [method, path] of [
     ['GET', IP],
     ['POST', `${RTRD}/x/allocate`],

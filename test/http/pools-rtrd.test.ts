@@ -1,8 +1,8 @@
-// Pools of route targets and distinguishers as the pools surface has them.
+// `/api/v1/rtrd-pools`: pools of route targets (RT) and route distinguishers (RD).
 import t from 'tap'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const startServer = begunWith()
 const RTRD = '/api/v1/rtrd-pools'
 const rt = {
   name: 'customers',
@@ -14,58 +14,61 @@ const rt = {
   range_end: 1999,
 }
 
-t.test('a pool hands out the lowest free value, and shows the fields of the document', async t => {
-  const h = await begun(t)
-  const made = await h.call('POST', RTRD, rt)
-  t.equal(made.status, 201)
-  t.equal(made.headers.get('location'), `${RTRD}/customers`)
-  t.equal(
-    made.text,
-    '{"id":1,"name":"customers","description":"VPNs","pool_type":"rt","format_type":0,"admin_value":"65000","format_display":"65000:{1000-1999}","range_start":1000,"range_end":1999,"total_values":1000,"allocated_count":0,"available_count":1000,"created_at":"2024-01-15T10:30:00Z"}',
-  )
-  const path = `${RTRD}/customers`
-  const facts = { description: 'ABC', allocated_to: 'customer-abc' }
-  const first = await h.call('POST', `${path}/allocate`, facts)
-  t.equal(first.status, 200)
-  t.equal(
-    first.text,
-    '{"id":1,"value":"65000:1000","pool_name":"customers","pool_type":"rt","description":"ABC","allocated_to":"customer-abc","status":"allocated","allocated_at":"2024-01-15T10:30:00Z"}',
-  )
-  const second = await h.call('POST', `${path}/allocate`)
-  t.match(second.json, { id: 2, value: '65000:1001', description: null, allocated_to: null })
-  t.equal(
-    (await h.call('GET', `${path}/allocations`)).text,
-    `{"pool_name":"customers","total_allocations":2,"allocations":[${first.text},${second.text}]}`,
-  )
-  const detail = await h.call('GET', path)
-  t.match(detail.json, { allocated_count: 2, available_count: 998 })
-  t.same(Object.keys(detail.json), [...Object.keys(made.json), 'allocations'])
-  t.match((await h.call('GET', RTRD)).json, [{ id: 1, allocated_count: 2 }])
-  const freed = await h.call('POST', `${path}/release`, { value: '65000:1000' })
-  t.same(freed.json, { message: "Value '65000:1000' released successfully" })
-  t.equal((await h.call('POST', `${path}/allocate`, {})).json.value, '65000:1000', 'lowest free')
-  t.equal((await h.call('DELETE', path)).status, 204)
-  t.equal((await h.call('GET', RTRD)).text, '[]')
-})
+t.test(
+  'a pool hands out the lowest free value, and responses have exactly these fields',
+  async t => {
+    const h = await startServer(t)
+    const created = await h.call('POST', RTRD, rt)
+    t.equal(created.status, 201)
+    t.equal(created.headers.get('location'), `${RTRD}/customers`)
+    t.equal(
+      created.text,
+      '{"id":1,"name":"customers","description":"VPNs","pool_type":"rt","format_type":0,"admin_value":"65000","format_display":"65000:{1000-1999}","range_start":1000,"range_end":1999,"total_values":1000,"allocated_count":0,"available_count":1000,"created_at":"2024-01-15T10:30:00Z"}',
+    )
+    const path = `${RTRD}/customers`
+    const facts = { description: 'ABC', allocated_to: 'customer-abc' }
+    const first = await h.call('POST', `${path}/allocate`, facts)
+    t.equal(first.status, 200)
+    t.equal(
+      first.text,
+      '{"id":1,"value":"65000:1000","pool_name":"customers","pool_type":"rt","description":"ABC","allocated_to":"customer-abc","status":"allocated","allocated_at":"2024-01-15T10:30:00Z"}',
+    )
+    const second = await h.call('POST', `${path}/allocate`)
+    t.match(second.json, { id: 2, value: '65000:1001', description: null, allocated_to: null })
+    t.equal(
+      (await h.call('GET', `${path}/allocations`)).text,
+      `{"pool_name":"customers","total_allocations":2,"allocations":[${first.text},${second.text}]}`,
+    )
+    const detail = await h.call('GET', path)
+    t.match(detail.json, { allocated_count: 2, available_count: 998 })
+    t.same(Object.keys(detail.json), [...Object.keys(created.json), 'allocations'])
+    t.match((await h.call('GET', RTRD)).json, [{ id: 1, allocated_count: 2 }])
+    const freed = await h.call('POST', `${path}/release`, { value: '65000:1000' })
+    t.same(freed.json, { message: "Value '65000:1000' released successfully" })
+    t.equal((await h.call('POST', `${path}/allocate`, {})).json.value, '65000:1000', 'lowest free')
+    t.equal((await h.call('DELETE', path)).status, 204)
+    t.equal((await h.call('GET', RTRD)).text, '[]')
+  },
+)
 
 t.test('the three formats', async t => {
-  const h = await begun(t)
+  const h = await startServer(t)
   for (const [format, admin, start, end, first] of [
     [0, '65535', 4294967295, 4294967295, '65535:4294967295'],
     [1, '10.0.0.1', 1, 65535, '10.0.0.1:1'],
     [2, '4294967295', 0, 65535, '4294967295:0'],
   ] as const) {
     const body = { name: `f${format}`, pool_type: 'rd', format_type: format, admin_value: admin }
-    const made = await h.call('POST', RTRD, { ...body, range_start: start, range_end: end })
-    t.equal(made.status, 201, made.text)
-    t.equal(made.json.format_display, `${admin}:{${start}-${end}}`)
-    t.equal(made.json.total_values, end - start + 1)
+    const created = await h.call('POST', RTRD, { ...body, range_start: start, range_end: end })
+    t.equal(created.status, 201, created.text)
+    t.equal(created.json.format_display, `${admin}:{${start}-${end}}`)
+    t.equal(created.json.total_values, end - start + 1)
     t.equal((await h.call('POST', `${RTRD}/f${format}/allocate`)).json.value, first)
   }
 })
 
-t.test('pools of one space share their numbers', async t => {
-  const h = await begun(t)
+t.test('overlapping pools of the same kind share their numbers', async t => {
+  const h = await startServer(t)
   await h.call('POST', RTRD, rt)
   await h.call('POST', RTRD, { ...rt, name: 'overlapping', range_start: 900, range_end: 1000 })
   await h.call('POST', RTRD, { ...rt, name: 'rd', pool_type: 'rd' })
@@ -81,8 +84,8 @@ t.test('pools of one space share their numbers', async t => {
   t.match(foreign, { status: 404, json: { reason: 'number-not-found' } })
 })
 
-t.test('number pools of other kinds have no place here', async t => {
-  const h = await begun(t)
+t.test('number pools of other kinds are not visible here', async t => {
+  const h = await startServer(t)
   const vlan = { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 199 }
   t.equal((await h.call('POST', '/api/v1/number-pools', vlan)).status, 201)
   t.same((await h.call('GET', RTRD)).json, [])
@@ -99,11 +102,15 @@ t.test('number pools of other kinds have no place here', async t => {
     t.match(answer, { status: 404, json: { reason: 'pool-not-found' } }, `${method} ${path}`)
   }
   t.equal(h.gateway.submitsAsked.length, writes, 'none of it reached the log')
-  t.equal((await h.call('POST', RTRD, { ...rt, name: 'vlans' })).status, 409, 'one space of names')
+  t.equal(
+    (await h.call('POST', RTRD, { ...rt, name: 'vlans' })).status,
+    409,
+    'but all number pools share one namespace',
+  )
 })
 
 t.test('a retry is answered as before, also when the pool is gone', async t => {
-  const h = await begun(t)
+  const h = await startServer(t)
   await h.call('POST', RTRD, rt)
   const key = { 'idempotency-key': 'k' }
   const first = await h.call('POST', `${RTRD}/customers/allocate`, {}, key)

@@ -1,11 +1,11 @@
-// What everybody sees and changes of himself: profile, password, permanent tokens.
+// What users can read and change about themselves under `/api/auth`: profile, password and permanent (API) tokens.
 import t from 'tap'
 import { PASSWORD, refusal, startOffice } from './office.js'
 
 const PROFILE = '/api/auth/profile'
 const TOKENS = '/api/auth/permanent-tokens'
 
-t.test('a profile is read, and changed under its tag', async t => {
+t.test('a profile is read, and updated with If-Match', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   const read = await office.as(token, 'GET', PROFILE)
@@ -37,7 +37,7 @@ t.test('a profile is read, and changed under its tag', async t => {
   t.match(change?.origin, { actor: 'reader', userId: 3 })
 })
 
-t.test('a profile that cannot be is refused by the name of its field', async t => {
+t.test('an invalid profile update is refused, naming the field', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   for (const [body, field] of [
@@ -53,7 +53,7 @@ t.test('a profile that cannot be is refused by the name of its field', async t =
   t.equal(office.user('reader').role, 'user')
 })
 
-t.test('a new password ends all access tokens and answers with another one', async t => {
+t.test('a password change revokes all access tokens and returns a new one', async t => {
   const office = await startOffice(t)
   const [one, other] = [await office.token('reader'), await office.token('reader')]
   const { token: permanent } = await office.permanentToken(one)
@@ -71,7 +71,7 @@ t.test('a new password ends all access tokens and answers with another one', asy
   t.equal((await office.login('reader', 'a new password')).status, 200)
 })
 
-t.test('the old password is asked for and guessed no more often than at a login', async t => {
+t.test('wrong old passwords are rate-limited like failed logins', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   const change = (old_password: string, new_password = 'a new password') =>
@@ -82,10 +82,10 @@ t.test('the old password is asked for and guessed no more often than at a login'
     t.strictSame(answer.json.error.details, { field: 'old_password', reason: 'it is wrong' })
   }
   t.equal(refusal(await change(PASSWORD)), '429 RATE_LIMITED')
-  t.equal(refusal(await office.login('reader')), '429 RATE_LIMITED', 'it is one count')
+  t.equal(refusal(await office.login('reader')), '429 RATE_LIMITED', 'both share one failure count')
 })
 
-t.test('a password is refused for what it is, and never shown back', async t => {
+t.test('an invalid new password is refused with the reason, and never echoed', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   for (const [new_password, reason] of [
@@ -101,23 +101,23 @@ t.test('a password is refused for what it is, and never shown back', async t => 
     })
     t.equal(refusal(answer), '422 INVALID_REQUEST')
     t.strictSame(answer.json.error.details, { field: 'new_password', reason })
-    t.notOk(answer.text.includes(String(new_password)), 'it is not shown back')
+    t.notOk(answer.text.includes(String(new_password)), 'it is not echoed')
   }
 })
 
 t.test('a permanent token is shown once, listed, and revoked', async t => {
   const office = await startOffice(t)
   const access = await office.token('manager')
-  const wish = {
+  const request = {
     description: 'backup job',
     ip_restrictions: ['127.0.0.1', '10.0.0.0/8', '::1'],
     expires_at: '2024-01-16T10:30:00.000Z',
   }
-  const made = await office.as(access, 'POST', TOKENS, wish)
-  t.equal(made.status, 201)
-  const { token, ...rest } = made.json
+  const created = await office.as(access, 'POST', TOKENS, request)
+  t.equal(created.status, 201)
+  const { token, ...metadata } = created.json
   t.match(token, /^ipam_[0-9A-Za-z]{49}$/)
-  t.strictSame(rest, {
+  t.strictSame(metadata, {
     token_id: 'pt_1',
     hint: token.slice(0, 9),
     description: 'backup job',
@@ -126,31 +126,36 @@ t.test('a permanent token is shown once, listed, and revoked', async t => {
     created_at: '2024-01-15T10:30:00Z',
     is_revoked: false,
   })
-  t.equal(made.headers.get('location'), `${TOKENS}/pt_1`)
+  t.equal(created.headers.get('location'), `${TOKENS}/pt_1`)
   for (const expires_at of ['2027-02-30T00:00:00Z', '2024-01-15T10:30:00Z']) {
     const refused = await office.as(access, 'POST', TOKENS, { expires_at })
     t.match(refused.json.error, { details: { field: 'expires_at' } }, expires_at)
   }
-  t.match(made.headers.get('cache-control'), 'no-store')
-  t.strictSame((await office.as(token, 'GET', TOKENS)).json, { data: [rest] })
+  t.match(created.headers.get('cache-control'), 'no-store')
+  t.strictSame((await office.as(token, 'GET', TOKENS)).json, { data: [metadata] })
   t.equal((await office.as(access, 'DELETE', `${TOKENS}/pt_1`)).status, 200)
   t.equal(refusal(await office.as(token, 'GET', TOKENS)), '401 TOKEN_INVALID')
   t.strictSame((await office.as(access, 'GET', TOKENS)).json, { data: [] })
   t.equal(refusal(await office.as(access, 'DELETE', `${TOKENS}/pt_1`)), '404 RESOURCE_NOT_FOUND')
 })
 
-t.test('a permanent token ends in time, is bound to addresses, and makes no others', async t => {
-  const office = await startOffice(t)
-  const access = await office.token('manager')
-  const { token } = await office.permanentToken(access, { expires_at: '2024-01-15T11:00:00+00:00' })
-  t.equal(refusal(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
-  office.h.gateway.timeMs += 30 * 60_000 + 1
-  t.equal(refusal(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
-  const elsewhere = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
-  t.equal(refusal(await office.as(elsewhere.token, 'GET', TOKENS)), '403 ADDRESS_NOT_ALLOWED')
-})
+t.test(
+  'a permanent token expires, can be limited to addresses, and cannot create tokens',
+  async t => {
+    const office = await startOffice(t)
+    const access = await office.token('manager')
+    const { token } = await office.permanentToken(access, {
+      expires_at: '2024-01-15T11:00:00+00:00',
+    })
+    t.equal(refusal(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
+    office.h.gateway.timeMs += 30 * 60_000 + 1
+    t.equal(refusal(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
+    const elsewhere = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
+    t.equal(refusal(await office.as(elsewhere.token, 'GET', TOKENS)), '403 ADDRESS_NOT_ALLOWED')
+  },
+)
 
-t.test('a permanent token that cannot be is refused by the name of its field', async t => {
+t.test('an invalid token request is refused, naming the field', async t => {
   const office = await startOffice(t)
   const access = await office.token('manager')
   for (const [body, field] of [
@@ -167,7 +172,7 @@ t.test('a permanent token that cannot be is refused by the name of its field', a
   }
 })
 
-t.test("others' permanent tokens are for admins", async t => {
+t.test('only admins can list or revoke the permanent tokens of others', async t => {
   const office = await startOffice(t)
   const [admin, manager, reader] = [
     await office.token('admin'),
@@ -177,7 +182,7 @@ t.test("others' permanent tokens are for admins", async t => {
   const { token_id } = await office.permanentToken(manager)
   const path = `${TOKENS}?user_id=${office.user('manager').id}`
   t.equal((await office.as(admin, 'GET', path)).json.data[0].token_id, token_id)
-  t.equal((await office.as(manager, 'GET', path)).status, 200, "one's own id is no one else's")
+  t.equal((await office.as(manager, 'GET', path)).status, 200, 'users may pass their own id')
   t.equal(refusal(await office.as(reader, 'GET', path)), '403 INSUFFICIENT_PERMISSIONS')
   t.equal(refusal(await office.as(admin, 'GET', `${TOKENS}?user_id=99`)), '404 RESOURCE_NOT_FOUND')
   const one = `${TOKENS}/${token_id}`

@@ -3,15 +3,15 @@ import t, { type Test } from 'tap'
 import { ipam } from '../support/command-line.js'
 import { startImports } from '../support/import-server.js'
 
-async function begun(t: Test) {
+async function start(t: Test) {
   const { harness: h } = await startImports(t)
-  const on = (line: string) => ipam(line.split(' '), { IPAM_SERVER: h.url })
-  await on('network add 10.0.0.0/24')
-  return { h, on }
+  const runCli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: h.url })
+  await runCli('network add 10.0.0.0/24')
+  return { h, runCli }
 }
 
 t.test('a range is allocated from its first address to its last', async t => {
-  const { h, on } = await begun(t)
+  const { h, runCli } = await start(t)
   const allocate = (body: object) =>
     h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ...body })
   const range = { ip: '10.0.0.1', end_ip: '10.0.0.9' }
@@ -19,48 +19,52 @@ t.test('a range is allocated from its first address to its last', async t => {
   t.equal((await allocate({ ip: '10.0.0.9', end_ip: '10.0.0.12' })).status, 409)
   for (const wrong of [{}, { ip: '10.0.0.30' }, { ip: '::1' }])
     t.match(await allocate({ end_ip: '10.0.0.20', ...wrong }), { status: 400, text: /end_ip/ })
-  t.match(await on('allocate -n net-1 --ip 10.0.0.10-20'), { out: /^10.0.0.10-10.0.0.20 alloc/ })
-  t.match(await on('allocate -n net-1 --ip 10.0.0.21-10.0.0.22'), { code: 0 })
+  t.match(await runCli('allocate -n net-1 --ip 10.0.0.10-20'), {
+    out: /^10.0.0.10-10.0.0.20 alloc/,
+  })
+  t.match(await runCli('allocate -n net-1 --ip 10.0.0.21-10.0.0.22'), { code: 0 })
   t.match((await allocate({})).json, { ip: '10.0.0.23' })
 })
 
-t.test('a reserved CIDR is handed to nobody until it is cancelled', async t => {
-  const { on } = await begun(t)
-  t.match(await on('reservation add 10.0.0.0/28 --reason routers'), { out: /as reservation-1\./ })
-  t.match(await on('reservation add 10.0.0.16'), { out: /^10.0.0.16 reserved/ })
-  t.match(await on('reservation add 2001:db8::/48'), { out: /no network contains it yet/ })
-  t.match(await on('allocate -n net-1'), { out: /^10.0.0.17 / })
-  t.match(await on('reservation add 10.0.0.16/28'), { code: 1, err: /10.0.0.17/ })
-  t.match(await on('reservation list'), { out: /10.0.0.0\/28 .*routers/ })
-  t.match(await on('reservation cancel 1'), { code: 1, err: /looks like reservation-1/ })
-  t.match(await on('reservation cancel reservation-1'), { code: 0 })
-  t.match(await on('allocate -n net-1'), { out: /^10.0.0.1 / })
+t.test('a reserved CIDR is not allocated until the reservation is cancelled', async t => {
+  const { runCli } = await start(t)
+  t.match(await runCli('reservation add 10.0.0.0/28 --reason routers'), {
+    out: /as reservation-1\./,
+  })
+  t.match(await runCli('reservation add 10.0.0.16'), { out: /^10.0.0.16 reserved/ })
+  t.match(await runCli('reservation add 2001:db8::/48'), { out: /no network contains it yet/ })
+  t.match(await runCli('allocate -n net-1'), { out: /^10.0.0.17 / })
+  t.match(await runCli('reservation add 10.0.0.16/28'), { code: 1, err: /10.0.0.17/ })
+  t.match(await runCli('reservation list'), { out: /10.0.0.0\/28 .*routers/ })
+  t.match(await runCli('reservation cancel 1'), { code: 1, err: /looks like reservation-1/ })
+  t.match(await runCli('reservation cancel reservation-1'), { code: 0 })
+  t.match(await runCli('allocate -n net-1'), { out: /^10.0.0.1 / })
 })
 
 t.test('the command line lists reservations beyond the first page', async t => {
-  const { h, on } = await begun(t)
-  await on('network add 10.1.0.0/16')
+  const { h, runCli } = await start(t)
+  await runCli('network add 10.1.0.0/16')
   for (let third = 0; third < 5; third++) {
     const steps = Array.from({ length: 250 }, (_, n) => ({
       reserve: { network_id: 'net-2', ip: `10.1.${third}.${n + 1}` },
     }))
     await h.call('POST', '/api/v1/allocations/bulk', { steps })
   }
-  t.equal(JSON.parse((await on('reservation list -o json')).out).length, 1250)
+  t.equal(JSON.parse((await runCli('reservation list -o json')).out).length, 1250)
 })
 
 t.test('fe80::1 is the gateway of any IPv6 network, and takes none of its addresses', async t => {
-  const { h, on } = await begun(t)
+  const { h, runCli } = await start(t)
   const gateway = 'fe80::1'
   const setGateway = (id: string) => h.call('PATCH', `/api/v1/networks/${id}`, { gateway })
-  t.equal((await setGateway('net-1')).status, 409, 'not of an IPv4 one')
-  await on('network add 2001:db8::/63')
+  t.equal((await setGateway('net-1')).status, 409, 'but not of an IPv4 network')
+  await runCli('network add 2001:db8::/63')
   t.match(await setGateway('net-2'), { status: 200, json: { gateway } })
-  t.match(await on('network stats net-2'), { out: /allocated_ips: +0\n/ })
+  t.match(await runCli('network stats net-2'), { out: /allocated_ips: +0\n/ })
   await h.call('POST', '/api/v1/networks/net-2/split', { prefix_length: 64 })
   t.match((await h.call('GET', '/api/v1/networks')).json, [{}, { gateway }, { gateway }])
   const merged = await h.call('POST', '/api/v1/networks/net-2/merge', { with: ['net-3'] })
   t.match(merged.json, { cidr: '2001:db8::/63', gateway })
   const all = await h.call('POST', '/api/v1/networks/net-2/resize', { cidr: '::/0' })
-  t.match(all, { status: 400, text: /fe80::1/ }, 'it cannot come to lie inside')
+  t.match(all, { status: 400, text: /fe80::1/ }, 'the network cannot grow to contain it')
 })

@@ -1,10 +1,10 @@
-// The limits of the office surface as its clients meet them.
+// The rate limits of the `/api` endpoints (the "office" API), as clients see them.
 import t, { type Test } from 'tap'
 import { defaultHttpOptions, type LimitOptions } from '../../src/http/index.js'
 import { type Office, refusal, startOffice } from './office.js'
 
 const PROFILE = '/api/auth/profile'
-/** No test lives to see the end of such a window, unless it sets the clock. */
+/** A window so long that it never ends during a test, unless the test moves the clock. */
 const HOUR = 3_600_000
 
 function begin(t: Test, points: number, more: Partial<LimitOptions> = {}): Promise<Office> {
@@ -14,18 +14,18 @@ function begin(t: Test, points: number, more: Partial<LimitOptions> = {}): Promi
 
 const remaining = ({ headers }: { headers: Headers }) => headers.get('x-ratelimit-remaining')
 
-t.test('every answer says how the caller stands; beyond the limit it is 429', async t => {
+t.test('every response has rate-limit headers; over the limit it is a 429', async t => {
   const office = await begin(t, 3)
   const token = await office.token('manager')
   const first = await office.as(token, 'GET', PROFILE)
   t.equal(first.status, 200)
   t.equal(first.headers.get('x-ratelimit-limit'), '3')
-  t.equal(remaining(first), '2', 'the login counted for the address, not for him')
+  t.equal(remaining(first), '2', 'the login counted against the address, not the user')
   const resetSeconds = Number(first.headers.get('x-ratelimit-reset'))
-  const mostSeconds = Math.ceil((office.h.gateway.timeMs + HOUR) / 1000)
-  t.ok(resetSeconds > mostSeconds - 3600 && resetSeconds <= mostSeconds, `${resetSeconds}`)
+  const maxSeconds = Math.ceil((office.h.gateway.timeMs + HOUR) / 1000)
+  t.ok(resetSeconds > maxSeconds - 3600 && resetSeconds <= maxSeconds, `${resetSeconds}`)
   const refused = await office.as(token, 'GET', '/api/users/999')
-  t.match([refused.status, remaining(refused)], [403, '1'], 'refusals, too')
+  t.match([refused.status, remaining(refused)], [403, '1'], 'refused requests count too')
   t.equal((await office.as(token, 'PUT', PROFILE, { theme: 'dark' })).status, 200)
 
   const over = await office.as(token, 'GET', PROFILE, undefined, { 'accept-language': 'zh' })
@@ -43,28 +43,36 @@ t.test('every answer says how the caller stands; beyond the limit it is 429', as
   )
 })
 
-t.test('what shows no good token counts for its address, right or wrong', async t => {
+t.test('a request without a valid token counts against its address', async t => {
   const office = await begin(t, 5)
   const token = await office.token('manager')
   const bad = await office.as(`${token.slice(0, -4)}AAAA`, 'GET', PROFILE)
   t.match([bad.status, remaining(bad)], [401, '3'])
-  t.match(remaining(await office.h.call('GET', PROFILE)), '2', 'none at all')
-  const late = { 'request-timeout': 'soon' }
-  t.match(remaining(await office.as(token, 'GET', PROFILE, undefined, late)), '1', 'not asked who')
+  t.match(remaining(await office.h.call('GET', PROFILE)), '2', 'no token at all')
+  const badTimeout = { 'request-timeout': 'soon' }
+  t.match(
+    remaining(await office.as(token, 'GET', PROFILE, undefined, badTimeout)),
+    '1',
+    'refused before authentication',
+  )
   t.match(remaining(await office.login('manager', 'wrong one')), '0')
   t.equal(refusal(await office.login('manager')), '429 RATE_LIMITED')
   t.equal(refusal(await office.h.call('GET', PROFILE)), '429 RATE_LIMITED')
   const { status, headers } = await office.as(token, 'GET', PROFILE)
-  t.match([status, headers.get('x-ratelimit-remaining')], [200, '4'], 'who is signed in is served')
+  t.match(
+    [status, headers.get('x-ratelimit-remaining')],
+    [200, '4'],
+    'a signed-in user is still served',
+  )
 })
 
-t.test('a body is not read for whoever is refused', async t => {
+t.test('the body of a rate-limited request is not parsed', async t => {
   const office = await begin(t, 1)
   t.equal(refusal(await office.h.call('POST', '/api/auth/login', '{')), '400 INVALID_REQUEST')
   t.equal(refusal(await office.h.call('POST', '/api/auth/login', '{')), '429 RATE_LIMITED')
 })
 
-t.test('other surfaces, probes and health have no limits', async t => {
+t.test('/api/v1, probes and health checks have no limits', async t => {
   const office = await begin(t, 1)
   const { h } = office
   const token = await office.token('manager')
@@ -78,7 +86,7 @@ t.test('other surfaces, probes and health have no limits', async t => {
   t.equal((await h.call('OPTIONS', PROFILE)).status, 204, 'nor has a preflight')
 })
 
-t.test('switched off, nothing is limited and nothing said', async t => {
+t.test('with limits off, nothing is refused and no headers are sent', async t => {
   const office = await begin(t, 1, { enabled: false })
   const token = await office.token('manager')
   for (let n = 0; n < 5; n++) {
@@ -87,16 +95,16 @@ t.test('switched off, nothing is limited and nothing said', async t => {
   }
 })
 
-t.test('nobody waits longer than his own request may take', async t => {
+t.test('a request does not wait longer than its Request-Timeout', async t => {
   const office = await begin(t, 1, { waitMs: HOUR })
   const token = await office.token('manager')
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
-  const hurry = { 'request-timeout': '1' }
-  const answer = await office.as(token, 'GET', PROFILE, undefined, hurry)
+  const shortTimeout = { 'request-timeout': '1' }
+  const answer = await office.as(token, 'GET', PROFILE, undefined, shortTimeout)
   t.equal(refusal(answer), '429 RATE_LIMITED')
 })
 
-t.test('a request that is too early waits, and is served when the window is over', async t => {
+t.test('a request over the limit waits, and is served in the next window', async t => {
   const office = await begin(t, 1, { waitMs: 250_000 })
   const { h } = office
   const token = await office.token('manager')
@@ -115,7 +123,7 @@ t.test('a request that is too early waits, and is served when the window is over
   const waiting = office.as(token, 'GET', PROFILE, undefined, long)
   while (timers.length === 0) await new Promise(setImmediate)
   const next = await office.as(token, 'GET', PROFILE, undefined, long)
-  t.equal(refusal(next), '429 RATE_LIMITED', 'the next window has room for one')
+  t.equal(refusal(next), '429 RATE_LIMITED', 'the next window allows only one')
   aheadMs = HOUR + 10
   for (const fire of timers) fire()
   h.after = after

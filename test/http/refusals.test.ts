@@ -1,14 +1,15 @@
-// Bad input by name, and every refusal with its status, its sentence and what a program needs of it.
+// Error responses under `/api/v1`: invalid input, and the status, message and reason code of every refusal (a command
+// that the ledger rejects).
 import t from 'tap'
 import { messageOf, refusals, statusOf } from '../../src/http/refusals/refusals.js'
 import { spell } from '../../src/http/request/ids.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { begunWith } from './harness.js'
 
-const begun = begunWith('10.0.0.0/29')
+const start = begunWith('10.0.0.0/29')
 
 t.test('bad input is 400 and names field and value', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const net = { network_id: 'net-1' }
   const rows: readonly [string, string, object, string, string][] = [
     ['POST', '/networks', { cidr: '300.1.1.1/8' }, 'cidr', '300.1.1.1/8'],
@@ -116,7 +117,7 @@ t.test('bad input is 400 and names field and value', async t => {
 })
 
 t.test('what does not exist is 404 and named, however malformed its id', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   for (const id of [
     'net-99',
     'net-0',
@@ -154,8 +155,8 @@ t.test('what does not exist is 404 and named, however malformed its id', async t
     t.same((await h.call('GET', `/api/v1/allocations?network_id=${id}`)).json, [], id)
 })
 
-t.test('conflicts are 409 and say what is in the way', async t => {
-  const h = await begun(t)
+t.test('conflicts are 409 and name what they conflict with', async t => {
+  const h = await start(t)
   const path = '/api/v1/allocations'
   await h.call('POST', path, { network_id: 'net-1', ip: '10.0.0.2', hostname: 'web' })
   t.match(await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.3/29' }), {
@@ -193,7 +194,7 @@ t.test('conflicts are 409 and say what is in the way', async t => {
 
 const holder = { kind: 'hold', id: 7, hostname: 'web', until: '2024-01-15T10:30:00.250Z' } as const
 
-/** One of each: a new code must be added here too (the record is exhaustive). */
+/** One sample per refusal code. The type is exhaustive, so a new code must be added here too. */
 const samples: { readonly [Code in Refusal['code']]: Extract<Refusal, { code: Code }> } = {
   invalid: { code: 'invalid', field: 'tags', value: 'a', reason: 'two values' },
   'vrf-not-found': { code: 'vrf-not-found', vrf: 'red' },
@@ -335,15 +336,15 @@ const samples: { readonly [Code in Refusal['code']]: Extract<Refusal, { code: Co
   'stale-request': { code: 'stale-request' },
 }
 
-/** Only the office surface says these, with ids as it writes them. */
+/** Only the `/api` ("office") endpoints return these. Their ids do not match the `/api/v1` response schema. */
 const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'user-exists',
   'tag-exists',
   'custom-field-exists',
 ])
 
-t.test('every refusal has a status, a sentence and, for programs, its kind', async t => {
-  const h = await begun(t)
+t.test('every refusal has a status, a full sentence and a reason code', async t => {
+  const h = await start(t)
   const { documented } = h
   for (const refusal of Object.values(samples)) {
     const message = messageOf(refusal, spell)

@@ -13,8 +13,8 @@ const routes = [coreSurface, poolsSurface, ipamSurface, officeSurface].flatMap(
   surface => surface.routes,
 )
 
-/** What a check or a writer says of nothing; its schema has been compiled by then. */
-function complaint(use: () => unknown): unknown {
+/** Runs `use` and returns what it throws, or null. */
+function errorOf(use: () => unknown): unknown {
   try {
     use()
     return null
@@ -27,13 +27,17 @@ t.test('every body and query compiles, strictly', async t => {
   for (const route of routes) {
     for (const schema of [route.body, queryOf(route)]) {
       if (schema === null) continue
-      const said = complaint(() => compileCheck(schema, 'body')({}))
-      t.ok(said === null || (said as { status?: unknown }).status === 400, `${route.id}: ${said}`)
+      // Schemas compile on first use. A 400 for the empty input still shows that this one compiled.
+      const error = errorOf(() => compileCheck(schema, 'body')({}))
+      t.ok(
+        error === null || (error as { status?: unknown }).status === 400,
+        `${route.id}: ${error}`,
+      )
     }
   }
 })
 
-t.test('every documented answer has a schema by which it can be written', async t => {
+t.test('every response schema compiles to a serializer', async t => {
   for (const { id, answers } of routes) {
     for (const { schema } of Object.values(answers)) {
       if (!schema) continue

@@ -1,4 +1,4 @@
-// One box for whatever people have in hand.
+// `/api/v1/search`, one search box for addresses, names, MACs and networks; and the history of an address.
 
 import t from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -9,10 +9,10 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
   const { h } = await startOffice(t, {}, new Harness(gateway))
-  const make = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
-  await make('networks', { cidr: '10.64.0.0/16', description: 'Frankfurt' })
-  await make('networks', { cidr: '10.64.5.0/24', description: 'Storage', tags: ['fra'] })
-  await make('allocations', {
+  const create = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
+  await create('networks', { cidr: '10.64.0.0/16', description: 'Frankfurt' })
+  await create('networks', { cidr: '10.64.5.0/24', description: 'Storage', tags: ['fra'] })
+  await create('allocations', {
     network_id: 'net-2',
     ip: '10.64.5.2',
     hostname: 'nas-01.fra',
@@ -22,10 +22,10 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
     const { json } = await h.call('GET', `/api/v1/search?q=${encodeURIComponent(q)}`)
     return json.map((row: { kind: string; ip?: string; cidr: string }) => row.ip ?? row.cidr)
   }
-  const around = ['10.64.0.0/16', '10.64.5.0/24']
+  const enclosingNetworks = ['10.64.0.0/16', '10.64.5.0/24']
   for (const text of ['10.64.5.2', 'https://10.64.5.2:8443/x', '10.64.5.2:53'])
-    t.same(await find(text), ['10.64.5.2', ...around], text)
-  t.same(await find('10.64.5.9'), ['10.64.5.9', ...around], 'a free one')
+    t.same(await find(text), ['10.64.5.2', ...enclosingNetworks], text)
+  t.same(await find('10.64.5.9'), ['10.64.5.9', ...enclosingNetworks], 'a free one')
   for (const text of ['nas fra', 'FRA nas-01', '0200.5e10.002a', '00-2a', '10:00:2A'])
     t.same(await find(text), ['10.64.5.2'], text)
   t.same(await find('storage fra'), ['10.64.5.0/24'])
@@ -34,9 +34,13 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
   const { json: inside } = await h.call('GET', '/api/v1/search?q=nas&network=net-1')
   t.same(inside, [], 'only in the network that was named')
   t.equal((await h.call('GET', '/api/v1/search?q=nas&network=net-2')).json.length, 1)
-  await make('allocations', { network_id: 'net-2', ip: '10.64.5.20', hostname: 'later' })
-  t.same(await find('10.64.5.2'), ['10.64.5.2', '10.64.5.20', ...around], 'and what begins so')
-  t.same(await find('10.64.5.2:53'), ['10.64.5.2', ...around])
+  await create('allocations', { network_id: 'net-2', ip: '10.64.5.20', hostname: 'later' })
+  t.same(
+    await find('10.64.5.2'),
+    ['10.64.5.2', '10.64.5.20', ...enclosingNetworks],
+    'addresses with that prefix match too',
+  )
+  t.same(await find('10.64.5.2:53'), ['10.64.5.2', ...enclosingNetworks])
   await h.call('PATCH', '/api/v1/allocations/alloc-2', { tags: ['x,y', 'env=later'] })
   for (const text of ['x,y', 'env', 'env=later']) t.same(await find(text), ['10.64.5.20'], text)
   const spellings = ['B\u00fcro', 'Bu\u0308ro']
@@ -52,16 +56,16 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
   t.match(taken, { taken: { hostname: 'nas-01.fra', allocation: 'alloc-1' }, vrf: 'default' })
 })
 
-t.test('many addresses leave room for the networks, and other VRFs are looked through', async t => {
+t.test('many address hits do not crowd out networks, and all VRFs are searched', async t => {
   const h = await startHarness(t)
-  const make = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
-  await make('vrfs', { name: 'lab' })
-  await make('networks', { cidr: '10.64.5.0/24', description: 'Storage' })
-  await make('networks', { cidr: '10.64.5.0/24', description: 'Storage lab', vrf: 'lab' })
+  const create = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
+  await create('vrfs', { name: 'lab' })
+  await create('networks', { cidr: '10.64.5.0/24', description: 'Storage' })
+  await create('networks', { cidr: '10.64.5.0/24', description: 'Storage lab', vrf: 'lab' })
   const steps = Array.from({ length: 9 }, (_, n) => ({
     allocate: { network_id: n < 5 ? 'net-1' : 'net-2', hostname: `storage-${n}` },
   }))
-  await make('allocations/bulk', { steps })
+  await create('allocations/bulk', { steps })
   const find = async (query: string) => {
     const { json } = await h.call('GET', `/api/v1/search?${query}`)
     return json.map((row: Found) => row.taken?.hostname ?? row.description)
@@ -72,7 +76,7 @@ t.test('many addresses leave room for the networks, and other VRFs are looked th
   t.same(await find('q=storage&network=net-2&limit=2'), ['storage-5', 'storage-6'])
 })
 
-t.test('what became of an address is told to whoever may read, the newest first', async t => {
+t.test('the history of an address is listed newest first, per VRF', async t => {
   const h = await startHarness(t)
   await h.call('POST', '/api/v1/networks', { cidr: '10.64.5.0/24' })
   await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.64.5.2' })

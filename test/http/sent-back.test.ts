@@ -1,4 +1,4 @@
-// What GET gave can be sent back, on every surface: fields that can only be read are fine with their present value.
+// A resource returned by GET can be sent back with PUT or PATCH: read-only fields are accepted if unchanged.
 import t from 'tap'
 import { type Ipam, startIpam } from './ipam.js'
 
@@ -6,24 +6,24 @@ type Json = { readonly [field: string]: unknown }
 type Row = {
   readonly method: 'PUT' | 'PATCH'
   readonly path: string
-  /** One thing that is changed in what was read. */
+  /** The one field to change. */
   readonly change: Json
-  /** Where it is read, when not at its own path. */
+  /** Fetches the resource, if a GET of `path` does not. */
   readonly read?: (ipam: Ipam) => Promise<Json>
-  /** A field that nobody can change. */
+  /** A field that must refuse the value 'another', usually because it is read-only; '' for none. */
   readonly fixed: string
 }
 
-/** Changes that take no thing as GET shows it: an action, or a secret. */
-const notThings = [
+/** PUT endpoints that perform an action or set a secret, rather than take a resource as GET returns it. */
+const actionEndpoints = [
   'PUT /api/auth/password',
   'PUT /api/users/{id}/role',
   'PUT /api/ips/{ip_address}/reserve',
   'PUT /api/ips/{ip_address}/release',
 ]
 
-/** One thing of every kind, with what only other surfaces can say of it. */
-async function rowsOf(ipam: Ipam): Promise<Row[]> {
+/** Creates one resource of every kind, some with values that only another API would accept. */
+async function createResources(ipam: Ipam): Promise<Row[]> {
   const manager = (method: string, path: string, body?: object) =>
     ipam.as('manager', method, path, body).then(reply => {
       if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.text}`)
@@ -174,22 +174,23 @@ async function rowsOf(ipam: Ipam): Promise<Row[]> {
   ]
 }
 
-const admins = ['/api/users/', '/api/system/', '/ipam/countries/']
+const adminOnlyPaths = ['/api/users/', '/api/system/', '/ipam/countries/']
 
-t.test('every thing can be sent back as it was read, with one field changed', async t => {
+t.test('every resource can be sent back as it was read, with one field changed', async t => {
   const ipam = await startIpam(t)
-  const rows = await rowsOf(ipam)
+  const rows = await createResources(ipam)
   for (const { method, path, change, fixed, read } of rows) {
-    const who = admins.some(prefix => path.startsWith(prefix)) ? 'admin' : 'manager'
-    const shown = async () => (await read?.(ipam)) ?? (await ipam.as(who, 'GET', path)).json
-    const same = await ipam.as(who, method, path, await shown())
+    const username = adminOnlyPaths.some(prefix => path.startsWith(prefix)) ? 'admin' : 'manager'
+    const fetchCurrent = async () =>
+      (await read?.(ipam)) ?? (await ipam.as(username, 'GET', path)).json
+    const same = await ipam.as(username, method, path, await fetchCurrent())
     t.equal(same.status, 200, `${method} ${path} unchanged: ${same.text}`)
-    const changed = await ipam.as(who, method, path, { ...(await shown()), ...change })
+    const changed = await ipam.as(username, method, path, { ...(await fetchCurrent()), ...change })
     t.equal(changed.status, 200, `${method} ${path}: ${changed.text}`)
-    const now = await shown()
+    const now = await fetchCurrent()
     t.match(now, change, path)
     if (fixed === '') continue
-    const other = await ipam.as(who, method, path, { ...now, [fixed]: 'another' })
+    const other = await ipam.as(username, method, path, { ...now, [fixed]: 'another' })
     t.ok([400, 422].includes(other.status), `${method} ${path} with another ${fixed}`)
     t.match(other.text, fixed)
   }
@@ -197,40 +198,43 @@ t.test('every thing can be sent back as it was read, with one field changed', as
   for (const [pattern, operations] of Object.entries(document?.paths ?? {}))
     for (const method of ['put', 'patch']) {
       const name = `${method.toUpperCase()} ${pattern}`
-      if (!Object.hasOwn(operations, method) || notThings.includes(name)) continue
+      if (!Object.hasOwn(operations, method) || actionEndpoints.includes(name)) continue
       const path = new RegExp(`^${pattern.replace(/\{\w+\}/g, '[^/]+')}$`)
       t.ok(
         rows.some(row => row.method.toLowerCase() === method && path.test(row.path)),
-        `${name} is tried here`,
+        `${name} is covered by this test`,
       )
     }
 })
 
-t.test('times may be spelled otherwise, and of before one’s own last change', async t => {
-  const ipam = await startIpam(t)
-  const path = '/api/subnets/1'
-  await ipam.as('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
-  const first = (await ipam.as('manager', 'GET', path)).json
-  ipam.gateway.timeMs += 5000
-  await ipam.as('manager', 'PUT', path, { location: 'x' })
-  const created_at = new Date(first.created_at).toISOString()
-  const again = await ipam.as('manager', 'PUT', path, { ...first, created_at, location: 'y' })
-  t.match(again.json, { location: 'y' })
-  t.not(again.json.updated_at, first.updated_at)
-  for (const updated_at of ['2001-01-01T00:00:00Z', '2999-01-01T00:00:00Z', 'x', 5]) {
-    const refused = await ipam.as('manager', 'PUT', path, { updated_at })
-    t.match(refused.json.error, { code: 'INVALID_REQUEST', details: { field: 'updated_at' } })
-  }
-  const { error } = (await ipam.as('manager', 'PUT', path, { id: 7, total_ips: 3 })).json
-  t.match(error.message, /id, total_ips/, 'all of them are named')
-})
+t.test(
+  'timestamps may be sent back in another notation, or from before one’s own last change',
+  async t => {
+    const ipam = await startIpam(t)
+    const path = '/api/subnets/1'
+    await ipam.as('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
+    const first = (await ipam.as('manager', 'GET', path)).json
+    ipam.gateway.timeMs += 5000
+    await ipam.as('manager', 'PUT', path, { location: 'x' })
+    const created_at = new Date(first.created_at).toISOString()
+    const again = await ipam.as('manager', 'PUT', path, { ...first, created_at, location: 'y' })
+    t.match(again.json, { location: 'y' })
+    t.not(again.json.updated_at, first.updated_at)
+    for (const updated_at of ['2001-01-01T00:00:00Z', '2999-01-01T00:00:00Z', 'x', 5]) {
+      const refused = await ipam.as('manager', 'PUT', path, { updated_at })
+      t.match(refused.json.error, { code: 'INVALID_REQUEST', details: { field: 'updated_at' } })
+    }
+    const { error } = (await ipam.as('manager', 'PUT', path, { id: 7, total_ips: 3 })).json
+    t.match(error.message, /id, total_ips/, 'all of them are named')
+  },
+)
 
 t.test('a host that is sent back whole as Released is released', async t => {
   const ipam = await startIpam(t)
   const [id = 0] = ipam.hosts(ipam.region(5, 23), 'a')
   const path = `/ipam/hosts/${ipam.uuid('host', id)}`
-  const shown = (await ipam.as('manager', 'GET', path)).json
-  const other = { ...shown, status: 'Released', owner: 'x' }
+  const host = (await ipam.as('manager', 'GET', path)).json
+  const other = { ...host, status: 'Released', owner: 'x' }
   t.equal((await ipam.as('manager', 'PATCH', path, other)).status, 400)
-  t.equal((await ipam.as('manager', 'PATCH', path, { ...shown, status: 'Released' })).status, 200)
+  t.equal((await ipam.as('manager', 'PATCH', path, { ...host, status: 'Released' })).status, 200)
 })

@@ -1,4 +1,4 @@
-// The connection side: slow and idle clients, too many of them, offers of HTTP/2, and closing.
+// Connection handling: slow and idle clients, too many connections, HTTP/2 upgrade offers, and shutdown.
 import { connect, type Socket } from 'node:net'
 import t from 'tap'
 import { Harness, startHarness } from './harness.js'
@@ -64,9 +64,9 @@ t.test('a head or body that does not arrive in time is given up with 408', async
 t.test('connections above the bound are dropped, those below it are served', async t => {
   const h = await startHarness(t, { connectionsMax: 3 })
   const wires: Wire[] = []
-  // The harness's own client may hold connections: leave it none.
-  const agentless = { connection: 'close' }
-  await h.call('GET', '/livez', undefined, agentless)
+  // Close the harness's own keep-alive connection, which would count against the limit.
+  const noKeepAlive = { connection: 'close' }
+  await h.call('GET', '/livez', undefined, noKeepAlive)
   for (let opened = 0; opened < 8; opened++) {
     const wire = await Wire.open(h.port)
     wire.socket.write(get('/livez'))
@@ -97,7 +97,7 @@ t.test('a thousand silent connections hold nobody up', async t => {
   await h.server.close()
 })
 
-t.test('an offer of HTTP/2 is passed over and the request served, body included', async t => {
+t.test('an HTTP/2 upgrade offer is ignored and the request served, body included', async t => {
   const h = await startHarness(t)
   const offer =
     'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n'
@@ -127,7 +127,7 @@ t.test('pipelined requests are answered in order', async t => {
 })
 
 t.test(
-  'closing answers what was begun, refuses what is new, and waits for no idle client',
+  'closing finishes running requests, refuses new ones, and waits for no idle client',
   async t => {
     const h = await new Harness().start()
     let answer: () => void = () => undefined
@@ -160,7 +160,7 @@ t.test(
 )
 
 t.test(
-  'draining serves what comes, closes each connection behind it, and is not ready',
+  'a draining server still responds, then closes the connection, and reports not ready',
   async t => {
     const h = await startHarness(t)
     const kept = await Wire.open(h.port)
@@ -176,14 +176,14 @@ t.test(
   },
 )
 
-t.test('who has a connection when the server closes is answered', async t => {
+t.test('a client that is connected when the server closes still gets a response', async t => {
   const h = await new Harness().start()
   const request = 'GET /api/v1/networks HTTP/1.1\r\nHost: x\r\n\r\n'
   const sockets = Array.from({ length: 50 }, () => connect(h.port, '127.0.0.1'))
   const wires = sockets.map(socket => new Wire(socket))
   for (const socket of sockets) socket.once('connect', () => socket.write(request))
   await new Promise(resolve => sockets.at(-1)?.once('connect', resolve))
-  // The system has made all of these connections, and the server has taken few.
+  // The kernel has completed these connections, but the server has accepted only a few.
   await h.server.close()
   await Promise.all(wires.map(wire => wire.ended))
   for (const { answer } of wires) t.match(answer, /^HTTP\/1\.1 200 /)
@@ -192,14 +192,14 @@ t.test('who has a connection when the server closes is answered', async t => {
 t.test('closing does not wait for ever', async t => {
   const h = await new Harness().start({ closeTimeoutMs: 50 })
   const stuck = await Wire.open(h.port)
-  const begun = new Promise<void>(resolve => {
+  const readStarted = new Promise<void>(resolve => {
     h.gateway.read = () => {
       resolve()
       return new Promise(() => undefined)
     }
   })
   stuck.socket.write(get('/api/v1/networks'))
-  await begun
+  await readStarted
   await h.server.close()
   await stuck.ended
   t.match(h.logged.at(-1), { level: 'warn', message: 'requests still running, cut' })

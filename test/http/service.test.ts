@@ -1,14 +1,14 @@
-// GET / and GET /health of the pools surface: the truth in a line, and a page for those who prefer one.
+// GET / and GET /health: a one-line JSON status for programs, and HTML or a redirect for browsers.
 import t from 'tap'
 import { acceptQuality, prefersHtml } from '../../src/http/request/accepts.js'
 import { begunWith } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const CHROME =
   'text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,*/*;q=0.8'
 
 t.test('the front page is JSON to programs, and sends browsers to the console', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const line = await h.call('GET', '/')
   t.equal(line.status, 200)
   t.equal(
@@ -25,8 +25,8 @@ t.test('the front page is JSON to programs, and sends browsers to the console', 
   }
 })
 
-t.test('while the node is not ready a page leads to what there is, and runs nothing', async t => {
-  const h = await begun(t)
+t.test('while the node is not ready, browsers get a page of links without scripts', async t => {
+  const h = await start(t)
   h.checks.push({ name: 'leader', check: () => 'no leader' })
   const { text, headers } = await h.call('GET', '/', undefined, { accept: CHROME })
   const linked = [...text.matchAll(/href="([^"]+)"/g)].map(([, path]) => path ?? '')
@@ -39,12 +39,13 @@ t.test('while the node is not ready a page leads to what there is, and runs noth
   t.match(headers.get('content-security-policy'), "style-src 'self' 'unsafe-inline'")
 })
 
-t.test('health tells the truth about the database, and is red when readyz is', async t => {
-  const h = await begun(t)
-  const why: { [name: string]: string | null } = { leader: null, database: null }
-  for (const name of Object.keys(why)) h.checks.push({ name, check: () => why[name] ?? null })
+t.test('health reports the state of the database, and fails whenever readyz does', async t => {
+  const h = await start(t)
+  const failures: { [name: string]: string | null } = { leader: null, database: null }
+  for (const name of Object.keys(failures))
+    h.checks.push({ name, check: () => failures[name] ?? null })
   t.equal((await h.call('GET', '/health')).text, '{"status":"healthy","database":"connected"}')
-  why.leader = 'no leader for 12 s <b>'
+  failures.leader = 'no leader for 12 s <b>'
   for (const [path, body] of [
     ['/health', { status: 'unhealthy', database: 'connected' }],
     ['/', { status: 'unhealthy', version: '1.0.0' }],
@@ -57,8 +58,8 @@ t.test('health tells the truth about the database, and is red when readyz is', a
   const page = await h.call('GET', '/', undefined, { accept: CHROME })
   t.equal(page.status, 503)
   t.match(page.text, 'unhealthy (leader: no leader for 12 s &lt;b&gt;)')
-  why.leader = null
-  why.database = 'the state does not answer: disk I/O error'
+  failures.leader = null
+  failures.database = 'the state does not answer: disk I/O error'
   t.match(await h.call('GET', '/health'), {
     status: 503,
     json: { status: 'unhealthy', database: 'disconnected', reason: /disk I\/O error/ },

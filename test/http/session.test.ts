@@ -1,9 +1,9 @@
-// Signing in from a browser: a cookie that no script reads, and what pages of other sites cannot do with it.
+// Browser sessions: an HttpOnly cookie that is renewed while in use, and that pages of other sites cannot use.
 import t from 'tap'
 import type { Reply } from './harness.js'
 import { PASSWORD, startOffice } from './office.js'
 
-/** What a browser sends back. */
+/** The name=value part of Set-Cookie, as a browser would send it back; '' if there is none. */
 function cookieOf({ headers }: Reply): string {
   return (headers.get('set-cookie') ?? '').split(';', 1)[0] ?? ''
 }
@@ -20,9 +20,9 @@ t.test('a browser signs in, works, stays signed in and signs out', async t => {
     password: PASSWORD,
   })
   t.match(signedIn.json, { user: { username: 'admin', role: 'admin' } })
-  const set = signedIn.headers.get('set-cookie') ?? ''
-  t.match(set, /^ipam_[\w-]+=[^;]+; Path=\/; Max-Age=3600; HttpOnly; SameSite=Strict$/)
-  const headers = { cookie: `other=1; ${set.split(';', 1)[0]}` }
+  const setCookie = signedIn.headers.get('set-cookie') ?? ''
+  t.match(setCookie, /^ipam_[\w-]+=[^;]+; Path=\/; Max-Age=3600; HttpOnly; SameSite=Strict$/)
+  const headers = { cookie: `other=1; ${setCookie.split(';', 1)[0]}` }
 
   t.match((await h.call('GET', '/api/v1/session', undefined, headers)).json, {
     user: { username: 'admin' },
@@ -35,8 +35,8 @@ t.test('a browser signs in, works, stays signed in and signs out', async t => {
     status: 403,
     json: { reason: 'foreign-page' },
   })
-  const made = await h.call('POST', '/api/v1/networks', network, headers)
-  t.equal(made.status, 201)
+  const created = await h.call('POST', '/api/v1/networks', network, headers)
+  t.equal(created.status, 201)
 
   const out = await h.call('DELETE', '/api/v1/session', undefined, headers)
   t.match(out.headers.get('set-cookie'), /^ipam_[\w-]+=; Path=\/; Max-Age=0;/)
@@ -44,7 +44,7 @@ t.test('a browser signs in, works, stays signed in and signs out', async t => {
   t.equal((await h.call('GET', '/api/users', undefined, headers)).status, 401)
 })
 
-t.test('a session that is in use goes on, and one that is not ends', async t => {
+t.test('an active session is renewed, and an idle one expires', async t => {
   const { h } = await startOffice(t)
   const signedIn = await h.call('POST', '/api/v1/session', {
     username: 'admin',
@@ -54,12 +54,12 @@ t.test('a session that is in use goes on, and one that is not ends', async t => 
   h.gateway.timeMs += 29 * 60_000
   t.equal(cookieOf(await h.call('GET', '/api/v1/networks', undefined, { cookie: first })), '')
   h.gateway.timeMs += 2 * 60_000
-  const byItself = { cookie: first, 'ipam-background': 'true' }
-  const polled = await h.call('GET', '/api/v1/networks', undefined, byItself)
-  t.equal(cookieOf(polled), '', 'a tab that nobody uses does not go on')
+  const background = { cookie: first, 'ipam-background': 'true' }
+  const polled = await h.call('GET', '/api/v1/networks', undefined, background)
+  t.equal(cookieOf(polled), '', 'background polling does not renew the session')
   const later = await h.call('GET', '/api/v1/networks', undefined, { cookie: first })
   const second = cookieOf(later)
-  t.match(second, /^ipam_/, 'another token in the second half of its time')
+  t.match(second, /^ipam_/, 'renewed in the second half of its lifetime')
   h.gateway.timeMs += 40 * 60_000
   t.equal((await h.call('GET', '/api/users', undefined, { cookie: first })).status, 401)
   t.equal((await h.call('GET', '/api/users', undefined, { cookie: second })).status, 200)

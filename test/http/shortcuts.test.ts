@@ -1,4 +1,5 @@
-// What the look-ups find is what Express's Router would have found, parameters included.
+// `Shortcuts` is a fast route lookup in front of Express's Router. Whatever it finds, the Router must find too, with
+// the same parameters.
 import { Router } from 'express'
 import fc from 'fast-check'
 import t from 'tap'
@@ -46,34 +47,34 @@ const segment = fc.constantFrom(
   ...['api', 'networks', 'allocations', 'cluster', 'nodes', 'bulk', 'stats', 'livez', 'release'],
   ...['net-1', 'NETWORKS', 'a%20b', '%', '', '..', 'ä', ':id', 'x;y', 'a b'],
 )
-const end = fc.constantFrom('', '/', '?', '?a=/b', '#c')
+const suffix = fc.constantFrom('', '/', '?', '?a=/b', '#c')
 const anyPath = fc.array(segment, { maxLength: 5 }).map(segments => `/${segments.join('/')}`)
 const routePath = fc
   .tuple(fc.constantFrom(...routes), segment)
   .map(([[, path], value]) => path.replace(/:\w+/, value))
-const url = fc.tuple(fc.oneof(anyPath, routePath), end).map(([path, rest]) => `${path}${rest}`)
+const url = fc.tuple(fc.oneof(anyPath, routePath), suffix).map(([path, rest]) => `${path}${rest}`)
 
-t.test('a shortcut never leads elsewhere than the Router', async t => {
-  let short = 0
+t.test('a shortcut always agrees with the Router', async t => {
+  let shortcutHits = 0
   fc.assert(
     fc.property(fc.constantFrom('GET', 'POST', 'DELETE', 'HEAD', 'PUT'), url, (method, url) => {
       const shortcut = byShortcut(method, url)
       if (shortcut === null) return
-      short += 1
+      shortcutHits += 1
       t.strictSame(byRouter(method, url), shortcut, `${method} ${url}`)
     }),
     { numRuns: 5000 },
   )
-  t.ok(short > 100)
+  t.ok(shortcutHits > 100)
 })
 
-t.test('the paths that matter are found by look-up', async t => {
+t.test('common paths are found by the shortcut', async t => {
   t.strictSame(byShortcut('POST', '/api/networks'), { name: 'POST /api/networks', params: {} })
   t.strictSame(byShortcut('GET', '/api/networks/net-1?level=none'), {
     name: 'GET /api/networks/:id',
     params: { id: 'net-1' },
   })
-  t.equal(byShortcut('GET', '/api/networks/net%2D1'), null, 'decoding is the Router’s')
+  t.equal(byShortcut('GET', '/api/networks/net%2D1'), null, 'decoding is left to the Router')
   t.strictSame(byShortcut('GET', '/api/networks/net-1/stats'), {
     name: 'GET /api/networks/:id/stats',
     params: { id: 'net-1' },
@@ -84,5 +85,9 @@ t.test('the paths that matter are found by look-up', async t => {
   })
   t.equal(byShortcut('POST', '/api/allocations/a%2Fb/release'), null)
   t.equal(byShortcut('POST', '/api/allocations//release'), null)
-  t.equal(byShortcut('GET', '/api/networks/:id'), null, 'no text is a parameter’s name')
+  t.equal(
+    byShortcut('GET', '/api/networks/:id'),
+    null,
+    'a literal ":id" does not match the parameter',
+  )
 })

@@ -1,4 +1,4 @@
-// Signing in: what the office surface shows of it, and what somebody who guesses learns from it, which is nothing.
+// Signing in and out under `/api/auth`: the responses, lockouts, and that failures reveal nothing to a guesser.
 import t from 'tap'
 import { argon2Defaults, nativeArgon2, TooBusyError } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
@@ -6,7 +6,7 @@ import { Office, PASSWORD, refusal, rotateKey, startOffice } from './office.js'
 
 const MINUTE = 60_000
 
-t.test('a login answers as the document shows it', async t => {
+t.test('a login returns an access token and the user', async t => {
   const office = await startOffice(t)
   const { status, json, headers } = await office.login('admin')
   t.equal(status, 200)
@@ -21,18 +21,22 @@ t.test('a login answers as the document shows it', async t => {
   })
   t.match(headers.get('cache-control'), 'no-store')
   t.equal(office.user('admin').lastLoginMs, office.h.gateway.timeMs)
-  t.equal(office.h.gateway.readsAsked[0]?.level, 'linearizable', 'the newest state is asked first')
-  t.equal((await office.login('ADMIN')).status, 200, 'letters are compared without case')
+  t.equal(
+    office.h.gateway.readsAsked[0]?.level,
+    'linearizable',
+    'the node catches up with the log first',
+  )
+  t.equal((await office.login('ADMIN')).status, 200, 'user names are case-insensitive')
 })
 
-t.test('the token that is shown in a login is not looked at', async t => {
+t.test('a login ignores the Authorization header', async t => {
   const office = await startOffice(t)
   const old = { authorization: 'Bearer of old' }
   t.equal((await office.login('admin', PASSWORD, old)).status, 200)
 })
 
 t.test(
-  'a wrong password, no such user and a deactivated one are told alike, for the same work',
+  'a wrong password, an unknown user and a deactivated one get the same response and cost',
   async t => {
     const office = await startOffice(t)
     const gone = await office.add('gone', 'user')
@@ -55,29 +59,32 @@ t.test(
   },
 )
 
-t.test('what is longer than any password costs no work', async t => {
+t.test('an overlong password is refused without hashing', async t => {
   const office = await startOffice(t)
   t.equal(refusal(await office.login('admin', 'x'.repeat(513))), '422 INVALID_REQUEST')
   t.equal(office.h.verifications, 0)
 })
 
-t.test('after five failures a minute under one name the answer is 429, right or wrong', async t => {
-  const office = await startOffice(t)
-  for (const name of ['manager', 'nobody']) {
-    for (let n = 1; n <= 5; n++)
-      t.equal(refusal(await office.login(name, 'wrong one')), '401 INVALID_CREDENTIALS', `${n}`)
-    const before = office.h.verifications
-    const answer = await office.login(name)
-    t.equal(refusal(answer), '429 RATE_LIMITED')
-    t.equal(answer.headers.get('retry-after'), '60')
-    t.equal(office.h.verifications, before, 'without work')
-  }
-  t.equal((await office.login('admin')).status, 200, 'other names are not concerned')
-  office.h.gateway.timeMs += MINUTE + 1
-  t.equal((await office.login('manager')).status, 200, 'a minute later')
-})
+t.test(
+  'after five failures in a minute a user name gets 429, even with the right password',
+  async t => {
+    const office = await startOffice(t)
+    for (const name of ['manager', 'nobody']) {
+      for (let n = 1; n <= 5; n++)
+        t.equal(refusal(await office.login(name, 'wrong one')), '401 INVALID_CREDENTIALS', `${n}`)
+      const before = office.h.verifications
+      const answer = await office.login(name)
+      t.equal(refusal(answer), '429 RATE_LIMITED')
+      t.equal(answer.headers.get('retry-after'), '60')
+      t.equal(office.h.verifications, before, 'no password is verified')
+    }
+    t.equal((await office.login('admin')).status, 200, 'other names are unaffected')
+    office.h.gateway.timeMs += MINUTE + 1
+    t.equal((await office.login('manager')).status, 200, 'a minute later')
+  },
+)
 
-t.test('a login that succeeds begins the count anew', async t => {
+t.test('a successful login resets the failure count', async t => {
   const office = await startOffice(t)
   for (let round = 0; round < 3; round++) {
     for (let n = 0; n < 4; n++) await office.login('admin', 'wrong one')
@@ -85,7 +92,7 @@ t.test('a login that succeeds begins the count anew', async t => {
   }
 })
 
-t.test('many guesses at once hear nothing of those beyond the limit', async t => {
+t.test('parallel guesses cannot get past the limit', async t => {
   const office = await startOffice(t)
   const guesses = Array.from({ length: 20 }, (_, n) =>
     office.login('admin', n === 19 ? PASSWORD : 'no'),
@@ -96,7 +103,7 @@ t.test('many guesses at once hear nothing of those beyond the limit', async t =>
 })
 
 t.test(
-  'after ten failures in a row an account is locked for a quarter of an hour, a name of nobody too',
+  'ten failures in a row lock a name for 15 minutes, whether or not the user exists',
   async t => {
     const office = await startOffice(t)
     const texts = []
@@ -132,7 +139,7 @@ t.test('an admin unlocks by activating', async t => {
   t.equal((await office.login('reader')).status, 200)
 })
 
-t.test('who signs in before there is a key and a user waits for them', async t => {
+t.test('a login waits until a signing key and a user exist', async t => {
   const office = new Office(await new Harness().start())
   t.teardown(() => office.h.server.close())
   const soon = { 'request-timeout': '0.2' }
@@ -146,11 +153,11 @@ t.test('who signs in before there is a key and a user waits for them', async t =
   t.equal((await patient).status, 200)
 })
 
-t.test("a hash with other parameters than today's is renewed at the next login", async t => {
+t.test('a hash with outdated parameters is replaced at the next login', async t => {
   const office = await startOffice(t)
   const old = await nativeArgon2.hash(PASSWORD, argon2Defaults)
-  const who = { username: 'old', email: 'old@example.com', theme: 'light', role: 'user' } as const
-  office.h.gateway.apply({ type: 'user.create', ...who, passwordHash: old })
+  const user = { username: 'old', email: 'old@example.com', theme: 'light', role: 'user' } as const
+  office.h.gateway.apply({ type: 'user.create', ...user, passwordHash: old })
   t.equal((await office.login('old')).status, 200)
   const renewed = office.user('old').passwordHash
   t.not(renewed, old)
@@ -159,7 +166,7 @@ t.test("a hash with other parameters than today's is renewed at the next login",
   t.equal((await office.as(token, 'GET', '/api/auth/profile')).status, 200)
 })
 
-t.test('whose password is changed while he signs in with the old one is not signed in', async t => {
+t.test('a login fails if the password is changed while it is in progress', async t => {
   const office = await startOffice(t)
   const { id } = office.user('admin')
   const passwordHash = await office.h.hasher.hash('another password')
@@ -172,7 +179,7 @@ t.test('whose password is changed while he signs in with the old one is not sign
   t.equal(refusal(await office.login('admin')), '401 INVALID_CREDENTIALS')
 })
 
-t.test('where too many sign in at once the answer is to come again', async t => {
+t.test('when the password hasher is overloaded, a login is a 503 with Retry-After', async t => {
   const office = await startOffice(t)
   office.h.hasher.verify = () => Promise.reject(new TooBusyError('queue-full', 64))
   const answer = await office.login('admin')
@@ -180,7 +187,7 @@ t.test('where too many sign in at once the answer is to come again', async t => 
   t.equal(answer.headers.get('retry-after'), '1')
 })
 
-t.test('logging out ends the token that is shown, and no other', async t => {
+t.test('logging out revokes only the token that was used', async t => {
   const office = await startOffice(t)
   const [one, other] = [await office.token('admin'), await office.token('admin')]
   const answer = await office.as(one, 'POST', '/api/auth/logout', undefined, {
@@ -194,7 +201,7 @@ t.test('logging out ends the token that is shown, and no other', async t => {
   t.equal(refusal(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_INVALID')
 })
 
-t.test('a token is exchanged for another one while it is good, and stays', async t => {
+t.test('a valid token can be refreshed, and stays valid itself', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   office.h.gateway.timeMs += 30 * MINUTE
@@ -214,7 +221,7 @@ t.test('a token is exchanged for another one while it is good, and stays', async
   )
 })
 
-t.test('a refused login is an entry without a name', async t => {
+t.test('the log entry of a failed login contains neither name nor password', async t => {
   const office = await startOffice(t)
   await office.login('secret-name', 'secret password')
   const { command, context } = office.h.gateway.submitsAsked.at(-1) ?? {}

@@ -1,4 +1,5 @@
-// Long answers and clients that read them slowly: who reads steadily gets all of it, who stands still is cut.
+// Long responses and slow clients: a steady reader gets everything, a stalled one is disconnected. Also `readAhead`,
+// which spools a response to disk once the client has been slow for a while.
 import { randomBytes } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { connect } from 'node:net'
@@ -11,16 +12,16 @@ const STALL_MS = 1_500
 /** Far above what the buffers of both sockets hold. */
 const BYTES = 24 << 20
 const CHUNK_BYTES = 512 << 10
-/** More than are answered at once. */
+/** Enough rows that the list is streamed rather than sent in one piece. */
 const ROWS = 250
 const ROW_BYTES = 1000
 
-/** A list without an end of its own: one long row again and again. */
+/** Starts a server whose allocation list and backup are each about `BYTES` long. */
 async function withLongAnswers(t: Test): Promise<Harness> {
   const directory = t.testdir()
   const readAhead = { aheadAfterMs: 50, directory }
   const h = await startHarness(t, { answerStallMs: STALL_MS, readAhead }, '10.0.0.0/16')
-  for (let made = 0; made < ROWS; made++)
+  for (let count = 0; count < ROWS; count++)
     h.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
@@ -40,7 +41,10 @@ async function withLongAnswers(t: Test): Promise<Harness> {
 
 type Reading = { readonly bytes: number; readonly tookMs: number; readonly isWhole: boolean }
 
-/** @param pauseMs after each half MiB; null = it never reads */
+/**
+ * Downloads `path` over a raw socket.
+ * @param pauseMs the pause after each half MiB; null to never read
+ */
 function read(h: Harness, path: string, pauseMs: number | null): Promise<Reading> {
   const beganMs = performance.now()
   const socket = connect(h.port, '127.0.0.1')
@@ -63,12 +67,13 @@ function read(h: Harness, path: string, pauseMs: number | null): Promise<Reading
     socket.on('error', () => undefined)
     socket.on('close', () => {
       const tookMs = performance.now() - beganMs
+      // A complete chunked response ends with a zero-length chunk.
       resolve({ bytes, tookMs, isWhole: last.toString('latin1') === '\r\n0\r\n\r\n' })
     })
   })
 }
 
-t.test('who reads slowly and steadily gets all of a list', async t => {
+t.test('a slow but steady client gets the whole list', async t => {
   const h = await withLongAnswers(t)
   const { bytes, tookMs, isWhole } = await read(h, '/api/v1/allocations', 50)
   t.ok(isWhole, 'to its end')
@@ -77,7 +82,7 @@ t.test('who reads slowly and steadily gets all of a list', async t => {
   t.match(await h.registry.metrics(), 'http_lists_cut_total 0')
 })
 
-t.test('who reads slowly and steadily gets all of a backup', async t => {
+t.test('a slow but steady client gets the whole backup', async t => {
   const h = await withLongAnswers(t)
   const { bytes, tookMs } = await read(h, '/api/v1/backup', 50)
   t.ok(bytes > BYTES)
@@ -85,7 +90,7 @@ t.test('who reads slowly and steadily gets all of a backup', async t => {
 })
 
 for (const path of ['/api/v1/allocations', '/api/v1/backup'])
-  t.test(`who stands still is cut: ${path}`, async t => {
+  t.test(`a client that stops reading is disconnected: ${path}`, async t => {
     const h = await withLongAnswers(t)
     const stopped = read(h, path, null)
     while (!(await h.registry.metrics()).includes('http_lists_cut_total 1'))
@@ -95,9 +100,9 @@ for (const path of ['/api/v1/allocations', '/api/v1/backup'])
     t.equal((await h.call('GET', '/api/v1/networks')).status, 200, 'the server goes on')
   })
 
-async function* numbers(count: number, read: (at: number) => void = () => undefined) {
+async function* numbers(count: number, onRead: (at: number) => void = () => undefined) {
   for (let at = 0; at < count; at++) {
-    read(at)
+    onRead(at)
     yield `${at};`.repeat(1000)
   }
 }
@@ -108,14 +113,14 @@ async function textOf(pieces: AsyncIterable<string | Uint8Array>): Promise<strin
   return text
 }
 
-t.test('what is read ahead of the client comes in order, and leaves nothing behind', async t => {
+t.test('data read ahead of the client arrives in order, and leaves no file behind', async t => {
   const directory = t.testdir()
-  let hurry: () => void = () => undefined
+  let fireTimer: () => void = () => undefined
   const clock = {
     monotonicMs: () => 0,
     wallMs: () => 0,
     after: (_: number, callback: () => void) => {
-      hurry = callback
+      fireTimer = callback
       return () => undefined
     },
   }
@@ -124,7 +129,7 @@ t.test('what is read ahead of the client comes in order, and leaves nothing behi
   t.equal(
     await textOf(readAhead(numbers(300), options, clock)),
     wanted,
-    'no faster than it is taken',
+    'before the timer fires, data passes straight through',
   )
 
   let readTo = 0
@@ -133,15 +138,15 @@ t.test('what is read ahead of the client comes in order, and leaves nothing behi
   })
   const slow = readAhead(source, options, clock)
   let text = String((await slow.next()).value)
-  t.ok(readTo < 3, 'at first at its pace')
-  hurry()
+  t.ok(readTo < 3, 'at first the source is read at the pace of the client')
+  fireTimer()
   while (readTo < 299) await new Promise(resolve => setImmediate(resolve))
   text += await textOf(slow)
   t.equal(text, wanted)
   t.same(readdirSync(directory), [])
 })
 
-t.test('what fails ahead of the client is told once it comes there', async t => {
+t.test('an error in the source reaches the client after the data before it', async t => {
   const clock = { monotonicMs: () => 0, wallMs: () => 0, after: () => () => undefined }
   async function* failing() {
     yield 'a'

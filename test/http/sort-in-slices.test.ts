@@ -1,10 +1,10 @@
-// Sorting in slices is sorting.
+// `sortInSlices` is a stable sort that yields to the event loop between slices of work.
 import t from 'tap'
 import type { Call } from '../../src/http/call.js'
 import { sortInSlices } from '../../src/http/lists/sort-in-slices.js'
 
 let now = 0
-/** Whose clock goes on by a millisecond at every look. */
+/** A fake request whose clock advances by a millisecond each time it is read. */
 const call = {
   app: { clock: { monotonicMs: () => now++ } },
   response: { destroyed: false },
@@ -13,8 +13,9 @@ const call = {
 const compare = (one: readonly [number, number], other: readonly [number, number]) =>
   one[0] - other[0]
 
-t.test('what is sorted in slices is as sorted at once, and equals keep their order', async t => {
+t.test('the result equals that of a plain stable sort', async t => {
   for (const count of [0, 1, 63, 64, 65, 1000, 5000]) {
+    // Multiplying by a prime gives scrambled keys, with many duplicates.
     const items = Array.from({ length: count }, (_, at) => [(at * 7919) % 101, at] as const)
     t.same(await sortInSlices(call, items, compare), [...items].sort(compare), `${count} of them`)
     const inOrder = [...items].sort(compare)
@@ -22,7 +23,7 @@ t.test('what is sorted in slices is as sorted at once, and equals keep their ord
   }
 })
 
-t.test('others have their turn meanwhile', async t => {
+t.test('the event loop keeps running during a sort', async t => {
   let turns = 0
   const turn = () => {
     turns += 1

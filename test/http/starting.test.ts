@@ -1,4 +1,4 @@
-// A node that listens already and cannot answer yet: requests wait until it can, or until their own time is over.
+// A node that is listening but still starting: requests wait until it is ready, or until they time out.
 import { request } from 'node:http'
 import t, { type Test } from 'tap'
 import { WebSocket } from 'ws'
@@ -10,7 +10,7 @@ async function starting(t: Test): Promise<Harness> {
   return harness
 }
 
-t.test('whoever comes early waits, and is answered on the same connection', async t => {
+t.test('an early request waits, and is answered on the same connection', async t => {
   const h = await starting(t)
   const answers = [
     h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' }),
@@ -33,17 +33,17 @@ t.test('whoever comes early waits, and is answered on the same connection', asyn
   socket.terminate()
 })
 
-t.test('whose time is over is told so in the words of the surface', async t => {
+t.test('a request that times out gets a 503 in the error format of its API', async t => {
   const h = await starting(t)
   const soon = { 'request-timeout': '0.3' }
-  const from = performance.now()
+  const startMs = performance.now()
   const [core, office, chinese, ipam] = await Promise.all([
     h.call('GET', '/api/v1/networks', undefined, soon),
     h.call('GET', '/api/subnets', undefined, soon),
     h.call('GET', '/api/subnets', undefined, { ...soon, 'accept-language': 'zh' }),
     h.call('GET', '/ipam/regions', undefined, soon),
   ])
-  t.ok(performance.now() - from >= 290)
+  t.ok(performance.now() - startMs >= 290)
   for (const { status, headers } of [core, office, chinese, ipam]) {
     t.equal(status, 503)
     t.equal(headers.get('retry-after'), '1')
@@ -58,7 +58,7 @@ t.test('whose time is over is told so in the words of the surface', async t => {
   t.equal((await h.call('GET', '/api/v1/networks')).status, 200)
 })
 
-t.test('what a request has waited counts against its time', async t => {
+t.test('time spent waiting counts against the request timeout', async t => {
   const h = await starting(t)
   let givenMs = 0
   h.gateway.read = async ({ timeoutMs }) => {
@@ -91,21 +91,24 @@ t.test('probes are answered at once, and say why', async t => {
     t.equal(shape((await h.call('GET', path)).json), fields, `${path} has the same fields later`)
 })
 
-t.test('who goes away is forgotten, and a stop keeps nobody', async t => {
-  const h = await starting(t)
-  const gone = request(`${h.url}/api/v1/networks`, { method: 'POST' })
-  gone.on('error', () => undefined)
-  gone.end()
-  await wait(50)
-  gone.destroy()
-  const held = h.call('GET', '/api/v1/networks')
-  await wait(50)
-  const [answer] = await Promise.all([held, h.server.close()])
-  t.equal(answer.status, 503)
-  t.match(answer.json.error, /stopping/)
-})
+t.test(
+  'a client may disconnect while waiting, and a shutdown releases waiting requests',
+  async t => {
+    const h = await starting(t)
+    const gone = request(`${h.url}/api/v1/networks`, { method: 'POST' })
+    gone.on('error', () => undefined)
+    gone.end()
+    await wait(50)
+    gone.destroy()
+    const held = h.call('GET', '/api/v1/networks')
+    await wait(50)
+    const [answer] = await Promise.all([held, h.server.close()])
+    t.equal(answer.status, 503)
+    t.match(answer.json.error, /stopping/)
+  },
+)
 
-/** The names of its fields, at every depth. */
+/** The field names of a JSON value, at every depth. */
 const shape = (value: unknown): string =>
   typeof value === 'object' && value !== null
     ? `{${Object.entries(value)

@@ -1,10 +1,10 @@
-// Subnets on the office surface: the networks that every other surface has, too.
+// `/api/subnets` (part of the "office" API). A subnet is a network of the default VRF, so `/api/v1` sees it too.
 import t from 'tap'
 import { refusal, startOffice } from './office.js'
 
 const PATH = '/api/subnets'
 const NOW = '2024-01-15T10:30:00Z'
-/** As the office surface writes it. */
+/** A sample request body. */
 const branch = {
   network: '192.168.2.0/24',
   gateway: '192.168.2.1',
@@ -14,12 +14,12 @@ const branch = {
   tags: ['office', 'branch'],
 }
 
-t.test('a subnet is made, read, changed and deleted as the document has it', async t => {
+t.test('a subnet is created, read, updated and deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  const made = await office.as(manager, 'POST', PATH, branch)
-  t.equal(made.status, 201)
-  t.strictSame(made.json, {
+  const created = await office.as(manager, 'POST', PATH, branch)
+  t.equal(created.status, 201)
+  t.strictSame(created.json, {
     id: 1,
     ...branch,
     netmask: '255.255.255.0',
@@ -33,15 +33,21 @@ t.test('a subnet is made, read, changed and deleted as the document has it', asy
     created_at: NOW,
     updated_at: NOW,
   })
-  t.equal(made.headers.get('location'), `${PATH}/1`)
+  t.equal(created.headers.get('location'), `${PATH}/1`)
   const read = await office.as(manager, 'GET', `${PATH}/1`)
-  t.strictSame(read.json, made.json)
+  t.strictSame(read.json, created.json)
   const etag = String(read.headers.get('etag'))
-  t.equal(etag, made.headers.get('etag'))
-  const set = { network: '192.168.2.7/24', gateway: null, vlan_id: null, location: '', tags: null }
-  const changed = await office.as(manager, 'PUT', `${PATH}/1`, set, { 'if-match': etag })
+  t.equal(etag, created.headers.get('etag'))
+  const update = {
+    network: '192.168.2.7/24',
+    gateway: null,
+    vlan_id: null,
+    location: '',
+    tags: null,
+  }
+  const changed = await office.as(manager, 'PUT', `${PATH}/1`, update, { 'if-match': etag })
   t.strictSame(changed.json, {
-    ...made.json,
+    ...created.json,
     ...{ gateway: null, vlan_id: null, location: null, tags: [] },
     ...{ allocated_ips: 0, available_ips: 254, utilization: 0 },
   })
@@ -57,7 +63,7 @@ t.test('a subnet is made, read, changed and deleted as the document has it', asy
   t.equal(refusal(await office.as(manager, 'GET', `${PATH}/1`)), '404 SUBNET_NOT_FOUND')
 })
 
-t.test('a subnet made here is a network there, and the other way round', async t => {
+t.test('a subnet is a network under /api/v1, and the other way round', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', PATH, { ...branch, custom_fields: { floor: 3 } })
@@ -84,12 +90,12 @@ t.test('a subnet made here is a network there, and the other way round', async t
   })
   const read = await office.as(manager, 'GET', `${PATH}/2`)
   t.match(read.text, '"total_ips":18446744073709551615,', 'exact')
-  const made = await office.as(manager, 'POST', PATH, {
+  const created = await office.as(manager, 'POST', PATH, {
     network: '2001:db8::/64',
     gateway: '2001:DB8:0:0::1',
   })
-  t.equal(made.status, 201, 'the facet is added')
-  t.match(made.json, { id: 2, gateway: '2001:db8::1', description: null })
+  t.equal(created.status, 201, 'the existing network gains the subnet fields')
+  t.match(created.json, { id: 2, gateway: '2001:db8::1', description: null })
   t.match((await office.h.call('GET', '/api/v1/networks/net-2')).json, { gateway: '2001:db8::1' })
 })
 
@@ -127,7 +133,7 @@ t.test('lists are filtered, sorted and paged', async t => {
   t.strictSame(page.json.pagination, { page: 2, size: 3, total: 4, pages: 2 })
 })
 
-t.test('validate says what could be made and what lies around it', async t => {
+t.test('validate says whether a subnet could be created, and lists overlaps', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', PATH, { network: '10.0.0.0/8' })
@@ -165,7 +171,7 @@ t.test('validate says what could be made and what lies around it', async t => {
   })
 })
 
-t.test('invalid fields are refused by name, in the language asked for', async t => {
+t.test('invalid fields are refused and named, in the language asked for', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', PATH, branch)
@@ -266,9 +272,9 @@ t.test('invalid fields are refused by name, in the language asked for', async t 
     ['PUT', `${PATH}/9`, { vlan_id: 1 }, '404 SUBNET_NOT_FOUND', '网段不存在'],
     ['DELETE', `${PATH}/9`, undefined, '404 SUBNET_NOT_FOUND', '网段不存在'],
   ] as const) {
-    const with_floor =
+    const requiredFields =
       body !== undefined && 'network' in body ? { custom_fields: { floor: 1 } } : {}
-    const sent = body === undefined ? undefined : { ...body, ...with_floor }
+    const sent = body === undefined ? undefined : { ...body, ...requiredFields }
     const answer = await office.as(manager, method, path, sent, { 'accept-language': 'zh' })
     const row = `${method} ${path} ${JSON.stringify(body)}`
     t.equal(refusal(answer), code, row)
@@ -283,7 +289,7 @@ t.test('invalid fields are refused by name, in the language asked for', async t 
   })
 })
 
-t.test('a subnet with allocations or reservations stays', async t => {
+t.test('a subnet with allocations or reservations cannot be deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', PATH, branch)
@@ -301,44 +307,47 @@ t.test('a subnet with allocations or reservations stays', async t => {
   })
 })
 
-t.test('everybody reads, who may update writes, networks of other VRFs are none of it', async t => {
-  const office = await startOffice(t)
-  const manager = await office.token('manager')
-  const reader = await office.token('reader')
-  await office.h.call('POST', '/api/v1/vrfs', { name: 'red' })
-  await office.h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'red' })
-  await office.as(manager, 'POST', PATH, branch)
-  t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
-  for (const [method, path, body] of [
-    ['GET', PATH, undefined],
-    ['GET', `${PATH}/2`, undefined],
-    ['GET', `${PATH}/2/ips`, undefined],
-    ['POST', `${PATH}/validate`, { network: '10.0.0.0/8' }],
-  ] as const) {
-    t.equal((await office.as(reader, method, path, body)).status, 200, path)
-    t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
-  }
-  for (const [method, path, body] of [
-    ['POST', PATH, branch],
-    ['PUT', `${PATH}/2`, { vlan_id: 1 }],
-    ['DELETE', `${PATH}/2`, undefined],
-  ] as const) {
-    const answer = await office.as(reader, method, path, body)
-    t.equal(refusal(answer), '403 INSUFFICIENT_PERMISSIONS', `${method} ${path}`)
-    t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED')
-  }
-  t.equal((await office.as(reader, 'GET', PATH)).json.pagination.total, 1)
-  for (const [method, path, body] of [
-    ['GET', `${PATH}/1`, undefined],
-    ['GET', '/api/ips?subnet_id=1', undefined],
-    ['PUT', `${PATH}/1`, { vlan_id: 1 }],
-    ['DELETE', `${PATH}/1`, undefined],
-    ['POST', '/api/ips/allocate', { subnet_id: 1 }],
-  ] as const)
-    t.equal(refusal(await office.as(manager, method, path, body)), '404 SUBNET_NOT_FOUND', path)
-})
+t.test(
+  'every role reads, writing needs the update permission, and other VRFs are hidden',
+  async t => {
+    const office = await startOffice(t)
+    const manager = await office.token('manager')
+    const reader = await office.token('reader')
+    await office.h.call('POST', '/api/v1/vrfs', { name: 'red' })
+    await office.h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'red' })
+    await office.as(manager, 'POST', PATH, branch)
+    t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
+    for (const [method, path, body] of [
+      ['GET', PATH, undefined],
+      ['GET', `${PATH}/2`, undefined],
+      ['GET', `${PATH}/2/ips`, undefined],
+      ['POST', `${PATH}/validate`, { network: '10.0.0.0/8' }],
+    ] as const) {
+      t.equal((await office.as(reader, method, path, body)).status, 200, path)
+      t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
+    }
+    for (const [method, path, body] of [
+      ['POST', PATH, branch],
+      ['PUT', `${PATH}/2`, { vlan_id: 1 }],
+      ['DELETE', `${PATH}/2`, undefined],
+    ] as const) {
+      const answer = await office.as(reader, method, path, body)
+      t.equal(refusal(answer), '403 INSUFFICIENT_PERMISSIONS', `${method} ${path}`)
+      t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED')
+    }
+    t.equal((await office.as(reader, 'GET', PATH)).json.pagination.total, 1)
+    for (const [method, path, body] of [
+      ['GET', `${PATH}/1`, undefined],
+      ['GET', '/api/ips?subnet_id=1', undefined],
+      ['PUT', `${PATH}/1`, { vlan_id: 1 }],
+      ['DELETE', `${PATH}/1`, undefined],
+      ['POST', '/api/ips/allocate', { subnet_id: 1 }],
+    ] as const)
+      t.equal(refusal(await office.as(manager, method, path, body)), '404 SUBNET_NOT_FOUND', path)
+  },
+)
 
-t.test('a retry with the same key is answered as the first try was', async t => {
+t.test('a retry with the same idempotency key gets the same response', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }
@@ -355,7 +364,7 @@ t.test('a retry with the same key is answered as the first try was', async t => 
   }
 })
 
-t.test('thousands of subnets hold nobody up', async t => {
+t.test('searching thousands of subnets does not block other requests', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
   const { gateway } = office.h
@@ -373,7 +382,7 @@ t.test('thousands of subnets hold nobody up', async t => {
   t.equal(json.data[0].network, '10.19.13.0/24')
 })
 
-t.test('a gateway that is refused with its subnet is said of the new one', async t => {
+t.test('the error for a gateway outside a new subnet speaks of "the new network"', async t => {
   const office = await startOffice(t)
   const token = await office.token('admin')
   const body = { network: '192.168.9.0/24', gateway: '192.168.1.1' }

@@ -1,4 +1,4 @@
-// The settings of the system: for admins, and never with their password.
+// `/api/system/config`: the settings are for admins only, and the SMTP password is never revealed.
 import t from 'tap'
 import { Sealer, SMTP_PASSWORD, systemRandom } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
@@ -15,7 +15,7 @@ const defaults = {
   alert_email: null,
   backup_retention_days: 30,
 }
-/** As the office surface writes it. */
+/** A sample request body. */
 const example = {
   smtp_host: 'smtp.example.com',
   smtp_port: 587,
@@ -23,7 +23,7 @@ const example = {
   backup_retention_days: 30,
 }
 
-t.test('settings have defaults, are changed in part, and set back by null', async t => {
+t.test('settings have defaults, can be partly updated, and are reset by null', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   const fresh = await office.as(admin, 'GET', PATH)
@@ -37,8 +37,8 @@ t.test('settings have defaults, are changed in part, and set back by null', asyn
   const read = await office.as(admin, 'GET', PATH)
   t.strictSame(read.json, more.json)
   t.equal(read.headers.get('etag'), more.headers.get('etag'))
-  const known = { 'if-none-match': String(read.headers.get('etag')) }
-  t.equal((await office.as(admin, 'GET', PATH, undefined, known)).status, 304)
+  const ifNoneMatch = { 'if-none-match': String(read.headers.get('etag')) }
+  t.equal((await office.as(admin, 'GET', PATH, undefined, ifNoneMatch)).status, 304)
 })
 
 t.test('what was read may be sent back: the mask of a password changes nothing', async t => {
@@ -56,7 +56,7 @@ t.test('what was read may be sent back: the mask of a password changes nothing',
 })
 
 t.test(
-  'with a cluster secret no command has the password in clear, however long it is',
+  'with a cluster secret no command holds the password in plaintext, however long it is',
   async t => {
     const harness = new Harness()
     harness.sealer = new Sealer('a secret for tests only', systemRandom)
@@ -65,15 +65,23 @@ t.test(
     const admin = await office.token('admin')
     const settings = () => gateway.ledger.catalogue().settings()
     for (const password of ['hunter2', '\u{1f511}'.repeat(512), 'sealed.1.no.thing']) {
-      const set = { smtp_password: password }
-      const changed = await office.as(admin, 'PUT', PATH, set, { 'idempotency-key': 'k-1' })
+      const update = { smtp_password: password }
+      const changed = await office.as(admin, 'PUT', PATH, update, { 'idempotency-key': 'k-1' })
       t.match(changed, { status: 200, json: { smtp_password: '********' } }, changed.text)
       const stored = settings().smtpPassword as string
-      t.equal(sealer.open(stored, SMTP_PASSWORD), 'hunter2', 'the key was used for the first one')
-      t.equal((await office.as(admin, 'PUT', PATH, set)).status, 200)
+      t.equal(
+        sealer.open(stored, SMTP_PASSWORD),
+        'hunter2',
+        'the idempotency key replays the first request',
+      )
+      t.equal((await office.as(admin, 'PUT', PATH, update)).status, 200)
       t.equal(sealer.open(settings().smtpPassword as string, SMTP_PASSWORD), password)
       await office.as(admin, 'PUT', PATH, { smtp_password: '********' })
-      t.equal(sealer.open(settings().smtpPassword as string, SMTP_PASSWORD), password, 'the mask')
+      t.equal(
+        sealer.open(settings().smtpPassword as string, SMTP_PASSWORD),
+        password,
+        'the mask changes nothing',
+      )
       gateway.apply({ ...UPDATE, set: { smtpPassword: stored } })
     }
     t.notMatch(JSON.stringify(gateway.submitsAsked), 'hunter2')
@@ -82,7 +90,7 @@ t.test(
   },
 )
 
-t.test('only admins see and change them', async t => {
+t.test('only admins read and change the settings', async t => {
   const office = await startOffice(t)
   for (const name of ['manager', 'reader']) {
     const token = await office.token(name)
@@ -95,7 +103,7 @@ t.test('only admins see and change them', async t => {
   t.equal(refusal(await office.h.call('PUT', PATH, example)), '401 UNAUTHORIZED')
 })
 
-t.test('invalid fields are refused by name; a password is not shown back', async t => {
+t.test('invalid fields are refused and named; a password is not echoed', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   for (const [body, field] of [
@@ -126,7 +134,7 @@ t.test('invalid fields are refused by name; a password is not shown back', async
   t.strictSame(answer.json.error.details, { field: 'smtp_host', reason: '必须是主机名或IP地址' })
 })
 
-t.test('no log, no history, no answer and no kept outcome has the password', async t => {
+t.test('the password appears in no log, history, response or stored outcome', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   const key = { 'idempotency-key': 'k-1' }
@@ -145,7 +153,7 @@ t.test('no log, no history, no answer and no kept outcome has the password', asy
   t.notMatch([...texts, JSON.stringify([rows.changes(), outcomes]), logged].join('\n'), 'hunter2')
 })
 
-t.test('a test mail goes out, or it is said why not; only for admins', async t => {
+t.test('an admin can send a test mail, and gets the error if it fails', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, { error_message: null })

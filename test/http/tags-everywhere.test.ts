@@ -1,40 +1,49 @@
-// Tags and device types of any text: what one surface takes is read, found, kept and taken away on all.
+// `/api/v1` accepts any text as a tag or device type. The stricter `/ipam` API, and `/api`, must still be able to read,
+// search, keep and remove such values.
 import t from 'tap'
 import { startIpam } from './ipam.js'
 
 const tags = ['ü/ü', 'a b=1+1', 'x,y', 'env=prod']
 const asMap = { 'ü/ü': '', 'a b': '1+1', 'x,y': '', env: 'prod' }
 
-t.test('tags and device types that other surfaces gave', async t => {
+t.test('host tags and device types set through /api/v1', async t => {
   const ipam = await startIpam(t)
   ipam.region(5, 23)
   const as = (method: string, path: string, body?: object) => ipam.as('manager', method, path, body)
-  const made = await as('POST', '/api/v1/allocations', {
+  const created = await as('POST', '/api/v1/allocations', {
     network_id: 'net-1',
     device_type: 'Toaster',
     tags,
   })
-  const id = Number(made.json.id.replace('alloc-', ''))
+  const id = Number(created.json.id.replace('alloc-', ''))
   const path = `/ipam/hosts/${ipam.uuid('host', id)}`
   t.match((await as('GET', path)).json, { tags: asMap, device_type: 'Toaster' })
-  const found = async (query: string) => (await as('GET', query)).json
+  const getJson = async (query: string) => (await as('GET', query)).json
   for (const tag of tags) {
     const [key = '', value = ''] = tag.split('=')
-    const asked = encodeURIComponent(JSON.stringify({ tags: { [key]: value } }))
-    const hits = (await found(`/ipam/search?tags=${asked}`)).pagination.total_count
+    const tagQuery = encodeURIComponent(JSON.stringify({ tags: { [key]: value } }))
+    const hits = (await getJson(`/ipam/search?tags=${tagQuery}`)).pagination.total_count
     t.equal(hits, 1, tag)
-    const ips = (await found(`/api/ips/search?tags=${encodeURIComponent(tag)}`)).pagination.total
+    const ips = (await getJson(`/api/ips/search?tags=${encodeURIComponent(tag)}`)).pagination.total
     t.equal(ips, 1, tag)
   }
-  t.equal((await found('/ipam/hosts?device_type=toaster')).pagination.total_count, 1)
+  t.equal((await getJson('/ipam/hosts?device_type=toaster')).pagination.total_count, 1)
   const more = await as('PATCH', path, { tags: { ...asMap, rack: '7' }, device_type: 'Toaster' })
   t.match(more.json, { tags: { ...asMap, rack: '7' }, device_type: 'Toaster' })
-  t.equal((await as('PATCH', path, { tags: { ...asMap, 'ö/ö': '' } })).status, 400, 'a new one')
+  t.equal(
+    (await as('PATCH', path, { tags: { ...asMap, 'ö/ö': '' } })).status,
+    400,
+    'a new tag with such characters is refused',
+  )
   const { 'ü/ü': _, ...fewer } = asMap
   t.strictSame((await as('PATCH', path, { tags: fewer })).json.tags, fewer)
   const bulk = { resource_type: 'host', resource_ids: [ipam.uuid('host', id)], operation: 'remove' }
   const replaced = { ...bulk, operation: 'replace', tags: { ...fewer, new: '1' } }
-  t.equal((await as('POST', '/ipam/bulk/tags', replaced)).json.successful, 1, 'what is there stays')
+  t.equal(
+    (await as('POST', '/ipam/bulk/tags', replaced)).json.successful,
+    1,
+    'existing tags may be kept',
+  )
   const removed = await as('POST', '/ipam/bulk/tags', { ...bulk, tags: { 'x,y': '' } })
   t.equal(removed.json.successful, 1)
   t.strictSame((await as('GET', path)).json.tags, {
@@ -54,8 +63,8 @@ t.test('tags of a network that is a region', async t => {
   t.strictSame((await as('GET', region)).json.tags, asMap)
   for (const tag of [...tags, 'env', 'env=prod']) {
     const [key = '', value = ''] = tag.split('=')
-    const asked = encodeURIComponent(JSON.stringify({ tags: { [key]: value } }))
-    const { json } = await as('GET', `/ipam/search?resource_type=region&tags=${asked}`)
+    const tagQuery = encodeURIComponent(JSON.stringify({ tags: { [key]: value } }))
+    const { json } = await as('GET', `/ipam/search?resource_type=region&tags=${tagQuery}`)
     t.equal(json.pagination.total_count, 1, tag)
     const subnets = await as('GET', `/api/subnets?tags=${encodeURIComponent(tag)}`)
     t.equal(subnets.json.pagination.total, 1, tag)

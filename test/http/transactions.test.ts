@@ -2,7 +2,7 @@
 import t from 'tap'
 import { begunWith, type Harness } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const PATH = '/api/v1/transactions'
 
 const pool = { name: 'p', cidr: '10.0.0.0/24' }
@@ -14,25 +14,25 @@ const rt = {
   range_start: 1,
   range_end: 9,
 }
-const route = { ...rt, name: 'rd', kind: 'rd' }
+const rd = { ...rt, name: 'rd', kind: 'rd' }
 
 const transact = (h: Harness, ...steps: object[]) => h.call('POST', PATH, { steps })
 
-t.test('one of each kind, each answered as its own endpoint would', async t => {
-  const h = await begun(t)
-  const made = await transact(
+t.test('one step of each kind, each with the result its own endpoint would return', async t => {
+  const h = await start(t)
+  const created = await transact(
     h,
     { create_pool: pool },
     { create_number_pool: rt },
-    { create_number_pool: route },
+    { create_number_pool: rd },
     { create_network: { cidr: '10.1.0.0/24', description: 'lan' } },
     { allocate: { network_id: { step: 3 }, hostname: 'web' } },
     { allocate_block: { pool: { step: 0 }, prefix_length: 30, allocated_to: 'r1' } },
     { allocate_number: { pool: { step: 1 }, allocated_to: 'r1' } },
     { allocate_number: { pool: 'rd', value: '65000:5' } },
   )
-  t.equal(made.status, 201, made.text)
-  t.match(made.json.results, [
+  t.equal(created.status, 201, created.text)
+  t.match(created.json.results, [
     { id: 1, name: 'p', pool_type: 'ipv4', total_addresses: 256 },
     { id: 'numpool-1', name: 'rt', kind: 'rt', total_values: 9 },
     { id: 'numpool-2', name: 'rd' },
@@ -42,7 +42,7 @@ t.test('one of each kind, each answered as its own endpoint would', async t => {
     { id: 'num-1', value: '65000:1', allocated_to: 'r1' },
     { id: 'num-2', value: '65000:5', pool_name: 'rd' },
   ])
-  t.equal(h.gateway.submitsAsked.length, 1, 'one entry of the log')
+  t.equal(h.gateway.submitsAsked.length, 1, 'a single Raft log entry')
   t.equal((await h.call('GET', '/api/v1/ip-pools/p/allocations')).json.total_allocations, 1)
   const released = await transact(
     h,
@@ -50,16 +50,16 @@ t.test('one of each kind, each answered as its own endpoint would', async t => {
     { release_block: { pool: 'p', allocated_cidr: '10.0.0.0/30' } },
     { release_number: { pool: 'rt', value: '65000:1' } },
   )
-  t.equal(released.status, 200, 'nothing was made')
+  t.equal(released.status, 200, '200, since nothing was created')
   t.match(
     released.json.results.map((row: { status: string }) => row.status),
     ['released', 'released', 'released'],
   )
 })
 
-t.test('a network is made of a block that an earlier step took', async t => {
-  const h = await begun(t)
-  const made = await transact(
+t.test('a network is created from a block that an earlier step allocated', async t => {
+  const h = await start(t)
+  const created = await transact(
     h,
     { create_pool: { ...pool, pool_type: 'ipv4', strategy: 'first' } },
     { allocate_block: { pool: { step: 0 }, prefix_length: 28 } },
@@ -70,8 +70,8 @@ t.test('a network is made of a block that an earlier step took', async t => {
     { allocate_block: { pool: 'p', prefix_length: 28 } },
     { create_pool: { name: 'inner', cidr: { step: 6 } } },
   )
-  t.equal(made.status, 201, made.text)
-  t.match(made.json.results, [
+  t.equal(created.status, 201, created.text)
+  t.match(created.json.results, [
     {},
     { allocated_cidr: '10.0.0.0/28' },
     { cidr: '10.0.0.0/28' },
@@ -83,8 +83,8 @@ t.test('a network is made of a block that an earlier step took', async t => {
   ])
 })
 
-t.test('a refused step undoes all, has its own status, and says which it was', async t => {
-  const h = await begun(t)
+t.test('a refused step rolls everything back, and the error has its status and index', async t => {
+  const h = await start(t)
   await transact(h, { create_pool: pool })
   const before = (await h.call('GET', '/api/v1/audit')).text
   const good = { allocate_block: { pool: 'p', prefix_length: 30 } }
@@ -111,8 +111,8 @@ t.test('a refused step undoes all, has its own status, and says which it was', a
   t.equal((await h.call('GET', '/api/v1/audit')).text, before)
 })
 
-t.test('bad input is refused before it is tried, with its place', async t => {
-  const h = await begun(t)
+t.test('bad input is refused before anything is submitted, with the path of the field', async t => {
+  const h = await start(t)
   const rows: readonly [object, number, string | undefined, string][] = [
     [{}, 400, 'steps[0]', '{}'],
     [{ allocate: { network_id: 'net-1' }, release: { id: 'alloc-1' } }, 400, 'steps[0]', ''],
@@ -167,7 +167,7 @@ t.test('bad input is refused before it is tried, with its place', async t => {
 })
 
 t.test('a retry with the same key changes nothing more', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const key = { 'idempotency-key': 'tx' }
   const body = {
     steps: [{ create_pool: pool }, { allocate_block: { pool: 'p', prefix_length: 30 } }],

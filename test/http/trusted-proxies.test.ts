@@ -1,4 +1,4 @@
-// Whom a request comes from, when it comes through proxies.
+// Finding the client's address from X-Forwarded-For, which is believed only from trusted proxies.
 import t from 'tap'
 import { TrustedProxies } from '../../src/http/access/trusted-proxies.js'
 import { Harness } from './harness.js'
@@ -7,13 +7,13 @@ import { PASSWORD, startOffice } from './office.js'
 const proxies = new TrustedProxies(['10.0.0.5', '10.1.0.0/24', '2001:db8::/64', '127.0.0.1'])
 
 for (const [peer, forwarded, client, why] of [
-  ['192.0.2.9', '198.51.100.1', '192.0.2.9', 'who is no proxy says nothing about others'],
-  ['10.0.0.5', '198.51.100.1', '198.51.100.1', 'a trusted proxy says whom it was asked by'],
+  ['192.0.2.9', '198.51.100.1', '192.0.2.9', 'an untrusted peer is not believed'],
+  ['10.0.0.5', '198.51.100.1', '198.51.100.1', 'a trusted proxy names its client'],
   [
     '10.0.0.5',
     '203.0.113.7, 198.51.100.1',
     '198.51.100.1',
-    'what stands before is the client’s own word',
+    'earlier entries could be forged by the client',
   ],
   ['10.0.0.5', '198.51.100.1, 10.1.0.77', '198.51.100.1', 'through two trusted proxies'],
   ['10.0.0.5', '198.51.100.1, 10.2.0.1', '10.2.0.1', 'the second one is not trusted'],
@@ -21,16 +21,16 @@ for (const [peer, forwarded, client, why] of [
   ['10.0.0.5', '198.51.100.1:4711', '198.51.100.1', 'with a port'],
   ['10.0.0.5', '[2001:db8:1::1]:4711', '2001:db8:1::1', 'IPv6 with a port'],
   ['2001:db8::5', '2001:db8:1::1', '2001:db8:1::1', 'IPv6'],
-  ['10.0.0.5', 'unknown', '10.0.0.5', 'what is no address ends the list'],
+  ['10.0.0.5', 'unknown', '10.0.0.5', 'an entry that is not an address ends the list'],
   ['10.0.0.5', '198.51.100.1, nonsense, 10.1.0.2', '10.1.0.2', 'also in the middle'],
-  ['10.0.0.5', '', '10.0.0.5', 'nothing'],
-  ['fe80::1%eth0', '198.51.100.1', 'fe80::1%eth0', 'an address of one link'],
+  ['10.0.0.5', '', '10.0.0.5', 'an empty header'],
+  ['fe80::1%eth0', '198.51.100.1', 'fe80::1%eth0', 'a link-local peer'],
 ] as const)
   t.test(`${peer}, X-Forwarded-For: ${forwarded}: ${why}`, async t => {
     t.equal(proxies.clientBehind(peer, forwarded), client)
   })
 
-t.test('history names the client behind a trusted proxy, and nobody else is believed', async t => {
+t.test('history records the forwarded address only if the proxy is trusted', async t => {
   for (const [trustedProxies, clientAddress] of [
     [['127.0.0.1'], '198.51.100.1'],
     [[], '127.0.0.1'],
@@ -52,7 +52,7 @@ t.test('a login that fails counts for the client, not for the proxy', async t =>
   t.equal((await office.login('admin', PASSWORD, from('198.51.100.2'))).status, 200)
 })
 
-t.test('a client whom the proxy names as its dual-stack socket does is named as ever', async t => {
+t.test('a forwarded IPv4-mapped address is recorded as plain IPv4', async t => {
   const office = await startOffice(t, { trustedProxies: ['127.0.0.1'] })
   const token = await office.token('admin')
   const headers = { 'x-forwarded-for': '::ffff:198.51.100.1' }
@@ -61,11 +61,11 @@ t.test('a client whom the proxy names as its dual-stack socket does is named as 
   t.equal(context?.origin.clientAddress, '198.51.100.1')
 })
 
-t.test('a proxy on this machine makes nobody local', async t => {
+t.test('a request forwarded by a proxy on this machine does not count as local', async t => {
   const h = await new Harness().start({ trustedProxies: ['127.0.0.1'] })
   t.teardown(() => h.server.close())
   const path = '/api/v1/cluster/nodes/2'
   const answer = await h.call('DELETE', path, undefined, { 'x-forwarded-for': '198.51.100.1' })
-  t.equal(answer.status, 401, 'members are changed without a login from this machine only')
+  t.equal(answer.status, 401, 'only local clients may change members without a login')
   t.not((await h.call('DELETE', path)).status, 401)
 })

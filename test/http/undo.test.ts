@@ -1,8 +1,9 @@
-// What was done a moment ago is taken back: releases, allocations, several at once.
+// Reversing recent actions: restoring a released allocation, and releasing without the hold period. Also bulk renewals,
+// reservations and edits.
 import t from 'tap'
 import { begunWith, type Harness } from './harness.js'
 
-const begun = begunWith()
+const start = begunWith()
 const PATH = '/api/v1/allocations'
 
 async function withNetwork(h: Harness, hold_hours = 24): Promise<void> {
@@ -12,24 +13,24 @@ async function withNetwork(h: Harness, hold_hours = 24): Promise<void> {
   )
 }
 
-t.test('a released allocation is given back to who had it', async t => {
-  const h = await begun(t)
+t.test('a released allocation is restored with all its fields', async t => {
+  const h = await start(t)
   await withNetwork(h)
-  const said = { hostname: 'web-1', tags: ['a'], ttl_hours: 5, mac_address: '02:00:00:00:00:01' }
-  const made = await h.call('POST', PATH, { network_id: 'net-1', count: 2, ...said })
+  const fields = { hostname: 'web-1', tags: ['a'], ttl_hours: 5, mac_address: '02:00:00:00:00:01' }
+  const created = await h.call('POST', PATH, { network_id: 'net-1', count: 2, ...fields })
   await h.call('POST', `${PATH}/alloc-1/release`)
   const restored = await h.call('POST', `${PATH}/alloc-1/restore`, {})
   t.equal(restored.status, 200, restored.text)
   const { revision } = restored.json
   t.equal(restored.headers.get('etag'), `"${revision}"`)
-  t.strictSame(restored.json, { ...made.json, revision })
+  t.strictSame(restored.json, { ...created.json, revision })
   t.strictSame((await h.call('POST', `${PATH}/alloc-1/restore`)).json, restored.json, 'twice')
   const audit = await h.call('GET', '/api/v1/audit?limit=1')
   t.match(audit.text, /"ip_restored".*Gave 10\.0\.0\.1-10\.0\.0\.2 back to web-1/)
 })
 
-t.test('whoever has the address by now keeps it, and is named', async t => {
-  const h = await begun(t)
+t.test('a restore is refused if the address is taken again, and names the holder', async t => {
+  const h = await start(t)
   await withNetwork(h, 0)
   await h.call('POST', PATH, { network_id: 'net-1' })
   await h.call('POST', `${PATH}/alloc-1/release`)
@@ -42,8 +43,8 @@ t.test('whoever has the address by now keeps it, and is named', async t => {
   t.equal((await h.call('POST', `${PATH}/alloc-9/restore`, {})).status, 404)
 })
 
-t.test('a lease that is over wants a new end', async t => {
-  const h = await begun(t)
+t.test('restoring an expired lease needs a new ttl_hours', async t => {
+  const h = await start(t)
   await withNetwork(h, 0)
   await h.call('POST', PATH, { network_id: 'net-1', ttl_hours: 1 })
   h.gateway.timeMs += 3_600_000
@@ -56,8 +57,8 @@ t.test('a lease that is over wants a new end', async t => {
   t.match(again, { status: 200, json: { status: 'allocated', expires_at: null } })
 })
 
-t.test('an allocation taken back leaves its address free at once', async t => {
-  const h = await begun(t)
+t.test('hold: false frees the address at once, only for a new, unedited allocation', async t => {
+  const h = await start(t)
   await withNetwork(h)
   await h.call('POST', PATH, { network_id: 'net-1' })
   t.equal((await h.call('POST', `${PATH}/alloc-1/release`, { hold: false })).status, 204)
@@ -70,8 +71,8 @@ t.test('an allocation taken back leaves its address free at once', async t => {
   t.equal((await h.call('POST', `${PATH}/alloc-2/release`, { hold: true })).status, 400)
 })
 
-t.test('several are given back, or taken back, with one request', async t => {
-  const h = await begun(t)
+t.test('several allocations are restored, or released without hold, in one request', async t => {
+  const h = await start(t)
   await withNetwork(h)
   const bulk = (steps: object[]) => h.call('POST', `${PATH}/bulk`, { steps })
   const ids = ['alloc-1', 'alloc-2', 'alloc-3']
@@ -87,8 +88,8 @@ t.test('several are given back, or taken back, with one request', async t => {
   t.match(gone.json.allocations, [{ held_until: null }, { held_until: null }])
 })
 
-t.test('several leases are renewed with one request, and an unknown one with none', async t => {
-  const h = await begun(t)
+t.test('several leases are renewed in one request; with an unknown id, none is', async t => {
+  const h = await start(t)
   await withNetwork(h)
   const bulk = (steps: object[]) => h.call('POST', `${PATH}/bulk`, { steps })
   const ids = ['alloc-1', 'alloc-2']
@@ -103,13 +104,13 @@ t.test('several leases are renewed with one request, and an unknown one with non
   t.match((await h.call('GET', `${PATH}/alloc-1`)).json, { expires_at: null })
 })
 
-t.test('marked addresses are reserved with one request, and freed with one', async t => {
-  const h = await begun(t)
+t.test('many addresses are reserved in one request, and freed in one', async t => {
+  const h = await start(t)
   await withNetwork(h)
   const bulk = (steps: object[]) => h.call('POST', `${PATH}/bulk`, { steps })
-  const marked = Array.from({ length: 40 }, (_, at) => `10.0.0.${at + 10}`)
-  const said = { network_id: 'net-1', reason: 'New rack', until: '2030-01-31T12:00:00Z' }
-  const reserved = await bulk(marked.map(ip => ({ reserve: { ...said, ip } })))
+  const addresses = Array.from({ length: 40 }, (_, at) => `10.0.0.${at + 10}`)
+  const fields = { network_id: 'net-1', reason: 'New rack', until: '2030-01-31T12:00:00Z' }
+  const reserved = await bulk(addresses.map(ip => ({ reserve: { ...fields, ip } })))
   t.equal(reserved.status, 201, reserved.text)
   t.equal(reserved.json.reservations.length, 40)
   t.match(reserved.json.reservations[0], {
@@ -129,45 +130,45 @@ t.test('marked addresses are reserved with one request, and freed with one', asy
   ])
   t.match(clash, { status: 409, json: { step: 1, step_reason: 'address-taken' } })
   t.equal(await reservedNow(), 40, 'nothing was done')
-  const freed = await bulk(marked.map(ip => ({ unreserve: { network_id: 'net-1', ip } })))
-  t.match(freed.json, { allocations: [], reservations: marked.map(ip => ({ ip })) })
+  const freed = await bulk(addresses.map(ip => ({ unreserve: { network_id: 'net-1', ip } })))
+  t.match(freed.json, { allocations: [], reservations: addresses.map(ip => ({ ip })) })
   t.equal(await reservedNow(), 0)
   const late = { network_id: 'net-1', ip: '10.0.0.9', until: '2020-01-01T00:00:00Z' }
   t.match(await bulk([{ reserve: late }]), {
     status: 400,
     json: { field: 'steps[0].reserve.until' },
   })
-  const made = await h.call('POST', '/api/v1/transactions', {
+  const transaction = await h.call('POST', '/api/v1/transactions', {
     steps: [
       { create_network: { cidr: '10.1.0.0/24' } },
       { reserve: { network_id: { step: 0 }, ip: '10.1.0.9' } },
       { unreserve: { ip: '10.1.0.9' } },
     ],
   })
-  t.match(made, {
+  t.match(transaction, {
     status: 201,
     json: { results: [{}, { status: 'active' }, { status: 'cancelled' }] },
   })
 })
 
 t.test('many addresses and networks are edited together, or none', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   await withNetwork(h)
   const bulk = (steps: object[]) => h.call('POST', `${PATH}/bulk`, { steps })
   const ids = ['alloc-1', 'alloc-2']
   await bulk(ids.map(() => ({ allocate: { network_id: 'net-1', hostname: 'web' } })))
-  const set = { tags: ['rack=7'], assigned_to: 'mona' }
-  const edited = await bulk(ids.map(id => ({ update: { id, ...set } })))
+  const update = { tags: ['rack=7'], assigned_to: 'mona' }
+  const edited = await bulk(ids.map(id => ({ update: { id, ...update } })))
   t.match(edited, {
     status: 201,
-    json: { allocations: ids.map(id => ({ id, hostname: 'web', ...set })) },
+    json: { allocations: ids.map(id => ({ id, hostname: 'web', ...update })) },
   })
   const stale = await bulk([
     { update: { id: 'alloc-1', tags: [] } },
     { update: { id: 'alloc-2', revision: 1 } },
   ])
   t.match(stale, { status: 412, json: { step: 1 } })
-  t.match((await h.call('GET', `${PATH}/alloc-1`)).json, set, 'nothing was done')
+  t.match((await h.call('GET', `${PATH}/alloc-1`)).json, update, 'nothing was done')
   const steps = [
     { update_network: { id: 'net-1', description: 'Web' } },
     { update_network: { id: 'net-1', vlan_id: 7 } },

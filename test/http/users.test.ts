@@ -1,4 +1,4 @@
-// Users as admins see them.
+// `/api/users`: user management by admins, and what other users may see.
 import t from 'tap'
 import { PASSWORD, refusal, startOffice } from './office.js'
 
@@ -10,12 +10,12 @@ const newcomer = {
   role: 'user',
 }
 
-t.test('a user is created, read, changed and deleted as the document has it', async t => {
+t.test('a user is created, read, updated and deleted', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
-  const made = await office.as(admin, 'POST', USERS, newcomer)
-  t.equal(made.status, 201)
-  t.strictSame(made.json, {
+  const created = await office.as(admin, 'POST', USERS, newcomer)
+  t.equal(created.status, 201)
+  t.strictSame(created.json, {
     id: 4,
     username: 'newuser',
     email: 'newuser@example.com',
@@ -26,18 +26,18 @@ t.test('a user is created, read, changed and deleted as the document has it', as
     is_active: true,
     last_login: null,
   })
-  t.equal(made.headers.get('location'), `${USERS}/4`)
+  t.equal(created.headers.get('location'), `${USERS}/4`)
   t.equal((await office.login('newuser', 'password123')).status, 200)
   const read = await office.as(admin, 'GET', `${USERS}/4`)
   t.equal(read.json.last_login, '2024-01-15T10:30:00Z')
   const etag = String(read.headers.get('etag'))
-  const set = { email: 'other@example.com', theme: 'dark', role: 'manager' }
-  t.match(await office.as(admin, 'PUT', `${USERS}/4`, set, { 'if-match': etag }), {
+  const update = { email: 'other@example.com', theme: 'dark', role: 'manager' }
+  t.match(await office.as(admin, 'PUT', `${USERS}/4`, update, { 'if-match': etag }), {
     status: 200,
-    json: set,
+    json: update,
   })
   for (const method of ['PUT', 'DELETE']) {
-    const body = method === 'PUT' ? set : undefined
+    const body = method === 'PUT' ? update : undefined
     const answer = await office.as(admin, method, `${USERS}/4`, body, { 'if-match': etag })
     t.equal(refusal(answer), '412 REVISION_MISMATCH')
   }
@@ -53,10 +53,10 @@ t.test('a user is created, read, changed and deleted as the document has it', as
   t.equal(refusal(await office.as(admin, 'GET', `${USERS}/4`)), '404 RESOURCE_NOT_FOUND')
 })
 
-t.test('invalid fields are refused by name', async t => {
+t.test('invalid fields are refused and named', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
-  for (const [set, field] of [
+  for (const [override, field] of [
     [{ username: '-x' }, 'username'],
     [{ username: 'system' }, 'username'],
     [{ email: 'nowhere' }, 'email'],
@@ -65,15 +65,15 @@ t.test('invalid fields are refused by name', async t => {
     [{ password: 'NEWUSERX', username: 'newuserx' }, 'password'],
     [{ is_active: true }, 'is_active'],
   ] as const) {
-    const answer = await office.as(admin, 'POST', USERS, { ...newcomer, ...set })
-    t.equal(refusal(answer), '422 INVALID_REQUEST', JSON.stringify(set))
+    const answer = await office.as(admin, 'POST', USERS, { ...newcomer, ...override })
+    t.equal(refusal(answer), '422 INVALID_REQUEST', JSON.stringify(override))
     t.equal(answer.json.error.details.field, field)
   }
   const twice = await office.as(admin, 'POST', USERS, { ...newcomer, username: 'Manager' })
   t.equal(refusal(twice), '422 USER_EXISTS')
   t.equal(twice.json.error.details.existing_id, 2)
   for (const id of ['99', '0', 'x', 'user-1'])
-    for (const [method, more, body] of [
+    for (const [method, suffix, body] of [
       ['GET', '', undefined],
       ['PUT', '', { theme: 'dark' }],
       ['PUT', '', { password: 'long enough' }],
@@ -81,22 +81,25 @@ t.test('invalid fields are refused by name', async t => {
       ['GET', '/permissions', undefined],
       ['DELETE', '', undefined],
     ] as const) {
-      const answer = await office.as(admin, method, `${USERS}/${id}${more}`, body)
-      t.equal(refusal(answer), '404 RESOURCE_NOT_FOUND', `${method} ${id}${more}`)
+      const answer = await office.as(admin, method, `${USERS}/${id}${suffix}`, body)
+      t.equal(refusal(answer), '404 RESOURCE_NOT_FOUND', `${method} ${id}${suffix}`)
     }
 })
 
-t.test('nobody shuts himself out, and the last admin stays one', async t => {
-  const office = await startOffice(t)
-  const admin = await office.token('admin')
-  t.equal(refusal(await office.as(admin, 'DELETE', `${USERS}/1`)), '409 OWN_ACCOUNT')
-  const off = { is_active: false }
-  t.equal(refusal(await office.as(admin, 'PUT', `${USERS}/1`, off)), '409 OWN_ACCOUNT')
-  const role = { role: 'user' }
-  t.equal(refusal(await office.as(admin, 'PUT', `${USERS}/1/role`, role)), '409 LAST_ADMIN')
-})
+t.test(
+  'admins cannot delete or deactivate themselves, and the last admin keeps the role',
+  async t => {
+    const office = await startOffice(t)
+    const admin = await office.token('admin')
+    t.equal(refusal(await office.as(admin, 'DELETE', `${USERS}/1`)), '409 OWN_ACCOUNT')
+    const off = { is_active: false }
+    t.equal(refusal(await office.as(admin, 'PUT', `${USERS}/1`, off)), '409 OWN_ACCOUNT')
+    const role = { role: 'user' }
+    t.equal(refusal(await office.as(admin, 'PUT', `${USERS}/1/role`, role)), '409 LAST_ADMIN')
+  },
+)
 
-t.test('a new password and a deactivation end what was signed in', async t => {
+t.test('a new password or a deactivation invalidates existing tokens', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   const path = `${USERS}/3`
@@ -109,7 +112,7 @@ t.test('a new password and a deactivation end what was signed in', async t => {
   t.equal(refusal(await office.login('reader', 'a new password')), '401 INVALID_CREDENTIALS')
 })
 
-t.test('one sees himself, and what he may do', async t => {
+t.test('a non-admin can read only their own account and permissions', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
   t.match((await office.as(reader, 'GET', `${USERS}/3`)).json, { username: 'reader' })
@@ -140,7 +143,7 @@ t.test('one sees himself, and what he may do', async t => {
 })
 
 t.test(
-  'a retry is answered as the first try was, and what is kept of it does not tell the password',
+  'a retry gets the same response, and the stored request hash excludes the password',
   async t => {
     const office = await startOffice(t)
     const admin = await office.token('admin')
@@ -163,7 +166,7 @@ t.test(
   },
 )
 
-t.test('a key belongs to whoever used it', async t => {
+t.test('idempotency keys are scoped to the user', async t => {
   const office = await startOffice(t)
   const key = { 'idempotency-key': 'k-1' }
   for (const name of ['admin', 'manager']) {
@@ -173,7 +176,7 @@ t.test('a key belongs to whoever used it', async t => {
   }
   const again = await office.token('admin')
   const answer = await office.as(again, 'PUT', '/api/auth/profile', { theme: 'dark' }, key)
-  t.ok(answer.headers.get('ipam-original-revision'), 'also with another token of his')
+  t.ok(answer.headers.get('ipam-original-revision'), 'also with another token of the same user')
 })
 
 t.test('no log, no history and no answer has a password, a token or a hash', async t => {
@@ -183,13 +186,13 @@ t.test('no log, no history and no answer has a password, a token or a hash', asy
   const ask = async (token: string, method: string, path: string, body?: unknown) => {
     texts.push((await office.as(token, method, path, body)).text)
   }
-  const made = await office.permanentToken(admin, { description: 'x' })
+  const permanent = await office.permanentToken(admin, { description: 'x' })
   await office.login('admin', 'a wrong password')
   await ask(admin, 'POST', USERS, newcomer)
   await ask(admin, 'PUT', `${USERS}/4`, { password: 'a second password' })
   await ask(admin, 'PUT', `${USERS}/4`, { password: 'short!' })
-  await ask(made.token, 'GET', '/api/auth/permanent-tokens')
-  await ask(`${made.token.slice(0, -1)}_`, 'GET', USERS)
+  await ask(permanent.token, 'GET', '/api/auth/permanent-tokens')
+  await ask(`${permanent.token.slice(0, -1)}_`, 'GET', USERS)
   await ask(admin, 'GET', USERS)
   await ask(admin, 'GET', '/api/v1/audit')
   office.h.gateway.failure = new Error('broken')
@@ -200,7 +203,7 @@ t.test('no log, no history and no answer has a password, a token or a hash', asy
   await office.login('admin')
   const changes = office.h.gateway.rows.changes()
   t.ok(office.h.logged.some(({ level }) => level === 'error'))
-  const said = [
+  const allOutput = [
     ...texts,
     JSON.stringify(changes),
     JSON.stringify(office.h.logged, (_, value) =>
@@ -216,11 +219,11 @@ t.test('no log, no history and no answer has a password, a token or a hash', asy
     'short!',
     'third one!',
     admin,
-    made.token,
+    permanent.token,
     key?.secret ?? '',
     ...office.identities.users().map(user => user.passwordHash),
     ...office.identities.apiTokensOf(1).map(token => token.hash),
     'argon2',
   ])
-    t.notOk(said.includes(secret), `${secret.slice(0, 12)} …`)
+    t.notOk(allOutput.includes(secret), `${secret.slice(0, 12)} …`)
 })

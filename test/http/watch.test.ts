@@ -1,4 +1,5 @@
-// Watching: every change once, in order, from wherever the client asks, over both transports.
+// `/api/v1/watch` delivers every change once and in order, from the requested position, over server-sent events and
+// WebSocket. An event id is "<revision>.<index within the revision>".
 import { connect } from 'node:net'
 import t, { type Test } from 'tap'
 import { WebSocket } from 'ws'
@@ -6,15 +7,15 @@ import { begunWith, Harness } from './harness.js'
 
 type Event = { readonly id: string; readonly event: string; readonly data: Record<string, unknown> }
 
-const begun = begunWith('10.0.0.0/16')
+const start = begunWith('10.0.0.0/16')
 
 function allocate(h: Harness, times: number): void {
-  for (let made = 0; made < times; made++)
+  for (let index = 0; index < times; index++)
     h.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
       place: { count: 1 },
-      hostname: `h${made}`,
+      hostname: `h${index}`,
       description: null,
       tags: [],
       ttlMs: 3_600_000,
@@ -84,7 +85,7 @@ class Stream {
 }
 
 t.test('from a revision on, every change comes in order, old and new alike', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   allocate(h, 3)
   const stream = await Stream.open(t, h, '?from=2')
   t.match(stream.response.headers.get('content-type'), 'text/event-stream')
@@ -135,7 +136,7 @@ t.test('from a revision on, every change comes in order, old and new alike', asy
 t.test(
   'the default is from now, a future revision waits, an event id resumes exactly after',
   async t => {
-    const h = await begun(t)
+    const h = await start(t)
     allocate(h, 2)
     const now = await Stream.open(t, h)
     const future = await Stream.open(t, h, '?from=6')
@@ -161,7 +162,7 @@ t.test(
 t.test(
   'the changes of one revision are told apart, and resuming between them loses none',
   async t => {
-    const h = await begun(t)
+    const h = await start(t)
     const step = { network_id: 'net-1' }
     await h.call('POST', '/api/v1/allocations/bulk', {
       steps: [{ allocate: step }, { allocate: step }, { allocate: step }],
@@ -174,13 +175,14 @@ t.test(
   },
 )
 
-t.test('many watchers and a long history: no gap and no double for any of them', async t => {
-  const h = await begun(t)
+t.test('many watchers and a long history: no gaps and no duplicates', async t => {
+  const h = await start(t)
   allocate(h, 700)
   const streams = await Promise.all(
     ['?from=1', '?from=300', '', '?from=703'].map(search => Stream.open(t, h, search)),
   )
   allocate(h, 700)
+  // 700 + 700 allocations after revision 2 make 1402 the last revision.
   const wanted = (first: number) =>
     Array.from({ length: 1403 - first }, (_, index) => `${first + index}.0`)
   for (const [index, first] of [2, 300, 703, 703].entries()) {
@@ -192,8 +194,8 @@ t.test('many watchers and a long history: no gap and no double for any of them',
   }
 })
 
-t.test('what is pruned is 410 with the oldest revision kept', async t => {
-  const h = await begun(t)
+t.test('a pruned position is a 410 that names the oldest revision kept', async t => {
+  const h = await start(t)
   allocate(h, 3)
   h.gateway.pruneAll()
   for (const search of ['?from=2', '?after=3.0', '?from=0'])
@@ -207,7 +209,7 @@ t.test('what is pruned is 410 with the oldest revision kept', async t => {
 })
 
 t.test('a watcher that keeps up is not disturbed by pruning', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   const stream = await Stream.open(t, h)
   allocate(h, 2)
   t.equal((await stream.take(2)).length, 2)
@@ -216,23 +218,23 @@ t.test('a watcher that keeps up is not disturbed by pruning', async t => {
   t.match(await stream.take(1), [{ id: '5.0' }])
 })
 
-t.test('nonsense is 400', async t => {
-  const h = await begun(t)
+t.test('an invalid position is a 400', async t => {
+  const h = await start(t)
   for (const search of ['?from=-1', '?from=x', '?after=3', '?after=a.b', '?since=3'])
     t.equal((await h.call('GET', `/api/v1/watch${search}`)).status, 400, search)
   const header = await h.call('GET', '/api/v1/watch', undefined, { 'last-event-id': 'x' })
   t.equal(header.status, 400)
 })
 
-t.test('an idle stream shows that it lives', async t => {
-  const h = await begun(t, { watchHeartbeatMs: 20 })
+t.test('an idle stream sends heartbeats', async t => {
+  const h = await start(t, { watchHeartbeatMs: 20 })
   const stream = await Stream.open(t, h)
   t.match(await stream.nextComment(), /^: heartbeat/)
   t.match(await stream.nextComment(), /^: heartbeat/)
 })
 
-t.test('there is a bound on watchers, and one that leaves makes room', async t => {
-  const h = await begun(t, { watchersMax: 1 })
+t.test('the number of watchers is limited, and one that leaves frees its slot', async t => {
+  const h = await start(t, { watchersMax: 1 })
   const first = await Stream.open(t, h)
   t.match(await h.call('GET', '/api/v1/watch'), { status: 503, json: { reason: 'overloaded' } })
   first.close()
@@ -246,7 +248,7 @@ t.test('there is a bound on watchers, and one that leaves makes room', async t =
 })
 
 t.test('a client that stops reading is dropped, others are not held up', async t => {
-  const h = await begun(t, { watchStallMs: 1_000 })
+  const h = await start(t, { watchStallMs: 1_000 })
   const stuck = connect(h.port, '127.0.0.1')
   stuck.pause()
   stuck.on('error', () => undefined)
@@ -256,14 +258,14 @@ t.test('a client that stops reading is dropped, others are not held up', async t
     await new Promise(resolve => setTimeout(resolve, 20))
   while (!(await h.registry.metrics()).includes('http_watchers_dropped_total 1')) {
     allocate(h, 100)
-    // Read as it comes: who lets it pile up is as slow as the one that is dropped.
+    // Keep reading, or this stream would stall and be dropped too.
     t.equal((await stream.take(100)).length, 100)
   }
   t.match(await h.registry.metrics(), 'http_watchers 1')
   stuck.destroy()
 })
 
-t.test('closing the server ends streams in so many words', async t => {
+t.test('closing the server ends streams with an explicit event or close code', async t => {
   const h = await new Harness().start()
   const stream = await Stream.open(t, h)
   const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch`)
@@ -274,8 +276,8 @@ t.test('closing the server ends streams in so many words', async t => {
   t.equal(await closed, 1001)
 })
 
-t.test('over WebSocket the same JSON comes, one message a change', async t => {
-  const h = await begun(t, { watchHeartbeatMs: 200 })
+t.test('a WebSocket carries the same JSON, one message per change', async t => {
+  const h = await start(t, { watchHeartbeatMs: 200 })
   allocate(h, 300)
   const stream = await Stream.open(t, h, '?from=2')
   const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch?from=2`)
@@ -302,7 +304,7 @@ t.test('over WebSocket the same JSON comes, one message a change', async t => {
 })
 
 t.test('a refused WebSocket gets an ordinary answer', async t => {
-  const h = await begun(t, { watchersMax: 1 })
+  const h = await start(t, { watchersMax: 1 })
   const refused = (path: string, options = {}) =>
     new Promise<number>(resolve => {
       const socket = new WebSocket(`${h.url.replace('http', 'ws')}${path}`, options)
@@ -314,7 +316,7 @@ t.test('a refused WebSocket gets an ordinary answer', async t => {
     })
   t.equal(await refused('/api/v1/watch?from=x'), 400)
   t.equal(await refused('/nope'), 404)
-  t.equal(await refused('/api/v1/networks'), 200, 'not a place for WebSocket: served as it is')
+  t.equal(await refused('/api/v1/networks'), 200, 'any other path is served as plain HTTP')
   t.equal(await refused('/api/v1/watch', { origin: 'http://evil.example' }), 403)
   h.gateway.pruneAll()
   t.equal(await refused('/api/v1/watch?from=1'), 410)
@@ -322,8 +324,8 @@ t.test('a refused WebSocket gets an ordinary answer', async t => {
   t.equal(await refused('/api/v1/watch'), 503)
 })
 
-t.test('a stream that breaks before its first event says where to go on', async t => {
-  const h = await begun(t)
+t.test('a stream starts with an id, so a client can resume before the first event', async t => {
+  const h = await start(t)
   for (const search of ['', '?from=2', '?from=1000']) {
     const abort = new AbortController()
     const response = await fetch(`${h.url}/api/v1/watch${search}`, { signal: abort.signal })
@@ -331,7 +333,7 @@ t.test('a stream that breaks before its first event says where to go on', async 
     const text = Buffer.from((await reader.read()).value ?? []).toString()
     const [, id = ''] = /^id: (\S+)$/m.exec(text) ?? []
     abort.abort()
-    t.notMatch(text.split('\n\n')[0] ?? '', /^data/m, 'it is no event')
+    t.notMatch(text.split('\n\n')[0] ?? '', /^data/m, 'the first block is not an event')
     allocate(h, 1)
     const missed = await Stream.open(t, h, '', { 'last-event-id': id })
     if (search === '?from=1000') t.equal(id, '999.999999999')
@@ -339,14 +341,14 @@ t.test('a stream that breaks before its first event says where to go on', async 
   }
 })
 
-t.test('a heartbeat says how far the client has come', async t => {
-  const h = await begun(t, { watchHeartbeatMs: 20 })
+t.test('a heartbeat carries the current event id', async t => {
+  const h = await start(t, { watchHeartbeatMs: 20 })
   const stream = await Stream.open(t, h)
   t.match(await stream.nextComment(), /^: heartbeat\nid: \d+\.\d+/)
 })
 
 t.test('HEAD of every stream is answered', async t => {
-  const h = await begun(t)
+  const h = await start(t)
   allocate(h, 300)
   for (const [path, status] of [
     ['/api/v1/watch', 200],
@@ -360,7 +362,7 @@ t.test('HEAD of every stream is answered', async t => {
   }
 })
 
-t.test('a client that says nothing any more does not hold up a stop', async t => {
+t.test('an unresponsive WebSocket client does not delay a shutdown', async t => {
   const h = await new Harness().start()
   const socket = connect(h.port, '127.0.0.1')
   t.teardown(() => socket.destroy())
@@ -371,5 +373,5 @@ t.test('a client that says nothing any more does not hold up a stop', async t =>
   socket.pause()
   const fromMs = performance.now()
   await h.server.close()
-  t.ok(performance.now() - fromMs < 8000, 'sooner than requests are cut')
+  t.ok(performance.now() - fromMs < 8000, 'well before the close timeout')
 })

@@ -1,4 +1,4 @@
-// The histogram that is cheap to observe says in /metrics what prom-client's own would say.
+// `TallyHistogram`, a cheaper histogram, must produce the same /metrics output as prom-client's Histogram.
 import fc from 'fast-check'
 import { Histogram, type Metric, Registry } from 'prom-client'
 import t from 'tap'
@@ -33,11 +33,12 @@ t.test('its text is that of prom-client for any observations', async t => {
   )
 })
 
-t.test('a value on a bound counts below it', async t => {
+t.test('a value equal to a bound counts in that bucket', async t => {
   const tallies = new TallyHistogram({ name: 'n', help: 'h', bounds: [1, 2] })
   const tally = tallies.add({})
   for (const value of [1, 2, 3]) tally.observe(value)
   const { values } = await tallies.get()
+  // Three cumulative buckets (1, 2, +Inf), then the sum and the count.
   t.strictSame(
     values.map(({ value }) => value),
     [1, 2, 3, 6, 3],

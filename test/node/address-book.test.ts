@@ -1,4 +1,5 @@
-// Whom a node dials: as listed until the cluster is founded, then as the state's address book says, whenever it changes.
+// Which peers a node dials: those listed in its configuration until the cluster is initialized, then those in the
+// address book (the replicated member list), following every change.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,7 +14,7 @@ import { SimClock } from '../support/sim-clock.js'
 
 const silentLog = { debug() {}, info() {}, warn() {}, error() {} }
 
-/** Node 1 of three listed ones, before it has met anybody. */
+/** Node 1 of three configured nodes, before it has connected to any peer. */
 async function joinNode1(t: Test): Promise<Joining> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-address-book-'))
   const secretFile = join(directory, 'secret')
@@ -45,8 +46,8 @@ async function joinNode1(t: Test): Promise<Joining> {
   return prepareJoining(config, nodeLog, { clock, random: Math.random, log: silentLog })
 }
 
-/** A state whose address book is the test's. */
-class Book implements MembersState {
+/** A fake replicated state whose address book the test controls. */
+class FakeState implements MembersState {
   readonly #listeners = new Set<() => void>()
   #cluster: ClusterIdentity | null = null
   isUsable = true
@@ -62,7 +63,10 @@ class Book implements MembersState {
     return () => this.#listeners.delete(listener)
   }
 
-  /** One batch of entries. @param addresses by node id; null = they touch no address */
+  /**
+   * Simulates applying a batch of log entries.
+   * @param addresses the new address book, by node id; null to leave it unchanged
+   */
   apply(
     addresses: { readonly [nodeId: number]: string } | null,
     removed: readonly number[] = [],
@@ -87,76 +91,84 @@ class Book implements MembersState {
   }
 }
 
-function linksOf({ transport }: Joining): WsTransport {
+function transportOf({ transport }: Joining): WsTransport {
   if (transport instanceof WsTransport) return transport
   throw new Error('a node of three has a peer link')
 }
 
 function dialed(joining: Joining): Record<number, string> {
-  const { links } = linksOf(joining)
+  const { links } = transportOf(joining)
   return Object.fromEntries(links.map(link => [link.nodeId, link.raftAddress]))
 }
 
-t.test('the address book of the state replaces what was listed', async t => {
+t.test('the address book replaces the configured addresses', async t => {
   const joining = await joinNode1(t)
   const listed = { 2: 'listed-2:5001', 3: 'listed-3:5001' }
   t.strictSame(dialed(joining), listed)
-  const book = new Book()
+  const book = new FakeState()
   const stop = joining.useState(book)
-  t.strictSame(dialed(joining), listed, 'nothing is founded yet')
+  t.strictSame(dialed(joining), listed, 'the cluster is not initialized yet')
 
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'founded')
+  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'initialized')
   book.apply(null)
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'what does not touch it changes nothing')
+  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'unrelated entries change nothing')
   book.apply({ 1: 'a:1', 2: 'b:2', 3: 'c:1', 4: 'd:1' })
   t.strictSame(dialed(joining), { 2: 'b:2', 3: 'c:1', 4: 'd:1' }, 'one has moved, one was added')
 
   stop()
   book.apply({ 2: 'b:3' })
-  t.strictSame(dialed(joining), { 2: 'b:2', 3: 'c:1', 4: 'd:1' }, 'followed no longer')
+  t.strictSame(
+    dialed(joining),
+    { 2: 'b:2', 3: 'c:1', 4: 'd:1' },
+    'no longer following the address book',
+  )
 })
 
-t.test('a node that starts again dials by its state at once', async t => {
+t.test('a restarted node uses its stored address book at once', async t => {
   const joining = await joinNode1(t)
-  const book = new Book()
+  const book = new FakeState()
   book.apply({ 1: 'a:1', 2: 'b:1' })
   joining.useState(book)
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'listed-3:5001' }, 'and what it lacks, as listed')
+  t.strictSame(
+    dialed(joining),
+    { 2: 'b:1', 3: 'listed-3:5001' },
+    'a missing node keeps its configured address',
+  )
 })
 
-t.test('peers are judged, and known, also when the state cannot be read any more', async t => {
+t.test('peers are still known after the state has become unreadable', async t => {
   const joining = await joinNode1(t)
-  const book = new Book()
+  const book = new FakeState()
   joining.useState(book)
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
   book.isUsable = false
-  t.doesNotThrow(() => joining.bootstrap.start(), 'something is learnt of the peers')
-  t.doesNotThrow(() => linksOf(joining).announce())
+  t.doesNotThrow(() => joining.bootstrap.start(), 'the bootstrap does not need the state')
+  t.doesNotThrow(() => transportOf(joining).announce())
   t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' })
 })
 
-t.test('who was removed is not dialed any more, and a node hears it of itself', async t => {
+t.test('a removed node is no longer dialed, and a node notices its own removal', async t => {
   const joining = await joinNode1(t)
-  const book = new Book()
+  const book = new FakeState()
   joining.useState(book)
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
   t.equal(joining.removed(), null)
   book.apply({ 1: 'a:1', 3: 'c:1' }, [2])
-  t.strictSame(dialed(joining), { 3: 'c:1' }, 'though it was listed')
+  t.strictSame(dialed(joining), { 3: 'c:1' }, 'even though it is configured')
   book.apply({ 3: 'c:1', 4: '' }, [1, 2])
-  t.strictSame(dialed(joining), { 3: 'c:1' }, 'nor is one whose address nobody has said')
+  t.strictSame(dialed(joining), { 3: 'c:1' }, 'a node without an address is not dialed')
   t.match(joining.removed(), /was removed/)
 })
 
-t.test('a node is the first that it has met', async t => {
+t.test('a node lists itself among the connected nodes', async t => {
   const joining = await joinNode1(t)
   t.match(joining.connected(), [{ nodeId: 1, raftAddress: 'listed-1:5001', named: true }])
 })
 
-t.test('who was replaced at its own address is not looked for there', async t => {
+t.test('a node that was replaced at its own address is no longer dialed there', async t => {
   const joining = await joinNode1(t)
-  const book = new Book()
+  const book = new FakeState()
   joining.useState(book)
   const at = (raftAddress: string, more: Partial<Member> = {}) => {
     return { raftAddress, apiAddress: '', dataUuid: 'd', ...more }
@@ -164,14 +176,22 @@ t.test('who was replaced at its own address is not looked for there', async t =>
   const old = { nodeId: 2, ...at('b:1', { leaving: true }) }
   const fresh = { nodeId: 4, ...at('b:1', { replaces: 2 }) }
   book.set([old, { ...fresh, dataUuid: null }])
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' }, 'nobody was met yet')
+  t.strictSame(
+    dialed(joining),
+    { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' },
+    'the replacement has not connected yet',
+  )
   book.set([old, fresh])
   t.strictSame(dialed(joining), { 3: 'listed-3:5001', 4: 'b:1' })
   book.set([
     { nodeId: 2, ...at('b:1') },
     { nodeId: 4, ...at('b:1', { leaving: true }) },
   ])
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' }, 'it was taken back')
+  t.strictSame(
+    dialed(joining),
+    { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' },
+    'the replacement was cancelled',
+  )
   book.set([{ nodeId: 2, ...at('listed-1:5001') }])
-  t.strictSame(dialed(joining), { 3: 'listed-3:5001' }, 'nobody dials himself')
+  t.strictSame(dialed(joining), { 3: 'listed-3:5001' }, 'a node never dials its own address')
 })

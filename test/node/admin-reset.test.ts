@@ -1,4 +1,5 @@
-// A lost admin password is set from the data directory: once, on any node, and never to something that is none.
+// Resetting a lost admin password by putting a file into the data directory. The file is used once and deleted; an
+// invalid password is refused.
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,9 +9,10 @@ import { RESET_FILE, watchForReset } from '../../src/node/admin-reset.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 import { SimClock } from '../support/sim-clock.js'
 
-const LOOK_MS = 2_000
+/** How often the node checks for the file. */
+const POLL_MS = 2_000
 
-function watched(t: Test) {
+function startWatching(t: Test) {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-node-'))
   t.teardown(() => rmSync(directory, { recursive: true, force: true }))
   const gateway = new FakeGateway()
@@ -38,71 +40,71 @@ const bootstrap = {
   passwordHash: 'lost',
 } as const
 
-t.test('without the file nothing is asked', async t => {
-  const { gateway, clock, logged } = watched(t)
-  await clock.run(10 * LOOK_MS)
+t.test('without the file nothing is read, submitted or logged', async t => {
+  const { gateway, clock, logged } = startWatching(t)
+  await clock.run(10 * POLL_MS)
   t.strictSame([gateway.submitsAsked, gateway.readsAsked, logged], [[], [], []])
 })
 
 t.test('the new password is set once, the file is gone, and old logins end', async t => {
-  const { gateway, clock, logged, path, put, admin } = watched(t)
+  const { gateway, clock, logged, path, put, admin } = startWatching(t)
   gateway.apply(bootstrap)
   gateway.apply({ type: 'user.create', ...other, role: 'admin' })
   gateway.apply({ type: 'user.update', id: 1, ifRevision: null, set: { isActive: false } })
   const before = admin()
   put('correct horse\n')
-  await clock.run(LOOK_MS)
+  await clock.run(POLL_MS)
   t.match(admin(), { passwordHash: 'hash of 13', role: 'admin', isActive: true })
   t.ok((admin()?.epoch ?? 0) > (before?.epoch ?? 0))
   t.notOk(existsSync(path))
   t.match(logged, [{ message: /was set from the data directory/ }])
   t.notMatch(JSON.stringify(logged), /correct horse|hash of/)
-  await clock.run(10 * LOOK_MS)
+  await clock.run(10 * POLL_MS)
   t.equal(gateway.submitsAsked.length, 1)
 })
 
 const other = { username: 'berta', email: 'b@b', theme: 'light', passwordHash: 'x' } as const
 
-t.test('a file that is only just being written is waited for', async t => {
-  const { gateway, clock, path, put, admin } = watched(t)
+t.test('a file that is still empty is left for the next check', async t => {
+  const { gateway, clock, path, put, admin } = startWatching(t)
   gateway.apply(bootstrap)
   put('')
-  await clock.run(2 * LOOK_MS)
+  await clock.run(2 * POLL_MS)
   t.ok(existsSync(path))
   put('correct horse')
-  await clock.run(LOOK_MS)
+  await clock.run(POLL_MS)
   t.equal(admin()?.passwordHash, 'hash of 13')
 })
 
-t.test('an admin who was deleted is made again', async t => {
-  const { gateway, clock, put, admin } = watched(t)
+t.test('a deleted admin is recreated', async t => {
+  const { gateway, clock, put, admin } = startWatching(t)
   gateway.apply(bootstrap)
   gateway.apply({ type: 'user.create', ...other, role: 'admin' })
   gateway.apply({ type: 'user.delete', id: 1, ifRevision: null })
   put('correct horse')
-  await clock.run(LOOK_MS)
+  await clock.run(POLL_MS)
   t.match(admin(), { id: 3, role: 'admin', passwordHash: 'hash of 13' })
 })
 
-t.test('what is no password is refused with the reason, and goes all the same', async t => {
-  const { gateway, clock, logged, path, put } = watched(t)
+t.test('an invalid password is refused with the reason, and the file is still deleted', async t => {
+  const { gateway, clock, logged, path, put } = startWatching(t)
   gateway.apply(bootstrap)
   put('short')
-  await clock.run(LOOK_MS)
+  await clock.run(POLL_MS)
   t.match(logged, [{ fields: { reason: /at least 8 characters/ }, message: /was not set/ }])
   t.notMatch(JSON.stringify(logged), /short"/)
   t.notOk(existsSync(path))
   t.strictSame(gateway.submitsAsked, [])
 })
 
-t.test('without a leader it is not set later by surprise', async t => {
-  const { gateway, clock, logged, put, admin } = watched(t)
+t.test('a reset that fails without a leader is not applied later', async t => {
+  const { gateway, clock, logged, put, admin } = startWatching(t)
   gateway.apply(bootstrap)
   gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
   put('correct horse')
-  await clock.run(LOOK_MS)
+  await clock.run(POLL_MS)
   gateway.failure = null
-  await clock.run(10 * LOOK_MS)
+  await clock.run(10 * POLL_MS)
   t.match(logged, [{ message: /create the file again/ }])
   t.equal(admin()?.passwordHash, 'lost')
 })

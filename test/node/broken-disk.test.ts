@@ -1,4 +1,4 @@
-// A disk that breaks under a node ends it with the reason, in every phase of its life: waiting for its cluster, or in service.
+// A disk failure stops the node with the reason, both while it waits for its cluster and while it is in service.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -25,8 +25,8 @@ function surroundings({ signal }: AbortController = new AbortController()) {
   return { abort: signal, environment: {}, print: () => {} }
 }
 
-/** Two nodes whose cluster has begun on disk, and has no leader yet. */
-async function begunPair(directory: string): Promise<Config[]> {
+/** Configurations of two nodes whose cluster is bootstrapped on disk, but has no leader yet. */
+async function bootstrappedPair(directory: string): Promise<Config[]> {
   const ports = await freePorts(4)
   const listed = [1, 2].map(nodeId => ({
     nodeId,
@@ -58,7 +58,7 @@ async function begunPair(directory: string): Promise<Config[]> {
   )
 }
 
-async function readyzSays(config: Config, wanted: RegExp): Promise<void> {
+async function untilReadyzMatches(config: Config, wanted: RegExp): Promise<void> {
   const [{ host, port } = { host: '', port: 0 }] = config.listen
   for (;;) {
     const answer = await fetch(`http://${host}:${port}/readyz`).catch(() => null)
@@ -67,15 +67,15 @@ async function readyzSays(config: Config, wanted: RegExp): Promise<void> {
   }
 }
 
-t.test('a node that waits for its cluster ends when it cannot write its vote', async t => {
+t.test('a node that waits for its cluster stops when it cannot write its vote', async t => {
   const directory = temporaryDirectory(t)
-  const [first, second] = await begunPair(directory)
+  const [first, second] = await bootstrappedPair(directory)
   if (first === undefined || second === undefined) throw new Error('two nodes are configured')
   const stop = new AbortController()
   const waiting = openNode(first, surroundings(stop))
   waiting.catch(() => {})
-  await readyzSays(first, /waiting for the first leader/)
-  // Where the next copy of term and vote would be written; as root, permissions would not be in the way.
+  await untilReadyzMatches(first, /waiting for the first leader/)
+  // Block the temporary file for term and vote with a directory; permissions would not stop root.
   mkdirSync(join(directory, '1', 'identity.json.new'))
   const other = openNode(second, surroundings(stop))
   other.catch(() => {})
@@ -94,12 +94,12 @@ t.test('a node that waits for its cluster ends when it cannot write its vote', a
   await t.rejects(other, /stopped before the cluster had formed/)
 })
 
-t.test('a node in service ends when its state can no longer be made durable', async t => {
+t.test('a node in service stops when its state can no longer be made durable', async t => {
   const directory = temporaryDirectory(t)
   const [port] = await freePorts(1)
   const config = configure({ data_dir: directory, listen: `127.0.0.1:${port}` })
   const node = await openNode(config, surroundings())
-  // What stands where the write-ahead log was can be seen, and not be opened: the next checkpoint fails.
+  // Replace the write-ahead log with a Unix socket, which exists but cannot be opened: the next checkpoint fails.
   const log = join(directory, 'state', '0-0', 'state.db-wal')
   rmSync(log)
   const obstacle = createServer()

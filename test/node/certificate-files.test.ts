@@ -1,4 +1,4 @@
-// Certificates are replaced while the node runs: the new one comes into use, and what cannot be used changes nothing.
+// Replacing TLS certificate files while the node runs: valid ones are picked up, unusable ones are ignored.
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import t, { type Test } from 'tap'
 import { CertificateFiles } from '../../src/node/certificate-files.js'
@@ -6,20 +6,26 @@ import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { SimClock } from '../support/sim-clock.js'
 
 const HOUR_MS = 3_600_000
-/** More than what lies between two looks at the files. */
-const LOOK_MS = 11_000
+/** Longer than the interval at which the files are checked. */
+const POLL_MS = 11_000
 const issue = newAuthority('an authority')
 
-function watched(t: Test, endsMs?: number) {
+function startWatching(t: Test, expiresMs?: number) {
   const directory = t.testdir()
-  const first = issue(endsMs)
+  const first = issue(expiresMs)
   const paths = writeCertificates(directory, first)
   const sim = new SimClock()
-  const said: { readonly level: string; readonly message: string; readonly reason?: string }[] = []
-  const say = (level: string) => (fields: object, message: string) => {
-    said.push({ level, message, ...fields })
+  const logged: { readonly level: string; readonly message: string; readonly reason?: string }[] =
+    []
+  const logAt = (level: string) => (fields: object, message: string) => {
+    logged.push({ level, message, ...fields })
   }
-  const log = { debug: say('debug'), info: say('info'), warn: say('warn'), error: say('error') }
+  const log = {
+    debug: logAt('debug'),
+    info: logAt('info'),
+    warn: logAt('warn'),
+    error: logAt('error'),
+  }
   const node = sim.node()
   const clock = {
     after: (delayMs: number, callback: () => void) => node.after(delayMs, callback),
@@ -28,24 +34,24 @@ function watched(t: Test, endsMs?: number) {
   const files = new CertificateFiles(paths, { clock, log })
   let changes = 0
   files.onChange(() => changes++)
-  return { directory, first, paths, sim, said, files, changes: () => changes }
+  return { directory, first, paths, sim, logged, files, changes: () => changes }
 }
 
-t.test('replaced files come into use by themselves', async t => {
-  const { directory, paths, sim, files, changes } = watched(t)
+t.test('replaced files are picked up automatically', async t => {
+  const { directory, paths, sim, files, changes } = startWatching(t)
   const next = issue()
   writeFileSync(paths.cert, next.cert)
-  await sim.run(LOOK_MS)
+  await sim.run(POLL_MS)
   t.not(files.cert, next.cert, 'not while the key is still the old one')
   writeCertificates(directory, next)
-  await sim.run(LOOK_MS)
+  await sim.run(POLL_MS)
   t.same([files.cert, files.key], [next.cert, next.key])
   t.equal(changes(), 1)
-  await sim.run(LOOK_MS)
+  await sim.run(POLL_MS)
   t.equal(changes(), 1, 'once')
 })
 
-t.test('what cannot be used changes nothing, and the log says why, once', async t => {
+t.test('unusable files are ignored, and the reason is logged once', async t => {
   const other = issue()
   for (const [name, spoil, reason] of [
     ['key of another certificate', p => writeFileSync(p.key, other.key), /is not the key of/],
@@ -73,19 +79,23 @@ t.test('what cannot be used changes nothing, and the log says why, once', async 
     (paths: { cert: string; key: string }) => void,
     RegExp,
   ])[]) {
-    const { first, paths, sim, said, files, changes } = watched(t)
+    const { first, paths, sim, logged, files, changes } = startWatching(t)
     spoil(paths)
-    await sim.run(3 * LOOK_MS)
+    await sim.run(3 * POLL_MS)
     t.equal(files.cert, first.cert, name)
     t.equal(changes(), 0, name)
-    const why = said.filter(({ message }) => /the old one stays in use/.test(message))
-    t.equal(why.length, 1, name)
-    t.match(why[0]?.reason, reason, name)
+    const warnings = logged.filter(({ message }) => /the old one stays in use/.test(message))
+    t.equal(warnings.length, 1, name)
+    t.match(warnings[0]?.reason, reason, name)
   }
 })
 
-t.test('a certificate that ends soon or has ended is told', async t => {
-  t.match(watched(t, Date.now() + HOUR_MS).said, [{ level: 'warn', message: /expires soon/ }])
-  t.match(watched(t, Date.now() - HOUR_MS).said, [{ level: 'error', message: /has expired/ }])
-  t.same(watched(t, Date.now() + 1000 * HOUR_MS).said, [])
+t.test('a certificate that expires soon or has expired is logged', async t => {
+  t.match(startWatching(t, Date.now() + HOUR_MS).logged, [
+    { level: 'warn', message: /expires soon/ },
+  ])
+  t.match(startWatching(t, Date.now() - HOUR_MS).logged, [
+    { level: 'error', message: /has expired/ },
+  ])
+  t.same(startWatching(t, Date.now() + 1000 * HOUR_MS).logged, [])
 })

@@ -1,16 +1,21 @@
-// The first command of a cluster, and how the rules of a newer program come to hold.
+// The `genesis` command initializes a cluster. The leader proposes it again to raise the cluster's command version once
+// all members are upgraded.
 import t from 'tap'
 import type { SubmitContext } from '../../src/gateway/index.js'
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
 import { proposeGenesis } from '../../src/node/genesis.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 
-const quiet = () => {}
+const noop = () => {}
 
-/** A leader whose members apply commands up to `limit`. */
-function leading(limit: number, founded: number | null) {
-  const asked: { command: Command; context: SubmitContext }[] = []
-  const looks: (() => void)[] = []
+/**
+ * Runs `proposeGenesis` on a fake leader.
+ * @param limit the highest command version that all members support
+ * @param founded the cluster's current command version; null if it is not initialized
+ */
+function startLeader(limit: number, founded: number | null) {
+  const submitted: { command: Command; context: SubmitContext }[] = []
+  const timers: (() => void)[] = []
   const state = { limit, version: founded, role: 'leader' }
   const { store } = new FakeGateway()
   const cluster = () =>
@@ -21,49 +26,49 @@ function leading(limit: number, founded: number | null) {
     clusterId: 1,
     members: () => [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }],
     versionLimit: () => state.limit,
-    raft: { status: () => ({ role: state.role }), onStatus: () => quiet } as never,
+    raft: { status: () => ({ role: state.role }), onStatus: () => noop } as never,
     store: { ...store, reads: { ...store.reads, cluster } },
     gateway: {
       submit: async (command, context) => {
-        asked.push({ command, context })
+        submitted.push({ command, context })
         state.version = Math.max(state.version ?? 1, context.version ?? 1)
         return { revision: 1, originalRevision: 1, ok: true, result: { type: 'none' } }
       },
     },
     clock: {
       after: (_delayMs, callback) => {
-        looks.push(callback)
-        return quiet
+        timers.push(callback)
+        return noop
       },
     },
-    log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
+    log: { debug: noop, info: noop, warn: noop, error: noop },
   })
-  const look = async () => {
-    looks.shift()?.()
+  const runCheck = async () => {
+    timers.shift()?.()
     await new Promise(setImmediate)
   }
-  return { state, asked, look, stop }
+  return { state, submitted, runCheck, stop }
 }
 
-t.test('a new cluster begins with the rules that all its members know', async t => {
-  const { asked, stop } = leading(COMMAND_VERSION, null)
-  t.match(asked, [{ command: { type: 'genesis', members: [{ nodeId: 1 }] } }])
-  t.equal(asked[0]?.context.version, COMMAND_VERSION)
+t.test('a new cluster starts at the command version that all its members support', async t => {
+  const { submitted, stop } = startLeader(COMMAND_VERSION, null)
+  t.match(submitted, [{ command: { type: 'genesis', members: [{ nodeId: 1 }] } }])
+  t.equal(submitted[0]?.context.version, COMMAND_VERSION)
   stop()
 })
 
-t.test('an upgraded cluster comes to the new rules once its last member is upgraded', async t => {
-  const { state, asked, look } = leading(6, 6)
-  await look()
-  t.equal(asked.length, 0, 'one member still runs the old program')
+t.test('a cluster moves to the new command version once its last member is upgraded', async t => {
+  const { state, submitted, runCheck } = startLeader(6, 6)
+  await runCheck()
+  t.equal(submitted.length, 0, 'one member still runs the old program')
   state.role = 'follower'
   state.limit = COMMAND_VERSION
-  await look()
-  t.equal(asked.length, 0, 'only the leader says so')
+  await runCheck()
+  t.equal(submitted.length, 0, 'only the leader proposes it')
   state.role = 'leader'
-  await look()
-  t.match(asked, [{ command: { type: 'genesis', clusterUuid: 'c-1' } }])
+  await runCheck()
+  t.match(submitted, [{ command: { type: 'genesis', clusterUuid: 'c-1' } }])
   t.equal(state.version, COMMAND_VERSION)
-  await look()
-  t.equal(asked.length, 1, 'once')
+  await runCheck()
+  t.equal(submitted.length, 1, 'once')
 })

@@ -1,12 +1,15 @@
-// A node that stops gives its lead away first, in virtual time.
+// A stopping leader first transfers its leadership. Runs on virtual time.
 import t from 'tap'
 import { handOver } from '../../src/node/hand-over.js'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 
 const ELECTION_MS = 400
 
-/** @returns virtual ms until the node says that it has handed over */
-async function timeOf(cluster: RaftCluster, node: ClusterNode): Promise<number> {
+/**
+ * Runs a hand-over on `node`.
+ * @returns how many virtual ms it took
+ */
+async function timeHandOver(cluster: RaftCluster, node: ClusterNode): Promise<number> {
   const startedMs = cluster.clock.nowMs
   let done = false
   void handOver({ electionMs: ELECTION_MS }, { raft: node.driver, clock: node.process }).then(
@@ -18,40 +21,40 @@ async function timeOf(cluster: RaftCluster, node: ClusterNode): Promise<number> 
   return cluster.clock.nowMs - startedMs
 }
 
-t.test('the lead is another node’s by the time that it has been handed over', async t => {
+t.test('when the hand-over returns, another node is the leader', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('first')
   await cluster.applied('first')
-  const tookMs = await timeOf(cluster, leader)
+  const tookMs = await timeHandOver(cluster, leader)
   t.ok(tookMs < ELECTION_MS, `${tookMs} ms, and no election timeout`)
   const { role, leaderId } = leader.driver.roleStatus()
   t.equal(role, 'follower')
   t.ok(cluster.followersOf(leader).some(node => node.nodeId === leaderId))
 })
 
-t.test('when the first heir does not take over, the next one does', async t => {
+t.test('when the first candidate does not take over, the next one does', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('first')
   await cluster.applied('first')
-  const [deaf, heir] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
-  // Its log is the longest known, and then it hears nothing any more.
-  cluster.network.cut(leader.nodeId, heir.nodeId)
+  const [unreachable, successor] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
+  // Give one follower the longest log, so that it is chosen first, and then cut it off.
+  cluster.network.cut(leader.nodeId, successor.nodeId)
   leader.propose('only there')
-  await cluster.applied('only there', [leader, deaf])
+  await cluster.applied('only there', [leader, unreachable])
   cluster.network.heal()
-  cluster.network.cut(leader.nodeId, deaf.nodeId)
-  const tookMs = await timeOf(cluster, leader)
+  cluster.network.cut(leader.nodeId, unreachable.nodeId)
+  const tookMs = await timeHandOver(cluster, leader)
   t.ok(tookMs >= ELECTION_MS, `${tookMs} ms: the first was waited for`)
-  t.equal(leader.driver.roleStatus().leaderId, heir.nodeId)
+  t.equal(leader.driver.roleStatus().leaderId, successor.nodeId)
 })
 
-t.test('who does not lead has nothing to hand over, nor has who is alone', async t => {
+t.test('a follower, or the only node, has nothing to hand over', async t => {
   const cluster = await new RaftCluster().start()
   const [follower] = cluster.followersOf(await cluster.leader())
-  t.equal(await timeOf(cluster, follower as ClusterNode), 0)
+  t.equal(await timeHandOver(cluster, follower as ClusterNode), 0)
   const alone = await new RaftCluster({ nodeIds: [1] }).start()
   const leader = await alone.leader()
-  t.equal(await timeOf(alone, leader), 0)
+  t.equal(await timeHandOver(alone, leader), 0)
 })

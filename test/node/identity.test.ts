@@ -1,4 +1,4 @@
-// The first admin's password as a node looks at it before it opens anything.
+// A starting node checks the first admin's password before it opens anything.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,7 +16,7 @@ function passwordFile(text: string): string {
   return path
 }
 
-t.test('nothing said, a good password, or a file that is gone: the node begins', async t => {
+t.test('no password, a valid one, or a missing file: the node starts', async t => {
   const gone = join(directory, 'gone')
   for (const [file, variable] of [
     [null, undefined],
@@ -30,7 +30,7 @@ t.test('nothing said, a good password, or a file that is gone: the node begins',
   }
 })
 
-t.test('a password that could never be set ends the start before anything is opened', async t => {
+t.test('an invalid password aborts the start before anything is opened', async t => {
   const data_dir = join(directory, 'data')
   const flags = { data_dir, listen: ['127.0.0.1:0'] }
   const { config } = loadConfig({ file: null, environment: {}, flags })

@@ -1,21 +1,23 @@
-// A password that an older program stored goes out as it did; one that was set since then needs TLS.
+// When the SMTP password may be sent only over TLS. By default one stored before command version 7 needs no TLS, so
+// that an upgrade does not break mail; one set later does.
 import t from 'tap'
 import { passwordNeedsTls } from '../../src/node/mail-password.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 
-t.test('who upgrades goes on sending mail, and a new password wants TLS', async t => {
+t.test('an upgrade keeps mail working, and a new password requires TLS', async t => {
   const gateway = new FakeGateway(6)
-  const set = () =>
+  const setPassword = () =>
     gateway.apply({ type: 'settings.update', set: { smtpPassword: 'x' }, ifRevision: null })
   const needsTls = (mailTls: 'auto' | 'offered' | 'required' = 'auto') =>
     passwordNeedsTls({ mailTls }, gateway.store)
-  set()
+  setPassword()
   t.notOk(needsTls())
   t.ok(needsTls('required'))
+  // Any command of version 7 raises the cluster's version.
   gateway.apply({ type: 'clock.settle', keep: false })
-  t.equal(gateway.store.reads.cluster()?.commandVersion, 7, 'all members run this program')
+  t.equal(gateway.store.reads.cluster()?.commandVersion, 7, 'the cluster is upgraded')
   t.notOk(needsTls(), 'the old password')
-  set()
+  setPassword()
   t.ok(needsTls(), 'a new one')
   t.notOk(needsTls('offered'))
 })

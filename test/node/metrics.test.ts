@@ -1,4 +1,4 @@
-// What a node measures: peers come and go with their series, and docs/metrics.md names what there is.
+// Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/metrics.md exists.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { HttpMetrics } from '../../src/http/metrics.js'
@@ -18,7 +18,7 @@ import { allocate, GatewayCluster } from '../support/gateway-cluster.js'
 
 type PeerProgress = RaftStatus['progress'][number]
 
-const progressOf = (nodeId: number, set: Partial<PeerProgress> = {}): PeerProgress => ({
+const progressOf = (nodeId: number, overrides: Partial<PeerProgress> = {}): PeerProgress => ({
   nodeId,
   state: 'replicate',
   match: 90,
@@ -27,7 +27,7 @@ const progressOf = (nodeId: number, set: Partial<PeerProgress> = {}): PeerProgre
   active: true,
   inflightMessages: 0,
   inflightBytes: 0,
-  ...set,
+  ...overrides,
 })
 const trafficOf = (nodeId: number, heardMs: number | null): PeerLinkTraffic => ({
   nodeId,
@@ -45,7 +45,7 @@ async function scrape(registry: ReturnType<typeof createRegistry>): Promise<Map<
   return new Map(lines.map(line => [line.replace(/ \S+$/, ''), Number(line.split(' ').at(-1))]))
 }
 
-t.test('a leader shows each peer; a removed one leaves nothing behind', async t => {
+t.test('a leader has series for each peer; those of a removed peer disappear', async t => {
   let progress: readonly PeerProgress[] = [
     progressOf(1, { match: 100 }),
     progressOf(2, { inflightMessages: 3, inflightBytes: 4_096 }),
@@ -78,7 +78,7 @@ t.test('a leader shows each peer; a removed one leaves nothing behind', async t 
     'raft_snapshot_sending_size_bytes{peer="3"}': 40,
     raft_snapshot_receiving_bytes: 0,
   })
-  t.notOk('raft_peer_match_index{peer="1"}' in leading, 'it is no peer of its own')
+  t.notOk('raft_peer_match_index{peer="1"}' in leading, 'a node is not its own peer')
   t.notOk('peer_last_contact_seconds{peer="3"}' in leading, 'never heard')
 
   progress = progress.slice(0, 2)
@@ -95,11 +95,11 @@ t.test('a leader shows each peer; a removed one leaves nothing behind', async t 
   t.same(
     following.filter(name => name.startsWith('raft_peer_')),
     [],
-    'only a leader knows',
+    'only a leader has these series',
   )
 })
 
-t.test('the driver tells how far a snapshot on its way is, on both sides', async t => {
+t.test('the Raft driver reports snapshot progress on both sender and receiver', async t => {
   const options = { snapshots: true, driver: { compactEntries: 20, tailEntries: 10 } }
   const cluster = new GatewayCluster({ ...options, network: { delayMaxMs: 20 } })
   const { networkId } = await cluster.begin('10.0.0.0/16')
@@ -120,7 +120,7 @@ t.test('the driver tells how far a snapshot on its way is, on both sides', async
   await cluster.level()
 })
 
-t.test('docs/metrics.md names metrics that there are, and each has its meaning', async t => {
+t.test('every metric in docs/metrics.md exists, and every metric has a help text', async t => {
   const registry = createRegistry()
   const { store } = new FakeGateway()
   raftMetrics(registry)

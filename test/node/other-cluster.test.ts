@@ -1,5 +1,5 @@
-// A cluster that was restored or recovered has the users of the one it comes from and none of its keys: it believes none of
-// its tokens, and whoever has the backup cannot make any.
+// A restored or recovered cluster keeps the original cluster's users but none of its signing keys. So old tokens are
+// refused, and someone who has the backup cannot forge new ones.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -31,7 +31,7 @@ function temporaryDirectory(t: Test): string {
   return directory
 }
 
-/** Two nodes that have their first admin and were stopped, and the backup that the first one gave. */
+/** Starts two nodes, waits for the first admin, takes a backup from node 1, and stops both. */
 async function stoppedPair(t: Test) {
   const directory = temporaryDirectory(t)
   const ports = await freePorts(4)
@@ -44,23 +44,23 @@ async function stoppedPair(t: Test) {
   const configs = nodes.map(({ node_id: node }) =>
     configure({ node, nodes, secret_file, data_dir: join(directory, `${node}`) }),
   )
-  const told: string[] = []
+  const printed: string[] = []
   const [first, second] = (await Promise.all(
     configs.map(config =>
       openNode(
         config,
-        surroundings(text => told.push(text)),
+        surroundings(text => printed.push(text)),
       ),
     ),
   )) as [IpamNode, IpamNode]
-  while (told.length === 0) await new Promise(resolve => setTimeout(resolve, 50))
+  while (printed.length === 0) await new Promise(resolve => setTimeout(resolve, 50))
   const { host, port } = first.httpAddress
   const backup = join(directory, 'the.backup')
   const answer = await fetch(`http://${host}:${port}/api/v1/backup`)
   t.equal(answer.status, 200)
   writeFileSync(backup, Buffer.from(await answer.arrayBuffer()))
   await Promise.all([first.close('stopping'), second.close('stopping')])
-  t.equal(told.length, 1, 'one of the two tells the password')
+  t.equal(printed.length, 1, 'exactly one node prints the password')
   return { backup, dataDirectory: join(directory, '1') }
 }
 
@@ -73,7 +73,10 @@ function surroundings(print: (text: string) => void) {
   return { abort: new AbortController().signal, environment: {}, print }
 }
 
-/** A token for the admin as that state would issue it, null without a key; and what it says of a token. */
+/**
+ * Opens the state in `directory`. Returns `text`, an admin token signed with that state's key (null if it has none),
+ * and `judge`, which authenticates a token against that state.
+ */
 async function identityIn(t: Test, directory: string) {
   const store = await openStore(t, directory)
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? ''
@@ -82,8 +85,8 @@ async function identityIn(t: Test, directory: string) {
   const signingKeys = () => keys.opened(identities.signingKeys())
   const [user, key] = [identities.userNamed('admin'), newestKey(signingKeys(), Date.now())]
   if (user === null) throw new Error('there is no admin')
-  const order = key === null ? null : { user, key, clusterUuid, nowMs: Date.now() }
-  const issued = order === null ? null : await issueAccessToken(order, systemRandom)
+  const request = key === null ? null : { user, key, clusterUuid, nowMs: Date.now() }
+  const issued = request === null ? null : await issueAccessToken(request, systemRandom)
   const state = {
     clusterUuid,
     user: identities.user.bind(identities),
@@ -100,7 +103,7 @@ async function identityIn(t: Test, directory: string) {
   return { text: issued?.text ?? null, judge, close: () => store.close() }
 }
 
-t.test('tokens of the cluster that was are refused, and its users sign in anew', async t => {
+t.test('tokens of the original cluster are refused after a restore or recovery', async t => {
   const { backup, dataDirectory } = await stoppedPair(t)
   const old = await identityIn(t, dataDirectory)
   const { text } = old
@@ -117,22 +120,22 @@ t.test('tokens of the cluster that was are refused, and its users sign in anew',
   ] as const) {
     const other = await identityIn(t, directory)
     t.strictSame(await other.judge(text), { code: 'token-invalid', reason: 'unknown-key' }, what)
-    t.equal(other.text, null, `${what}: it makes a key when it begins`)
+    t.equal(other.text, null, `${what}: it has no key until it starts`)
     await other.close()
   }
 })
 
-t.test('a restored cluster makes no second admin, and tells nothing', async t => {
+t.test('a restored cluster creates no second admin, and prints no password', async t => {
   const { backup } = await stoppedPair(t)
   const data_dir = join(temporaryDirectory(t), 'restored')
   await restoreDirectory({ file: backup, directory: data_dir, nodeId: 5 })
-  const told: string[] = []
+  const printed: string[] = []
   const config = configure({ node: 5, data_dir, listen: ['127.0.0.1:0'] })
   const node = await openNode(
     config,
-    surroundings(text => told.push(text)),
+    surroundings(text => printed.push(text)),
   )
   await new Promise(resolve => setTimeout(resolve, 1000))
   await node.close('stopping')
-  t.strictSame(told, [])
+  t.strictSame(printed, [])
 })

@@ -1,20 +1,26 @@
-// What a node says of itself before it is ready: the real reason.
+// The reasons that a node gives for not being ready yet.
 import t from 'tap'
 import { describeWait } from '../../src/node/joining.js'
 import { readinessChecks } from '../../src/node/readiness.js'
 import type { ClusterBootstrap } from '../../src/raft/index.js'
 
-t.test('a member whose state is being read waits for no leader', async t => {
-  const beginning = (state: object) => ({ state: () => state, refusal: () => null })
-  const said = (state: object, isRead: boolean) =>
-    describeWait(beginning(state) as unknown as ClusterBootstrap, isRead)
-  t.equal(said({ type: 'member' }, false), 'its state is being read')
-  t.match(said({ type: 'member' }, true), /first leader/)
-  t.match(said({ type: 'waiting', reason: 'nobody has added it' }, false), /nobody has added it/)
-})
+t.test(
+  'a member that is still loading its state says so, rather than waiting for a leader',
+  async t => {
+    const fakeBootstrap = (state: object) => ({ state: () => state, refusal: () => null })
+    const waitReason = (state: object, isRead: boolean) =>
+      describeWait(fakeBootstrap(state) as unknown as ClusterBootstrap, isRead)
+    t.equal(waitReason({ type: 'member' }, false), 'its state is being read')
+    t.match(waitReason({ type: 'member' }, true), /first leader/)
+    t.match(
+      waitReason({ type: 'waiting', reason: 'nobody has added it' }, false),
+      /nobody has added it/,
+    )
+  },
+)
 
 t.test('a node without a copy of the state is not a billion entries behind', async t => {
-  // A restored cluster counts on from far above.
+  // A restore skips a billion revisions, so the commit index is huge.
   const status = { leaderId: 1, leaderHeardMs: 5, leaderCommit: 1_000_002_715, diskStalled: false }
   let appliedIndex = 0
   const checks = readinessChecks({

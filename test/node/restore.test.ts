@@ -1,4 +1,5 @@
-// A backup becomes the directory of a new cluster's only member, or nothing: what it holds stays, whom it belonged to does not.
+// Restoring a backup creates the data directory of a new one-node cluster, all or nothing. The data is kept; the old
+// cluster's identity and members are not.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -28,8 +29,11 @@ const surroundings = {
   print: () => {},
 }
 
-/** A backup of a store, in which `damage` may have done something to the rows. */
-async function backupOf(t: Test, damage = (_path: string) => {}): Promise<string> {
+/**
+ * Writes a backup of a small store. `damage` may alter the database file first.
+ * @returns the backup's path
+ */
+async function makeBackup(t: Test, damage = (_path: string) => {}): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
@@ -48,10 +52,10 @@ async function backupOf(t: Test, damage = (_path: string) => {}): Promise<string
   const file = join(directory, 'the.backup')
   const { mark, bytes, sha256 } = source.header
   const facts = { clusterId: 100, clusterUuid: 'c-old', nodeId: 1, version: '1.0.0' }
-  const place = { index: mark.index, term: mark.term, timeMs: mark.timeMs }
+  const position = { index: mark.index, term: mark.term, timeMs: mark.timeMs }
   const state = { stateBytes: bytes, stateSha256: sha256 }
   const pieces: Uint8Array[] = []
-  for await (const piece of writeBackup({ ...facts, ...place, ...state }, source))
+  for await (const piece of writeBackup({ ...facts, ...position, ...state }, source))
     pieces.push(piece)
   source.release()
   await again.close()
@@ -77,7 +81,7 @@ async function serve(t: Test, directory: string, nodeId: number) {
     const headers = { 'content-type': 'application/json' }
     const init = body === undefined ? {} : { method: 'POST', headers, body: JSON.stringify(body) }
     const response = await fetch(url + path, init)
-    // biome-ignore lint/suspicious/noExplicitAny: answers are looked into freely by tests.
+    // biome-ignore lint/suspicious/noExplicitAny: tests read arbitrary fields of responses.
     const json: any = await response.json()
     return { status: response.status, headers: response.headers, json }
   }
@@ -87,7 +91,7 @@ async function serve(t: Test, directory: string, nodeId: number) {
 t.test(
   'a restored node serves what was backed up, as another cluster, and goes on from there',
   async t => {
-    const file = await backupOf(t)
+    const file = await makeBackup(t)
     const report = await checkBackup(file)
     t.match(report, { header: { index: ENTRIES }, state: { ok: true, verified: { networks: 1 } } })
     const directory = join(temporaryDirectory(t), 'made', 'here')
@@ -111,9 +115,9 @@ t.test(
     const allocations = (await call('/allocations')).json
     t.equal(allocations.length, ENTRIES - 2)
     t.match((await call('/effects')).json, { enabled: false })
-    const made = await call('/allocations', { network_id: 'net-1' })
-    t.match(made, { status: 201, json: { id: `alloc-${ENTRIES - 1}` } })
-    t.ok(Number(made.headers.get('ipam-revision')) > restored.index)
+    const created = await call('/allocations', { network_id: 'net-1' })
+    t.match(created, { status: 201, json: { id: `alloc-${ENTRIES - 1}` } })
+    t.ok(Number(created.headers.get('ipam-revision')) > restored.index)
     const history = (await call('/audit')).json as { action: string; revision: number }[]
     const restoring = history.find(({ action }) => action === 'cluster_restored')
     t.equal(restoring?.revision, restored.index)
@@ -122,12 +126,12 @@ t.test(
   },
 )
 
-t.test('no lease ends before somebody says so', async t => {
+t.test('after a restore no lease expires until background jobs are switched on', async t => {
   const directory = temporaryDirectory(t)
-  await restoreDirectory({ file: await backupOf(t), directory, nodeId: 1 })
+  await restoreDirectory({ file: await makeBackup(t), directory, nodeId: 1 })
   const { call } = await serve(t, directory, 1)
   const lease = async () => (await call('/allocations/alloc-1')).json.status
-  // Longer than the leader takes between two looks.
+  // Longer than the interval of the leader's expiry check.
   await new Promise(resolve => setTimeout(resolve, 1500))
   t.equal(await lease(), 'allocated')
   t.match(await call('/effects', { enabled: true }), { status: 200, json: { enabled: true } })
@@ -136,44 +140,47 @@ t.test('no lease ends before somebody says so', async t => {
   t.ok(entries.some(({ action }) => action === 'effects_switched'))
 })
 
-t.test('what is not whole, sound and alone leaves nothing', async t => {
-  const file = await backupOf(t)
-  const directory = temporaryDirectory(t)
-  writeFileSync(join(directory, 'letter'), 'x')
-  await t.rejects(restoreDirectory({ file, directory, nodeId: 1 }), {
-    message: /is not empty \(letter\)/,
-  })
-  t.same(readdirSync(directory), ['letter'])
+t.test(
+  'a non-empty directory, or a damaged or edited backup, is refused and leaves nothing',
+  async t => {
+    const file = await makeBackup(t)
+    const directory = temporaryDirectory(t)
+    writeFileSync(join(directory, 'letter'), 'x')
+    await t.rejects(restoreDirectory({ file, directory, nodeId: 1 }), {
+      message: /is not empty \(letter\)/,
+    })
+    t.same(readdirSync(directory), ['letter'])
 
-  const empty = temporaryDirectory(t)
-  mkdirSync(join(empty, 'lost+found'))
-  const bytes = readFileSync(file)
-  const damaged = `${file}.damaged`
-  bytes[20_000] = (bytes[20_000] ?? 0) ^ 1
-  writeFileSync(damaged, bytes)
-  await t.rejects(restoreDirectory({ file: damaged, directory: empty, nodeId: 1 }), {
-    message: /damaged between bytes \d+ and \d+/,
-  })
-  t.same(readdirSync(empty), ['lost+found'])
-  await t.rejects(checkBackup(damaged), { code: 'damaged' })
+    const empty = temporaryDirectory(t)
+    mkdirSync(join(empty, 'lost+found'))
+    const bytes = readFileSync(file)
+    const damaged = `${file}.damaged`
+    bytes[20_000] = (bytes[20_000] ?? 0) ^ 1
+    writeFileSync(damaged, bytes)
+    await t.rejects(restoreDirectory({ file: damaged, directory: empty, nodeId: 1 }), {
+      message: /damaged between bytes \d+ and \d+/,
+    })
+    t.same(readdirSync(empty), ['lost+found'])
+    await t.rejects(checkBackup(damaged), { code: 'damaged' })
 
-  const edited = await backupOf(t, path => {
-    const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
-    db.exec("UPDATE changes SET line = replace(line, 'alice', 'mallory') WHERE position > 40000")
-    db.close()
-  })
-  const { state } = await checkBackup(edited)
-  t.match(state, { ok: false, findings: [{ area: 'chain', message: /Change 10\.0/ }] })
-  await t.rejects(restoreDirectory({ file: edited, directory: empty, nodeId: 1 }), {
-    message: /is damaged, and nothing was restored: chain: Change 10\.0/,
-  })
-  t.same(readdirSync(empty), ['lost+found'])
-})
+    const edited = await makeBackup(t, path => {
+      const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+      db.exec("UPDATE changes SET line = replace(line, 'alice', 'mallory') WHERE position > 40000")
+      db.close()
+    })
+    const { state } = await checkBackup(edited)
+    t.match(state, { ok: false, findings: [{ area: 'chain', message: /Change 10\.0/ }] })
+    await t.rejects(restoreDirectory({ file: edited, directory: empty, nodeId: 1 }), {
+      message: /is damaged, and nothing was restored: chain: Change 10\.0/,
+    })
+    t.same(readdirSync(empty), ['lost+found'])
+  },
+)
 
 t.test(
-  'a backup of an older program whose clock was a hundred years ahead is put right',
+  'a backup from an older version whose clock was a hundred years ahead is corrected',
   async t => {
-    // By the program of commit eed1854: leases for 24 hours, for 720, and for good, a moment old.
+    // The fixture has three new allocations: leases of 24 and 720 hours, and a permanent one.
     const packed = join(projectRoot(), 'test', 'fixtures', 'backup-2126.gz')
     const file = join(temporaryDirectory(t), 'older.backup')
     writeFileSync(file, gunzipSync(readFileSync(packed)))

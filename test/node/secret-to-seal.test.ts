@@ -1,10 +1,11 @@
-// Secrets that an older program left in clear are found one after another, and a webhook that is done is not looked at again.
+// Finding the secrets that an older version stored in plaintext, so that they can be sealed (encrypted) one by one.
+// Webhooks that are done are not scanned again.
 import t from 'tap'
 import { Sealer, systemRandom } from '../../src/auth/index.js'
 import { SecretsToSeal } from '../../src/node/secret-to-seal.js'
 import { StoreGateway } from '../support/store-gateway.js'
 
-t.test('each is sealed once, those of later webhooks too', async t => {
+t.test('each secret is sealed once, including those of webhooks added later', async t => {
   const gateway = await StoreGateway.open()
   const { reads } = gateway.store
   const hash = { passwordHash: 'hash', email: 'root@example.com' }
@@ -29,11 +30,11 @@ t.test('each is sealed once, those of later webhooks too', async t => {
   gateway.apply({ type: 'signing-key.rotate', ...key })
   for (const secret of ['first', 'second']) webhook(secret)
   gateway.apply({ type: 'settings.update', ifRevision: null, set: { smtpPassword: 'clear' } })
-  const asked: number[] = []
+  const scannedAfterIds: number[] = []
   const { webhooks } = reads
   const secretsAfter = webhooks.secretsAfter.bind(webhooks)
   webhooks.secretsAfter = id => {
-    asked.push(id)
+    scannedAfterIds.push(id)
     return secretsAfter(id)
   }
 
@@ -48,7 +49,7 @@ t.test('each is sealed once, those of later webhooks too', async t => {
   }
   t.match(sealAll(), ['signing-key k', 'webhook 1', 'webhook 2', /^smtp-password /])
   t.strictSame(sealAll(), [])
-  t.equal(asked.at(-1), 2)
+  t.equal(scannedAfterIds.at(-1), 2)
   webhook('third')
   t.strictSame(sealAll(), ['webhook 3'])
   t.equal(new SecretsToSeal(new Sealer(null, systemRandom)).next(reads), null)

@@ -1,9 +1,9 @@
-// Which commands may come into the log while programs of several versions run.
+// Which command version may enter the log while members run different software versions.
 import t from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { assertKnownVersion, versionLimit } from '../../src/node/versions.js'
 
-const heardOf = (versions: { readonly [nodeId: number]: number }) =>
+const peerVersionsOf = (versions: { readonly [nodeId: number]: number }) =>
   new Map(
     Object.entries(versions).map(([nodeId, commandVersion]) => [
       Number(nodeId),
@@ -20,30 +20,44 @@ const membership = {
 const addressBook = [1, 2, 3].map(nodeId => ({ nodeId }))
 const view = { nodeId: 1, membership, addressBook, clusterVersion: 1 }
 
-t.test('every member counts: the oldest one, and those that were never met', async t => {
-  const newest = COMMAND_VERSION
-  const all = { 1: newest, 2: newest, 3: newest }
-  t.equal(versionLimit({ ...view, peerVersions: heardOf(all) }), newest)
-  t.equal(
-    versionLimit({ ...view, peerVersions: heardOf({ ...all, 3: newest + 5 }) }),
-    newest,
-    'newer',
-  )
-  t.equal(versionLimit({ ...view, peerVersions: heardOf({ ...all, 3: 1 }) }), 1)
-  t.equal(
-    versionLimit({ ...view, peerVersions: heardOf({ 1: newest, 2: newest }) }),
-    1,
-    'never met',
-  )
-  const joining = { ...view, addressBook: [...addressBook, { nodeId: 4 }] }
-  t.equal(versionLimit({ ...joining, peerVersions: heardOf(all) }), 1, 'a node that is being added')
-  const learner = { ...view, membership: { ...membership, learners: [4] } }
-  t.equal(versionLimit({ ...learner, peerVersions: heardOf({ ...all, 4: 1 }) }), 1)
-  t.equal(versionLimit({ ...view, peerVersions: heardOf({ ...all, 9: 1 }) }), newest, 'no member')
-})
+t.test(
+  'the limit is set by the oldest member; one of unknown version counts as version 1',
+  async t => {
+    const newest = COMMAND_VERSION
+    const all = { 1: newest, 2: newest, 3: newest }
+    t.equal(versionLimit({ ...view, peerVersions: peerVersionsOf(all) }), newest)
+    t.equal(
+      versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 3: newest + 5 }) }),
+      newest,
+      'newer',
+    )
+    t.equal(versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 3: 1 }) }), 1)
+    t.equal(
+      versionLimit({ ...view, peerVersions: peerVersionsOf({ 1: newest, 2: newest }) }),
+      1,
+      'never connected',
+    )
+    const joining = { ...view, addressBook: [...addressBook, { nodeId: 4 }] }
+    t.equal(
+      versionLimit({ ...joining, peerVersions: peerVersionsOf(all) }),
+      1,
+      'a node that is being added',
+    )
+    const learner = { ...view, membership: { ...membership, learners: [4] } }
+    t.equal(versionLimit({ ...learner, peerVersions: peerVersionsOf({ ...all, 4: 1 }) }), 1)
+    t.equal(
+      versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 9: 1 }) }),
+      newest,
+      'a node that is not a member is ignored',
+    )
+  },
+)
 
-t.test('what the log holds already stays allowed: who is older cannot come back', async t => {
-  t.equal(versionLimit({ ...view, clusterVersion: 2, peerVersions: heardOf({ 1: 2, 2: 2 }) }), 2)
+t.test('the limit never drops below the version that the cluster has already reached', async t => {
+  t.equal(
+    versionLimit({ ...view, clusterVersion: 2, peerVersions: peerVersionsOf({ 1: 2, 2: 2 }) }),
+    2,
+  )
 })
 
 t.test('a program that is older than the state does not start, and says what to do', async t => {

@@ -1,4 +1,4 @@
-// What the process's log writes for errors and secrets; a process of its own, as it writes to standard error.
+// How the logger writes errors and secrets. Each case runs in a child process, to capture standard error.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -7,7 +7,7 @@ import { projectRoot } from '../support/processes.js'
 
 const logger = pathToFileURL(join(projectRoot(), 'dist', 'src', 'observe', 'index.js')).href
 
-/** @param statement has `log` @returns the line that it logged */
+/** Runs `statement`, in which `log` is defined, and returns the JSON line that it logged. */
 function logged(statement: string): Record<string, unknown> {
   const script = `import { createLogger } from '${logger}'
     const log = createLogger({ level: 'info', nodeId: 7 })
@@ -28,7 +28,7 @@ t.test('an error is logged with its message and stack, whichever key carries it'
   }
 })
 
-t.test('a text under the same key stays a text', async t => {
+t.test('a string under the key "error" stays a string', async t => {
   t.match(logged(`log.warn({ error: 'no answer' }, 'given up')`), { error: 'no answer' })
 })
 

@@ -1,3 +1,4 @@
+// CSV output: quoting, line ends, and protection against formula injection.
 import t from 'tap'
 import { csvText } from '../../src/reports/index.js'
 
@@ -11,7 +12,7 @@ t.test('lines end in CRLF, quotes and separators are quoted, null is empty', asy
   t.equal(csvText([]), '')
 })
 
-t.test('what a spreadsheet would run as a formula is text', async t => {
+t.test('a cell that a spreadsheet would run as a formula is escaped', async t => {
   for (const cell of ['=1+1', '+1', '-1', '@x', '\tx', '\rx', "=HYPERLINK(''x'')"]) {
     const [line = ''] = csvText([[cell]]).split('\r\n')
     t.ok(line.startsWith("'") || line.startsWith(`"'`), JSON.stringify(line))

@@ -1,4 +1,5 @@
-// PDFs as a reader program sees them. What needs a font or poppler is asked where the machine has them.
+// Generated PDF reports. Checks of their text need poppler's pdftotext, and are skipped without it. `outcome.lost`
+// counts the characters that no font has.
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -11,8 +12,8 @@ const noPoppler = spawnSync('pdftotext', ['-v']).error === undefined ? false : '
 const directory = mkdtempSync(join(tmpdir(), 'ipam-pdf-'))
 t.teardown(() => rmSync(directory, { recursive: true }))
 
-/** The objects of a file stand in it as plain text; what is drawn is compressed. */
-const pagesOf = (file: Buffer) => file.toString('latin1').match(/\/Type \/Page\n/g)?.length ?? 0
+/** A PDF's object dictionaries are plain text, so pages can be counted with a regex; only the content is compressed. */
+const pageCount = (file: Buffer) => file.toString('latin1').match(/\/Type \/Page\n/g)?.length ?? 0
 const hasEmbeddedFont = (file: Buffer) => /\/FontFile[23] /.test(file.toString('latin1'))
 
 function textOf(file: Buffer): string {
@@ -25,10 +26,10 @@ t.test('a report has as many pages as its rows need', async t => {
   const short = await made(english, rowsOf(3, 'office'), null)
   t.equal(short.file.subarray(0, 5).toString(), '%PDF-')
   t.match(short.file.subarray(-6).toString(), /%%EOF/)
-  t.equal(pagesOf(short.file), 1)
+  t.equal(pageCount(short.file), 1)
   t.strictSame(short.outcome, { lost: 0, fontFailure: null })
-  t.notOk(hasEmbeddedFont(short.file), 'Latin needs no font beside PDF’s own')
-  t.ok(pagesOf((await made(english, rowsOf(500, 'office'), null)).file) > 5)
+  t.notOk(hasEmbeddedFont(short.file), 'Latin text needs only the standard PDF fonts')
+  t.ok(pageCount((await made(english, rowsOf(500, 'office'), null)).file) > 5)
 })
 
 t.test('an empty table says so', { skip: noPoppler }, async t => {
@@ -38,7 +39,7 @@ t.test('an empty table says so', { skip: noPoppler }, async t => {
 t.test('each page has the headings and its number', { skip: noPoppler }, async t => {
   const { file } = await made(english, rowsOf(120, 'office'), null)
   const pages = textOf(file).split('\f').slice(0, -1)
-  t.equal(pages.length, pagesOf(file))
+  t.equal(pages.length, pageCount(file))
   pages.forEach((page, index) => {
     t.match(page, /Network +Description +Addresses/, `page ${index + 1}`)
     t.match(page, new RegExp(`IP utilization report +${index + 1} ?/ ?${pages.length}\\s*$`))
@@ -50,14 +51,14 @@ t.test('each page has the headings and its number', { skip: noPoppler }, async t
   t.match(pages.at(-1), /Only the first rows are shown here\./)
 })
 
-t.test('long texts are broken, and cut in the end', { skip: noPoppler }, async t => {
+t.test('long texts are wrapped, and finally truncated', { skip: noPoppler }, async t => {
   const text = textOf((await made(english, rowsOf(1, 'word '.repeat(500)), null)).file)
   t.match(text, /word word/)
   t.match(text, /…/)
   t.ok((text.match(/word/g)?.length ?? 0) < 100)
 })
 
-t.test('text of any of these languages is there, in fonts that come with the program', async t => {
+t.test('Chinese, Greek, Cyrillic and accented text is rendered with the bundled fonts', async t => {
   const texts = [
     '办公网络 first floor',
     'Ελλάδα ΐ',
@@ -76,7 +77,7 @@ t.test('text of any of these languages is there, in fonts that come with the pro
   )
   const known = ['Helvetica', 'SourceSans3', 'NotoSansSC']
   t.strictSame(
-    fonts.filter(name => !known.some(own => String(name).startsWith(own))),
+    fonts.filter(name => !known.some(knownName => String(name).startsWith(knownName))),
     [],
   )
   if (noPoppler !== false) return
@@ -89,7 +90,7 @@ t.test('text of any of these languages is there, in fonts that come with the pro
     t.ok(text.includes(expected), expected)
 })
 
-t.test('for what no font has there are question marks, and a line that says so', async t => {
+t.test('characters that no font has become question marks, with a note', async t => {
   const { file, outcome } = await made(english, rowsOf(2, '\u{F0000}\u{F0001} office'), null)
   t.strictSame(outcome, { lost: 4, fontFailure: null })
   if (noPoppler !== false) return
@@ -97,16 +98,16 @@ t.test('for what no font has there are question marks, and a line that says so',
   t.match(textOf(file), /Some characters are shown as question marks\./)
 })
 
-t.test('a font that is none is told of, and done without', async t => {
+t.test('an invalid font file is reported, and the bundled fonts are used', async t => {
   const path = join(directory, 'no-font.ttf')
   writeFileSync(path, 'this is no font')
   const { file, outcome } = await made(english, rowsOf(1, '办公'), path)
-  t.equal(pagesOf(file), 1)
-  t.equal(outcome.lost, 0, 'others have the characters')
+  t.equal(pageCount(file), 1)
+  t.equal(outcome.lost, 0, 'the bundled fonts have the characters')
   t.match(outcome.fontFailure, /Error/)
 })
 
-t.test('a report nobody waits for any more ends, and so do its rows', async t => {
+t.test('an aborted report stops, and reads no more rows', async t => {
   const controller = new AbortController()
   let slices = 0
   async function* rows() {
@@ -116,20 +117,20 @@ t.test('a report nobody waits for any more ends, and so do its rows', async t =>
       yield rowsOf(10, 'office')
     }
   }
-  const order = { document: english, fontPath: null, rows: rows(), signal: controller.signal }
+  const request = { document: english, fontPath: null, rows: rows(), signal: controller.signal }
   const reading = (async () => {
-    for await (const _ of makePdf({ ...order, onDone: () => t.fail('it is not done') }));
+    for await (const _ of makePdf({ ...request, onDone: () => t.fail('it is not done') }));
   })()
   await t.rejects(reading, /not wanted/)
   t.equal(slices, 3)
 })
 
-t.test('what goes wrong with the rows goes wrong with the report', async t => {
-  // biome-ignore lint/correctness/useYield: it fails before the first.
+t.test('an error while reading rows fails the report', async t => {
+  // biome-ignore lint/correctness/useYield: it throws before the first row.
   async function* rows(): AsyncGenerator<never> {
     throw new Error('the rows are gone')
   }
   const { signal } = new AbortController()
-  const order = { document: english, fontPath: null, rows: rows(), signal, onDone: () => {} }
-  await t.rejects(makePdf(order).next(), /the rows are gone/)
+  const request = { document: english, fontPath: null, rows: rows(), signal, onDone: () => {} }
+  await t.rejects(makePdf(request).next(), /the rows are gone/)
 })

@@ -1,4 +1,4 @@
-// A report as the surface might order it, and the whole file that comes of it.
+// Sample report documents, and a helper that renders one to a complete PDF in memory.
 import { makePdf, type PdfOutcome, type ReportDocument, type Row } from '../../src/reports/index.js'
 
 export const english: ReportDocument = {
@@ -76,7 +76,7 @@ export async function made(
 ): Promise<Made> {
   const pieces: Uint8Array[] = []
   let outcome: PdfOutcome | null = null
-  const order = {
+  const request = {
     document,
     fontPath,
     rows: slices(rows),
@@ -85,13 +85,13 @@ export async function made(
       outcome = done
     },
   }
-  for await (const piece of makePdf(order)) pieces.push(piece)
+  for await (const piece of makePdf(request)) pieces.push(piece)
   if (outcome === null) throw new Error('the PDF ended without saying so')
   return { file: Buffer.concat(pieces), outcome }
 }
 
-const SLICE = 200
+const ROWS_PER_SLICE = 200
 
 async function* slices(rows: readonly Row[]) {
-  for (let at = 0; at < rows.length; at += SLICE) yield rows.slice(at, at + SLICE)
+  for (let at = 0; at < rows.length; at += ROWS_PER_SLICE) yield rows.slice(at, at + ROWS_PER_SLICE)
 }

@@ -1,4 +1,4 @@
-// Rows of webhooks in memory, and what a leader reads of them.
+// An in-memory store of webhooks, their pending deliveries and their delivery attempts.
 import type {
   DeliveryAttempt,
   HistoryPosition,

@@ -1,5 +1,5 @@
-// The examples of docs/webhooks.md that check a signature, run against one that was made as the leader makes it. A language
-// that is not installed is skipped.
+// Runs the signature-checking examples of docs/webhooks.md against a real signature. A language that is not installed
+// is skipped.
 import { execFile, execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -22,10 +22,10 @@ const { 'X-IPAM-Signature': signature = '' } = headersOf(body, {
 type Language = {
   readonly name: string
   readonly program: string
-  /** To see whether it is there. */
+  /** The argument that prints the version, used to check that the program is installed. */
   readonly version: string
   readonly file: string
-  /** Prints what the example says of the body on standard input. */
+  /** A driver that passes the body on standard input to the example and prints the verdict. */
   readonly caller: { readonly file: string; readonly text: string }
   readonly args: readonly string[]
 }
@@ -84,14 +84,18 @@ for (const language of languages) {
     const [example = ''] = codeBlocks('docs/webhooks.md', name)
     writeFileSync(join(directory, file), example)
     writeFileSync(join(directory, caller.file), caller.text)
-    const says = async (sent: Buffer, shown: string, secret: string): Promise<string> => {
-      const running = run(program, [...args, shown, secret], { cwd: directory })
+    const verdict = async (
+      sent: Buffer,
+      signatureHeader: string,
+      secret: string,
+    ): Promise<string> => {
+      const running = run(program, [...args, signatureHeader, secret], { cwd: directory })
       running.child.stdin?.end(sent)
       return (await running).stdout.trim()
     }
-    t.equal(await says(body, signature, SECRET), 'true')
-    t.equal(await says(Buffer.concat([body, Buffer.from(' ')]), signature, SECRET), 'false')
-    t.equal(await says(body, signature, 'another secret'), 'false')
-    t.equal(await says(body, 'sha256=é', SECRET), 'false')
+    t.equal(await verdict(body, signature, SECRET), 'true')
+    t.equal(await verdict(Buffer.concat([body, Buffer.from(' ')]), signature, SECRET), 'false')
+    t.equal(await verdict(body, signature, 'another secret'), 'false')
+    t.equal(await verdict(body, 'sha256=é', SECRET), 'false')
   })
 }

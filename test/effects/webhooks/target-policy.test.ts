@@ -1,10 +1,10 @@
-// Which addresses webhooks are sent to, one by one.
+// Which IP addresses webhooks may be sent to.
 import t from 'tap'
 import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
 
-const byItself = new TargetPolicy({ deny: [], allow: [] })
+const defaultPolicy = new TargetPolicy({ deny: [], allow: [] })
 
-t.test('what is told inside an office, or to the world, may be told there', async t => {
+t.test('loopback, private and public addresses are allowed by default', async t => {
   for (const address of [
     '127.0.0.1',
     '10.0.0.5',
@@ -24,7 +24,7 @@ t.test('what is told inside an office, or to the world, may be told there', asyn
     '64:ff9b::5db8:d822',
     '2002:5db8:d822::1',
   ])
-    t.equal(byItself.allows(address), true, address)
+    t.equal(defaultPolicy.allows(address), true, address)
 })
 
 t.test(
@@ -51,11 +51,11 @@ t.test(
       'fd20:ce::254',
       'ff02::1',
     ])
-      t.equal(byItself.allows(address), false, address)
+      t.equal(defaultPolicy.allows(address), false, address)
   },
 )
 
-t.test('an IPv6 address that stands for an IPv4 address is judged by that one', async t => {
+t.test('an IPv6 address that embeds an IPv4 address is judged by the IPv4 address', async t => {
   for (const address of [
     '::ffff:169.254.169.254',
     '::ffff:a9fe:a9fe',
@@ -70,15 +70,15 @@ t.test('an IPv6 address that stands for an IPv4 address is judged by that one', 
     '64:ff9b:1:2:3:4:a9fe:a9fe',
     '::ffff:0:169.254.169.254',
   ])
-    t.equal(byItself.allows(address), false, address)
+    t.equal(defaultPolicy.allows(address), false, address)
 })
 
-t.test('what is no address is not sent to', async t => {
+t.test('text that is not an IP address is refused', async t => {
   for (const text of ['', 'example.com', '1.2.3', '0x7f.1', '127.0.0.1:80', '[::1]', '%eth0'])
-    t.equal(byItself.allows(text), false, text)
+    t.equal(defaultPolicy.allows(text), false, text)
 })
 
-t.test('what is denied is refused whatever is allowed', async t => {
+t.test('the deny list wins over the allow list', async t => {
   const policy = new TargetPolicy({
     deny: ['10.0.0.0/8', '127.0.0.1', '2001:db8::/32'],
     allow: ['10.0.0.5', '127.0.0.0/8', '169.254.7.7'],
@@ -89,7 +89,7 @@ t.test('what is denied is refused whatever is allowed', async t => {
   t.equal(policy.allows('169.254.7.7'), true)
 })
 
-t.test('what is refused by itself is allowed only to whoever names it', async t => {
+t.test('a range that is refused by default must be allowed explicitly', async t => {
   const policy = new TargetPolicy({
     deny: [],
     allow: ['169.254.0.0/16', 'fe80::/64', '0.0.0.0/0', '::/0', '239.1.0.0/16'],
@@ -103,11 +103,11 @@ t.test('what is refused by itself is allowed only to whoever names it', async t 
     '0.0.0.0',
     'fd00:ec2::254',
   ])
-    t.equal(policy.allows(address), false, `${address}: a wider range names nothing`)
+    t.equal(policy.allows(address), false, `${address}: allowing a wider range is not enough`)
   const named = new TargetPolicy({ deny: [], allow: ['169.254.169.254', '169.254.0.0/16'] })
   t.equal(named.allows('169.254.169.254'), true)
 })
 
-t.test('what cannot be a range is an error', async t => {
+t.test('an invalid range throws', async t => {
   t.throws(() => new TargetPolicy({ deny: ['example.com'], allow: [] }), /not an address range/)
 })

@@ -1,11 +1,13 @@
-// The bytes of a webhook: what the ipam surface shows, and a signature that its programs find right.
+// The JSON body and the headers of a webhook request, including its signature.
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import t from 'tap'
 import { bodyOf, headersOf } from '../../../src/effects/webhooks/webhook-body.js'
 import type { Change, WebhookPayload } from '../../../src/ledger/index.js'
 import { deliveryUuid, uuidIn } from '../../../src/lib/index.js'
 
+/** The UUID namespace from which public ids are derived. */
 const idSpace = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'
+// A region is a network 10.X.Y.0/24, where X identifies the country.
 const context = { idSpace, countryOfX: (x: number) => (x === 5 ? 'US' : null) }
 const change: Change = {
   ...{ revision: 17, n: 2, timeMs: Date.UTC(2025, 10, 12, 10, 30, 0, 999) },
@@ -20,7 +22,7 @@ const region: WebhookPayload = {
   },
 }
 
-/** The ipam surface, 10, Verify Webhook Signature: the Python function, line by line. */
+/** An independent check, written the way a receiver would write it. */
 function verifyWebhookSignature(payload: Buffer, signatureHeader: string, secretKey: string) {
   const expected = createHmac('sha256', Buffer.from(secretKey, 'utf8'))
     .update(Buffer.from(payload.toString('utf8'), 'utf8'))
@@ -29,7 +31,7 @@ function verifyWebhookSignature(payload: Buffer, signatureHeader: string, secret
   return timingSafeEqual(Buffer.from(expected), Buffer.from(received))
 }
 
-t.test('a region is told of as the document shows it', async t => {
+t.test('the body of a region event', async t => {
   t.strictSame(JSON.parse(bodyOf(change, region, context).toString()), {
     event_type: 'region.created',
     timestamp: '2025-11-12T10:30:00Z',
@@ -44,19 +46,22 @@ t.test('a region is told of as the document shows it', async t => {
   })
 })
 
-t.test('what the cluster did by itself is of nobody, and an X may be of no country', async t => {
-  const { userId: _, ...origin } = change.origin
-  const nowhere = { ...region, data: { ...region.data, x: 250 } } as WebhookPayload
-  const body = JSON.parse(bodyOf({ ...change, origin }, nowhere, context).toString())
-  t.match(body, { user_id: 'system', data: { country_code: null } })
-})
+t.test(
+  'an event without a user is attributed to "system", and a region may have no country',
+  async t => {
+    const { userId: _, ...origin } = change.origin
+    const nowhere = { ...region, data: { ...region.data, x: 250 } } as WebhookPayload
+    const body = JSON.parse(bodyOf({ ...change, origin }, nowhere, context).toString())
+    t.match(body, { user_id: 'system', data: { country_code: null } })
+  },
+)
 
 t.test('a host has a name, an address and its region', async t => {
-  const told: WebhookPayload = {
+  const payload: WebhookPayload = {
     event: 'host.released',
     data: { kind: 'host', id: 4, regionId: 9, hostname: 'web-1', ipAddress: '10.5.23.7' },
   }
-  t.strictSame(JSON.parse(bodyOf(change, told, context).toString()).data, {
+  t.strictSame(JSON.parse(bodyOf(change, payload, context).toString()).data, {
     host_id: uuidIn(idSpace, 'host', 4),
     region_id: uuidIn(idSpace, 'region', 9),
     hostname: 'web-1',
@@ -64,8 +69,8 @@ t.test('a host has a name, an address and its region', async t => {
   })
 })
 
-t.test('a region that fills up says so in words', async t => {
-  const told: WebhookPayload = {
+t.test('a capacity warning includes a readable message', async t => {
+  const payload: WebhookPayload = {
     event: 'capacity.warning',
     data: {
       ...{ kind: 'capacity', regionId: 9, cidr: '10.5.23.0/24', x: 5 },
@@ -76,7 +81,7 @@ t.test('a region that fills up says so in words', async t => {
       },
     },
   }
-  t.match(JSON.parse(bodyOf(change, told, context).toString()), {
+  t.match(JSON.parse(bodyOf(change, payload, context).toString()), {
     event_type: 'capacity.warning',
     data: {
       resource_type: 'region',
@@ -87,7 +92,7 @@ t.test('a region that fills up says so in words', async t => {
   })
 })
 
-t.test("the signature is right by the document's own check, over these bytes alone", async t => {
+t.test('the signature verifies only with the exact body and the whole secret', async t => {
   const body = bodyOf(change, region, context)
   const secret = 'whsec_abc123def456ghi789jkl012'
   const about = { event: region.event, secret, deliveryId: 'd-1', attempt: 2 }
@@ -107,7 +112,7 @@ t.test("the signature is right by the document's own check, over these bytes alo
   t.equal(verifyWebhookSignature(other, signature, secret), false)
 })
 
-t.test('an event has one id for one webhook, whoever sends it', async t => {
+t.test('the delivery id depends only on the webhook and the event', async t => {
   const id = deliveryUuid(idSpace, 3, change)
   t.equal(deliveryUuid(idSpace, 3, { revision: 17, n: 2 }), id)
   t.not(deliveryUuid(idSpace, 4, change), id)

@@ -1,4 +1,5 @@
-// Webhooks over virtual time: every event ends delivered or given up after three attempts, first attempts in order, by who leads.
+// The leader's webhook job, on virtual time: every event is delivered or given up after three attempts, and first
+// attempts go out in order. The `taken` response is a 200 and `broken` a 500.
 import t from 'tap'
 import { webhookJobDefaults } from '../../../src/effects/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
@@ -6,31 +7,32 @@ import { PENDING_MAX, type ReportedAttempt } from '../../../src/ledger/index.js'
 import { settle } from '../../support/sim-clock.js'
 import { broken, type Received, SECOND_MS, taken, WebhookWorld } from './webhook-world.js'
 
+/** Long enough for a new leader to finish its initial wait and start sending. */
 const SETTLED_MS = webhookJobDefaults.settleMs + 2 * webhookJobDefaults.everyMs
 const noLeader = new GatewayError('no-leader', 'known', 'no leader')
 
-t.test('events go to all who asked for them, each once and in order; then it is quiet', async t => {
+t.test('every subscriber gets each event once and in order; then the job is idle', async t => {
   const world = new WebhookWorld()
   const [one, other] = [world.webhook(), world.webhook()]
-  const deaf = world.webhook({ events: ['region.created'] })
+  const notSubscribed = world.webhook({ events: ['region.created'] })
   const off = world.webhook({ isActive: false })
   world.start(t)
   const revisions = world.events(30)
   await world.clock.run(SETTLED_MS + 5 * SECOND_MS)
   t.strictSame(world.revisionsOf(one), revisions)
   t.strictSame(world.revisionsOf(other), revisions)
-  t.strictSame([...world.revisionsOf(deaf), ...world.revisionsOf(off)], [])
+  t.strictSame([...world.revisionsOf(notSubscribed), ...world.revisionsOf(off)], [])
   t.ok(world.rows.attemptsOf(one).every(({ statusCode }) => statusCode === 200))
   t.equal(new Set(world.received.map(({ deliveryId }) => deliveryId)).size, 60)
-  t.equal(world.readsAsked, 1, 'what was decided before is read once')
+  t.equal(world.readsAsked, 1, 'the leader catches up with the log only once')
   const { length } = world.submitted
   await world.clock.run(300 * SECOND_MS)
-  t.ok(world.submitted.length - length <= 1, 'but for how far it has looked')
+  t.ok(world.submitted.length - length <= 1, 'at most the position in history is recorded')
   t.strictSame(world.warnings, [])
   t.equal(world.ended.filter(result => result === 'delivered').length, 60)
 })
 
-t.test('webhooks that stand at one place read history once', async t => {
+t.test('webhooks at the same position in history share one read', async t => {
   const world = new WebhookWorld()
   for (let at = 0; at < 20; at += 1) world.webhook()
   world.others(950)
@@ -47,29 +49,32 @@ t.test('a cluster without webhooks reads no history and opens nothing', async t 
   t.strictSame([world.pagesRead, world.transports, world.submitted.length], [0, 0, 0])
 })
 
-t.test('what fails is tried again after 2 s and 4 s, and given up after three times', async t => {
-  const world = new WebhookWorld()
-  const id = world.webhook()
-  world.start(t)
-  world.answer = ({ revision, attempt }) =>
-    revision === bad || (revision === late && attempt < 3) ? broken : taken
-  const [first = 0, bad = 0, late = 0, last = 0] = world.events(4)
-  await world.clock.run(SETTLED_MS + 12 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), [first, bad, late, last], 'the others do not wait')
-  t.strictSame(world.recorded(id, bad), [500, 500, 500])
-  t.strictSame(world.recorded(id, late), [500, 500, 200])
-  const tries = world.received.filter(({ revision }) => revision === bad)
-  const [begun = 0, again = 0, lastTime = 0] = tries.map(({ atMs }) => atMs)
-  t.ok(again - begun >= 2_000 && again - begun < 2_500, `${again - begun}`)
-  t.ok(lastTime - again >= 4_000 && lastTime - again < 4_500, `${lastTime - again}`)
-  t.equal(new Set(tries.map(({ deliveryId }) => deliveryId)).size, 1, 'one id')
-  const bodies = world.posts
-    .filter((_, at) => world.received[at]?.revision === bad)
-    .map(({ body }) => body.toString())
-  t.equal(new Set(bodies).size, 1, 'the same bytes')
-  t.equal(world.rows.webhook(id)?.failures, 0, 'a success since')
-  t.strictSame(world.rows.pendingOf(id), [])
-})
+t.test(
+  'a failed delivery is retried after 2 s and 4 s, and given up after three attempts',
+  async t => {
+    const world = new WebhookWorld()
+    const id = world.webhook()
+    world.start(t)
+    world.answer = ({ revision, attempt }) =>
+      revision === bad || (revision === late && attempt < 3) ? broken : taken
+    const [first = 0, bad = 0, late = 0, last = 0] = world.events(4)
+    await world.clock.run(SETTLED_MS + 12 * SECOND_MS)
+    t.strictSame(world.revisionsOf(id), [first, bad, late, last], 'the others do not wait')
+    t.strictSame(world.recorded(id, bad), [500, 500, 500])
+    t.strictSame(world.recorded(id, late), [500, 500, 200])
+    const tries = world.received.filter(({ revision }) => revision === bad)
+    const [firstMs = 0, secondMs = 0, thirdMs = 0] = tries.map(({ atMs }) => atMs)
+    t.ok(secondMs - firstMs >= 2_000 && secondMs - firstMs < 2_500, `${secondMs - firstMs}`)
+    t.ok(thirdMs - secondMs >= 4_000 && thirdMs - secondMs < 4_500, `${thirdMs - secondMs}`)
+    t.equal(new Set(tries.map(({ deliveryId }) => deliveryId)).size, 1, 'one id')
+    const bodies = world.posts
+      .filter((_, at) => world.received[at]?.revision === bad)
+      .map(({ body }) => body.toString())
+    t.equal(new Set(bodies).size, 1, 'the same bytes')
+    t.equal(world.rows.webhook(id)?.failures, 0, 'a later success reset the failure count')
+    t.strictSame(world.rows.pendingOf(id), [])
+  },
+)
 
 t.test(
   'ten events given up in a row switch a webhook off, and nothing is sent any more',
@@ -89,32 +94,36 @@ t.test(
 )
 
 t.test(
-  'one first attempt of a webhook is under way; the next begins when it is recorded',
+  'a webhook has one first attempt in flight; the next begins when that is recorded',
   async t => {
     const world = new WebhookWorld()
     const [slow, quick] = [world.webhook(), world.webhook()]
     world.start(t)
-    let most = 0
-    let now = 0
+    let maxInFlight = 0
+    let inFlight = 0
     world.answer = async ({ webhookId }) => {
       if (webhookId !== slow) return taken
-      most = Math.max(most, ++now)
+      maxInFlight = Math.max(maxInFlight, ++inFlight)
       await world.after(SECOND_MS)
-      now -= 1
+      inFlight -= 1
       return taken
     }
     const revisions = world.events(5)
     await world.clock.run(SETTLED_MS + 700)
-    t.strictSame(world.revisionsOf(quick), revisions, 'who is quick does not wait for who is slow')
+    t.strictSame(
+      world.revisionsOf(quick),
+      revisions,
+      'a fast receiver does not wait for a slow one',
+    )
     t.equal(world.revisionsOf(slow).length, 1)
     await world.clock.run(10 * SECOND_MS)
     t.strictSame(world.revisionsOf(slow), revisions)
-    t.equal(most, 1)
+    t.equal(maxInFlight, 1)
   },
 )
 
 t.test(
-  'who follows sends nothing; a new leader lets the one before record, and goes on',
+  'a follower sends nothing; a new leader lets its predecessor record, then continues',
   async t => {
     const world = new WebhookWorld()
     const id = world.webhook()
@@ -139,7 +148,7 @@ t.test(
   },
 )
 
-t.test('what was sent is recorded by who leads no more, until the log takes it', async t => {
+t.test('a deposed leader keeps trying to record what it sent', async t => {
   const world = new WebhookWorld()
   const id = world.webhook()
   world.start(t)
@@ -154,12 +163,16 @@ t.test('what was sent is recorded by who leads no more, until the log takes it',
   world.failure = null
   await world.clock.run(SECOND_MS)
   t.strictSame(world.recorded(id, only), [200])
-  t.equal(new Set(world.submitted.map(command => JSON.stringify(command))).size, 1, 'the same')
+  t.equal(
+    new Set(world.submitted.map(command => JSON.stringify(command))).size,
+    1,
+    'the same command each time',
+  )
   t.equal(world.received.length, 1, 'and nothing new was begun')
   t.strictSame(world.warnings, [])
 })
 
-t.test('a lead lost and won again does not send again what is still under way', async t => {
+t.test('losing and regaining leadership does not resend an attempt in flight', async t => {
   const world = new WebhookWorld()
   const id = world.webhook()
   world.start(t)
@@ -171,10 +184,10 @@ t.test('a lead lost and won again does not send again what is still under way', 
   world.term = 3
   await world.clock.run(12 * SECOND_MS)
   t.strictSame(world.revisionsOf(id), [first, second])
-  t.equal(world.readsAsked, 2, 'but reads anew what was decided')
+  t.equal(world.readsAsked, 2, 'but it catches up with the log again')
 })
 
-t.test('with effects off nothing goes out; what happened meanwhile does later', async t => {
+t.test('with background jobs off nothing is sent; the backlog is sent afterwards', async t => {
   const world = new WebhookWorld()
   const id = world.webhook()
   world.effectsOff = true
@@ -188,42 +201,42 @@ t.test('with effects off nothing goes out; what happened meanwhile does later', 
 })
 
 t.test(
-  'at most so many attempts are under way, and those that fail leave half the room',
+  'attempts in flight are limited, and failing webhooks get at most half the slots',
   async t => {
     const world = new WebhookWorld()
     const ids = Array.from({ length: 20 }, () => world.webhook())
     const good = ids.at(-1) ?? 0
     const job = world.start(t, { concurrency: 8 })
-    let most = 0
+    let maxInFlight = 0
     const answer = ({ webhookId }: Received) => {
-      most = Math.max(most, job.inFlight)
+      maxInFlight = Math.max(maxInFlight, job.inFlight)
       return webhookId === good ? taken : world.after(10 * SECOND_MS, broken)
     }
     world.answer = answer
     world.events(40)
     await world.clock.run(45 * SECOND_MS)
     const before = world.revisionsOf(good).length
-    t.ok(most <= 8, `${most}`)
-    t.equal(before, 40, 'who answers at once has had all by then')
+    t.ok(maxInFlight <= 8, `${maxInFlight}`)
+    t.equal(before, 40, 'the healthy receiver already has every event')
     await world.clock.run(30 * SECOND_MS)
     const tried = new Set(world.received.map(({ webhookId }) => webhookId))
     t.equal(tried.size, 20, 'each had its turn')
   },
 )
 
-t.test('a webhook has so many attempts in an hour, and waits for the rest', async t => {
+t.test('attempts per hour are limited, and the remaining events wait', async t => {
   const world = new WebhookWorld()
   const [id] = [world.webhook()]
   world.start(t, { perHour: 10 })
   const revisions = world.events(15)
   await world.clock.run(600 * SECOND_MS)
   t.strictSame(world.revisionsOf(id), revisions.slice(0, 10))
-  t.ok(world.sinceAsked < 100, `${world.sinceAsked} looks meanwhile`)
+  t.ok(world.sinceAsked < 100, `${world.sinceAsked} quota checks meanwhile`)
   await world.clock.run(3600 * SECOND_MS)
   t.strictSame(world.revisionsOf(id), revisions)
 })
 
-t.test('while too many events wait for another attempt no new one is begun', async t => {
+t.test('while too many events await a retry, no new event is attempted', async t => {
   const world = new WebhookWorld()
   const id = world.webhook()
   world.start(t, { retryMs: 3600 * SECOND_MS, perHour: 100_000 })
@@ -247,11 +260,11 @@ t.test('a webhook that is switched off or deleted is sent nothing from then on',
   const webhook = world.rows.webhook(off)
   if (webhook !== null) world.rows.saveWebhook({ ...webhook, isActive: false, revision: 999 })
   await world.clock.run(60 * SECOND_MS)
-  t.ok(world.received.length <= length + 2, 'but for what was under way')
+  t.ok(world.received.length <= length + 2, 'apart from attempts already in flight')
   t.strictSame(world.warnings, [])
 })
 
-t.test('one that asks for other events is told of these, and not twice of any', async t => {
+t.test('a webhook that changes its subscription gets only later events, each once', async t => {
   const world = new WebhookWorld()
   const id = world.webhook({ events: ['region.created'] })
   world.start(t)
@@ -259,7 +272,7 @@ t.test('one that asks for other events is told of these, and not twice of any', 
   await world.clock.run(SETTLED_MS + 40 * SECOND_MS)
   t.strictSame(world.revisionsOf(id), [])
   const webhook = world.rows.webhook(id)
-  t.equal(webhook?.seen.revision, world.changes.at(-1)?.revision, 'how far it has looked is known')
+  t.equal(webhook?.seen.revision, world.changes.at(-1)?.revision, 'its position has advanced')
   if (webhook !== null)
     world.rows.saveWebhook({ ...webhook, events: ['host.allocated'], revision: 999 })
   await world.clock.run(2 * SECOND_MS)
@@ -269,44 +282,50 @@ t.test('one that asks for other events is told of these, and not twice of any', 
 })
 
 t.test(
-  'a sealed secret signs as its owner knows it; one of another secret fails and says so',
+  'a sealed secret is decrypted for signing; one that cannot be decrypted fails the attempt',
   async t => {
     const world = new WebhookWorld()
     const [sealed, plain] = [world.webhook({ secret: 'sealed whsec_x' }), world.webhook()]
-    const lost = world.webhook({ secret: 'lost' })
+    const undecryptable = world.webhook({ secret: 'lost' })
     world.start(t)
     const [revision = 0] = world.events(1)
     await world.clock.run(SETTLED_MS + 10 * SECOND_MS)
     const signatures = new Set(world.posts.map(({ headers }) => headers['X-IPAM-Signature']))
     t.equal(signatures.size, 1)
     t.strictSame(world.received.map(({ webhookId }) => webhookId).sort(), [sealed, plain])
-    t.strictSame(world.recorded(lost, revision), [null, null, null])
-    t.match(world.rows.attemptsOf(lost)[0], { error: /another cluster secret/, responseMs: null })
+    t.strictSame(world.recorded(undecryptable, revision), [null, null, null])
+    t.match(world.rows.attemptsOf(undecryptable)[0], {
+      error: /another cluster secret/,
+      responseMs: null,
+    })
     t.notMatch(JSON.stringify(world.submitted), /whsec/)
   },
 )
 
-t.test('an event whose Change is pruned is passed over, or given up if it was tried', async t => {
-  const world = new WebhookWorld()
-  const id = world.webhook()
-  world.start(t)
-  world.answer = () => broken
-  const [tried = 0] = world.events(1)
-  await world.clock.run(SETTLED_MS)
-  t.strictSame(world.recorded(id, tried), [500])
-  world.changes.splice(0)
-  world.answer = () => taken
-  const [next = 0] = world.events(1)
-  await world.clock.run(10 * SECOND_MS)
-  t.strictSame(world.recorded(id, tried), [500, null, null])
-  t.match(world.rows.attemptsOf(id).at(-1), {
-    event: 'host.allocated',
-    error: /does not reach back/,
-  })
-  t.strictSame(world.revisionsOf(id), [tried, next])
-})
+t.test(
+  'an event pruned from history is skipped, or given up if it was already attempted',
+  async t => {
+    const world = new WebhookWorld()
+    const id = world.webhook()
+    world.start(t)
+    world.answer = () => broken
+    const [tried = 0] = world.events(1)
+    await world.clock.run(SETTLED_MS)
+    t.strictSame(world.recorded(id, tried), [500])
+    world.changes.splice(0)
+    world.answer = () => taken
+    const [next = 0] = world.events(1)
+    await world.clock.run(10 * SECOND_MS)
+    t.strictSame(world.recorded(id, tried), [500, null, null])
+    t.match(world.rows.attemptsOf(id).at(-1), {
+      event: 'host.allocated',
+      error: /does not reach back/,
+    })
+    t.strictSame(world.revisionsOf(id), [tried, next])
+  },
+)
 
-t.test('a node that stops lets attempts end, records them, and breaks off the rest', async t => {
+t.test('a stopping node lets attempts finish, records them, and aborts the rest', async t => {
   const world = new WebhookWorld()
   const [quick, hung] = [world.webhook(), world.webhook()]
   const job = world.start(t)
@@ -323,7 +342,7 @@ t.test('a node that stops lets attempts end, records them, and breaks off the re
   t.equal(world.received.length, 2)
 })
 
-t.test('what the ledger does not take keeps nobody else waiting, and is no flood', async t => {
+t.test('a report that the ledger refuses blocks no other webhook and causes no flood', async t => {
   const world = new WebhookWorld()
   const [bad, good] = [world.webhook(), world.webhook()]
   world.start(t)
@@ -331,14 +350,14 @@ t.test('what the ledger does not take keeps nobody else waiting, and is no flood
   const revisions = world.events(10)
   await world.clock.run(SETTLED_MS + 20 * SECOND_MS)
   t.strictSame(world.revisionsOf(good), revisions)
-  t.strictSame(world.revisionsOf(bad), revisions.slice(0, 1), 'once in a while')
+  t.strictSame(world.revisionsOf(bad), revisions.slice(0, 1), 'it is retried only after a pause')
   t.match(world.warnings, [/refused/])
   world.answer = () => taken
   await world.clock.run(60 * SECOND_MS)
   t.strictSame(world.revisionsOf(bad), [revisions[0], ...revisions], 'nothing is lost')
 })
 
-t.test('who takes long leaves half the room, too', async t => {
+t.test('slow webhooks also get at most half the slots', async t => {
   const world = new WebhookWorld()
   const ids = Array.from({ length: 20 }, () => world.webhook())
   const good = ids.at(-1) ?? 0
@@ -346,7 +365,7 @@ t.test('who takes long leaves half the room, too', async t => {
   world.answer = ({ webhookId }) => (webhookId === good ? taken : world.after(9 * SECOND_MS))
   world.events(40)
   await world.clock.run(45 * SECOND_MS)
-  t.equal(world.revisionsOf(good).length, 40, 'who answers at once has had all by then')
+  t.equal(world.revisionsOf(good).length, 40, 'the fast receiver already has every event')
 })
 
 t.test('a node that has stopped proposes nothing any more', async t => {

@@ -1,4 +1,5 @@
-// The whole way, in real time: the job, the transport, and a receiver that fails one in three and is restarted.
+// Webhooks end to end, in real time: the job, the transport, and a receiver that fails every third request and is
+// restarted twice.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { openWebhookTransport, TargetPolicy } from '../../../src/effects/index.js'
@@ -29,7 +30,7 @@ t.test('every event ends delivered, or failed three times; signatures are good',
     { everyMs: 10, settleMs: 0, batchMs: 2, retryMs: 400 },
     {
       clock: systemClock,
-      // Time of the log and time of the rows are one here.
+      // Use the clock that stamps the recorded attempts; the loop below keeps it in step with real time.
       entryTimeMs: () => world.clock.nowMs + SIM_EPOCH_MS,
       openTransport: () => openWebhookTransport({ timeoutMs: 2_000, policy }),
     },
@@ -56,16 +57,16 @@ t.test('every event ends delivered, or failed three times; signatures are good',
   t.ok(receiver.received.every(({ signatureIsGood }) => signatureIsGood))
   for (const id of ids) {
     const received = receiver.received.filter(({ path }) => path === `/${id}`)
-    const told = received
+    const firstAttempts = received
       .filter(({ attempt }) => attempt === 1)
       .map(({ body }) => Number(JSON.parse(body).data.hostname.split('-')[1]))
     t.strictSame(
-      told,
-      [...told].sort((one, other) => one - other),
+      firstAttempts,
+      [...firstAttempts].sort((one, other) => one - other),
       'first attempts in order',
     )
-    t.equal(new Set(told).size, told.length, 'each once')
-    t.equal(new Set(received.map(({ deliveryId }) => deliveryId)).size, EVENTS, 'one id an event')
+    t.equal(new Set(firstAttempts).size, firstAttempts.length, 'each once')
+    t.equal(new Set(received.map(({ deliveryId }) => deliveryId)).size, EVENTS, 'one id per event')
     t.equal(world.rows.webhook(id)?.isActive, true)
   }
   t.strictSame(world.warnings, [])

@@ -1,11 +1,11 @@
-// POSTs to real servers on loopback: what is an answer, what is none, and where nothing is sent to.
+// The webhook transport against real servers on loopback: responses, failures and forbidden targets.
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import t, { type Test } from 'tap'
 import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
 import { openWebhookTransport } from '../../../src/effects/webhooks/webhook-transport.js'
 
-const never = new AbortController().signal
+const neverAborted = new AbortController().signal
 
 async function serve(t: Test, listener: RequestListener): Promise<{ url: string; server: Server }> {
   const server = createServer(listener)
@@ -22,11 +22,11 @@ function sender(t: Test, options: { timeoutMs?: number; deny?: string[] } = {}) 
   const policy = new TargetPolicy({ deny, allow: [] })
   const transport = openWebhookTransport({ timeoutMs, policy })
   t.teardown(() => transport.close())
-  return (url: string, signal = never) =>
+  return (url: string, signal = neverAborted) =>
     transport.post({ url, headers: { 'X-IPAM-Event': 'e' }, body: Buffer.from('{"a":1}') }, signal)
 }
 
-t.test('a post arrives as it is, and connections are kept', async t => {
+t.test('a post arrives unchanged, and the connection is reused', async t => {
   const seen: unknown[] = []
   const ports = new Set<number | undefined>()
   const { url } = await serve(t, (request, response) => {
@@ -47,9 +47,9 @@ t.test('a post arrives as it is, and connections are kept', async t => {
 })
 
 t.test('only 2xx is success; a redirect is not followed', async t => {
-  let asked = 0
+  let requestCount = 0
   const { url } = await serve(t, (request, response) => {
-    asked += 1
+    requestCount += 1
     const status = Number(request.url?.split('/')[1])
     response.writeHead(status, { location: '/200' }).end()
   })
@@ -63,10 +63,10 @@ t.test('only 2xx is success; a redirect is not followed', async t => {
     [500, /status 500$/],
   ] as const)
     t.match(await post(new URL(`/${status}`, url).href), { statusCode: status, error })
-  t.equal(asked, 6)
+  t.equal(requestCount, 6)
 })
 
-t.test('who answers nothing, half, or for ever is given up in time', async t => {
+t.test('a missing, partial or endless response times out', async t => {
   const { url } = await serve(t, ({ url }, response) => {
     if (url === '/half') response.writeHead(200).write('half')
     if (url === '/trickle') setInterval(() => response.write('.'), 20).unref()
@@ -82,7 +82,7 @@ t.test('who answers nothing, half, or for ever is given up in time', async t => 
   }
 })
 
-t.test('of a huge answer only the beginning is read', async t => {
+t.test('only the beginning of a huge response is read', async t => {
   let closed = 0
   const { url } = await serve(t, (_, response) => {
     response.on('close', () => closed++)
@@ -97,50 +97,53 @@ t.test('of a huge answer only the beginning is read', async t => {
   t.equal(closed, 1)
 })
 
-t.test('what is not HTTP, is closed, or is not there is told apart', async t => {
-  const tcp = createTcpServer(socket => {
-    socket.on('error', () => {})
-    socket.once('data', data => {
-      if (String(data).startsWith('POST /close')) socket.destroy()
-      else socket.end('220 mail.example.com ESMTP\r\n')
+t.test(
+  'a non-HTTP response, a closed connection and a refused connection give different errors',
+  async t => {
+    const tcp = createTcpServer(socket => {
+      socket.on('error', () => {})
+      socket.once('data', data => {
+        if (String(data).startsWith('POST /close')) socket.destroy()
+        else socket.end('220 mail.example.com ESMTP\r\n')
+      })
     })
-  })
-  await new Promise<void>(ready => tcp.listen(0, '127.0.0.1', ready))
-  const { port } = tcp.address() as AddressInfo
-  const post = sender(t)
-  t.match(await post(`http://127.0.0.1:${port}/close`), { statusCode: null, error: /was closed/ })
-  t.match(await post(`http://127.0.0.1:${port}/`), { statusCode: null, error: /not HTTP/ })
-  await new Promise(resolve => tcp.close(resolve))
-  t.match(await post(`http://127.0.0.1:${port}/`), {
-    statusCode: null,
-    error: 'connection refused',
-  })
-  t.match(await post(`https://127.0.0.1:${port}/`), { error: 'connection refused' })
-})
+    await new Promise<void>(ready => tcp.listen(0, '127.0.0.1', ready))
+    const { port } = tcp.address() as AddressInfo
+    const post = sender(t)
+    t.match(await post(`http://127.0.0.1:${port}/close`), { statusCode: null, error: /was closed/ })
+    t.match(await post(`http://127.0.0.1:${port}/`), { statusCode: null, error: /not HTTP/ })
+    await new Promise(resolve => tcp.close(resolve))
+    t.match(await post(`http://127.0.0.1:${port}/`), {
+      statusCode: null,
+      error: 'connection refused',
+    })
+    t.match(await post(`https://127.0.0.1:${port}/`), { error: 'connection refused' })
+  },
+)
 
-t.test('a connection that was closed while it was kept is no failure', async t => {
-  let drops = true
+t.test('a keep-alive connection that the server dropped is not a failure', async t => {
+  let shouldDrop = true
   const { url } = await serve(t, (request, response) => {
     const { remotePort } = request.socket
-    if (remotePort === first && drops) {
-      drops = false
+    if (remotePort === firstPort && shouldDrop) {
+      shouldDrop = false
       request.socket.destroy()
       return
     }
-    first ||= remotePort ?? 0
+    firstPort ||= remotePort ?? 0
     response.end()
   })
-  let first = 0
+  let firstPort = 0
   const post = sender(t)
   t.match(await post(url), { statusCode: 200 })
   t.match(await post(url), { statusCode: 200 })
-  t.equal(drops, false)
+  t.equal(shouldDrop, false)
 })
 
-t.test('nothing is sent to where it must not be, by address or by name', async t => {
-  let asked = 0
+t.test('nothing is sent to a forbidden target, given by address or by name', async t => {
+  let requestCount = 0
   const { url } = await serve(t, (_, response) => {
-    asked += 1
+    requestCount += 1
     response.end()
   })
   const { port } = new URL(url)
@@ -157,17 +160,17 @@ t.test('nothing is sent to where it must not be, by address or by name', async t
     ['no url', /cannot be read/],
   ] as const)
     t.match(await post(target), { statusCode: null, error }, target)
-  t.equal(asked, 0)
+  t.equal(requestCount, 0)
 })
 
-t.test('a name is resolved, and connected to where that is allowed', async t => {
+t.test('a host name is resolved, and only its allowed addresses are used', async t => {
   const { url } = await serve(t, (_, response) => response.end())
   const named = url.replace('127.0.0.1', 'localhost')
   t.match(await sender(t, { deny: ['::1'] })(named), { statusCode: 200 })
   t.match(await sender(t)('http://no-such-name.invalid/'), { statusCode: null, error: /resolve/ })
 })
 
-t.test('a post that is aborted throws, before it began too', async t => {
+t.test('an aborted post throws, even if it was aborted before it began', async t => {
   const { url } = await serve(t, () => {})
   const abort = new AbortController()
   const posting = sender(t)(url, abort.signal)

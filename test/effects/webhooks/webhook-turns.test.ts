@@ -1,11 +1,12 @@
-// Webhooks over virtual time, when something around them is not as it was: users who may not sign in, clocks that go back, reads that fail.
+// The webhook job on virtual time, with disturbances: deactivated users, clocks that go back, reads that fail.
 import t from 'tap'
 import { webhookJobDefaults } from '../../../src/effects/index.js'
 import { broken, SECOND_MS, taken, WebhookWorld } from './webhook-world.js'
 
+/** Long enough for a new leader to finish its initial wait and start sending. */
 const SETTLED_MS = webhookJobDefaults.settleMs + 2 * webhookJobDefaults.everyMs
 
-t.test('who could not sign in for a while is told of what happens from then on', async t => {
+t.test("a reactivated user's webhook gets new events, but not those it missed", async t => {
   const world = new WebhookWorld()
   const [gone, other] = [world.webhook({ userId: 8 }), world.webhook()]
   world.start(t)
@@ -23,7 +24,7 @@ t.test('who could not sign in for a while is told of what happens from then on',
   t.strictSame(world.revisionsOf(other), [...before, ...missed, ...after])
 })
 
-t.test('also by a leader who came in between', async t => {
+t.test('missed events stay skipped after a change of leader', async t => {
   const world = new WebhookWorld()
   const id = world.webhook({ userId: 8 })
   world.inactive.add(8)
@@ -42,7 +43,7 @@ t.test('also by a leader who came in between', async t => {
   t.strictSame(world.revisionsOf(id), after)
 })
 
-t.test('what waits for another attempt does not wait for a clock that was turned back', async t => {
+t.test('retries are not delayed by a clock that was turned back', async t => {
   const world = new WebhookWorld()
   const id = world.webhook()
   world.start(t)
@@ -52,12 +53,12 @@ t.test('what waits for another attempt does not wait for a clock that was turned
   world.turnedMs = -3_600 * SECOND_MS
   await world.clock.run(10 * SECOND_MS)
   t.strictSame(world.recorded(id, revision), [500, 500, 200])
-  const [begun = 0, again = 0, lastTime = 0] = world.received.map(({ atMs }) => atMs)
-  t.ok(again - begun >= 2_000 && again - begun < 2_500, `${again - begun}`)
-  t.ok(lastTime - again >= 4_000 && lastTime - again < 4_500, `${lastTime - again}`)
+  const [firstMs = 0, secondMs = 0, thirdMs = 0] = world.received.map(({ atMs }) => atMs)
+  t.ok(secondMs - firstMs >= 2_000 && secondMs - firstMs < 2_500, `${secondMs - firstMs}`)
+  t.ok(thirdMs - secondMs >= 4_000 && thirdMs - secondMs < 4_500, `${thirdMs - secondMs}`)
 })
 
-t.test('a read that fails when an attempt has ended is told of, and gone on from', async t => {
+t.test('a read that fails after an attempt is logged, and delivery continues', async t => {
   const world = new WebhookWorld()
   const [one, other] = [world.webhook(), world.webhook()]
   world.start(t, { concurrency: 1 })

@@ -1,5 +1,5 @@
-// Webhooks, a history that grows, receivers that answer as a test wants, and one node that may lead, over virtual time. What is recorded is
-// decided by the ledger's own rule.
+// Test harness for the webhook job: in-memory webhooks and history, scripted receivers, and one node that can be leader
+// or follower, on virtual time. Attempts are recorded by the real ledger code.
 import type { Test } from 'tap'
 import {
   WebhookJob,
@@ -38,20 +38,25 @@ export class WebhookWorld {
   readonly posts: WebhookPost[] = []
   readonly submitted: Command[] = []
   readonly warnings: string[] = []
+  /** The result of each finished delivery, as reported to the metrics. */
   readonly ended: string[] = []
+  /** The Raft term in which this node leads; null while it is a follower. */
   term: number | null = 1
   effectsOff = false
   /** Users who may not sign in. */
   readonly inactive = new Set<number>()
-  /** By so much the clocks of the log were turned. */
+  /** The offset added to the timestamp of log entries, to simulate a clock change. */
   turnedMs = 0
   readFailure: Error | null = null
+  /** Thrown by every submit while set. */
   failure: Error | null = null
-  /** Applied when a leader reads what was decided. */
+  /** Commands that are committed, but not applied on this node until its next linearizable read. */
   unheard: Command[] = []
+  /** The number of linearizable reads. */
   readsAsked = 0
   pagesRead = 0
   transports = 0
+  /** The number of checks of the hourly quota. */
   sinceAsked = 0
   answer: (received: Received) => Answer = () => taken
   revision = 100
@@ -117,7 +122,7 @@ export class WebhookWorld {
         ...others,
       },
     )
-    // Without waiting: time stands still then.
+    // Not awaited: closing waits on virtual time, which no longer advances.
     t.teardown(() => void job.close())
     return job
   }
@@ -126,24 +131,27 @@ export class WebhookWorld {
     return SIM_EPOCH_MS + this.clock.nowMs
   }
 
-  webhook(set: Partial<Webhook> = {}): number {
+  webhook(overrides: Partial<Webhook> = {}): number {
     const id = this.rows.all().length + 1
     const seen = { revision: this.revision, n: 0 }
     this.rows.saveWebhook({
       ...{ id, userId: 7, url: `http://receiver/${id}`, secret: 'whsec_x', description: null },
       ...{ events: ['host.allocated'], isActive: true, failures: 0, lastDeliveryMs: null, seen },
       ...{ createdMs: 0, updatedMs: 0, revision: this.revision },
-      ...set,
+      ...overrides,
     })
     return id
   }
 
-  /** Of hosts that are allocated, one each: revisions. */
+  /**
+   * Adds `count` host allocations to the history.
+   * @returns their revisions
+   */
   events(count: number): readonly number[] {
     return Array.from({ length: count }, () => this.#change({ action: 'allocation.created' }))
   }
 
-  /** Changes that are no events. */
+  /** Adds `count` changes that trigger no webhook. */
   others(count: number): void {
     for (let at = 0; at < count; at += 1) this.#change({ action: 'allocation.moved' })
   }
@@ -197,18 +205,19 @@ export class WebhookWorld {
     })
   }
 
-  /** An answer that comes so much later. */
+  /** A response that arrives after `delayMs`. */
   after(delayMs: number, answer: WebhookAnswer = taken): Promise<WebhookAnswer> {
     return new Promise(resolve => this.clock.at(delayMs, () => resolve(answer)))
   }
 
+  /** The revisions of the events that this webhook received with the given attempt number. */
   revisionsOf(webhookId: number, attempt = 1): readonly number[] {
     return this.received
       .filter(each => each.webhookId === webhookId && each.attempt === attempt)
       .map(({ revision }) => revision)
   }
 
-  /** What is known of the attempts of an event. */
+  /** The status codes recorded for the attempts to deliver an event. */
   recorded(webhookId: number, revision: number): readonly (number | null)[] {
     return this.rows
       .attemptsOf(webhookId)
