@@ -1,3 +1,5 @@
+// A new network takes over the claims in its range from its parent. A claim is an allocation that is live or on hold.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { COMMAND_ROWS_MAX } from '../../src/ledger/index.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from './world.js'
@@ -41,7 +43,7 @@ t.test('a held address moves too and stays held', async t => {
   t.equal(world.figures(2), '62 0 0 62')
 })
 
-t.test('a claim that would not fit in the new network is in the way', async t => {
+t.test('a claim that would not fit in the new network prevents its creation', async t => {
   const cases = [
     { place: { ip: '10.0.0.64' }, claim: '10.0.0.64', why: 'becomes the network address' },
     { place: { ip: '10.0.0.127' }, claim: '10.0.0.127', why: 'becomes the broadcast address' },
@@ -57,11 +59,11 @@ t.test('a claim that would not fit in the new network is in the way', async t =>
     t.strictSame(refusal, { code: 'claim-in-the-way', cidr, allocationId: 1, claim }, why)
     t.strictSame(world.lastChanges(), [])
     t.equal(world.ledger.network(2), null)
-    t.equal(world.network(network('10.0.0.128/26')).id, 2, 'the number was not used up')
+    t.equal(world.network(network('10.0.0.128/26')).id, 2, 'the refusal used up no id')
   }
 })
 
-t.test('a hold in the way is a claim in the way', async t => {
+t.test('an address on hold prevents it just like a live one', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 1 }))
   world.allocation(allocate(1, { ip: '10.0.0.64' }))
@@ -80,7 +82,7 @@ t.test('a /31 and a /32 take over any address in them', async t => {
   t.equal(world.figures(3), '1 1 0 0')
 })
 
-t.test('no more claims are moved than one command may write', async t => {
+t.test('a network is refused if it would move more rows than one command may write', async t => {
   const world = new World()
   world.network('2001:db8::/32')
   for (let count = 0; count < COMMAND_ROWS_MAX; count += 1) world.allocation(allocate(1))
@@ -98,7 +100,7 @@ t.test('no more claims are moved than one command may write', async t => {
   t.equal(world.ledger.statistics(1)?.allocated, 0n)
 })
 
-t.test('children of the new network move under it, and what is between them with it', async t => {
+t.test('existing networks and claims in its range move under the new network', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.network('10.0.0.64/28')
@@ -106,7 +108,7 @@ t.test('children of the new network move under it, and what is between them with
   world.allocation(allocate(1, { ip: '10.0.0.81' }))
   world.network('10.0.0.64/26')
   t.equal(world.figures(1), '190 0 0 190')
-  t.equal(world.figures(4), '16 1 0 15', 'the usable ones that its children do not have')
+  t.equal(world.figures(4), '16 1 0 15', 'usable addresses outside its children')
   t.strictSame(
     world.ledger.childNetworks(4).map(child => child.id),
     [2, 3],

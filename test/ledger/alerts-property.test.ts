@@ -1,3 +1,5 @@
+// Property tests of alerts over random command sequences. A review is the command that raises, updates and resolves
+// alerts to match the current state.
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -23,9 +25,9 @@ type Entry = { readonly request: Request; readonly at: { revision: number; timeM
 const ids = fc.integer({ min: 1, max: ALLOCATIONS_MAX })
 const ttl = fc.constantFrom(null, DAY_MS, 7 * DAY_MS, 8 * DAY_MS, 30 * DAY_MS)
 const mac = fc.constantFrom(null, '00:00:00:00:00:01', '00:00:00:00:00:02', '00-00-00-00-00-03')
-const everything = Array.from({ length: ALLOCATIONS_MAX }, (_, n) => n + 1)
+const allAllocationIds = Array.from({ length: ALLOCATIONS_MAX }, (_, n) => n + 1)
 const review: Command = {
-  ...{ type: 'alerts.review', networkIds: [1, 2, 3, 4], allocationIds: everything },
+  ...{ type: 'alerts.review', networkIds: [1, 2, 3, 4], allocationIds: allAllocationIds },
   forgetBeforeMs: 0,
 }
 
@@ -60,35 +62,44 @@ const histories: fc.Arbitrary<readonly Step[]> = fc.array(
   { minLength: 20, maxLength: 80 },
 )
 
-/** What there is to see, in words, as slowly as one can look. @param before severities of networks' open alerts so far */
-function seen(world: World, before: ReadonlyMap<number, string>): readonly string[] {
+/**
+ * The alerts that should be open, computed naively, as 'kind id severity'.
+ * @param before the severity of each network's open alert at the previous review
+ */
+function expectedAlerts(world: World, before: ReadonlyMap<number, string>): readonly string[] {
   const networks = world.rows.image().networks.flatMap(({ id }) => {
     const figures = world.ledger.statistics(id)
     if (figures === null || figures.total === 0n) return []
     const percent = (100 * Number(figures.allocated)) / Number(figures.total)
-    const now = percent >= 95 ? 'critical' : percent >= 90 ? 'high' : percent >= 80 ? 'medium' : ''
-    const was = percent >= 75 ? (before.get(id) ?? '') : ''
-    const worst = ['critical', 'high', 'medium'].find(level => level === now || level === was)
+    const currentSeverity =
+      percent >= 95 ? 'critical' : percent >= 90 ? 'high' : percent >= 80 ? 'medium' : ''
+    const keptSeverity = percent >= 75 ? (before.get(id) ?? '') : ''
+    const worst = ['critical', 'high', 'medium'].find(
+      level => level === currentSeverity || level === keptSeverity,
+    )
     return worst === undefined ? [] : [`utilization ${id} ${worst}`]
   })
   const live = world.rows.allocations().filter(({ id, status }) => {
     return status === 'allocated' && id <= ALLOCATIONS_MAX
   })
-  const ofClaims = live.flatMap(claim => [...expiry(claim, world.timeMs), ...conflict(claim)])
-  return [...networks, ...ofClaims].sort()
+  const allocationAlerts = live.flatMap(claim => [
+    ...expiryAlerts(claim, world.timeMs),
+    ...conflictAlerts(claim),
+  ])
+  return [...networks, ...allocationAlerts].sort()
 }
 
-function expiry({ id, expiresMs, allocatedMs }: Allocation, timeMs: number): string[] {
+function expiryAlerts({ id, expiresMs, allocatedMs }: Allocation, timeMs: number): string[] {
   if (expiresMs === null || expiresMs - allocatedMs <= 7 * DAY_MS) return []
   const days = (expiresMs - timeMs) / DAY_MS
   return days > 7 ? [] : [`expiry ${id} ${days > 1 ? 'medium' : 'high'}`]
 }
 
-function conflict({ id, details }: Allocation): string[] {
+function conflictAlerts({ id, details }: Allocation): string[] {
   return details !== null && details.formerMacs.length > 0 ? [`conflict ${id} high`] : []
 }
 
-function inWords({ kind, networkId, allocationId, severity }: Alert): string {
+function describeAlert({ kind, networkId, allocationId, severity }: Alert): string {
   return `${kind} ${allocationId ?? networkId} ${severity}`
 }
 
@@ -119,9 +130,9 @@ t.test('after a review the open alerts match the state', async t => {
       let before = new Map<number, string>()
       const { rows } = play(steps, world => {
         const open = world.rows.alerts.all().filter(alert => alert.resolvedMs === null)
-        t.strictSame(open.map(inWords).sort(), seen(world, before))
-        const ofNetworks = open.filter(({ allocationId }) => allocationId === null)
-        before = new Map(ofNetworks.map(({ networkId, severity }) => [networkId, severity]))
+        t.strictSame(open.map(describeAlert).sort(), expectedAlerts(world, before))
+        const networkAlerts = open.filter(({ allocationId }) => allocationId === null)
+        before = new Map(networkAlerts.map(({ networkId, severity }) => [networkId, severity]))
       })
       for (const { mails, mailed } of rows.alerts.all()) t.ok(mailed <= mails)
     }),
@@ -129,7 +140,7 @@ t.test('after a review the open alerts match the state', async t => {
   )
 })
 
-/** @param reopenEvery entries after which the node is closed and opened */
+/** @param reopenEvery the ledger is reloaded from its rows after this many entries */
 function replay(
   log: readonly Entry[],
   { rows, image }: { rows: LedgerRows; image: () => LedgerImage },
@@ -145,7 +156,7 @@ function replay(
   })
 }
 
-t.test('a node that was opened again has the same alerts and details', async t => {
+t.test('a restarted node has the same alerts and allocation details', async t => {
   fc.assert(
     fc.property(histories, fc.integer({ min: 1, max: 9 }), (steps, reopenEvery) => {
       const { log, outcomes, rows } = play(steps, () => undefined)
@@ -160,7 +171,7 @@ t.test('a node that was opened again has the same alerts and details', async t =
   )
 })
 
-t.test('on SQLite the ledger answers, records and keeps the same', async t => {
+t.test('on SQLite the ledger gives the same results, history and rows', async t => {
   fc.assert(
     fc.property(histories, fc.integer({ min: 3, max: 9 }), (steps, reopenEvery) => {
       const { log, outcomes, rows } = play(steps, () => undefined)
@@ -175,7 +186,7 @@ t.test('on SQLite the ledger answers, records and keeps the same', async t => {
   )
 })
 
-t.test('the history of each alert is unbroken', async t => {
+t.test('each history record of an alert starts where the previous one ended', async t => {
   fc.assert(
     fc.property(histories, steps => {
       const { rows } = play(steps, () => undefined)

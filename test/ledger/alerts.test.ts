@@ -1,3 +1,7 @@
+// Alerts for full networks, expiring leases and MAC conflicts. A review is the command that raises, updates and
+// resolves them. An alert's `figure` is the utilization in hundredths of a percent, the expiry time, or the number of
+// MACs.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
   type Alert,
@@ -21,10 +25,10 @@ import {
 
 const DAY_MS = 24 * HOUR_MS
 const MAC = '00:11:22:33:44:55'
-const OTHER = 'aa:bb:cc:dd:ee:ff'
+const OTHER_MAC = 'aa:bb:cc:dd:ee:ff'
 
-type Subjects = { networkIds?: number[]; allocationIds?: number[]; forgetBeforeMs?: number }
-const review = (set: Subjects): Command => ({
+type ReviewOptions = { networkIds?: number[]; allocationIds?: number[]; forgetBeforeMs?: number }
+const review = (set: ReviewOptions): Command => ({
   ...{ type: 'alerts.review', networkIds: [], allocationIds: [], forgetBeforeMs: 0 },
   ...set,
 })
@@ -38,14 +42,14 @@ const MAIL_SETTINGS: Command = {
   set: { smtpHost: 'mail.example.com', alertEmail: 'noc@example.com' },
 }
 
-/** How many alerts are other than before. */
-function reviewed(world: World, set: Subjects): number {
+/** Runs a review and returns how many alerts changed. */
+function runReview(world: World, set: ReviewOptions): number {
   const result = world.result(review(set))
   if (result.type !== 'slice' || result.more) throw new Error('no slice, or more of them')
   return result.rows
 }
 
-function open(world: World): readonly Alert[] {
+function openAlerts(world: World): readonly Alert[] {
   return world.rows.alerts.all().filter(alert => alert.resolvedMs === null)
 }
 
@@ -58,6 +62,7 @@ t.test('a full point-to-point link raises no alert', t => {
     'fd00::4/127',
     'fd00::6/128',
   ]
+  // Command version 6 still raised these alerts; version 7 does not.
   for (const version of [6, 7]) {
     const world = new World(true, version)
     const ids = cidrs.map(cidr => {
@@ -67,15 +72,15 @@ t.test('a full point-to-point link raises no alert', t => {
       t.equal(world.ledger.utilization(id), 10_000, cidr)
       return id
     })
-    t.equal(reviewed(world, { networkIds: ids }), version === 6 ? cidrs.length : 0)
+    t.equal(runReview(world, { networkIds: ids }), version === 6 ? cidrs.length : 0)
     world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
-    reviewed(world, { networkIds: ids })
-    t.strictSame(open(world), [], 'an alert of an older program is over')
+    runReview(world, { networkIds: ids })
+    t.strictSame(openAlerts(world), [], 'an alert raised by an older release is resolved')
   }
   const world = new World()
   world.network('10.0.0.0/29')
   world.allocation(allocate(1, { count: 6 }))
-  t.equal(reviewed(world, { networkIds: [1] }), 1, 'a /29 is no link')
+  t.equal(runReview(world, { networkIds: [1] }), 1, 'a /29 is not a point-to-point link')
   t.end()
 })
 
@@ -87,24 +92,28 @@ t.test('a network with an address left is not at 100 %', t => {
     const world = new World(true, version)
     world.network('10.0.0.0/16')
     world.allocation(allocate(1, { count: 65_533 }))
-    reviewed(world, { networkIds: [1] })
-    t.match(open(world), [{ figure, severity: 'critical' }])
+    runReview(world, { networkIds: [1] })
+    t.match(openAlerts(world), [{ figure, severity: 'critical' }])
     t.equal(world.ledger.utilization(1), figure)
     world.network('10.1.0.0/16')
     world.allocation(allocate(2, { count: 1 }))
-    t.equal(world.ledger.utilization(2), version === 6 ? 0 : 1, 'one address is not nothing')
+    t.equal(
+      world.ledger.utilization(2),
+      version === 6 ? 0 : 1,
+      'one address is not rounded down to 0 %',
+    )
   }
   t.end()
 })
 
-t.test('a network that fills up is an alert, and more so the fuller it is', async t => {
+t.test('a network that fills up raises an alert', async t => {
   const world = new World()
   // The child has 31 of the usable addresses; the last one was never usable.
   world.network('10.0.0.0/22')
   world.allocation(allocate(1, { count: 800 }))
   world.network('10.0.3.224/27')
   t.equal(world.figures(1), '991 800 0 191')
-  t.equal(reviewed(world, { networkIds: [1] }), 1)
+  t.equal(runReview(world, { networkIds: [1] }), 1)
   const revision = world.revision
   t.strictSame(world.rows.alerts.all(), [
     {
@@ -144,16 +153,16 @@ t.test('a network that fills up is an alert, and more so the fuller it is', asyn
       },
     },
   ])
-  t.equal(reviewed(world, { networkIds: [1, 1] }), 0, 'it is known')
+  t.equal(runReview(world, { networkIds: [1, 1] }), 0, 'the alert is already open')
   t.strictSame(world.lastChanges(), [])
 })
 
-t.test('80, 90 and 95 percent are where the severities begin', async t => {
+t.test('severities start at 80, 90 and 95 percent', async t => {
   const world = new World()
   world.network('10.0.0.0/30')
   world.network(network('10.1.0.0/16', { description: 'of 65,534' }))
-  t.equal(reviewed(world, { networkIds: [1, 2] }), 0)
-  // 52,424 of 65,534 are 79.995 %, which are shown, and count, as 80.00 %.
+  t.equal(runReview(world, { networkIds: [1, 2] }), 0)
+  // 52,424 of 65,534 is 79.995 %, which is rounded to 80.00 % before it is compared.
   const table = [
     [52_423, null, 7999],
     [1, 'medium', 8000],
@@ -165,22 +174,22 @@ t.test('80, 90 and 95 percent are where the severities begin', async t => {
   ] as const
   for (const [count, severity, figure] of table) {
     world.allocation(allocate(2, { count }))
-    reviewed(world, { networkIds: [2] })
-    const [alert] = open(world)
+    runReview(world, { networkIds: [2] })
+    const [alert] = openAlerts(world)
     t.equal(alert?.severity ?? null, severity, `${figure}`)
     if (alert !== undefined) t.equal(alert.figure, figure)
   }
-  t.equal(world.rows.alerts.all().length, 1, 'all of them one alert')
+  t.equal(world.rows.alerts.all().length, 1, 'it was the same alert throughout')
 })
 
-t.test('below 75 percent the alert is resolved, and the next one is another', async t => {
+t.test('below 75 percent the alert is resolved; the next one gets a new id', async t => {
   const world = new World()
   world.network('10.0.0.0/29')
   const claims = Array.from({ length: 5 }, () => world.allocation(allocate(1)))
-  t.equal(reviewed(world, { networkIds: [1] }), 1, '5 of 6')
+  t.equal(runReview(world, { networkIds: [1] }), 1, '5 of 6')
   world.result(release(claims[0]?.id ?? 0))
   world.timeMs += 5
-  t.equal(reviewed(world, { networkIds: [1] }), 1)
+  t.equal(runReview(world, { networkIds: [1] }), 1)
   t.match(world.rows.alerts.byKey(1), {
     resolvedMs: START_MS + 5,
     severity: 'medium',
@@ -193,74 +202,78 @@ t.test('below 75 percent the alert is resolved, and the next one is another', as
       after: { resolved_at: '2024-01-15T10:30:00.005Z', figure: 8333 },
     },
   ])
-  t.equal(reviewed(world, { networkIds: [1] }), 0)
+  t.equal(runReview(world, { networkIds: [1] }), 0)
   world.allocation(allocate(1))
-  reviewed(world, { networkIds: [1] })
-  t.match(open(world), [{ id: 2 }])
+  runReview(world, { networkIds: [1] })
+  t.match(openAlerts(world), [{ id: 2 }])
 })
 
-t.test('an open alert of a network only gets worse, and mails when it does', async t => {
+t.test('a utilization alert only escalates, and each escalation is mailed', async t => {
   const world = new World()
   world.network('10.0.0.0/26')
   world.allocation(allocate(1, { count: 50 }))
   world.result(MAIL_SETTINGS)
-  reviewed(world, { networkIds: [1] })
-  t.match(open(world), [{ severity: 'medium', figure: 8065, mails: 1, mailed: 0 }])
+  runReview(world, { networkIds: [1] })
+  t.match(openAlerts(world), [{ severity: 'medium', figure: 8065, mails: 1, mailed: 0 }])
   const more = (count: number) => {
     const { id } = world.allocation(allocate(1, { count }))
-    return { id, changed: reviewed(world, { networkIds: [1] }) }
+    return { id, changed: runReview(world, { networkIds: [1] }) }
   }
   t.equal(more(2).changed, 0, 'a little fuller')
-  t.match(open(world), [{ severity: 'medium', figure: 8065, mails: 1 }])
+  t.match(openAlerts(world), [{ severity: 'medium', figure: 8065, mails: 1 }])
   const { id } = more(8)
-  t.match(open(world), [{ id: 1, severity: 'critical', figure: 9677, mails: 2 }])
+  t.match(openAlerts(world), [{ id: 1, severity: 'critical', figure: 9677, mails: 2 }])
   world.result(release(id))
-  t.equal(reviewed(world, { networkIds: [1] }), 0, 'at 84 percent again')
-  t.equal(more(8).changed, 0, 'and back: one that hovers does not mail all day')
-  t.match(open(world), [{ id: 1, severity: 'critical', mails: 2 }])
+  t.equal(runReview(world, { networkIds: [1] }), 0, 'at 84 percent again')
+  t.equal(more(8).changed, 0, 'back up again: a fluctuating network sends no more mail')
+  t.match(openAlerts(world), [{ id: 1, severity: 'critical', mails: 2 }])
 })
 
-t.test('an alert lasts down to 75 percent', async t => {
+t.test('an alert stays open down to 75 percent', async t => {
   const world = new World()
   world.network('10.0.0.0/27')
   const claims = Array.from({ length: 24 }, () => world.allocation(allocate(1)))
-  reviewed(world, { networkIds: [1] })
-  t.match(open(world), [{ severity: 'medium', figure: 8000 }])
+  runReview(world, { networkIds: [1] })
+  t.match(openAlerts(world), [{ severity: 'medium', figure: 8000 }])
   world.result(release(claims[0]?.id ?? 0))
-  t.equal(reviewed(world, { networkIds: [1] }), 0, '23 of 30 are 76.67 percent')
+  t.equal(runReview(world, { networkIds: [1] }), 0, '23 of 30 are 76.67 percent')
   world.result(release(claims[1]?.id ?? 0))
-  t.equal(reviewed(world, { networkIds: [1] }), 1, '22 of 30 are 73.33')
-  t.same(open(world), [])
+  t.equal(runReview(world, { networkIds: [1] }), 1, '22 of 30 are 73.33')
+  t.same(openAlerts(world), [])
 })
 
-t.test('nobody is mailed to while there is no server or no receiver', async t => {
+t.test('no mail is queued without an SMTP host and a recipient', async t => {
   for (const name of ['smtpHost', 'alertEmail'] as const) {
     const world = new World()
     world.result(MAIL_SETTINGS)
     world.result({ type: 'settings.update', ifRevision: null, set: { [name]: null } })
     world.network('10.0.0.0/26')
     world.allocation(allocate(1, { count: 50 }))
-    reviewed(world, { networkIds: [1] })
-    t.match(open(world), [{ severity: 'medium', mails: 0 }], name)
+    runReview(world, { networkIds: [1] })
+    t.match(openAlerts(world), [{ severity: 'medium', mails: 0 }], name)
     world.allocation(allocate(1, { count: 6 }))
-    reviewed(world, { networkIds: [1] })
-    t.match(open(world), [{ severity: 'high', mails: 0 }], 'and what it rose by is not made good')
+    runReview(world, { networkIds: [1] })
+    t.match(
+      openAlerts(world),
+      [{ severity: 'high', mails: 0 }],
+      'no mail for the escalation either',
+    )
     world.result(MAIL_SETTINGS)
-    t.equal(reviewed(world, { networkIds: [1] }), 0)
+    t.equal(runReview(world, { networkIds: [1] }), 0)
     world.allocation(allocate(1, { count: 6 }))
-    reviewed(world, { networkIds: [1] })
-    t.match(open(world), [{ severity: 'critical', mails: 1 }])
+    runReview(world, { networkIds: [1] })
+    t.match(openAlerts(world), [{ severity: 'critical', mails: 1 }])
   }
 })
 
-t.test('a mail is marked once, with its Change', async t => {
+t.test('a mail is marked as sent once, with a history record', async t => {
   const world = new World()
   world.result(MAIL_SETTINGS)
   world.network('10.0.0.0/26')
   world.allocation(allocate(1, { count: 50 }))
-  reviewed(world, { networkIds: [1] })
+  runReview(world, { networkIds: [1] })
   world.allocation(allocate(1, { count: 6 }))
-  reviewed(world, { networkIds: [1] })
+  runReview(world, { networkIds: [1] })
   for (const number of [0, 3, -1, 1.5])
     t.match(world.refusal(mailed(1, number)), { code: 'invalid', field: 'number' })
   t.strictSame(world.result(mailed(1, 1)), { type: 'none' })
@@ -271,32 +284,32 @@ t.test('a mail is marked once, with its Change', async t => {
   world.result(mailed(1, 2))
   for (const number of [1, 2]) {
     world.result(mailed(1, number))
-    t.strictSame(world.lastChanges(), [], 'it was marked before')
+    t.strictSame(world.lastChanges(), [], 'already marked')
   }
   t.equal(world.rows.alerts.byKey(1)?.mailed, 2)
-  t.strictSame(world.result(mailed(9, 1)), { type: 'none' }, 'it was forgotten meanwhile')
+  t.strictSame(world.result(mailed(9, 1)), { type: 'none' }, 'the alert no longer exists')
 })
 
-t.test('what was resolved long enough ago is forgotten, a hundred at a time', async t => {
+t.test('old resolved alerts are deleted, 100 at a time', async t => {
   const world = new World()
   for (let n = 0; n < 120; n++) {
     world.network(`10.0.${n}.0/29`)
     world.allocation(allocate(n + 1, { count: 6 }))
   }
   const networkIds = Array.from({ length: 120 }, (_, n) => n + 1)
-  t.equal(reviewed(world, { networkIds }), 120)
+  t.equal(runReview(world, { networkIds }), 120)
   for (const id of networkIds.slice(0, 110)) world.result(release(id))
-  t.equal(reviewed(world, { networkIds, forgetBeforeMs: START_MS }), 110)
-  t.equal(world.rows.alerts.all().length, 120, 'resolved at that very time is not before it')
-  t.equal(reviewed(world, { forgetBeforeMs: START_MS + 1 }), 0)
+  t.equal(runReview(world, { networkIds, forgetBeforeMs: START_MS }), 110)
+  t.equal(world.rows.alerts.all().length, 120, 'alerts resolved exactly at the cutoff stay')
+  t.equal(runReview(world, { forgetBeforeMs: START_MS + 1 }), 0)
   t.strictSame(world.lastChanges(), [], 'the history of an alert ends with its resolution')
   t.equal(world.rows.alerts.all().length, 20)
   t.equal(world.rows.alerts.byKey(100), null)
-  reviewed(world, { forgetBeforeMs: Number.MAX_SAFE_INTEGER })
+  runReview(world, { forgetBeforeMs: Number.MAX_SAFE_INTEGER })
   t.equal(world.rows.alerts.all().length, 10, 'open ones stay')
 })
 
-t.test('a review has at most 400 subjects, and all of them may be raised', async t => {
+t.test('a review covers at most 400 ids, and can raise alerts for all of them', async t => {
   const world = new World()
   const ids = Array.from({ length: REVIEW_SUBJECTS_MAX }, (_, n) => n + 1)
   t.strictSame(world.refusal(review({ networkIds: ids, allocationIds: [1] })), {
@@ -305,30 +318,30 @@ t.test('a review has at most 400 subjects, and all of them may be raised', async
   world.network('10.0.0.0/16')
   for (const id of ids) {
     world.allocation({ ...allocate(1), ttlMs: 8 * DAY_MS, facts: { mac: MAC } })
-    world.result(update(id, { mac: OTHER }))
+    world.result(update(id, { mac: OTHER_MAC }))
   }
   world.timeMs += 2 * DAY_MS
-  t.equal(reviewed(world, { allocationIds: ids }), 800)
+  t.equal(runReview(world, { allocationIds: ids }), 800)
 })
 
-t.test('a network that is gone, or of another VRF, has no alert', async t => {
+t.test('deleted networks and networks outside the default VRF have no alerts', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
   world.network(network('10.0.0.0/29', { vrf: 'lab' }))
   world.allocation({ ...allocate(1, { count: 6 }), ttlMs: 8 * DAY_MS })
   world.result(update(1, { mac: MAC }))
-  world.result(update(1, { mac: OTHER }))
+  world.result(update(1, { mac: OTHER_MAC }))
   world.timeMs += 3 * DAY_MS
-  t.equal(reviewed(world, { networkIds: [1, 9], allocationIds: [1, 9] }), 0)
+  t.equal(runReview(world, { networkIds: [1, 9], allocationIds: [1, 9] }), 0)
 
   world.network('10.0.0.0/29')
   world.result({ ...allocate(2, { count: 3 }), ttlMs: 1 })
   world.result(allocate(2, { count: 3 }))
-  t.equal(reviewed(world, { networkIds: [2] }), 1)
+  t.equal(runReview(world, { networkIds: [2] }), 1)
   world.result(release(2))
   world.result(release(3))
   world.result(deleteNetwork(2))
-  t.equal(reviewed(world, { networkIds: [2] }), 1)
+  t.equal(runReview(world, { networkIds: [2] }), 1)
   t.match(world.rows.alerts.all(), [{ resolvedMs: world.timeMs, subject: '10.0.0.0/29' }])
 })
 
@@ -338,21 +351,21 @@ t.test('a network without addresses of its own is not full', async t => {
   world.network('10.0.0.0/32')
   world.network('10.0.0.1/32')
   t.equal(world.figures(1), '0 0 0 0')
-  t.equal(reviewed(world, { networkIds: [1] }), 0)
+  t.equal(runReview(world, { networkIds: [1] }), 0)
 })
 
-t.test('of the largest networks the figure is exact', async t => {
+t.test('utilization is exact for huge IPv6 networks', async t => {
   const world = new World()
   world.network('2001:db8::/32')
   world.allocation(allocate(1, { prefixLength: 33 }))
-  t.equal(reviewed(world, { networkIds: [1] }), 0, 'half of it')
+  t.equal(runReview(world, { networkIds: [1] }), 0, 'half of it')
   world.allocation(allocate(1, { prefixLength: 34 }))
   world.allocation(allocate(1, { prefixLength: 35 }))
-  reviewed(world, { networkIds: [1] })
-  t.match(open(world), [{ subject: '2001:db8::/32', severity: 'medium', figure: 8750 }])
+  runReview(world, { networkIds: [1] })
+  t.match(openAlerts(world), [{ subject: '2001:db8::/32', severity: 'medium', figure: 8750 }])
 })
 
-t.test('a long lease that ends within 7 days is an alert, and more so on its last day', async t => {
+t.test('a long lease raises an alert 7 days before expiry, escalated on the last day', async t => {
   const world = new World()
   world.result(MAIL_SETTINGS)
   world.network('10.0.0.0/24')
@@ -360,11 +373,11 @@ t.test('a long lease that ends within 7 days is an alert, and more so on its las
   const endsMs = made.expiresMs ?? 0
   const at = (leftMs: number) => {
     world.timeMs = endsMs - leftMs
-    return reviewed(world, { allocationIds: [1] })
+    return runReview(world, { allocationIds: [1] })
   }
   t.equal(at(7 * DAY_MS + 1), 0)
   t.equal(at(7 * DAY_MS), 1)
-  t.match(open(world), [
+  t.match(openAlerts(world), [
     {
       ...{ kind: 'expiry', severity: 'medium', networkId: 1, allocationId: 1, mails: 1 },
       ...{ subject: '10.0.0.1-10.0.0.3', figure: endsMs },
@@ -372,81 +385,81 @@ t.test('a long lease that ends within 7 days is an alert, and more so on its las
   ])
   t.equal(at(DAY_MS + 1), 0)
   t.equal(at(DAY_MS), 1)
-  t.match(open(world), [{ severity: 'high', mails: 2 }])
-  t.equal(at(-5), 0, 'it is over when the cluster says so')
+  t.match(openAlerts(world), [{ severity: 'high', mails: 2 }])
+  t.equal(at(-5), 0, 'the alert stays until the expire command ends the lease')
   world.result(renew(1, 3 * DAY_MS))
-  reviewed(world, { allocationIds: [1] })
-  t.match(open(world), [{ severity: 'medium', figure: world.timeMs + 3 * DAY_MS, mails: 2 }])
+  runReview(world, { allocationIds: [1] })
+  t.match(openAlerts(world), [{ severity: 'medium', figure: world.timeMs + 3 * DAY_MS, mails: 2 }])
   world.result(renew(1, 8 * DAY_MS))
-  t.equal(reviewed(world, { allocationIds: [1] }), 1)
-  t.strictSame(open(world), [])
+  t.equal(runReview(world, { allocationIds: [1] }), 1)
+  t.strictSame(openAlerts(world), [])
 })
 
-t.test('a lease that ends, or never ends, has no alert, nor has a short one', async t => {
+t.test('ended, permanent and short leases have no alert', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const lease = (ttlMs: number | null) => world.allocation({ ...allocate(1), ttlMs }).id
   const ids = [lease(7 * DAY_MS), lease(7 * DAY_MS + 1), lease(null), lease(8 * DAY_MS)]
   world.timeMs += 2 * DAY_MS
-  t.equal(reviewed(world, { allocationIds: ids }), 2)
-  t.match(open(world), [{ allocationId: 2 }, { allocationId: 4 }])
+  t.equal(runReview(world, { allocationIds: ids }), 2)
+  t.match(openAlerts(world), [{ allocationId: 2 }, { allocationId: 4 }])
   world.result(release(2))
   world.timeMs += 6 * DAY_MS
   world.result({ type: 'expire', rowsMax: 10 })
-  t.equal(reviewed(world, { allocationIds: ids }), 2)
-  t.strictSame(open(world), [])
+  t.equal(runReview(world, { allocationIds: ids }), 2)
+  t.strictSame(openAlerts(world), [])
 })
 
-t.test('a claim under several MACs is an alert until somebody says which it is', async t => {
+t.test('a changed MAC raises an alert until the current MAC is confirmed', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation({ ...allocate(1), facts: { mac: MAC } })
-  t.equal(reviewed(world, { allocationIds: [1] }), 0)
-  world.result(update(1, { mac: OTHER }))
-  t.equal(reviewed(world, { allocationIds: [1] }), 1)
-  t.match(open(world), [
+  t.equal(runReview(world, { allocationIds: [1] }), 0)
+  world.result(update(1, { mac: OTHER_MAC }))
+  t.equal(runReview(world, { allocationIds: [1] }), 1)
+  t.match(openAlerts(world), [
     {
       ...{ kind: 'conflict', severity: 'high', networkId: 1, allocationId: 1 },
       ...{ subject: '10.0.0.1', figure: 2 },
     },
   ])
   world.result(update(1, { mac: '00:00:00:00:00:01' }))
-  reviewed(world, { allocationIds: [1] })
-  t.match(open(world), [{ figure: 3 }])
+  runReview(world, { allocationIds: [1] })
+  t.match(openAlerts(world), [{ figure: 3 }])
   world.result(update(1, { mac: '00:00:00:00:00:01' }))
-  t.equal(reviewed(world, { allocationIds: [1] }), 1)
-  t.strictSame(open(world), [])
-  world.result(update(1, { mac: OTHER }))
-  reviewed(world, { allocationIds: [1] })
+  t.equal(runReview(world, { allocationIds: [1] }), 1)
+  t.strictSame(openAlerts(world), [])
+  world.result(update(1, { mac: OTHER_MAC }))
+  runReview(world, { allocationIds: [1] })
   world.result(release(1))
-  t.equal(reviewed(world, { allocationIds: [1] }), 1, 'what is over is in conflict with nobody')
+  t.equal(runReview(world, { allocationIds: [1] }), 1, 'a released allocation has no conflict')
 })
 
-t.test('of one claim an alert of each kind, and each ends by itself', async t => {
+t.test('an allocation can have both kinds of alert, resolved independently', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation({ ...allocate(1), ttlMs: 8 * DAY_MS, facts: { mac: MAC } })
-  world.result(update(1, { mac: OTHER }))
+  world.result(update(1, { mac: OTHER_MAC }))
   world.timeMs += 2 * DAY_MS
-  t.equal(reviewed(world, { allocationIds: [1] }), 2)
-  t.match(open(world), [{ kind: 'expiry' }, { kind: 'conflict' }])
+  t.equal(runReview(world, { allocationIds: [1] }), 2)
+  t.match(openAlerts(world), [{ kind: 'expiry' }, { kind: 'conflict' }])
   world.result(renew(1, null))
-  t.equal(reviewed(world, { allocationIds: [1] }), 1)
-  t.match(open(world), [{ kind: 'conflict', id: 2 }])
+  t.equal(runReview(world, { allocationIds: [1] }), 1)
+  t.match(openAlerts(world), [{ kind: 'conflict', id: 2 }])
 })
 
-t.test('an alert moves with its claim, and goes with the pool of its block', async t => {
+t.test('an alert follows its allocation, and is resolved when its pool is deleted', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation({ ...allocate(1), ttlMs: 8 * DAY_MS })
   world.result(pool('p', '10.1.0.0/16'))
   world.result(block('p', 24, { ttlMs: 8 * DAY_MS }))
   world.timeMs += 2 * DAY_MS
-  t.equal(reviewed(world, { allocationIds: [1, 2] }), 2)
-  t.match(open(world), [{ networkId: 1 }, { networkId: 2, subject: '10.1.0.0/24' }])
+  t.equal(runReview(world, { allocationIds: [1, 2] }), 2)
+  t.match(openAlerts(world), [{ networkId: 1 }, { networkId: 2, subject: '10.1.0.0/24' }])
   const child = world.network('10.0.0.0/28')
   world.result(deletePool('p'))
-  t.equal(reviewed(world, { allocationIds: [1, 2] }), 2)
-  t.match(open(world), [{ id: 1, networkId: child.id }])
-  t.equal(open(world).length, 1)
+  t.equal(runReview(world, { allocationIds: [1, 2] }), 2)
+  t.match(openAlerts(world), [{ id: 1, networkId: child.id }])
+  t.equal(openAlerts(world).length, 1)
 })

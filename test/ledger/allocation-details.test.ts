@@ -1,3 +1,6 @@
+// Optional details of an allocation: MAC address, device type, location, custom fields and release reason. Commands
+// pass them as `facts`.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
   type Allocation,
@@ -9,9 +12,9 @@ import {
 import { allocate, block, network, pool, release, World } from './world.js'
 
 const MAC = '00:11:22:33:44:55'
-const OTHER = 'aa:bb:cc:dd:ee:ff'
+const OTHER_MAC = 'aa:bb:cc:dd:ee:ff'
 
-const claim = (facts: AllocationFacts): Command => ({ ...allocate(1), facts })
+const allocateWith = (facts: AllocationFacts): Command => ({ ...allocate(1), facts })
 const update = (id: number, set: AllocationFacts & { hostname?: string | null }): Command => ({
   ...{ type: 'allocation.update', id, ifRevision: null, set },
 })
@@ -23,7 +26,7 @@ function worldWithNetwork(): World {
   return world
 }
 
-/** Whoever signed in asks. */
+/** Runs the command as a signed-in user. */
 function allocatedBy(world: World, userId: number, command: Command): Allocation {
   const origin = { actor: 'bob', userId, clientAddress: null, userAgent: null }
   const outcome = world.apply(world.request(command, { origin }))
@@ -31,7 +34,7 @@ function allocatedBy(world: World, userId: number, command: Command): Allocation
   return outcome.result.allocation
 }
 
-t.test('what is said of an allocation is kept, shown and recorded', async t => {
+t.test('details are stored, returned and recorded in history', async t => {
   const world = worldWithNetwork()
   const facts = {
     mac: '00-11-22-33-44-55',
@@ -40,7 +43,7 @@ t.test('what is said of an allocation is kept, shown and recorded', async t => {
     customFields: { department: 'IT部门', floor: 3, spare: false },
     owner: '张三',
   }
-  const made = allocatedBy(world, 7, claim(facts))
+  const made = allocatedBy(world, 7, allocateWith(facts))
   t.equal(made.owner, '张三')
   t.strictSame(made.details, {
     mac: MAC,
@@ -67,16 +70,16 @@ t.test('what is said of an allocation is kept, shown and recorded', async t => {
   })
 })
 
-t.test('without facts, only who asked is kept as a detail', async t => {
+t.test('with empty facts, only the requesting user is stored', async t => {
   const world = worldWithNetwork()
-  t.match(allocatedBy(world, 7, claim({})), {
+  t.match(allocatedBy(world, 7, allocateWith({})), {
     owner: null,
     details: { mac: null, deviceType: null, location: null, customFields: {}, allocatedBy: 7 },
   })
-  t.equal(world.allocation(claim({})).details?.allocatedBy, null, 'nobody had signed in')
+  t.equal(world.allocation(allocateWith({})).details?.allocatedBy, null, 'nobody had signed in')
 })
 
-t.test('commands of older versions leave no details, and the same history as then', async t => {
+t.test('commands older than version 5 store no details and keep their history format', async t => {
   const world = worldWithNetwork()
   world.result(pool('p', '10.1.0.0/16'))
   const commands: Command[] = [
@@ -102,20 +105,20 @@ t.test('commands of older versions leave no details, and the same history as the
   for (const { details } of world.rows.allocations()) t.equal(details, null)
 })
 
-t.test('commands with details are of version 5, also as steps', async t => {
-  const reasoned = { ...release(1), reason: 'gone' }
+t.test('commands with details need command version 5, also inside a batch', async t => {
+  const releaseWithReason = { ...release(1), reason: 'gone' }
   const commands: Command[] = [
-    claim({}),
+    allocateWith({}),
     update(1, { mac: null }),
     update(1, { owner: 'x' }),
-    reasoned,
+    releaseWithReason,
     { type: 'bulk', steps: [allocate(1), { ...allocate(1), facts: {} }] },
-    { type: 'transaction', steps: [network('10.0.0.0/8') as never, reasoned] },
+    { type: 'transaction', steps: [network('10.0.0.0/8') as never, releaseWithReason] },
   ]
   for (const command of commands) t.equal(commandVersionOf(command), 5, JSON.stringify(command))
 })
 
-t.test('an update changes what it names; the owner alone makes no details', async t => {
+t.test('an update changes only the given fields; an owner alone creates no details', async t => {
   const world = worldWithNetwork()
   world.allocation(allocate(1))
   t.match(world.allocation(update(1, { owner: 'ops' })), { owner: 'ops', details: null })
@@ -126,7 +129,7 @@ t.test('an update changes what it names; the owner alone makes no details', asyn
   world.allocation(update(1, { customFields: { a: 1, b: 2 }, deviceType: 'router' }))
   const changed = world.allocation(update(1, { customFields: { b: 3 }, location: null }))
   t.match(changed.details, { deviceType: 'router', location: null })
-  t.strictSame(changed.details?.customFields, { a: 1, b: 3 }, 'what is left out stays')
+  t.strictSame(changed.details?.customFields, { a: 1, b: 3 }, 'omitted fields stay')
   const [change] = world.lastChanges()
   t.match(change?.before, { location: 'hall 2', custom_fields: { a: 1, b: 2 } })
   t.match(change?.after, { location: null, custom_fields: { a: 1, b: 3 }, device_type: 'router' })
@@ -135,33 +138,39 @@ t.test('an update changes what it names; the owner alone makes no details', asyn
 
 t.test('former MACs are remembered until the current one is set once more', async t => {
   const world = worldWithNetwork()
-  world.allocation(claim({ mac: MAC }))
+  world.allocation(allocateWith({ mac: MAC }))
   const after = (set: AllocationFacts) => {
     const { mac, formerMacs } = world.allocation(update(1, set)).details ?? {}
     return [mac, formerMacs]
   }
-  t.strictSame(after({ mac: OTHER }), [OTHER, [MAC]])
-  t.strictSame(after({ location: 'x' }), [OTHER, [MAC]], 'nothing is said of it')
-  t.strictSame(after({ mac: MAC }), [MAC, [OTHER]], 'the present one is no former one')
-  t.strictSame(after({ mac: '0011.2233.4455' }), [MAC, []], 'said again, however it is spelt')
-  t.strictSame(after({ mac: OTHER }), [OTHER, [MAC]])
-  t.strictSame(after({ mac: null }), [null, []], 'there is none')
-  t.strictSame(after({ mac: OTHER }), [OTHER, []])
-  t.match(world.lastChanges(), [{ before: { mac_address: null }, after: { mac_address: OTHER } }])
+  t.strictSame(after({ mac: OTHER_MAC }), [OTHER_MAC, [MAC]])
+  t.strictSame(after({ location: 'x' }), [OTHER_MAC, [MAC]], 'the update does not mention the MAC')
+  t.strictSame(
+    after({ mac: MAC }),
+    [MAC, [OTHER_MAC]],
+    'the current MAC is not listed as a former one',
+  )
+  t.strictSame(after({ mac: '0011.2233.4455' }), [MAC, []], 'confirmed, in another notation')
+  t.strictSame(after({ mac: OTHER_MAC }), [OTHER_MAC, [MAC]])
+  t.strictSame(after({ mac: null }), [null, []], 'the MAC is cleared')
+  t.strictSame(after({ mac: OTHER_MAC }), [OTHER_MAC, []])
+  t.match(world.lastChanges(), [
+    { before: { mac_address: null }, after: { mac_address: OTHER_MAC } },
+  ])
 })
 
 t.test('eight former MACs are remembered, the latest first', async t => {
   const world = worldWithNetwork()
   const mac = (n: number) => `00:00:00:00:00:0${n}`
-  world.allocation(claim({ mac: mac(0) }))
+  world.allocation(allocateWith({ mac: mac(0) }))
   for (let n = 1; n <= 9; n++) world.allocation(update(1, { mac: mac(n) }))
   const { details } = world.rows.allocation(1) ?? {}
   t.strictSame(details?.formerMacs, [8, 7, 6, 5, 4, 3, 2, 1].map(mac))
 })
 
-t.test('a release says why, and so may a step', async t => {
+t.test('a release can carry a reason, also inside a bulk command', async t => {
   const world = worldWithNetwork()
-  world.allocation(claim({ mac: MAC }))
+  world.allocation(allocateWith({ mac: MAC }))
   world.allocation(allocate(1))
   t.match(world.allocation(releaseFor(1, '设备下线')), {
     status: 'released',
@@ -173,18 +182,18 @@ t.test('a release says why, and so may a step', async t => {
   t.match(world.allocation(releaseFor(2, 'two\nlines')).details, {
     ...{ mac: null, releaseReason: 'two\nlines', allocatedBy: null },
   })
-  world.allocation(claim({ mac: OTHER }))
+  world.allocation(allocateWith({ mac: OTHER_MAC }))
   const steps = [
     { ...release(3), reason: 'moved' },
     { ...allocate(1), facts: { mac: MAC } },
   ]
   world.result({ type: 'bulk', steps })
-  t.match(world.rows.allocation(3)?.details, { mac: OTHER, releaseReason: 'moved' })
+  t.match(world.rows.allocation(3)?.details, { mac: OTHER_MAC, releaseReason: 'moved' })
   t.match(world.rows.allocation(4)?.details, { mac: MAC })
   t.match(world.refusal(update(3, { mac: MAC })), { code: 'allocation-ended' })
 })
 
-t.test('what expires keeps its details', async t => {
+t.test('an expired allocation keeps its details', async t => {
   const world = worldWithNetwork()
   world.allocation({ ...allocate(1), ttlMs: 1000, facts: { mac: MAC } })
   world.timeMs += 1000
@@ -192,42 +201,39 @@ t.test('what expires keeps its details', async t => {
   t.match(world.rows.allocation(1), { status: 'expired', details: { mac: MAC } })
 })
 
-t.test(
-  'facts that cannot be are refused by the name in the document, and nothing happens',
-  async t => {
-    const world = worldWithNetwork()
-    world.allocation(claim({ mac: MAC }))
-    const many = Object.fromEntries(Array.from({ length: 51 }, (_, n) => [`f${n}`, n]))
-    const table: readonly (readonly [AllocationFacts, string])[] = [
-      [{ mac: '' }, 'mac_address'],
-      [{ mac: '00:11:22:33:44' }, 'mac_address'],
-      [{ deviceType: '' }, 'device_type'],
-      [{ deviceType: 'x'.repeat(51) }, 'device_type'],
-      [{ location: 'a\nb' }, 'location'],
-      [{ location: '房'.repeat(201) }, 'location'],
-      [{ owner: 'x'.repeat(101) }, 'assigned_to'],
-      [{ owner: '\ud800' }, 'assigned_to'],
-      [{ customFields: many }, 'custom_fields'],
-      [{ customFields: { a: Number.NaN } }, 'custom_fields.a'],
-    ]
-    for (const [facts, field] of table) {
-      const name = JSON.stringify(facts).slice(0, 40)
-      t.match(world.refusal(claim(facts)), { code: 'invalid', field }, name)
-      t.match(world.refusal(update(1, facts)), { code: 'invalid', field }, name)
-    }
-    t.match(world.refusal(releaseFor(1, 'x'.repeat(501))), { code: 'invalid', field: 'reason' })
-    t.equal(world.figures(1), '254 1 0 253')
-    const longest = {
-      deviceType: '😀'.repeat(50),
-      location: '房'.repeat(200),
-      owner: 'x'.repeat(100),
-    }
-    t.match(world.allocation(claim(longest)), { id: 2, owner: longest.owner })
-    world.allocation(releaseFor(2, 'x'.repeat(500)))
-  },
-)
+t.test('invalid details are refused with the API field name, and nothing changes', async t => {
+  const world = worldWithNetwork()
+  world.allocation(allocateWith({ mac: MAC }))
+  const many = Object.fromEntries(Array.from({ length: 51 }, (_, n) => [`f${n}`, n]))
+  const table: readonly (readonly [AllocationFacts, string])[] = [
+    [{ mac: '' }, 'mac_address'],
+    [{ mac: '00:11:22:33:44' }, 'mac_address'],
+    [{ deviceType: '' }, 'device_type'],
+    [{ deviceType: 'x'.repeat(51) }, 'device_type'],
+    [{ location: 'a\nb' }, 'location'],
+    [{ location: '房'.repeat(201) }, 'location'],
+    [{ owner: 'x'.repeat(101) }, 'assigned_to'],
+    [{ owner: '\ud800' }, 'assigned_to'],
+    [{ customFields: many }, 'custom_fields'],
+    [{ customFields: { a: Number.NaN } }, 'custom_fields.a'],
+  ]
+  for (const [facts, field] of table) {
+    const name = JSON.stringify(facts).slice(0, 40)
+    t.match(world.refusal(allocateWith(facts)), { code: 'invalid', field }, name)
+    t.match(world.refusal(update(1, facts)), { code: 'invalid', field }, name)
+  }
+  t.match(world.refusal(releaseFor(1, 'x'.repeat(501))), { code: 'invalid', field: 'reason' })
+  t.equal(world.figures(1), '254 1 0 253')
+  const longest = {
+    deviceType: '😀'.repeat(50),
+    location: '房'.repeat(200),
+    owner: 'x'.repeat(100),
+  }
+  t.match(world.allocation(allocateWith(longest)), { id: 2, owner: longest.owner })
+  world.allocation(releaseFor(2, 'x'.repeat(500)))
+})
 
-t.test('a MAC address is twelve digits in any of its spellings', async t => {
+t.test('a MAC address is twelve hex digits in any common notation', async t => {
   for (const text of [
     'aabbccddeeff',
     'AA:BB:CC:DD:EE:FF',

@@ -1,3 +1,5 @@
+// Allocating, renewing, updating and releasing addresses, runs (consecutive addresses) and aligned blocks.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import type { Command, CreateAllocationCommand } from '../../src/ledger/index.js'
 import { allocate, expire, HOUR_MS, network, release, renew, World } from './world.js'
@@ -9,7 +11,7 @@ const update = (
   ifRevision: number | null = null,
 ): Command => ({ type: 'allocation.update', id, set, ifRevision })
 
-t.test('an allocation is answered, kept and recorded in full', async t => {
+t.test('an allocation is returned, stored and recorded in history with all fields', async t => {
   const world = new World()
   world.network('192.168.1.0/24')
   const options = { hostname: 'web-1', description: 'Web', tags: ['a='], ttlMs: 24 * HOUR_MS }
@@ -68,7 +70,7 @@ t.test('an allocation is answered, kept and recorded in full', async t => {
   ])
 })
 
-t.test('a range at a certain place is given whole or not at all', async t => {
+t.test('an explicit range is allocated entirely or not at all', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const range = (first: number, last: number, networkId = 1) =>
@@ -116,7 +118,7 @@ t.test('the lowest address, run or block that is free is chosen', async t => {
   )
 })
 
-t.test('runs and blocks show their ends in history', async t => {
+t.test('history records the first and last address of runs and blocks', async t => {
   const world = new World()
   world.network('2001:db8::/64')
   world.result(allocate(1, { count: 2 }))
@@ -136,7 +138,7 @@ t.test('runs and blocks show their ends in history', async t => {
   t.equal(world.figures(1), `${2n ** 64n - 1n} ${2n ** 32n + 2n} 0 ${2n ** 64n - 2n ** 32n - 3n}`)
 })
 
-t.test('what cannot be placed is refused with figures', async t => {
+t.test('impossible allocations are refused with details', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.network('10.0.0.128/25')
@@ -204,10 +206,10 @@ t.test('what cannot be placed is refused with figures', async t => {
     t.strictSame(world.lastChanges(), [])
   }
   t.equal(world.rows.allocations().length, 2)
-  t.equal(world.allocation(allocate(1)).id, 3, 'no number was used up')
+  t.equal(world.allocation(allocate(1)).id, 3, 'the refusals used up no id')
 })
 
-t.test('a full network says so', async t => {
+t.test('a full network refuses with no-space', async t => {
   const world = new World()
   world.network('10.0.0.0/30')
   world.result(allocate(1, { count: 2 }))
@@ -229,7 +231,7 @@ t.test('networks without unusable addresses hand out all of them', async t => {
   t.match(world.allocation(allocate(id, { prefixLength: 31 })), { kind: 'block', prefixLength: 31 })
 })
 
-t.test('times to live are checked', async t => {
+t.test('TTLs are validated', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const live = world.allocation(allocate(1)).id
@@ -251,7 +253,7 @@ t.test('times to live are checked', async t => {
   t.match(world.lastChanges(), [{ after: { expires_at: '9999-12-31T23:59:59.999Z' } }])
 })
 
-t.test('release ends a claim once, and names which', async t => {
+t.test('an allocation is released once, by its id', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const made = world.allocation(allocate(1))
@@ -277,7 +279,7 @@ t.test('release ends a claim once, and names which', async t => {
   t.strictSame(world.refusal(release(1)), ended, 'a late release does not free it')
 })
 
-t.test('an update changes what it names and nothing else', async t => {
+t.test('an update changes only the given fields', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const options = { hostname: 'a', description: 'b', tags: ['c'], ttlMs: 5000 }
@@ -305,7 +307,7 @@ t.test('an update changes what it names and nothing else', async t => {
   t.equal(world.refusal(update(1, { tags: ['k=1', 'k=2'] })).code, 'invalid')
 })
 
-t.test('a renewal counts from its own entry, and wins over an expiry that is due', async t => {
+t.test('a renewal counts from the time of its log entry, and beats a pending expiry', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1, { count: 1 }, { ttlMs: 1000 }))
@@ -337,7 +339,7 @@ t.test('a held address is reserved until its hold is over', async t => {
   t.equal(
     world.refusal(allocate(1, { ip: '10.0.0.1' })).code,
     'address-taken',
-    'time alone ends nothing',
+    'the hold lasts until an expire command runs',
   )
   world.result(expire())
   t.match(world.lastChanges(), [
@@ -346,7 +348,7 @@ t.test('a held address is reserved until its hold is over', async t => {
   t.equal(world.allocation(allocate(1)).first, 0x0a000001n)
 })
 
-t.test('the statistics name the lowest free and the highest live address', async t => {
+t.test('statistics give the lowest free and the highest allocated address', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   t.match(world.ledger.statistics(1), { firstAvailable: 0x0a000001n, lastAllocated: null })

@@ -1,3 +1,5 @@
+// Allocated blocks with networks created inside them.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
   allocate,
@@ -10,7 +12,7 @@ import {
   World,
 } from './world.js'
 
-/** 10.0.0.0/24 with the block 10.0.0.64/26 taken from it. */
+/** 10.0.0.0/24 with the block 10.0.0.64/26 allocated in it. */
 function withBlock(options: { holdHours?: number; ttlMs?: number } = {}): World {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: options.holdHours ?? 0 }))
@@ -18,13 +20,17 @@ function withBlock(options: { holdHours?: number; ttlMs?: number } = {}): World 
   return world
 }
 
-t.test('a block is a delegation: networks in it count for themselves', async t => {
+t.test('networks inside a block are counted separately from it', async t => {
   const world = withBlock()
   t.equal(world.figures(1), '254 64 0 190')
   world.network('10.0.0.64/28')
   t.equal(world.figures(1), '238 48 0 190')
   t.equal(world.figures(2), '14 0 0 14')
-  t.equal(world.rows.allocation(1)?.networkId, 1, 'the block stays where it was taken')
+  t.equal(
+    world.rows.allocation(1)?.networkId,
+    1,
+    'the block stays in the network it was allocated from',
+  )
   world.network('10.0.0.64/26')
   t.equal(world.figures(1), '190 0 0 190')
   t.equal(world.figures(3), '47 0 0 47')
@@ -32,10 +38,10 @@ t.test('a block is a delegation: networks in it count for themselves', async t =
   world.allocation(allocate(3))
   t.equal(world.figures(1), '190 0 0 190')
   t.strictSame(world.refusal(release(1)), { code: 'block-in-use', id: 1, networkIds: [3] })
-  t.equal(world.ledger.statistics(1)?.lastAllocated, 0x0a00007fn, 'the block is a live claim')
+  t.equal(world.ledger.statistics(1)?.lastAllocated, 0x0a00007fn, 'the block is still allocated')
 })
 
-t.test('networks that leave a block give their addresses back to it', async t => {
+t.test('deleting a network inside a block returns its addresses to the block', async t => {
   const world = withBlock()
   world.network('10.0.0.64/26')
   world.network('10.0.0.96/27')
@@ -49,26 +55,26 @@ t.test('networks that leave a block give their addresses back to it', async t =>
   t.equal(world.figures(1), '254 0 0 254')
 })
 
-t.test('only networks within the block may be made in its range', async t => {
+t.test('a network that overlaps a block must lie inside it', async t => {
   const world = withBlock()
   const inTheWay = (cidr: string) => {
     return { code: 'claim-in-the-way', cidr, allocationId: 1, claim: '10.0.0.64/26' }
   }
   t.strictSame(world.refusal(network('10.0.0.0/25')), inTheWay('10.0.0.0/25'))
   t.equal(world.network(childNetwork(1, 26)).first, 0x0a000000n)
-  t.equal(world.network(childNetwork(1, 26)).first, 0x0a000080n, 'choice never enters a block')
+  t.equal(world.network(childNetwork(1, 26)).first, 0x0a000080n, 'automatic placement skips blocks')
   t.equal(world.network('10.0.0.100/32').id, 4)
   t.equal(world.figures(1), '126 63 0 63')
 })
 
-t.test('a network above the one that has the block may be made', async t => {
+t.test('a parent can be created around the network that has the block', async t => {
   const world = withBlock()
   t.equal(world.network('10.0.0.0/16').id, 2)
   t.equal(world.figures(1), '254 64 0 190')
   t.equal(
     world.figures(2),
     '65279 0 0 65279',
-    'usable less the child: its network address is the child own',
+    'usable addresses minus the child, which has the same network address',
   )
 })
 
@@ -96,7 +102,7 @@ t.test('a block that expires leaves its networks where they are', async t => {
   t.equal(world.figures(1), '254 17 0 237')
 })
 
-t.test('a block that is held back keeps all but its networks reserved', async t => {
+t.test('a block on hold counts as reserved, except for the networks inside it', async t => {
   const world = withBlock({ ttlMs: 1000, holdHours: 1 })
   world.network('10.0.0.64/28')
   world.timeMs += 1000
@@ -104,13 +110,13 @@ t.test('a block that is held back keeps all but its networks reserved', async t 
   t.equal(world.figures(1), '238 0 48 190')
   t.equal(world.refusal(network('10.0.0.80/28')).code, 'claim-in-the-way')
   world.result(deleteNetwork(2))
-  t.equal(world.figures(1), '254 0 64 190', 'a deleted network falls back under the hold')
+  t.equal(world.figures(1), '254 0 64 190', 'the range of a deleted network is on hold again')
   world.timeMs += HOUR_MS
   world.result(expire())
   t.equal(world.figures(1), '254 0 0 254')
 })
 
-t.test('a held block with networks in it moves into a network around it', async t => {
+t.test('a block on hold moves into a new network around it, with its networks', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 1 }))
   world.allocation(allocate(1, { prefixLength: 27 }, { ttlMs: 1000 }))
@@ -121,13 +127,17 @@ t.test('a held block with networks in it moves into a network around it', async 
   world.network('10.0.0.0/25')
   t.equal(world.figures(1), '127 0 0 127')
   t.equal(world.figures(3), '110 0 16 94')
-  t.strictSame(world.reopened().statistics(3), world.ledger.statistics(3), 'loaded the same way')
+  t.strictSame(
+    world.reopened().statistics(3),
+    world.ledger.statistics(3),
+    'the same after a restart',
+  )
   world.timeMs += HOUR_MS
   world.result(expire())
   t.equal(world.figures(3), '110 0 0 110')
 })
 
-t.test('the networks that keep a block are named, a hundred at most', async t => {
+t.test('the refusal lists at most 100 of the networks inside a block', async t => {
   const world = new World()
   world.network('2001:db8::/64')
   world.allocation(allocate(1, { prefixLength: 96 }))

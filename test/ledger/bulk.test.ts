@@ -1,18 +1,20 @@
+// The bulk command: several allocations and releases applied atomically.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { BULK_STEPS_MAX, type BulkCommand } from '../../src/ledger/index.js'
 import { allocate, expire, network, release, World } from './world.js'
 
 const bulk = (...steps: BulkCommand['steps']) => ({ type: 'bulk', steps }) as const
 
-t.test('every step is done, each seeing the steps before it, as one entry', async t => {
+t.test('steps run in order within one log entry, each seeing the earlier ones', async t => {
   const world = new World()
   world.network('10.0.0.0/29')
   world.allocation(allocate(1, { ip: '10.0.0.1' }, { hostname: 'old' }))
   const result = world.result(
     bulk(release(1), allocate(1, { count: 2 }), allocate(1, { ip: '10.0.0.3' }), release(2)),
   )
-  const shown = result.type === 'bulk' ? result.allocations : []
-  t.match(shown, [
+  const allocations = result.type === 'bulk' ? result.allocations : []
+  t.match(allocations, [
     { id: 1, status: 'released', revision: world.revision },
     { id: 2, first: 0x0a000001n, status: 'allocated' },
     { id: 3, first: 0x0a000003n, status: 'allocated' },
@@ -30,7 +32,7 @@ t.test('every step is done, each seeing the steps before it, as one entry', asyn
   t.equal(world.figures(1), '6 1 0 5')
 })
 
-t.test('a step that is refused undoes the steps before it, wholly', async t => {
+t.test('a refused step rolls back all earlier steps', async t => {
   const world = new World()
   world.network('10.0.0.0/28')
   world.network(network('10.0.1.0/28', { holdHours: 1 }))
@@ -49,11 +51,11 @@ t.test('a step that is refused undoes the steps before it, wholly', async t => {
   t.strictSame({ figures: figures(), rows: world.rows.allocations() }, before)
   t.strictSame(world.lastChanges(), [])
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
-  t.equal(world.allocation(allocate(1)).id, 3, 'numbers of undone steps are given again')
+  t.equal(world.allocation(allocate(1)).id, 3, 'ids of rolled-back steps are reused')
   t.strictSame(world.result(expire()), { type: 'slice', rows: 0, more: false })
 })
 
-t.test('the first refused step is named', async t => {
+t.test('the refusal identifies the first step that failed', async t => {
   const world = new World()
   world.network('10.0.0.0/29')
   world.allocation(allocate(1))
@@ -70,7 +72,7 @@ t.test('the first refused step is named', async t => {
   })
 })
 
-t.test('a bulk holds one step to four hundred', async t => {
+t.test('a bulk command has 1 to 400 steps', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   const steps = (count: number) => Array.from({ length: count }, () => allocate(1))

@@ -1,3 +1,4 @@
+// The catalogue: tag definitions, custom field definitions and cluster settings.
 import t from 'tap'
 import {
   type Command,
@@ -9,16 +10,22 @@ import {
 } from '../../src/ledger/index.js'
 import { allocate, network, release, START_MS, World } from './world.js'
 
-/** Nonce, 512 characters of four bytes, and tag, in base64url. */
+/**
+ * Longest sealed (encrypted) password: prefix, nonce, a dot, then 512 four-byte characters and the auth tag in
+ * base64url.
+ */
 const SEALED_CHARACTERS_MAX = 9 + 16 + 1 + 2752
 
-type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
+type CommandOfType<Type extends Command['type']> = Extract<Command, { type: Type }>
 
-const tag = (name: string, set: Partial<Of<'tag.create'>> = {}): Command => ({
+const tag = (name: string, set: Partial<CommandOfType<'tag.create'>> = {}): Command => ({
   ...{ type: 'tag.create', name, color: null, description: null },
   ...set,
 })
-const field = (fieldName: string, set: Partial<Of<'custom-field.create'>> = {}): Command => ({
+const field = (
+  fieldName: string,
+  set: Partial<CommandOfType<'custom-field.create'>> = {},
+): Command => ({
   ...{ type: 'custom-field.create', entityType: 'ip', fieldName, fieldType: 'text' },
   ...{ isRequired: false, fieldOptions: null },
   ...set,
@@ -29,33 +36,33 @@ const change = (kind: Kind, id: number, set: object, ifRevision: number | null =
 const deletion = (kind: Kind, id: number, ifRevision: number | null = null) =>
   ({ type: `${kind}.delete`, id, ifRevision }) as Command
 const settings = (
-  set: Of<'settings.update'>['set'],
+  set: CommandOfType<'settings.update'>['set'],
   ifRevision: number | null = null,
 ): Command => ({
   ...{ type: 'settings.update', ifRevision, set },
 })
 
-function tagOf(world: World, command: Command): Tag {
+function runForTag(world: World, command: Command): Tag {
   const result = world.result(command)
   if (result.type !== 'tag') throw new Error(`a ${result.type} is no tag`)
   return result.tag
 }
 
-function fieldOf(world: World, command: Command): CustomField {
+function runForField(world: World, command: Command): CustomField {
   const result = world.result(command)
   if (result.type !== 'custom-field') throw new Error(`a ${result.type} is no field`)
   return result.field
 }
 
-function settingsOf(world: World, command: Command): ShownSettings {
+function runForSettings(world: World, command: Command): ShownSettings {
   const result = world.result(command)
   if (result.type !== 'settings') throw new Error(`a ${result.type} is no settings`)
   return result.settings
 }
 
-t.test('a tag is made, changed and deleted, each with its Change', async t => {
+t.test('a tag is created, updated and deleted, each with a history record', async t => {
   const world = new World()
-  const made = tagOf(world, tag('production', { color: '#FF0000', description: '生产环境' }))
+  const made = runForTag(world, tag('production', { color: '#FF0000', description: '生产环境' }))
   t.strictSame(made, {
     id: 1,
     name: 'production',
@@ -76,7 +83,7 @@ t.test('a tag is made, changed and deleted, each with its Change', async t => {
     },
   ])
   world.timeMs += 1000
-  const changed = tagOf(world, change('tag', 1, { name: 'prod', color: null }, made.revision))
+  const changed = runForTag(world, change('tag', 1, { name: 'prod', color: null }, made.revision))
   t.match(changed, { name: 'prod', color: null, description: '生产环境', createdMs: START_MS })
   t.equal(changed.updatedMs, world.timeMs)
   t.match(world.lastChanges(), [
@@ -87,38 +94,42 @@ t.test('a tag is made, changed and deleted, each with its Change', async t => {
   t.equal(catalogue.tagNamed('prod')?.id, 1)
   t.strictSame(world.result(deletion('tag', 1)), { type: 'none' })
   t.match(world.lastChanges(), [{ action: 'tag.deleted', before: { name: 'prod' }, after: null }])
-  t.equal(tagOf(world, tag('prod')).id, 2, 'the name is free again, the id is not')
+  t.equal(runForTag(world, tag('prod')).id, 2, 'the name is free again, the id is not')
 })
 
-t.test('names of tags are in the spelling of lists, and told apart by case', async t => {
+t.test('tag names are normalized as in tag lists, and are case-sensitive', async t => {
   const world = new World()
-  t.equal(tagOf(world, tag('env=')).name, 'env')
-  t.equal(tagOf(world, tag('env=prod=a')).name, 'env=prod=a')
+  t.equal(runForTag(world, tag('env=')).name, 'env')
+  t.equal(runForTag(world, tag('env=prod=a')).name, 'env=prod=a')
   t.strictSame(world.refusal(tag('env')), { code: 'tag-exists', name: 'env', id: 1 })
-  t.equal(tagOf(world, tag('Env')).id, 3)
+  t.equal(runForTag(world, tag('Env')).id, 3)
   t.match(world.refusal(change('tag', 3, { name: 'env=' })), { code: 'tag-exists', id: 1 })
-  t.equal(tagOf(world, change('tag', 3, { name: 'Env' })).id, 3, 'its own name is no other one')
+  t.equal(runForTag(world, change('tag', 3, { name: 'Env' })).id, 3, 'a tag may keep its own name')
   for (const name of ['', '=x', 'a\u0000', 'a\nb', '\ud800', 'x'.repeat(101)])
     t.match(
       world.refusal(tag(name)),
       { code: 'invalid', field: 'name' },
       JSON.stringify(name).slice(0, 20),
     )
-  t.equal(tagOf(world, tag('😀'.repeat(100))).id, 4)
+  t.equal(runForTag(world, tag('😀'.repeat(100))).id, 4)
 })
 
-t.test('colours and descriptions are held to their form', async t => {
+t.test('colours and descriptions are validated', async t => {
   const world = new World()
   for (const color of ['red', '#f00', '#ff00000', 'ff0000', '#gg0000', ''])
     t.match(world.refusal(tag('a', { color })), { code: 'invalid', field: 'color' }, color)
   t.match(world.refusal(tag('a', { description: 'x'.repeat(4097) })), { field: 'description' })
-  t.equal(tagOf(world, tag('a', { description: 'two\nlines' })).id, 1, 'and nothing was used up')
+  t.equal(
+    runForTag(world, tag('a', { description: 'two\nlines' })).id,
+    1,
+    'the refusals used up no id',
+  )
 })
 
-t.test('the revision that was read must still be the one; what is not there is named', async t => {
+t.test('a stale revision or an unknown id is refused', async t => {
   const world = new World()
-  tagOf(world, tag('a'))
-  fieldOf(world, field('a'))
+  runForTag(world, tag('a'))
+  runForField(world, field('a'))
   for (const kind of ['tag', 'custom-field'] as const) {
     t.match(world.refusal(change(kind, 1, {}, 999)), { code: 'revision-mismatch' })
     t.match(world.refusal(deletion(kind, 1, 999)), { code: 'revision-mismatch' })
@@ -127,19 +138,19 @@ t.test('the revision that was read must still be the one; what is not there is n
   }
   t.strictSame(world.lastChanges(), [])
   t.match(world.refusal(settings({ smtpPort: 25 }, 5)), { code: 'revision-mismatch', actual: 0 })
-  settingsOf(world, settings({ smtpPort: 25 }, 0))
+  runForSettings(world, settings({ smtpPort: 25 }, 0))
 })
 
-t.test('a tag goes from the catalogue, and what bears it keeps it', async t => {
+t.test('deleting a tag definition leaves the tag on networks that use it', async t => {
   const world = new World()
-  tagOf(world, tag('core'))
+  runForTag(world, tag('core'))
   const { id } = world.network({
     ...{ type: 'network.create', vrf: 'default', place: { cidr: '10.0.0.0/8' } },
     ...{ description: null, tags: ['core', 'undefined'], holdHours: 0 },
   })
   world.result(deletion('tag', 1))
   t.strictSame(world.ledger.network(id)?.tags, ['core', 'undefined'])
-  t.equal(tagOf(world, tag('undefined')).id, 2, 'a name in use may be defined')
+  t.equal(runForTag(world, tag('undefined')).id, 2, 'a name in use may be defined')
 })
 
 t.test('there are 10,000 tags and 500 custom fields at most', async t => {
@@ -151,13 +162,13 @@ t.test('there are 10,000 tags and 500 custom fields at most', async t => {
   t.strictSame(world.refusal(field('more')), { code: 'too-many-custom-fields', max: 500 })
   world.result(deletion('tag', 7))
   world.result(deletion('custom-field', 7))
-  t.equal(tagOf(world, tag('one more')).id, 10_001)
-  t.equal(fieldOf(world, field('more')).id, 501)
+  t.equal(runForTag(world, tag('one more')).id, 10_001)
+  t.equal(runForField(world, field('more')).id, 501)
 })
 
-t.test('a custom field is unique in its entity type, changed, and deleted', async t => {
+t.test('a custom field is unique per entity type, and can be updated and deleted', async t => {
   const world = new World()
-  const made = fieldOf(world, field('department'))
+  const made = runForField(world, field('department'))
   t.match(made, { id: 1, entityType: 'ip', fieldType: 'text', isRequired: false })
   t.strictSame(world.refusal(field('department')), {
     code: 'custom-field-exists',
@@ -165,8 +176,11 @@ t.test('a custom field is unique in its entity type, changed, and deleted', asyn
     fieldName: 'department',
     id: 1,
   })
-  t.equal(fieldOf(world, field('department', { entityType: 'subnet' })).id, 2)
-  const changed = fieldOf(world, change('custom-field', 1, { fieldName: 'unit', isRequired: true }))
+  t.equal(runForField(world, field('department', { entityType: 'subnet' })).id, 2)
+  const changed = runForField(
+    world,
+    change('custom-field', 1, { fieldName: 'unit', isRequired: true }),
+  )
   t.match(changed, { fieldName: 'unit', isRequired: true, entityType: 'ip' })
   t.match(world.lastChanges(), [
     {
@@ -181,7 +195,7 @@ t.test('a custom field is unique in its entity type, changed, and deleted', asyn
   t.match(world.lastChanges(), [{ action: 'custom-field.deleted', after: null }])
 })
 
-t.test('options belong to a select, and go with its type', async t => {
+t.test('only a select field has options; changing its type drops them', async t => {
   const world = new World()
   const select = { fieldType: 'select' } as const
   for (const [set, name] of [
@@ -198,24 +212,24 @@ t.test('options belong to a select, and go with its type', async t => {
     [{ fieldName: 'x'.repeat(101) }, 'field_name'],
   ] as const)
     t.match(world.refusal(field('f', set)), { code: 'invalid', field: name }, JSON.stringify(set))
-  fieldOf(world, field('f', { ...select, fieldOptions: ['b', 'a'] }))
-  const renamed = fieldOf(world, change('custom-field', 1, { fieldName: 'g' }))
+  runForField(world, field('f', { ...select, fieldOptions: ['b', 'a'] }))
+  const renamed = runForField(world, change('custom-field', 1, { fieldName: 'g' }))
   t.strictSame(renamed.fieldOptions, ['b', 'a'])
-  t.equal(fieldOf(world, change('custom-field', 1, { fieldType: 'text' })).fieldOptions, null)
+  t.equal(runForField(world, change('custom-field', 1, { fieldType: 'text' })).fieldOptions, null)
   t.match(world.refusal(change('custom-field', 1, select)), { field: 'field_options' })
-  const again = fieldOf(world, change('custom-field', 1, { ...select, fieldOptions: ['c'] }))
+  const again = runForField(world, change('custom-field', 1, { ...select, fieldOptions: ['c'] }))
   t.strictSame(again.fieldOptions, ['c'])
 })
 
-t.test('settings have defaults, are changed in part, and set back by null', async t => {
+t.test('settings have defaults, can be partly updated, and are reset by null', async t => {
   const world = new World()
   t.strictSame(world.ledger.catalogue().settings(), defaultSettings)
-  const first = settingsOf(world, settings({ smtpHost: 'smtp.example.com', smtpPort: 25 }))
+  const first = runForSettings(world, settings({ smtpHost: 'smtp.example.com', smtpPort: 25 }))
   t.match(first, { smtpHost: 'smtp.example.com', smtpPort: 25, backupRetentionDays: 30 })
   t.match(world.lastChanges(), [
     { action: 'settings.updated', entity: 'settings', entityId: 1, before: null },
   ])
-  const second = settingsOf(
+  const second = runForSettings(
     world,
     settings({ alertEmail: 'admin@example.com', backupRetentionDays: 7 }, first.revision),
   )
@@ -224,7 +238,7 @@ t.test('settings have defaults, are changed in part, and set back by null', asyn
     { before: { alert_email: null }, after: { alert_email: 'admin@example.com', smtp_port: 25 } },
   ])
   const reset = { smtpHost: null, smtpPort: null, alertEmail: null, backupRetentionDays: null }
-  settingsOf(world, settings(reset))
+  runForSettings(world, settings(reset))
   t.strictSame(world.ledger.catalogue().settings(), {
     ...defaultSettings,
     updatedMs: world.timeMs,
@@ -232,13 +246,17 @@ t.test('settings have defaults, are changed in part, and set back by null', asyn
   })
 })
 
-t.test('of a password only that it changed is shown', async t => {
+t.test('results and history show that the password changed, never its value', async t => {
   const world = new World()
-  const first = settingsOf(world, settings({ smtpPassword: 'hunter2-first' }))
+  const first = runForSettings(world, settings({ smtpPassword: 'hunter2-first' }))
   t.equal(first.smtpPasswordRevision, world.revision)
-  settingsOf(world, settings({ smtpUser: 'ipam' }))
-  t.equal(world.ledger.catalogue().settings().smtpPassword, 'hunter2-first', 'it stays')
-  settingsOf(world, settings({ smtpPassword: 'hunter2-second' }))
+  runForSettings(world, settings({ smtpUser: 'ipam' }))
+  t.equal(
+    world.ledger.catalogue().settings().smtpPassword,
+    'hunter2-first',
+    'an update of another setting keeps it',
+  )
+  runForSettings(world, settings({ smtpPassword: 'hunter2-second' }))
   const [changed] = world.lastChanges()
   t.not(changed?.before?.smtp_password_revision, changed?.after?.smtp_password_revision)
   t.match(world.refusal(settings({ smtpPassword: 'hunter2\nthird' })), {
@@ -250,24 +268,21 @@ t.test('of a password only that it changed is shown', async t => {
     JSON.stringify([world.rows.changes(), world.rows.image().sessions.map(s => [...s.outcomes])]),
     'hunter2',
   )
-  const cleared = settingsOf(world, settings({ smtpPassword: null }))
+  const cleared = runForSettings(world, settings({ smtpPassword: null }))
   t.equal(cleared.smtpPasswordRevision, null)
   t.equal(world.ledger.catalogue().settings().smtpPassword, null)
 })
 
-t.test(
-  'a sealed password may be as long as what was sealed makes it, one in clear may not',
-  async t => {
-    const world = new World()
-    const longest = 'sealed.1.'.padEnd(SEALED_CHARACTERS_MAX, 'x')
-    for (const smtpPassword of [longest, 'p'.repeat(512)])
-      t.ok(settingsOf(world, settings({ smtpPassword })).smtpPasswordRevision, smtpPassword)
-    for (const smtpPassword of [`${longest}x`, 'p'.repeat(513), 'sealed.1.\n'])
-      t.match(world.refusal(settings({ smtpPassword })), { field: 'smtp_password' }, smtpPassword)
-  },
-)
+t.test('an encrypted password may be longer than a plaintext one', async t => {
+  const world = new World()
+  const longest = 'sealed.1.'.padEnd(SEALED_CHARACTERS_MAX, 'x')
+  for (const smtpPassword of [longest, 'p'.repeat(512)])
+    t.ok(runForSettings(world, settings({ smtpPassword })).smtpPasswordRevision, smtpPassword)
+  for (const smtpPassword of [`${longest}x`, 'p'.repeat(513), 'sealed.1.\n'])
+    t.match(world.refusal(settings({ smtpPassword })), { field: 'smtp_password' }, smtpPassword)
+})
 
-t.test('what older programs cannot use is of version 5, and what they know stays theirs', t => {
+t.test('only commands with encrypted secrets need command version 5', t => {
   const rotate = { type: 'signing-key.rotate', id: 'k', keepMs: 1, onlyFirst: true } as const
   for (const [command, version] of [
     [settings({ smtpPassword: 'sealed.1.x.y' }), 5],
@@ -281,7 +296,7 @@ t.test('what older programs cannot use is of version 5, and what they know stays
   t.end()
 })
 
-t.test('settings that cannot be are refused by name', async t => {
+t.test('invalid settings are refused with the field name', async t => {
   const world = new World()
   for (const [set, name] of [
     [{ smtpHost: '' }, 'smtp_host'],
@@ -304,16 +319,16 @@ t.test('settings that cannot be are refused by name', async t => {
     t.match(world.refusal(settings(set)), { code: 'invalid', field: name }, JSON.stringify(set))
   t.strictSame(world.ledger.catalogue().settings(), defaultSettings)
   for (const smtpHost of ['localhost', 'mail1', 'smtp.example.com', '10.0.0.25', '2001:db8::25'])
-    t.equal(settingsOf(world, settings({ smtpHost })).smtpHost, smtpHost)
+    t.equal(runForSettings(world, settings({ smtpHost })).smtpHost, smtpHost)
 })
 
-t.test('what a restarted node has in memory is what there was', async t => {
+t.test('the catalogue is the same after a restart', async t => {
   const world = new World()
-  tagOf(world, tag('a'))
-  tagOf(world, tag('b'))
+  runForTag(world, tag('a'))
+  runForTag(world, tag('b'))
   world.result(deletion('tag', 1))
-  fieldOf(world, field('f'))
-  settingsOf(world, settings({ smtpPassword: 'p', smtpPort: 2525 }))
+  runForField(world, field('f'))
+  runForSettings(world, settings({ smtpPassword: 'p', smtpPort: 2525 }))
   const [before, again] = [world.ledger.catalogue(), world.reopened().catalogue()]
   t.strictSame(again.tags(), before.tags())
   t.strictSame(again.customFields(), before.customFields())
@@ -321,10 +336,10 @@ t.test('what a restarted node has in memory is what there was', async t => {
   t.equal(again.tagNamed('b')?.id, 2)
 })
 
-t.test('a tag with a title stays, under its name, while anything bears it', async t => {
+t.test('a tag with a title cannot be deleted or renamed while it is in use', async t => {
   const world = new World()
-  const acme = tagOf(world, tag('tenant=acme', { details: { title: 'Acme' } }))
-  const plain = tagOf(world, tag('blue'))
+  const acme = runForTag(world, tag('tenant=acme', { details: { title: 'Acme' } }))
+  const plain = runForTag(world, tag('blue'))
   t.strictSame(acme.details, { title: 'Acme', tags: [], customFields: {} })
   t.equal(plain.details, null)
   const tags = ['tenant=acme', 'blue']
@@ -333,7 +348,7 @@ t.test('a tag with a title stays, under its name, while anything bears it', asyn
   const inUse = { code: 'tag-in-use', name: 'tenant=acme', id: acme.id } as const
   for (const command of [deletion('tag', 1), change('tag', 1, { name: 'tenant=other' })])
     t.strictSame(world.refusal(command), { ...inUse, uses: 2 })
-  t.equal(tagOf(world, change('tag', 1, { title: 'Acme Ltd' })).details?.title, 'Acme Ltd')
+  t.equal(runForTag(world, change('tag', 1, { title: 'Acme Ltd' })).details?.title, 'Acme Ltd')
   world.result(deletion('tag', plain.id))
 
   world.result(release(claim.id))
@@ -344,14 +359,14 @@ t.test('a tag with a title stays, under its name, while anything bears it', asyn
   world.result(deletion('tag', 1))
 })
 
-t.test('details are changed one by one, and are gone when nothing is left', async t => {
+t.test('tag details are updated field by field, and become null when empty', async t => {
   const world = new World()
   const details = { title: 'HQ', tags: ['region=eu'], customFields: { floors: 4 } }
-  tagOf(world, tag('site=hq', { details }))
-  const changed = tagOf(world, change('tag', 1, { customFields: { floors: null, open: true } }))
+  runForTag(world, tag('site=hq', { details }))
+  const changed = runForTag(world, change('tag', 1, { customFields: { floors: null, open: true } }))
   t.strictSame(changed.details, { ...details, customFields: { open: true } })
   const nothing = { title: null, tags: [], customFields: { open: null } }
-  t.equal(tagOf(world, change('tag', 1, nothing)).details, null)
+  t.equal(runForTag(world, change('tag', 1, nothing)).details, null)
   for (const set of [
     { title: '' },
     { title: 'a\nb' },

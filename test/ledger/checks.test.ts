@@ -1,7 +1,8 @@
+// Validation of the length and encoding of text fields.
 import t from 'tap'
 import { checkText } from '../../src/ledger/rules/checks.js'
 
-t.test('characters are counted, whatever they are made of', async t => {
+t.test('length is counted in code points', async t => {
   t.equal(checkText('text', '😀'.repeat(100), 100), null)
   t.equal(checkText('text', 'x'.repeat(100), 100), null)
   for (const text of ['😀'.repeat(101), 'x'.repeat(101), `${'😀'.repeat(100)}x`]) {
@@ -12,7 +13,7 @@ t.test('characters are counted, whatever they are made of', async t => {
   t.match(checkText('text', 'x\ud800', 100), { refusal: { reason: 'must be well-formed Unicode' } })
 })
 
-t.test('a text that is far too long is not gone over', async t => {
+t.test('a far too long text is refused without scanning it', async t => {
   const text = 'x'.repeat(20_000_000)
   const began = process.cpuUsage()
   t.not(checkText('text', text, 2000), null)

@@ -1,4 +1,5 @@
-// The cluster's time is set, and ends go with it: in slices, whatever is asked meanwhile. On rows in memory and on SQLite alike.
+// Correcting the cluster's time. `clock.set` corrects it, `clock.move` then shifts expiry times in batches (slices),
+// and `clock.settle` decides whether leases get back the time the cluster was down (a standstill).
 import t, { type Test } from 'tap'
 import { type ClusterTime, type Command, Ledger } from '../../src/ledger/index.js'
 import { onSqlite } from './on-sqlite.js'
@@ -11,17 +12,17 @@ const move = (rowsMax = 1000): Command => ({ type: 'clock.move', rowsMax })
 const settle = (keep: boolean): Command => ({ type: 'clock.settle', keep })
 
 function set(world: World, how: 'clocks' | 'standstill', byMs: number): Command {
-  return { type: 'clock.set', how, byMs, corrections: timeOf(world)?.corrections ?? 0 }
+  return { type: 'clock.set', how, byMs, corrections: clusterTime(world)?.corrections ?? 0 }
 }
 
-function timeOf(world: World): ClusterTime | undefined {
+function clusterTime(world: World): ClusterTime | undefined {
   return world.ledger.cluster()?.time
 }
 
 const expiry = (world: World, id: number) => world.rows.allocation(id)?.expiresMs
 
-/** Whatever was asked of the world is asked of another on SQLite, which is opened anew on the way. */
-function onBoth(t: Test, world = new World()): World {
+/** Mirrors every request to a second ledger on SQLite, reloaded after each one, and compares the results. */
+function mirrorToSqlite(t: Test, world = new World()): World {
   const sqlite = onSqlite()
   let ledger = new Ledger(sqlite.rows)
   const apply = world.apply.bind(world)
@@ -39,9 +40,9 @@ function onBoth(t: Test, world = new World()): World {
   return world
 }
 
-function begun(t: Test, holdHours = 0): World {
+function worldWithNetwork(t: Test, holdHours = 0): World {
   const world = new World(false)
-  onBoth(t, world)
+  mirrorToSqlite(t, world)
   const members = [{ nodeId: 1, raftAddress: 'n1:5001', apiAddress: '', dataUuid: 'd-1' }]
   world.result({ type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members })
   world.network(network('10.0.0.0/24', { holdHours }))
@@ -51,8 +52,8 @@ function begun(t: Test, holdHours = 0): World {
 const lease = (world: World, ttlMs: number | null) =>
   world.allocation(allocate(1, { count: 1 }, { ttlMs }))
 
-t.test('every open end moves with the time, each with its Change', async t => {
-  const world = begun(t, 2)
+t.test('every pending expiry shifts with the time, each with a history record', async t => {
+  const world = worldWithNetwork(t, 2)
   for (const ttlMs of [HOUR_MS, 5 * HOUR_MS, null]) lease(world, ttlMs)
   world.result(release(3))
   world.result(set(world, 'clocks', 10 * DAY_MS))
@@ -61,14 +62,18 @@ t.test('every open end moves with the time, each with its Change', async t => {
     before: { time: '2024-01-15T10:30:00.000Z' },
     after: { time: '2024-01-25T10:30:00.000Z' },
   })
-  t.equal(timeOf(world)?.movingMs, 10 * DAY_MS)
-  t.strictSame(world.result(expire()), slice(0, false), 'nothing ends before all have moved')
+  t.equal(clusterTime(world)?.movingMs, 10 * DAY_MS)
+  t.strictSame(
+    world.result(expire()),
+    slice(0, false),
+    'nothing expires until all expiry times are shifted',
+  )
   t.strictSame(world.result(move(2)), slice(2, true))
   t.strictSame(
     world.lastChanges().map(({ action, timeMs }) => [action, timeMs]),
     Array(2).fill(['allocation.renewed', START_MS + 10 * DAY_MS]),
   )
-  t.strictSame(world.result(move(2)), slice(1, false), 'the address that is held back')
+  t.strictSame(world.result(move(2)), slice(1, false), 'the address on hold')
   t.strictSame(world.result(move()), slice(0, false))
   t.strictSame(
     [1, 2, 3].map(id => expiry(world, id)),
@@ -78,8 +83,8 @@ t.test('every open end moves with the time, each with its Change', async t => {
   t.strictSame(world.result(expire()), slice(2, false), 'one lease, and the hold')
 })
 
-t.test('a lease renewed, edited or released while ends move has the right end', async t => {
-  const world = begun(t, 1)
+t.test('a lease renewed, edited or released during the shift expires correctly', async t => {
+  const world = worldWithNetwork(t, 1)
   for (let at = 0; at < 5; at += 1) lease(world, 3 * HOUR_MS)
   world.result(set(world, 'clocks', -5 * DAY_MS))
   const nowMs = START_MS - 5 * DAY_MS
@@ -89,7 +94,7 @@ t.test('a lease renewed, edited or released while ends move has the right end', 
   const edit = { hostname: 'edited' }
   world.result({ type: 'allocation.update', id: 5, ifRevision: null, set: edit })
   world.result(move())
-  t.equal(timeOf(world)?.movingMs, 0)
+  t.equal(clusterTime(world)?.movingMs, 0)
   const ends = [nowMs + 3 * HOUR_MS, nowMs + 7 * HOUR_MS, null]
   t.strictSame(
     [1, 2, 3].map(id => expiry(world, id)),
@@ -99,12 +104,12 @@ t.test('a lease renewed, edited or released while ends move has the right end', 
   t.match(world.rows.allocation(5), { hostname: 'edited', expiresMs: nowMs + 3 * HOUR_MS })
 })
 
-t.test('of two leaders that set the time the same way, the second is refused', async t => {
-  const world = begun(t)
+t.test('if two leaders make the same correction, the second is refused', async t => {
+  const world = worldWithNetwork(t)
   const command = set(world, 'clocks', DAY_MS)
   world.result(command)
   t.match(world.refusal(command), { code: 'invalid', field: 'corrections' })
-  t.equal(timeOf(world)?.addedMs, DAY_MS)
+  t.equal(clusterTime(world)?.addedMs, DAY_MS)
   lease(world, HOUR_MS)
   world.result(set(world, 'clocks', DAY_MS))
   t.match(world.refusal(set(world, 'clocks', DAY_MS)), { reason: 'ends are still moving' })
@@ -114,29 +119,26 @@ t.test('of two leaders that set the time the same way, the second is refused', a
   }
 })
 
-t.test(
-  'leases that ended while the cluster was off wait to be released, or get the time back',
-  async t => {
-    for (const keep of [false, true]) {
-      const world = begun(t)
-      lease(world, HOUR_MS)
-      world.timeMs += 10 * HOUR_MS
-      world.result(set(world, 'standstill', 10 * HOUR_MS))
-      t.match(world.lastChanges(), [{ action: 'clock.stood-still', after: { seconds: 36_000 } }])
-      t.strictSame(world.result(expire()), slice(0, false))
-      lease(world, HOUR_MS)
-      world.result(settle(keep))
-      world.result(move())
-      t.strictSame(world.result(expire()), slice(keep ? 0 : 1, false))
-      t.equal(expiry(world, 1), START_MS + (keep ? 11 : 1) * HOUR_MS)
-      t.equal(expiry(world, 2), START_MS + 11 * HOUR_MS, 'given since: it stays')
-      t.strictSame(world.result(settle(keep)), { type: 'none' })
-    }
-  },
-)
+t.test('leases that ran out during downtime wait, then expire or get the time back', async t => {
+  for (const keep of [false, true]) {
+    const world = worldWithNetwork(t)
+    lease(world, HOUR_MS)
+    world.timeMs += 10 * HOUR_MS
+    world.result(set(world, 'standstill', 10 * HOUR_MS))
+    t.match(world.lastChanges(), [{ action: 'clock.stood-still', after: { seconds: 36_000 } }])
+    t.strictSame(world.result(expire()), slice(0, false))
+    lease(world, HOUR_MS)
+    world.result(settle(keep))
+    world.result(move())
+    t.strictSame(world.result(expire()), slice(keep ? 0 : 1, false))
+    t.equal(expiry(world, 1), START_MS + (keep ? 11 : 1) * HOUR_MS)
+    t.equal(expiry(world, 2), START_MS + 11 * HOUR_MS, 'granted after the downtime, so unchanged')
+    t.strictSame(world.result(settle(keep)), { type: 'none' })
+  }
+})
 
-t.test('while leases move, those that wait cannot be settled', async t => {
-  const world = begun(t)
+t.test('downtime cannot be settled while expiry times are being shifted', async t => {
+  const world = worldWithNetwork(t)
   world.timeMs += 10 * HOUR_MS
   world.result(set(world, 'standstill', 10 * HOUR_MS))
   lease(world, HOUR_MS)
@@ -148,11 +150,11 @@ t.test('while leases move, those that wait cannot be settled', async t => {
   })
   world.result(move())
   world.result(settle(true))
-  t.equal(timeOf(world)?.waitingMs, 0)
+  t.equal(clusterTime(world)?.waitingMs, 0)
 })
 
-t.test('clocks at the start were ahead: only ends that were set since move back', async t => {
-  const world = begun(t)
+t.test('if clocks were ahead at startup, only expiry times set since move back', async t => {
+  const world = worldWithNetwork(t)
   lease(world, 5 * HOUR_MS)
   lease(world, 5 * HOUR_MS)
   world.timeMs += 100 * DAY_MS
@@ -162,45 +164,42 @@ t.test('clocks at the start were ahead: only ends that were set since move back'
   const edit = { hostname: 'edited' }
   world.result({ type: 'allocation.update', id: 1, ifRevision: null, set: edit })
   world.result(set(world, 'clocks', -100 * DAY_MS))
-  t.match(timeOf(world), { waitingMs: 0, addedMs: -100 * DAY_MS })
+  t.match(clusterTime(world), { waitingMs: 0, addedMs: -100 * DAY_MS })
   t.strictSame(world.result(move()), slice(2, false))
   const hours = [1, 2, 3].map(id => ((expiry(world, id) ?? 0) - START_MS) / HOUR_MS)
   t.strictSame(hours, [5, 7, 5])
 })
 
-t.test(
-  'tokens and shares keep their dates, but for those that a wrong clock has given',
-  async t => {
-    const world = worldOfUsers()
-    const { id: resourceId } = region(world, '10.5.23.0/24')
-    const facts = { description: null, hint: 'ipam_', addresses: [], ttlMs: 30 * DAY_MS }
-    const make = (hash: string) =>
-      world.result({ type: 'api-token.create', userId: 1, hash, ...facts })
-    const shareIt = (n: number) => {
-      const { request } = { request: world.request(share({ resourceId, token: `${TOKEN}${n}` })) }
-      const principal = { kind: 'access', userId: 1, permission: 'read', tokenId: 'j', epoch: 0 }
-      world.apply({ ...request, principal: principal as never })
-    }
-    make('before')
-    shareIt(1)
-    world.result(set(world, 'clocks', 3650 * DAY_MS))
-    world.result(move())
-    make('ahead')
-    shareIt(2)
-    world.result(set(world, 'clocks', -3650 * DAY_MS))
-    world.result(move())
-    const { identities } = { identities: world.ledger.identities() }
-    for (const hash of ['before', 'ahead'])
-      t.match(identities.apiTokenByHash(hash), {
-        createdMs: START_MS,
-        expiresMs: START_MS + 30 * DAY_MS,
-      })
-    const [first, second] = [1, 2].map(n => world.rows.personal.shares.byToken(`${TOKEN}${n}`))
-    t.equal(second?.expiresMs, first?.expiresMs)
-  },
-)
+t.test('tokens and shares keep their dates, unless a wrong clock set them', async t => {
+  const world = worldOfUsers()
+  const { id: resourceId } = region(world, '10.5.23.0/24')
+  const facts = { description: null, hint: 'ipam_', addresses: [], ttlMs: 30 * DAY_MS }
+  const make = (hash: string) =>
+    world.result({ type: 'api-token.create', userId: 1, hash, ...facts })
+  const shareIt = (n: number) => {
+    const { request } = { request: world.request(share({ resourceId, token: `${TOKEN}${n}` })) }
+    const principal = { kind: 'access', userId: 1, permission: 'read', tokenId: 'j', epoch: 0 }
+    world.apply({ ...request, principal: principal as never })
+  }
+  make('before')
+  shareIt(1)
+  world.result(set(world, 'clocks', 3650 * DAY_MS))
+  world.result(move())
+  make('ahead')
+  shareIt(2)
+  world.result(set(world, 'clocks', -3650 * DAY_MS))
+  world.result(move())
+  const { identities } = { identities: world.ledger.identities() }
+  for (const hash of ['before', 'ahead'])
+    t.match(identities.apiTokenByHash(hash), {
+      createdMs: START_MS,
+      expiresMs: START_MS + 30 * DAY_MS,
+    })
+  const [first, second] = [1, 2].map(n => world.rows.personal.shares.byToken(`${TOKEN}${n}`))
+  t.equal(second?.expiresMs, first?.expiresMs)
+})
 
-t.test('who is signed in stays so, and a lock lasts as long as it was to', async t => {
+t.test('signing keys, account locks and revocations survive a clock correction', async t => {
   const world = worldOfUsers()
   const key = {
     type: 'signing-key.rotate',
@@ -222,7 +221,7 @@ t.test('who is signed in stays so, and a lock lasts as long as it was to', async
 })
 
 t.test('idempotency keys are not kept longer because a clock was ahead', async t => {
-  const world = begun(t)
+  const world = worldWithNetwork(t)
   world.result(set(world, 'clocks', 3650 * DAY_MS))
   world.run(allocate(1), { scopeHash: 'key', requestHash: 'r' })
   world.result(set(world, 'clocks', -3650 * DAY_MS))

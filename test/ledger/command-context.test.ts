@@ -1,3 +1,4 @@
+// Numbering of the history records (Changes) that one command writes.
 import t from 'tap'
 import { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { VrfTable } from '../../src/ledger/address-space/vrf-table.js'
@@ -11,7 +12,7 @@ import { CommandContext } from '../../src/ledger/rules/command-context.js'
 import { UndoList } from '../../src/ledger/undo-list.js'
 import { MemoryRows } from '../support/memory-rows.js'
 
-t.test('an attempt that is undone leaves no gap in the numbers of Changes', async t => {
+t.test('a rolled-back step leaves no gap in the numbering of history records', async t => {
   const rows = new MemoryRows()
   const undo = new UndoList()
   const state = {

@@ -1,3 +1,4 @@
+// Comments on regions (10.X.Y.0/24 networks) and on their hosts.
 import t from 'tap'
 import { COMMENTS_MAX } from '../../src/ledger/index.js'
 import { comment, hosts, hostsOf, region, retire } from './regions-world.js'
@@ -10,7 +11,7 @@ function worldWithHost(): World {
   return world
 }
 
-t.test('a comment is kept with its author, and is a Change', async t => {
+t.test('a comment is stored with its author and recorded in history', async t => {
   const world = worldWithHost()
   const origin = { actor: 'bob', userId: 7, clientAddress: null, userAgent: null }
   const outcome = world.apply(world.request(comment('host', 1, 'a\nb'), { origin }))
@@ -36,7 +37,7 @@ t.test('a comment is kept with its author, and is a Change', async t => {
   })
 })
 
-t.test('nobody comments on what is not there', async t => {
+t.test('a comment on a missing region or host is refused', async t => {
   const world = worldWithHost()
   world.network('10.6.0.0/24')
   world.allocation(allocate(2))
@@ -56,7 +57,7 @@ t.test('a comment is neither empty nor too long', async t => {
   world.result(comment('host', 1, 'ü'.repeat(2000)))
 })
 
-t.test('there are at most so many of one thing', async t => {
+t.test('the number of comments per resource is limited', async t => {
   const world = worldWithHost()
   for (let n = 0; n < COMMENTS_MAX; n += 1) world.result(comment('region', 1))
   const full = { code: 'too-many-comments', max: COMMENTS_MAX }

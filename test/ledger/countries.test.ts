@@ -1,3 +1,4 @@
+// Countries. Each owns a range of X, the second octet of the regions 10.X.Y.0/24.
 import t from 'tap'
 import { type Command, defaultCountries } from '../../src/ledger/index.js'
 import { countryOf, region } from './regions-world.js'
@@ -24,7 +25,7 @@ function remove(code: string, ifRevision: number | null = null): Command {
   return { type: 'country.delete', code, ifRevision }
 }
 
-t.test('fifteen countries are there before anybody made one, without rows', async t => {
+t.test('fifteen default countries exist without being stored', async t => {
   const world = new World()
   const view = world.ledger.regions()
   t.strictSame(view.countries(), defaultCountries)
@@ -39,7 +40,7 @@ t.test('fifteen countries are there before anybody made one, without rows', asyn
   t.strictSame(world.reopened().regions().countries(), defaultCountries)
 })
 
-t.test('the first edit gives all of them rows, each with its Change, and then is made', async t => {
+t.test('the first edit stores all default countries, then applies the change', async t => {
   const world = new World()
   const country = countryOf(world, update('US', { name: 'USA' }, 0))
   t.match(country, { id: 1, code: 'US', name: 'USA', xFirst: 1, xLast: 31, revision: 2 })
@@ -56,14 +57,14 @@ t.test('the first edit gives all of them rows, each with its Change, and then is
   t.equal(world.lastChanges().length, 1)
 })
 
-t.test('a refused edit leaves the default countries without rows', async t => {
+t.test('a refused edit does not store the default countries', async t => {
   const world = new World()
   t.equal(world.refusal(update('XX', { name: 'Nowhere' })).code, 'country-not-found')
   t.match(world.refusal(update('US', { name: 'USA' }, 7)), { code: 'revision-mismatch', actual: 0 })
   t.equal(world.rows.image().countries, null)
 })
 
-t.test('a country is made, found by its X, and deleted', async t => {
+t.test('a country is created, looked up by X, and deleted', async t => {
   const world = new World()
   t.match(countryOf(world, france), { id: 16, code: 'FR', xFirst: 228, xLast: 240 })
   t.equal(world.ledger.regions().countryOfX(240)?.code, 'FR')
@@ -76,14 +77,14 @@ t.test('a country is made, found by its X, and deleted', async t => {
   t.equal(countryOf(world, france).id, 17)
 })
 
-t.test('all countries may go, and do not come back by themselves', async t => {
+t.test('the defaults do not return after all countries are deleted', async t => {
   const world = new World()
   for (const { code } of defaultCountries) world.result(remove(code))
   t.strictSame(world.ledger.regions().countries(), [])
   t.strictSame(world.reopened().regions().countries(), [])
 })
 
-t.test('what two countries may not share is refused', async t => {
+t.test('countries cannot share a code, a name or an X', async t => {
   const world = new World()
   const rows: [string, Command, object][] = [
     ['a code', { ...france, code: 'US' }, { code: 'country-exists', country: 'US' }],
@@ -108,7 +109,7 @@ t.test('what two countries may not share is refused', async t => {
   t.match(countryOf(world, update('US', { name: 'United States', xFirst: 0 })), { xFirst: 0 })
 })
 
-t.test('what no country may have is refused by its field', async t => {
+t.test('invalid values are refused with the field name', async t => {
   const world = new World()
   const rows: [string, Partial<Command<'country.create'>>][] = [
     ['code', { code: 'fr' }],
@@ -129,7 +130,7 @@ t.test('what no country may have is refused by its field', async t => {
   }
 })
 
-t.test('there are at most as many countries as X', async t => {
+t.test('there are at most 256 countries, one per X', async t => {
   const world = new World()
   for (const { code } of defaultCountries) world.result(remove(code))
   const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'

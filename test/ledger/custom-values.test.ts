@@ -1,3 +1,4 @@
+// Validation of custom field values against their definitions. Fields without a definition are allowed.
 import t from 'tap'
 import {
   type Command,
@@ -13,7 +14,10 @@ const define = (fieldName: string, set: Partial<Omit<CustomField, 'details'>> = 
   ...{ isRequired: false, fieldOptions: null },
   ...set,
 })
-const claim = (customFields: CustomFields): Command => ({ ...allocate(1), facts: { customFields } })
+const allocateWith = (customFields: CustomFields): Command => ({
+  ...allocate(1),
+  facts: { customFields },
+})
 
 function worldWith(...definitions: readonly Command[]): World {
   const world = new World()
@@ -22,7 +26,7 @@ function worldWith(...definitions: readonly Command[]): World {
   return world
 }
 
-t.test('a value is of the type that its name was given', async t => {
+t.test('a value must have the type defined for its field', async t => {
   const world = worldWith(
     define('text'),
     define('number', { fieldType: 'number' }),
@@ -51,7 +55,7 @@ t.test('a value is of the type that its name was given', async t => {
     ['constructor', 'x'],
   ]
   for (const [name, value] of good) {
-    const { details } = world.allocation(claim({ [name]: value }))
+    const { details } = world.allocation(allocateWith({ [name]: value }))
     t.strictSame(details?.customFields, { [name]: value }, `${name} ${value}`.slice(0, 30))
   }
   const bad: readonly (readonly [string, unknown])[] = [
@@ -81,28 +85,28 @@ t.test('a value is of the type that its name was given', async t => {
     ['undefined', 'x'.repeat(1001)],
   ]
   for (const [name, value] of bad) {
-    const refusal = world.refusal(claim({ [name]: value } as CustomFields))
+    const refusal = world.refusal(allocateWith({ [name]: value } as CustomFields))
     const wanted = { code: 'invalid', field: `custom_fields.${name}` }
     t.match(refusal, wanted, `${name} ${JSON.stringify(value)}`.slice(0, 30))
   }
 })
 
-t.test('names are lines of 1 to 100 characters, fifty of them', async t => {
+t.test('at most 50 fields, with single-line names of 1 to 100 characters', async t => {
   const world = worldWith()
   for (const name of ['', 'a\nb', 'x'.repeat(101), '\ud800', '__proto__'])
     t.match(
-      world.refusal(claim(Object.fromEntries([[name, 1]]))),
+      world.refusal(allocateWith(Object.fromEntries([[name, 1]]))),
       { code: 'invalid', field: 'custom_fields' },
       JSON.stringify(name).slice(0, 20),
     )
   const fields = (count: number) =>
     Object.fromEntries(Array.from({ length: count }, (_, n) => [`字段 ${n}`, n]))
-  t.match(world.refusal(claim(fields(51))), { field: 'custom_fields', value: '51' })
-  world.allocation(claim(fields(50)))
-  world.allocation(claim({ ['x'.repeat(100)]: 1 }))
+  t.match(world.refusal(allocateWith(fields(51))), { field: 'custom_fields', value: '51' })
+  world.allocation(allocateWith(fields(50)))
+  world.allocation(allocateWith({ ['x'.repeat(100)]: 1 }))
 })
 
-t.test('a required one is there whenever fields are given, and only then', async t => {
+t.test('required fields are enforced only when custom fields are given', async t => {
   const world = worldWith(
     define('late', { isRequired: true }),
     define('early', { isRequired: true, fieldType: 'number' }),
@@ -110,39 +114,43 @@ t.test('a required one is there whenever fields are given, and only then', async
   )
   world.allocation(allocate(1))
   world.allocation({ ...allocate(1), facts: { location: 'x' } })
-  t.strictSame(world.refusal(claim({})), {
+  t.strictSame(world.refusal(allocateWith({})), {
     ...{ code: 'invalid', field: 'custom_fields.late', value: '', reason: 'is required' },
   })
-  t.match(world.refusal(claim({ late: 'x' })), { field: 'custom_fields.early' })
-  world.allocation(claim({ late: 'x', early: 0 }))
+  t.match(world.refusal(allocateWith({ late: 'x' })), { field: 'custom_fields.early' })
+  world.allocation(allocateWith({ late: 'x', early: 0 }))
 })
 
-t.test('a definition binds later writes only, and only those of its entity type', async t => {
+t.test('a definition applies only to later writes, and only to its entity type', async t => {
   const world = worldWith()
-  world.allocation(claim({ cost: 'much' }))
+  world.allocation(allocateWith({ cost: 'much' }))
   world.result(define('cost', { fieldType: 'number' }))
   world.result(define('cost', { fieldType: 'date', entityType: 'subnet' }))
-  t.match(world.refusal(claim({ cost: 'much' })), { field: 'custom_fields.cost' })
+  t.match(world.refusal(allocateWith({ cost: 'much' })), { field: 'custom_fields.cost' })
   const update = (set: object): Command => ({
     ...{ type: 'allocation.update', id: 1, ifRevision: null, set },
   })
   t.match(world.allocation(update({ location: 'x' })).details?.customFields, { cost: 'much' })
   t.match(world.refusal(update({ customFields: { cost: 'more' } })), { code: 'invalid' })
   const other = world.allocation(update({ customFields: { cost: 'much', rack: 'R2' } }))
-  t.match(other.details?.customFields, { cost: 'much', rack: 'R2' }, 'it may stay as it is')
+  t.match(
+    other.details?.customFields,
+    { cost: 'much', rack: 'R2' },
+    'an unchanged value is accepted',
+  )
   t.match(world.allocation(update({ customFields: { cost: 5 } })).details?.customFields, {
     cost: 5,
   })
   world.result({ type: 'custom-field.delete', id: 1, ifRevision: null })
-  world.allocation(claim({ cost: 'much' }))
+  world.allocation(allocateWith({ cost: 'much' }))
 })
 
-t.test('one field is changed or taken away without the others', async t => {
+t.test('one field can be changed or removed without affecting the others', async t => {
   const world = worldWith(
     define('size', { fieldType: 'select', fieldOptions: ['S', 'M'] }),
     define('owner', { isRequired: true }),
   )
-  world.allocation(claim({ size: 'S', owner: 'anna' }))
+  world.allocation(allocateWith({ size: 'S', owner: 'anna' }))
   world.result({
     ...{ type: 'custom-field.update', id: 1, ifRevision: null, set: { fieldOptions: ['M'] } },
   })
@@ -157,13 +165,13 @@ t.test('one field is changed or taken away without the others', async t => {
   t.match(world.refusal(update({ owner: null })), { field: 'custom_fields.owner' })
   t.strictSame(fieldsAfter({ size: null }), { owner: 'bert' })
   t.match(world.refusal(update({ size: 'S' })), { field: 'custom_fields.size' })
-  t.equal(commandVersionOf(update({ size: null })), 7, 'older programs cannot read it')
+  t.equal(commandVersionOf(update({ size: null })), 7, 'older releases cannot read it')
   t.equal(commandVersionOf(update({ size: 'M' })), 5)
 })
 
-t.test('what was there before a field became required may be sent back', async t => {
+t.test('unchanged fields are accepted even if a newly required one is missing', async t => {
   const world = worldWith()
-  world.allocation(claim({ rack: 'R1' }))
+  world.allocation(allocateWith({ rack: 'R1' }))
   world.result(define('owner', { isRequired: true }))
   const update = (customFields: CustomFields): Command => ({
     ...{ type: 'allocation.update', id: 1, ifRevision: null, set: { customFields } },
@@ -172,10 +180,10 @@ t.test('what was there before a field became required may be sent back', async t
   t.match(world.refusal(update({ rack: 'R2' })), { field: 'custom_fields.owner' })
 })
 
-t.test('before version 7 fields were given as a whole', async t => {
+t.test('before command version 7 an update replaced all custom fields', async t => {
   const world = new World(true, 6)
   world.network('10.0.0.0/24')
-  world.allocation(claim({ a: 1, b: 2 }))
+  world.allocation(allocateWith({ a: 1, b: 2 }))
   const set = { customFields: { b: 3 } }
   const changed = world.allocation({ type: 'allocation.update', id: 1, ifRevision: null, set })
   t.strictSame(changed.details?.customFields, { b: 3 })

@@ -1,4 +1,5 @@
-// Reports of attempts: each counts once, what failed waits, and what fails for long is switched off.
+// Recording webhook delivery attempts: each counts once, failures wait for a retry, and repeated failures disable the
+// webhook. `seen` is a webhook's cursor in the history; an event's position is a revision and an index `n` within it.
 import * as fc from 'fast-check'
 import t, { type Test } from 'tap'
 import {
@@ -19,10 +20,10 @@ type Reports = Command<'deliveries.record'>['reports']
 type Report = Reports[number]
 
 const EVENTS_MAX = 200
-const at = (n: number) => ({ revision: 2, n })
+const positionAt = (n: number) => ({ revision: 2, n })
 const report = (...reports: Reports): Command => ({ type: 'deliveries.record', reports })
 const attempt = (n: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt => ({
-  position: at(n),
+  position: positionAt(n),
   event: 'host.allocated',
   attempt: 1,
   statusCode: 200,
@@ -33,11 +34,14 @@ const attempt = (n: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt
 })
 const failed = (n: number, number = 1): ReportedAttempt =>
   attempt(n, { attempt: number, statusCode: 500, error: 'HTTP 500', retryMs: number * 2000 })
-const of = (attempts: readonly ReportedAttempt[], seen = attempts.at(-1)?.position): Report => ({
-  ...{ webhookId: 1, seen: seen ?? at(0), attempts },
+const reportOf = (
+  attempts: readonly ReportedAttempt[],
+  seen = attempts.at(-1)?.position,
+): Report => ({
+  ...{ webhookId: 1, seen: seen ?? positionAt(0), attempts },
 })
 
-/** Webhook 1 has looked at nothing of revision 2 yet. */
+/** Webhook 1's cursor is at the end of revision 1 (4095 is the highest index), just before the test's events. */
 function worldOfWebhook(set: Partial<Webhook> = {}): World {
   const world = worldOfUsers()
   const seen = { revision: 1, n: 4095 }
@@ -45,7 +49,8 @@ function worldOfWebhook(set: Partial<Webhook> = {}): World {
   return world
 }
 
-function counted(world: World, ...reports: Reports): number {
+/** Submits the reports and returns how many attempts were accepted. */
+function recordAttempts(world: World, ...reports: Reports): number {
   const result = world.result(report(...reports))
   if (result.type !== 'slice' || result.more) throw new Error('no slice, or more of them')
   return result.rows
@@ -59,15 +64,15 @@ const waiting = (world: World) => {
 const history = (attempts: readonly DeliveryAttempt[]) =>
   attempts.map(({ position, attempt, statusCode }) => [position.n, attempt, statusCode])
 
-t.test('a success is kept, and the webhook has come to it', async t => {
+t.test('a success is stored and advances the cursor', async t => {
   const world = worldOfWebhook({ failures: 3 })
   world.timeMs += 5
-  t.equal(counted(world, of([attempt(4)], at(6))), 1)
+  t.equal(recordAttempts(world, reportOf([attempt(4)], positionAt(6))), 1)
   t.strictSame(world.rows.webhooks.attempts(), [
     {
       id: 1,
       webhookId: 1,
-      position: at(4),
+      position: positionAt(4),
       event: 'host.allocated',
       attempt: 1,
       statusCode: 200,
@@ -76,8 +81,8 @@ t.test('a success is kept, and the webhook has come to it', async t => {
       attemptedMs: world.timeMs,
     },
   ])
-  t.match(webhook(world), { failures: 0, lastDeliveryMs: world.timeMs, seen: at(6) })
-  t.equal(webhook(world)?.revision, 7, 'it is another one only where somebody changes it')
+  t.match(webhook(world), { failures: 0, lastDeliveryMs: world.timeMs, seen: positionAt(6) })
+  t.equal(webhook(world)?.revision, 7, 'deliveries do not change its revision')
   t.strictSame(waiting(world), [])
   t.strictSame(world.lastChanges(), [])
 })
@@ -92,25 +97,25 @@ t.test('success is 2xx and nothing else', async t => {
     [null, true],
   ] as const) {
     const world = worldOfWebhook()
-    counted(world, of([attempt(1, { statusCode })]))
+    recordAttempts(world, reportOf([attempt(1, { statusCode })]))
     t.equal(world.rows.webhooks.pendingCount(1), waits ? 1 : 0, String(statusCode))
     t.equal(webhook(world)?.lastDeliveryMs, waits ? null : world.timeMs)
   }
 })
 
-t.test('a failure waits for the next attempt, the third is the last', async t => {
+t.test('a failure is retried, up to three attempts in all', async t => {
   const world = worldOfWebhook()
-  counted(world, of([failed(1)]))
+  recordAttempts(world, reportOf([failed(1)]))
   t.strictSame(world.rows.webhooks.pendingDeliveries(1), [
-    { webhookId: 1, position: at(1), attempts: 1, dueMs: world.timeMs + 2000 },
+    { webhookId: 1, position: positionAt(1), attempts: 1, dueMs: world.timeMs + 2000 },
   ])
   world.timeMs += 2100
-  counted(world, of([failed(1, 2)]))
+  recordAttempts(world, reportOf([failed(1, 2)]))
   t.strictSame(world.rows.webhooks.pendingDeliveries(1), [
-    { webhookId: 1, position: at(1), attempts: 2, dueMs: world.timeMs + 4000 },
+    { webhookId: 1, position: positionAt(1), attempts: 2, dueMs: world.timeMs + 4000 },
   ])
   t.equal(webhook(world)?.failures, 0)
-  counted(world, of([failed(1, 3)]))
+  recordAttempts(world, reportOf([failed(1, 3)]))
   t.strictSame(waiting(world), [])
   t.match(webhook(world), { failures: 1, isActive: true, lastDeliveryMs: null })
   t.strictSame(history(world.rows.webhooks.attempts()), [
@@ -120,49 +125,57 @@ t.test('a failure waits for the next attempt, the third is the last', async t =>
   ])
 })
 
-t.test('a success at the second attempt ends the waiting and the failures', async t => {
+t.test('a success on retry clears the pending delivery and the failure count', async t => {
   const world = worldOfWebhook({ failures: 9 })
-  counted(world, of([failed(1)]))
-  t.equal(webhook(world)?.failures, 9, 'it is not given up')
-  counted(world, of([attempt(1, { attempt: 2 })]))
+  recordAttempts(world, reportOf([failed(1)]))
+  t.equal(webhook(world)?.failures, 9, 'the event is still being retried')
+  recordAttempts(world, reportOf([attempt(1, { attempt: 2 })]))
   t.strictSame(waiting(world), [])
   t.equal(webhook(world)?.failures, 0)
 })
 
-t.test('what was reported before is passed over, in whatever order', async t => {
+t.test('duplicate and out-of-order reports are ignored', async t => {
   const world = worldOfWebhook()
-  t.equal(counted(world, of([failed(1), attempt(2)])), 2)
+  t.equal(recordAttempts(world, reportOf([failed(1), attempt(2)])), 2)
   for (const attempts of [[failed(1)], [attempt(2)], [failed(1), attempt(2)], [attempt(1)]])
-    t.equal(counted(world, of(attempts)), 0)
-  t.equal(counted(world, of([failed(1, 3)])), 0, 'the second comes first')
-  t.equal(counted(world, of([attempt(2, { attempt: 2 })])), 0, 'that one does not wait')
-  t.equal(counted(world, of([failed(1, 2)])), 1)
-  t.equal(counted(world, of([failed(1, 2)])), 0)
-  t.equal(counted(world, of([failed(3), failed(3), failed(3, 2)])), 2, 'twice in one report')
+    t.equal(recordAttempts(world, reportOf(attempts)), 0)
+  t.equal(recordAttempts(world, reportOf([failed(1, 3)])), 0, 'attempt 3 cannot precede attempt 2')
+  t.equal(
+    recordAttempts(world, reportOf([attempt(2, { attempt: 2 })])),
+    0,
+    'event 2 has no retry pending',
+  )
+  t.equal(recordAttempts(world, reportOf([failed(1, 2)])), 1)
+  t.equal(recordAttempts(world, reportOf([failed(1, 2)])), 0)
+  t.equal(
+    recordAttempts(world, reportOf([failed(3), failed(3), failed(3, 2)])),
+    2,
+    'twice in one report',
+  )
   t.strictSame(waiting(world), [
     [1, 2],
     [3, 2],
   ])
 })
 
-t.test('where it has come to never moves back', async t => {
+t.test('the cursor never moves back', async t => {
   const world = worldOfWebhook()
-  counted(world, of([], at(9)))
-  t.strictSame(webhook(world)?.seen, at(9))
-  counted(world, of([], at(3)))
-  t.strictSame(webhook(world)?.seen, at(9))
-  t.equal(counted(world, of([attempt(9)])), 0)
-  t.equal(counted(world, of([attempt(10)], at(3))), 1)
-  t.strictSame(webhook(world)?.seen, at(10), 'what was tried was looked at')
+  recordAttempts(world, reportOf([], positionAt(9)))
+  t.strictSame(webhook(world)?.seen, positionAt(9))
+  recordAttempts(world, reportOf([], positionAt(3)))
+  t.strictSame(webhook(world)?.seen, positionAt(9))
+  t.equal(recordAttempts(world, reportOf([attempt(9)])), 0)
+  t.equal(recordAttempts(world, reportOf([attempt(10)], positionAt(3))), 1)
+  t.strictSame(webhook(world)?.seen, positionAt(10), 'the cursor covers every attempted event')
 })
 
-t.test('ten events given up in a row switch it off', async t => {
+t.test('ten abandoned events in a row disable the webhook', async t => {
   const world = worldOfWebhook({ failures: FAILURES_MAX - 1 })
-  counted(world, of([failed(1), failed(2), failed(3)]))
-  counted(world, of([failed(1, 2), failed(2, 2)]))
+  recordAttempts(world, reportOf([failed(1), failed(2), failed(3)]))
+  recordAttempts(world, reportOf([failed(1, 2), failed(2, 2)]))
   const attempts = [failed(1, 3), failed(2, 3), attempt(4), failed(5)]
-  t.equal(counted(world, of(attempts)), 3, 'what waited is not tried any more')
-  t.match(webhook(world), { isActive: false, seen: at(5), revision: world.revision })
+  t.equal(recordAttempts(world, reportOf(attempts)), 3, 'pending retries are dropped')
+  t.match(webhook(world), { isActive: false, seen: positionAt(5), revision: world.revision })
   t.strictSame(waiting(world), [])
   t.match(world.lastChanges(), [
     {
@@ -179,41 +192,41 @@ t.test('ten events given up in a row switch it off', async t => {
   ])
 })
 
-t.test('of one that is off first attempts are kept once, and nothing comes of them', async t => {
+t.test('a disabled webhook records first attempts once and schedules no retries', async t => {
   const world = worldOfWebhook({ isActive: false, failures: 4 })
-  t.equal(counted(world, of([failed(1), failed(1, 2), failed(2)])), 2)
-  t.equal(counted(world, of([failed(1), failed(2)])), 0)
+  t.equal(recordAttempts(world, reportOf([failed(1), failed(1, 2), failed(2)])), 2)
+  t.equal(recordAttempts(world, reportOf([failed(1), failed(2)])), 0)
   t.strictSame(waiting(world), [])
-  t.match(webhook(world), { isActive: false, failures: 4, seen: at(2) })
+  t.match(webhook(world), { isActive: false, failures: 4, seen: positionAt(2) })
 })
 
-t.test('a webhook that is gone is passed over, others are not', async t => {
+t.test('reports for a deleted webhook are ignored, the others are not', async t => {
   const world = worldOfWebhook()
-  const gone = { ...of([attempt(1)]), webhookId: 9 }
-  t.equal(counted(world, gone, of([attempt(1)])), 1)
+  const gone = { ...reportOf([attempt(1)]), webhookId: 9 }
+  t.equal(recordAttempts(world, gone, reportOf([attempt(1)])), 1)
   t.match(world.rows.webhooks.attempts(), [{ webhookId: 1 }])
 })
 
-t.test('only so many events wait; the next ones count when there is room again', async t => {
+t.test('pending retries are limited; later events count once there is space', async t => {
   const world = worldOfWebhook()
   const all = Array.from({ length: PENDING_MAX }, (_, n) => failed(n))
-  t.equal(counted(world, of(all)), PENDING_MAX)
+  t.equal(recordAttempts(world, reportOf(all)), PENDING_MAX)
   const late = [attempt(PENDING_MAX), failed(PENDING_MAX + 1), attempt(PENDING_MAX + 2)]
-  t.equal(counted(world, of(late)), 1, 'one that succeeds need not wait')
-  t.strictSame(webhook(world)?.seen, at(PENDING_MAX), 'nothing is left out')
-  t.equal(counted(world, of([attempt(0, { attempt: 2 }), ...late])), 3)
+  t.equal(recordAttempts(world, reportOf(late)), 1, 'a success needs no retry slot')
+  t.strictSame(webhook(world)?.seen, positionAt(PENDING_MAX), 'the cursor skips no event')
+  t.equal(recordAttempts(world, reportOf([attempt(0, { attempt: 2 }), ...late])), 3)
   t.equal(world.rows.webhooks.pendingCount(1), PENDING_MAX)
-  t.strictSame(webhook(world)?.seen, at(PENDING_MAX + 2))
+  t.strictSame(webhook(world)?.seen, positionAt(PENDING_MAX + 2))
 })
 
-t.test('what no attempt can be is refused with its field', async t => {
+t.test('an invalid attempt is refused with the field name', async t => {
   const world = worldOfWebhook()
-  const one = (set: Partial<ReportedAttempt>) => [of([attempt(1, set)], at(1))]
-  const outOfOrder = [of([attempt(2), attempt(1)])]
+  const one = (set: Partial<ReportedAttempt>) => [reportOf([attempt(1, set)], positionAt(1))]
+  const outOfOrder = [reportOf([attempt(2), attempt(1)])]
   for (const [reports, field] of [
-    [[of([], { revision: 99, n: 0 })], 'seen'],
-    [[of([], { revision: 1, n: 4096 })], 'seen'],
-    [[of([], { revision: 1.5, n: 0 })], 'seen'],
+    [[reportOf([], { revision: 99, n: 0 })], 'seen'],
+    [[reportOf([], { revision: 1, n: 4096 })], 'seen'],
+    [[reportOf([], { revision: 1.5, n: 0 })], 'seen'],
     [one({ position: { revision: 99, n: 0 } }), 'position'],
     [one({ position: { revision: 2, n: -1 } }), 'position'],
     [one({ event: 'host.renamed' as 'host.updated' }), 'event'],
@@ -229,21 +242,27 @@ t.test('what no attempt can be is refused with its field', async t => {
     [outOfOrder, 'attempts'],
   ] as [Reports, string][])
     t.match(world.refusal(report(...reports)), { code: 'invalid', field }, field)
-  t.equal(counted(world, of([attempt(1, { error: 'x'.repeat(500), responseMs: null })])), 1)
+  t.equal(
+    recordAttempts(world, reportOf([attempt(1, { error: 'x'.repeat(500), responseMs: null })])),
+    1,
+  )
 })
 
-t.test('a report has its bounds', async t => {
+t.test('the number of attempts and reports per command is limited', async t => {
   const world = worldOfWebhook()
-  const half = Array.from({ length: REPORTED_ATTEMPTS_MAX / 2 }, (_, n) => attempt(n))
+  const halfOfLimit = Array.from({ length: REPORTED_ATTEMPTS_MAX / 2 }, (_, n) => attempt(n))
   const [rows, rowsMax] = [REPORTED_ATTEMPTS_MAX + 1, REPORTED_ATTEMPTS_MAX]
-  t.strictSame(world.refusal(report(of(half), of([...half, attempt(100)]))), {
-    ...{ code: 'too-many-rows', rows, rowsMax },
-  })
-  const many = Array.from({ length: 501 }, () => of([]))
+  t.strictSame(
+    world.refusal(report(reportOf(halfOfLimit), reportOf([...halfOfLimit, attempt(100)]))),
+    {
+      ...{ code: 'too-many-rows', rows, rowsMax },
+    },
+  )
+  const many = Array.from({ length: 501 }, () => reportOf([]))
   t.match(world.refusal(report(...many)), { code: 'too-many-rows', rows: 501, rowsMax: 500 })
 })
 
-/** What a leader does: it goes by the state that it sees, and its report may come later than another leader's. */
+/** A simulated Raft leader. It attempts deliveries based on current state; its reports may arrive after another's. */
 class Leader {
   readonly #unsent: Report[] = []
 
@@ -253,25 +272,25 @@ class Leader {
     readonly isUp: () => boolean,
   ) {}
 
-  /** Tries what waits, and the next events; @param span how many of these */
+  /** Retries the pending deliveries and attempts the next `span` events. */
   try(span: number): void {
     const { world, eventCount } = this
     const repeated = world.rows.webhooks
       .pendingDeliveries(1)
       .map(({ position, attempts }) => this.#tried(position.n, attempts + 1))
-    const seen = webhook(world)?.seen ?? at(0)
+    const seen = webhook(world)?.seen ?? positionAt(0)
     const from = seen.revision < 2 ? 0 : seen.n + 1
     const to = Math.min(eventCount, from + span)
     const first = Array.from({ length: to - from }, (_, n) => this.#tried(from + n, 1))
-    this.#unsent.push(of([...repeated, ...first], to === from ? seen : at(to - 1)))
+    this.#unsent.push(reportOf([...repeated, ...first], to === from ? seen : positionAt(to - 1)))
   }
 
-  /** @param twice the outcome was lost, and it is proposed again */
+  /** Submits one unsent report. @param twice the response was lost, so the report is proposed again */
   report(which: number, twice: boolean): void {
     const [made] = this.#unsent.splice(which % Math.max(1, this.#unsent.length), 1)
     if (made === undefined) return
-    counted(this.world, made)
-    if (twice) counted(this.world, made)
+    recordAttempts(this.world, made)
+    if (twice) recordAttempts(this.world, made)
   }
 
   #tried(n: number, number: number): ReportedAttempt {
@@ -287,32 +306,29 @@ const step = fc.record({
   twice: fc.boolean(),
 })
 
-t.test(
-  'however two leaders report, every event ends once, and first attempts are in order',
-  async t => {
-    fc.assert(
-      fc.property(
-        fc.array(step, { maxLength: 60 }),
-        fc.integer({ min: 1, max: EVENTS_MAX }),
-        fc.infiniteStream(fc.nat(2)),
-        (steps, eventCount, chances) => {
-          const world = worldOfWebhook()
-          const isUp = () => chances.next().value !== 0
-          const leaders = [0, 1].map(() => new Leader(world, eventCount, isUp))
-          for (const { leader, does, span, which, twice } of steps) {
-            if (does === 'try') leaders[leader]?.try(span)
-            else leaders[leader]?.report(which, twice)
-          }
-          finish(world, leaders)
-          checkEvents(t, world, eventCount)
-        },
-      ),
-      { numRuns: 100 },
-    )
-  },
-)
+t.test('however reports of two leaders interleave, each event ends once, in order', async t => {
+  fc.assert(
+    fc.property(
+      fc.array(step, { maxLength: 60 }),
+      fc.integer({ min: 1, max: EVENTS_MAX }),
+      fc.infiniteStream(fc.nat(2)),
+      (steps, eventCount, chances) => {
+        const world = worldOfWebhook()
+        const isUp = () => chances.next().value !== 0
+        const leaders = [0, 1].map(() => new Leader(world, eventCount, isUp))
+        for (const { leader, does, span, which, twice } of steps) {
+          if (does === 'try') leaders[leader]?.try(span)
+          else leaders[leader]?.report(which, twice)
+        }
+        finish(world, leaders)
+        checkEvents(t, world, eventCount)
+      },
+    ),
+    { numRuns: 100 },
+  )
+})
 
-/** One leader goes on by itself, as it must in the end; what others report late is still to come. */
+/** Lets one leader deliver all remaining events, then submits any reports still unsent. */
 function finish(world: World, leaders: readonly Leader[]): void {
   const [last] = leaders
   const isOver = () =>
@@ -338,8 +354,8 @@ function checkEvents(t: Test, world: World, eventCount: number): void {
       [...firsts].sort((a, b) => a - b),
     )
   const wrong = firsts.filter(n => {
-    const own = attempts.filter(({ position }) => position.n === n)
-    return !isOver(own, isOn)
+    const eventAttempts = attempts.filter(({ position }) => position.n === n)
+    return !isOver(eventAttempts, isOn)
   })
   t.strictSame(
     wrong,
@@ -349,7 +365,7 @@ function checkEvents(t: Test, world: World, eventCount: number): void {
   t.equal(failuresInARow(attempts), webhook(world)?.failures)
 }
 
-/** @param isOn what is begun is ended, too */
+/** Whether one event's attempts are in order and complete. A disabled webhook may leave them incomplete. */
 function isOver(attempts: readonly DeliveryAttempt[], isOn: boolean): boolean {
   const successes = attempts.filter(({ statusCode }) => statusCode === 200)
   const isInOrder = attempts.every(({ attempt }, before) => attempt === before + 1)

@@ -1,3 +1,4 @@
+// Replaying the same log must give the same results and state, with or without restarts.
 import fc from 'fast-check'
 import t from 'tap'
 import { Ledger, type Outcome, type Placement, type Request } from '../../src/ledger/index.js'
@@ -8,7 +9,7 @@ import { GENESIS, World } from './world.js'
 
 type Entry = { readonly request: Request; readonly at: Placement }
 
-/** A log as a cluster would have written it, and what the first ledger made of it. */
+/** Plays a random history and returns its log with the resulting outcomes and state. */
 function recorded(steps: Parameters<History['play']>[0]) {
   const world = new World(false)
   const log: Entry[] = []
@@ -20,7 +21,7 @@ function recorded(steps: Parameters<History['play']>[0]) {
   send(world.request(GENESIS))
   new History(world, send).play(steps)
   const { rows } = world
-  const seen = seenBy(opened(rows), rows)
+  const seen = queryAll(loadLedger(rows), rows)
   return { log, outcomes, state: stateOf(rows), seen }
 }
 
@@ -38,28 +39,28 @@ function stateOf(rows: MemoryRows) {
   }
 }
 
-function opened(rows: MemoryRows): Ledger {
+function loadLedger(rows: MemoryRows): Ledger {
   const ledger = new Ledger(rows)
   const slices = ledger.load(rows.image())
   while (!slices.next().done);
   return ledger
 }
 
-/** @param reopenEvery entries after which the node is closed and opened; 0 = never. */
+/** @param reopenEvery the ledger is reloaded from its rows after this many entries; 0 = never. */
 function replay(log: readonly Entry[], reopenEvery: number) {
   const rows = new MemoryRows()
   let ledger = new Ledger(rows)
   const outcomes = log.map(({ request, at }, index) => {
-    if (reopenEvery > 0 && index % reopenEvery === 0) ledger = opened(rows)
+    if (reopenEvery > 0 && index % reopenEvery === 0) ledger = loadLedger(rows)
     return ledger.execute(structuredClone(request), at)
   })
-  return { outcomes, state: stateOf(rows), seen: seenBy(ledger, rows) }
+  return { outcomes, state: stateOf(rows), seen: queryAll(ledger, rows) }
 }
 
-/** What a ledger keeps in memory, as far as it can be asked for it. */
-function seenBy(ledger: Ledger, rows: MemoryRows) {
+/** The ledger's in-memory state, as far as its queries expose it. */
+function queryAll(ledger: Ledger, rows: MemoryRows) {
   const { networks, numberPools } = rows.image()
-  const ofNetworks = networks.map(({ id }) => ({
+  const perNetwork = networks.map(({ id }) => ({
     network: ledger.network(id),
     parent: ledger.parentNetwork(id),
     children: ledger.childNetworks(id),
@@ -76,15 +77,15 @@ function seenBy(ledger: Ledger, rows: MemoryRows) {
     .map(tag => [
       ...[tag, uses.count(tag, 'network'), uses.count(tag, 'allocation'), uses.count(tag)],
     ])
-  return { ofNetworks, numbers, lists, tags }
+  return { ofNetworks: perNetwork, numbers, lists, tags }
 }
 
 t.test('the same log gives the same answers, rows and history on every node', async t => {
   fc.assert(
     fc.property(histories, fc.integer({ min: 1, max: 9 }), (steps, reopenEvery) => {
       const { log, ...wanted } = recorded(steps)
-      t.strictSame(replay(log, 0), wanted, 'a node that always ran')
-      t.strictSame(replay(log, reopenEvery), wanted, 'a node that was opened again and again')
+      t.strictSame(replay(log, 0), wanted, 'without restarts')
+      t.strictSame(replay(log, reopenEvery), wanted, 'with repeated restarts')
     }),
     { numRuns: 40 },
   )

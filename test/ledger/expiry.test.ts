@@ -1,9 +1,11 @@
+// The expire command, which ends leases and holds that are due. A slice is one bounded batch of a longer job.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from './world.js'
 
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
-t.test('what is due ends in (time, id) order, a slice at a time', async t => {
+t.test('due leases expire in (time, id) order, one slice at a time', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   for (const ttlMs of [300, 100, 200, 100, 301]) {
@@ -19,7 +21,7 @@ t.test('what is due ends in (time, id) order, a slice at a time', async t => {
     before: { status: 'allocated', expires_at: '2024-01-15T10:30:00.100Z' },
     after: { status: 'expired', released_at: '2024-01-15T10:30:00.300Z', held_until: null },
   })
-  t.strictSame(world.result(expire(2)), slice(2, false), 'full, and yet the last one')
+  t.strictSame(world.result(expire(2)), slice(2, false), 'a full slice can be the last one')
   t.strictSame(ended(), [3, 1])
   t.strictSame(world.result(expire(2)), slice(0, false))
   t.strictSame(world.lastChanges(), [])
@@ -50,10 +52,10 @@ t.test('leases and holds share a slice, leases first', async t => {
   t.equal(world.rows.allocation(4)?.heldUntilMs, world.timeMs + HOUR_MS)
   t.strictSame(world.result(expire(2)), slice(2, false))
   t.equal(world.figures(1), '254 0 2 252')
-  t.strictSame(world.result(expire()), slice(0, false), 'holds that began then are not over')
+  t.strictSame(world.result(expire()), slice(0, false), 'the holds that just started are not due')
 })
 
-t.test('a slice is as large as a command may be, and at least one row', async t => {
+t.test('rowsMax must be 1 to 1000', async t => {
   const world = new World()
   for (const rowsMax of [0, -1, 1001, 1.5]) {
     const reason = 'must be a whole number from 1 to 1000'
@@ -63,22 +65,19 @@ t.test('a slice is as large as a command may be, and at least one row', async t 
   t.strictSame(world.result(expire(1000)), slice(0, false))
 })
 
-t.test(
-  'holds of a deleted network are over, and their rows say so when their time comes',
-  async t => {
-    const world = new World()
-    world.network('10.0.0.0/24')
-    world.network(network('10.0.0.64/26', { holdHours: 1 }))
-    world.allocation(allocate(2, { ip: '10.0.0.70' }))
-    world.result(release(1))
-    world.result(deleteNetwork(2))
-    t.equal(world.figures(1), '254 0 0 254')
-    const next = world.allocation(allocate(1, { ip: '10.0.0.70' }))
-    t.equal(next.networkId, 1)
-    world.timeMs += HOUR_MS
-    t.equal(world.reopened().statistics(1)?.reserved, 0n, 'a load passes them over')
-    t.strictSame(world.result(expire()), slice(1, false))
-    t.match(world.rows.allocation(1), { networkId: 2, heldUntilMs: null, status: 'released' })
-    t.equal(world.figures(1), '254 1 0 253', 'the next holder keeps the address')
-  },
-)
+t.test('deleting a network frees its held addresses; their rows are updated later', async t => {
+  const world = new World()
+  world.network('10.0.0.0/24')
+  world.network(network('10.0.0.64/26', { holdHours: 1 }))
+  world.allocation(allocate(2, { ip: '10.0.0.70' }))
+  world.result(release(1))
+  world.result(deleteNetwork(2))
+  t.equal(world.figures(1), '254 0 0 254')
+  const next = world.allocation(allocate(1, { ip: '10.0.0.70' }))
+  t.equal(next.networkId, 1)
+  world.timeMs += HOUR_MS
+  t.equal(world.reopened().statistics(1)?.reserved, 0n, 'a restart ignores those holds')
+  t.strictSame(world.result(expire()), slice(1, false))
+  t.match(world.rows.allocation(1), { networkId: 2, heldUntilMs: null, status: 'released' })
+  t.equal(world.figures(1), '254 1 0 253', 'the next holder keeps the address')
+})

@@ -1,3 +1,4 @@
+// Search filters that users save.
 import t from 'tap'
 import { type Command, CRITERIA_BYTES_MAX, SAVED_FILTERS_MAX } from '../../src/ledger/index.js'
 import { asUser } from './office.js'
@@ -10,11 +11,11 @@ const filter = (set: Partial<Command<'filter.create'>> = {}): Command<'filter.cr
 })
 const deletion = (id: number): Command => ({ type: 'filter.delete', id })
 
-function left(world: World, userId: number): number[] {
+function remainingIds(world: World, userId: number): number[] {
   return world.rows.personal.filters.oldest(userId, 100).map(({ id }) => id)
 }
 
-t.test('a filter is saved under its name; history does not say what it looks for', async t => {
+t.test('a filter is saved with its name; its criteria stay out of history', async t => {
   const world = worldOfUsers()
   const made = resultFor(world, ANNA, filter({ name: 'x'.repeat(100) }), 'filter').filter
   t.strictSame(made, {
@@ -31,7 +32,7 @@ t.test('a filter is saved under its name; history does not say what it looks for
   t.notMatch(JSON.stringify(world.rows.changes()), 'utilization_min')
 })
 
-t.test('the oldest of a user goes when there would be too many', async t => {
+t.test("saving beyond the limit deletes the user's oldest filter", async t => {
   const world = worldOfUsers()
   resultFor(world, BEN, filter(), 'filter')
   for (let n = 0; n < SAVED_FILTERS_MAX; n += 1) resultFor(world, ANNA, filter(), 'filter')
@@ -41,14 +42,14 @@ t.test('the oldest of a user goes when there would be too many', async t => {
     { action: 'filter.deleted', entityId: 2, after: null },
     { action: 'filter.created', entityId: SAVED_FILTERS_MAX + 2 },
   ])
-  t.equal(left(world, ANNA).length, SAVED_FILTERS_MAX)
-  t.equal(left(world, ANNA)[0], 3)
-  t.strictSame(left(world, BEN), [1])
+  t.equal(remainingIds(world, ANNA).length, SAVED_FILTERS_MAX)
+  t.equal(remainingIds(world, ANNA)[0], 3)
+  t.strictSame(remainingIds(world, BEN), [1])
 })
 
 t.test('names and criteria out of bounds are refused', async t => {
   const world = worldOfUsers()
-  const room = CRITERIA_BYTES_MAX - JSON.stringify({ a: '' }).length
+  const textBytesMax = CRITERIA_BYTES_MAX - JSON.stringify({ a: '' }).length
   const criteria = (text: string) => ({ criteria: JSON.stringify({ a: text }) })
   for (const [field, set] of [
     ['name', { name: '' }],
@@ -56,19 +57,19 @@ t.test('names and criteria out of bounds are refused', async t => {
     ['name', { name: 'a\nb' }],
     ['criteria', { criteria: '[]' }],
     ['criteria', { criteria: '{"a":1e999}' }],
-    ['criteria', criteria('x'.repeat(room + 1))],
-    ['criteria', criteria('ü'.repeat(room / 2 + 1))],
-    // Half a character is two bytes too few in the text that came, and six as it is kept.
-    ['criteria', { criteria: `{"a":"${'x'.repeat(room - 3)}\ud800"}` }],
+    ['criteria', criteria('x'.repeat(textBytesMax + 1))],
+    ['criteria', criteria('ü'.repeat(textBytesMax / 2 + 1))],
+    // A lone surrogate is short enough as input, but too long once stored as a six-byte JSON escape.
+    ['criteria', { criteria: `{"a":"${'x'.repeat(textBytesMax - 3)}\ud800"}` }],
   ] as const) {
     t.match(refusalFor(world, ANNA, filter(set)), { code: 'invalid', field }, JSON.stringify(set))
   }
   t.strictSame(world.refusal(filter()), { code: 'not-signed-in' })
-  t.strictSame(left(world, ANNA), [])
-  resultFor(world, ANNA, filter(criteria('x'.repeat(room))), 'filter')
+  t.strictSame(remainingIds(world, ANNA), [])
+  resultFor(world, ANNA, filter(criteria('x'.repeat(textBytesMax))), 'filter')
 })
 
-t.test('a filter is deleted by its user or an admin; to others it is not there', async t => {
+t.test('only its owner or an admin can delete a filter; others get not-found', async t => {
   const world = worldOfUsers()
   for (let n = 0; n < 2; n += 1) resultFor(world, ANNA, filter(), 'filter')
   const notFound = { code: 'personal-not-found', noun: 'filter', id: 1 }
@@ -78,5 +79,5 @@ t.test('a filter is deleted by its user or an admin; to others it is not there',
   t.match(world.lastChanges(), [{ action: 'filter.deleted', before: { id: 1 }, after: null }])
   t.strictSame(refusalFor(world, ANNA, deletion(1)), notFound)
   t.ok(asUser(world, ADMIN, deletion(2)).ok)
-  t.strictSame(left(world, ANNA), [])
+  t.strictSame(remainingIds(world, ANNA), [])
 })

@@ -1,4 +1,4 @@
-// Turns the steps of a random history into requests, aimed at what the ledger holds at that moment.
+// Plays a random history: turns its steps into requests that refer to entities the ledger holds at that moment.
 import { addressBits, type Command, formatCidr, type Request } from '../../src/ledger/index.js'
 import { aimed, type Step } from './model-requests.js'
 import { isLive } from './model-space.js'
@@ -17,13 +17,13 @@ export class History {
   private sequence = 0
   private awaitedFrom = 0
 
-  /** @param send applies the request to the world; it is called once for each step that makes one. */
+  /** @param send applies a request to the world; called once for each step that produces a request. */
   constructor(
     private readonly world: World,
     private readonly send: (request: Request) => void,
   ) {}
 
-  /** One network to begin with, or pools, then the steps. */
+  /** Creates either one network or a few pools, then plays the steps. */
   play(steps: readonly Step[]): void {
     const start = steps.length % 2 === 0 ? [network('10.0.0.0/26')] : STARTING_POOLS
     for (const command of start) this.take({ do: 'request', command, key: null })
@@ -60,7 +60,7 @@ export class History {
     }
   }
 
-  /** Most often at something alive; at times at what is over. */
+  /** Points the command at existing entities: usually live allocations, one time in eight also ended ones. */
   private aim(command: Command): Command {
     const { rows } = this.world
     const allocations = rows.allocations()
@@ -71,6 +71,7 @@ export class History {
     return aimed(command, { networks, allocations: targets, numberPools, numbers, reservations })
   }
 
+  /** Creates a network at the start of a live block, with a prefix `longer` bits longer than the block's. */
   private delegate(pick: number, longer: number): void {
     const blocks = this.world.rows
       .allocations()
@@ -86,12 +87,13 @@ export class History {
     const requestHash = JSON.stringify(command)
     const idempotency = key === null ? null : { scopeHash: `key ${key}`, requestHash }
     const actor = this.sequence % 3 === 0 ? 'bob' : 'alice'
-    // Tags of many are given by whoever has signed in; one in four has not.
+    // Bulk tagging needs a signed-in user; one request in four has none, to test the refusal.
     const isUser = command.type === 'tags.apply' && this.sequence % 4 > 0
     const origin = { actor, clientAddress: null, userAgent: null, ...(isUser ? { userId: 7 } : {}) }
     this.make(this.world.request(command, { ...this.stamp(), origin, idempotency }))
   }
 
+  /** Resends an earlier request, after passing it through `change`. */
   private again(pick: number, change: (request: Request) => Request): void {
     const request = this.requests[pick % Math.max(this.requests.length, 1)]
     if (request !== undefined) this.make(change(request))
@@ -102,6 +104,7 @@ export class History {
     this.send(request)
   }
 
+  /** Session fields for the next request. The ledger uses them to detect retries. */
   private stamp() {
     this.sequence += 1
     const { start, sequence, awaitedFrom } = this

@@ -1,3 +1,4 @@
+// Hosts: allocated addresses in a region, which is a 10.X.Y.0/24 network.
 import t from 'tap'
 import { HOSTS_OF_BATCH_MAX } from '../../src/ledger/index.js'
 import {
@@ -30,7 +31,7 @@ t.test('hosts get the lowest free addresses one by one, in the order of their na
   t.equal(world.ledger.regions().nextHost(2), null)
 })
 
-t.test('what is said of them is each one’s, and empty text is none', async t => {
+t.test('host details are stored, and empty text becomes null', async t => {
   const world = worldWithRegion()
   const host = { osType: 'Linux', application: '', notes: 'two\nlines' }
   const set = {
@@ -57,7 +58,7 @@ t.test('what is said of them is each one’s, and empty text is none', async t =
   t.match(world.lastChanges(), [{ after: { os_type: 'Linux', application: null } }])
 })
 
-t.test('all hosts are made or none', async t => {
+t.test('a batch of hosts is created entirely or not at all', async t => {
   const world = worldWithRegion()
   world.allocation(allocate(1, { count: 252 }))
   t.strictSame(world.refusal(hosts(1, ['a', 'b', 'c'])), {
@@ -70,7 +71,7 @@ t.test('all hosts are made or none', async t => {
   t.strictSame(addressesOf(world, hosts(1, ['a', 'b'])), ['10.5.23.253', '10.5.23.254'])
 })
 
-t.test('a name is its region’s once, whoever has it and in whatever case', async t => {
+t.test('hostnames are unique within a region, ignoring case', async t => {
   const world = worldWithRegion()
   world.network('10.5.23.128/25')
   hostsOf(world, hosts(1, ['a']))
@@ -86,7 +87,7 @@ t.test('a name is its region’s once, whoever has it and in whatever case', asy
   t.equal(hostsOf(world, hosts(1, ['db'])).length, 1)
 })
 
-t.test('what no host may be called is refused', async t => {
+t.test('invalid hostnames and batch sizes are refused', async t => {
   const world = worldWithRegion()
   const wrong = ['', '-a', 'a-', 'a..b', '.a', 'a.', 'a.-b', 'a_b', 'ä', 'a b', 'a'.repeat(254)]
   for (const name of wrong) {
@@ -100,36 +101,33 @@ t.test('what no host may be called is refused', async t => {
   t.equal(hostsOf(world, hosts(1, ['a'.repeat(253)])).length, 1)
 })
 
-t.test(
-  'what is said too long, or in lines where one is meant, is refused by its field',
-  async t => {
-    const world = worldWithRegion()
-    const rows: [string, string, object][] = [
-      ['os_type', 'o'.repeat(101), {}],
-      ['application', 'o'.repeat(201), {}],
-      ['cost_center', 'o'.repeat(101), {}],
-      ['purpose', 'o'.repeat(501), {}],
-      ['notes', 'o'.repeat(2001), {}],
-      ['purpose', 'two\nlines', {}],
-    ]
-    const factOf = {
-      os_type: 'osType',
-      application: 'application',
-      cost_center: 'costCenter',
-      purpose: 'purpose',
-      notes: 'notes',
-    } as Record<string, string>
-    for (const [field, text] of rows) {
-      const host = { [factOf[field] ?? '']: text }
-      const refusal = world.refusal(hosts(1, ['a'], { facts: { host } }))
-      t.match(refusal, { code: 'invalid', field }, field)
-    }
-    const host = { osType: 'o'.repeat(100), purpose: 'o'.repeat(500), notes: 'ü'.repeat(2000) }
-    t.equal(hostsOf(world, hosts(1, ['a'], { facts: { host } })).length, 1)
-  },
-)
+t.test('too long or multi-line details are refused with the field name', async t => {
+  const world = worldWithRegion()
+  const rows: [string, string, object][] = [
+    ['os_type', 'o'.repeat(101), {}],
+    ['application', 'o'.repeat(201), {}],
+    ['cost_center', 'o'.repeat(101), {}],
+    ['purpose', 'o'.repeat(501), {}],
+    ['notes', 'o'.repeat(2001), {}],
+    ['purpose', 'two\nlines', {}],
+  ]
+  const propertyByField = {
+    os_type: 'osType',
+    application: 'application',
+    cost_center: 'costCenter',
+    purpose: 'purpose',
+    notes: 'notes',
+  } as Record<string, string>
+  for (const [field, text] of rows) {
+    const host = { [propertyByField[field] ?? '']: text }
+    const refusal = world.refusal(hosts(1, ['a'], { facts: { host } }))
+    t.match(refusal, { code: 'invalid', field }, field)
+  }
+  const host = { osType: 'o'.repeat(100), purpose: 'o'.repeat(500), notes: 'ü'.repeat(2000) }
+  t.equal(hostsOf(world, hosts(1, ['a'], { facts: { host } })).length, 1)
+})
 
-t.test('hosts are made in a region that is there', async t => {
+t.test('hosts can only be created in an existing region', async t => {
   const world = worldWithRegion()
   world.network('10.6.0.0/24')
   t.strictSame(world.refusal(hosts(2, ['a'])), { code: 'region-not-found', id: 2 })
@@ -137,7 +135,7 @@ t.test('hosts are made in a region that is there', async t => {
   t.strictSame(world.refusal(hosts(1, ['a'])), { code: 'region-not-found', id: 1 })
 })
 
-t.test('an edit says what changes, and what is left out stays', async t => {
+t.test('an update changes only the given fields', async t => {
   const world = worldWithRegion()
   const facts = { owner: 'ops', host: { osType: 'Linux', notes: 'n' } }
   const [made] = hostsOf(world, hosts(1, ['a'], { tags: ['x'], facts }))
@@ -158,7 +156,7 @@ t.test('an edit says what changes, and what is left out stays', async t => {
   t.match(world.refusal(updateHost(1, { hostname: '-' })), { field: 'hostname' })
 })
 
-t.test('a host is a live address of a region, whoever made it, and of nothing else', async t => {
+t.test('any live address or range in a region is a host; blocks are not', async t => {
   const world = worldWithRegion()
   world.network('10.6.0.0/24')
   world.allocation(allocate(1))
@@ -173,7 +171,7 @@ t.test('a host is a live address of a region, whoever made it, and of nothing el
   t.strictSame(world.refusal(updateHost(1, {})), { code: 'host-not-found', id: 1 })
 })
 
-t.test('hosts of a Reserved region are edited and released as ever', async t => {
+t.test('hosts of a Reserved region can still be edited and released', async t => {
   const world = worldWithRegion()
   hostsOf(world, hosts(1, ['a']))
   world.network(updateRegion(1, { status: 'Reserved' }))
@@ -182,15 +180,15 @@ t.test('hosts of a Reserved region are edited and released as ever', async t => 
   t.equal(world.ledger.regions().regionFigures(1)?.hosts, 0)
 })
 
-t.test('a command that says nothing of a host leaves details as they were', async t => {
+t.test('host details are only stored when a command gives them', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24'))
-  const silent = world.allocation(allocate(1))
-  t.equal(silent.details, null)
-  const said = world.allocation({ ...allocate(1), facts: { deviceType: 'VM' } })
-  t.equal(said.details?.host, null)
+  const withoutDetails = world.allocation(allocate(1))
+  t.equal(withoutDetails.details, null)
+  const withDetails = world.allocation({ ...allocate(1), facts: { deviceType: 'VM' } })
+  t.equal(withDetails.details?.host, null)
   t.notOk('os_type' in (world.lastChanges()[0]?.after ?? {}))
   const host = { costCenter: 'CC-1' }
-  const later = { type: 'allocation.update', id: 1, ifRevision: null, set: { host } } as const
-  t.match(world.allocation(later).details, { deviceType: null, host: { costCenter: 'CC-1' } })
+  const hostUpdate = { type: 'allocation.update', id: 1, ifRevision: null, set: { host } } as const
+  t.match(world.allocation(hostUpdate).details, { deviceType: null, host: { costCenter: 'CC-1' } })
 })

@@ -1,9 +1,12 @@
+// Idempotency keys: a repeated request gets the stored response. `scopeHash` identifies the key, `requestHash` the
+// body.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { allocate, network, release, World } from './world.js'
 
 const key = (requestHash: string, scopeHash = 'scope') => ({ scopeHash, requestHash })
 
-t.test('the same key and body get the first answer with both revisions', async t => {
+t.test('the same key and body return the first result, with its original revision', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const first = world.run(allocate(1), key('body'))
@@ -17,7 +20,7 @@ t.test('the same key and body get the first answer with both revisions', async t
   t.equal(world.figures(1), '254 0 0 254')
 })
 
-t.test('a key is not to be used for another body', async t => {
+t.test('reusing a key with another body is refused', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const first = world.run(allocate(1), key('body'))
@@ -29,7 +32,7 @@ t.test('a key is not to be used for another body', async t => {
   t.match(world.run(allocate(1), key('other', 'another scope')), { ok: true })
 })
 
-t.test('a refusal is replayed too, even when it would be granted by now', async t => {
+t.test('a refusal is replayed too, even if the request would now succeed', async t => {
   const world = new World()
   const missing = world.run(allocate(1), key('body'))
   t.match(missing, { ok: false, revision: 2, refusal: { code: 'network-not-found' } })
@@ -38,7 +41,7 @@ t.test('a refusal is replayed too, even when it would be granted by now', async 
   t.match(world.run(allocate(1), key('body', 'new key')), { ok: true })
 })
 
-t.test('a retry of the same request is told apart from a replay of its key', async t => {
+t.test('a retry within a session is distinguished from a new request with the key', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const request = world.request(network('10.1.0.0/24'), { idempotency: key('body') })
@@ -50,7 +53,7 @@ t.test('a retry of the same request is told apart from a replay of its key', asy
   t.strictSame(world.apply(replay), replayed)
 })
 
-t.test('a stale request leaves nothing under its key', async t => {
+t.test('a stale request stores nothing under its key', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const late = world.request(allocate(1), { sequence: 0, idempotency: key('body') })

@@ -1,4 +1,4 @@
-// Imports as the ledger keeps and takes them: part by part, each step once, and back again.
+// Imports in the ledger: stored in parts, applied step by step exactly once, and undone.
 import t from 'tap'
 import {
   type Command,
@@ -15,23 +15,29 @@ import { allocate, network, release, World } from './world.js'
 const UID = '5f0c1a2b3c4d'
 const [ANN, BEN] = [2, 3]
 
-const stepsOf = (commands: readonly ImportCommand[], from = 0) =>
+const stepsJson = (commands: readonly ImportCommand[], from = 0) =>
   JSON.stringify(commands.map((command, at) => ({ row: from + at, command })))
 
 function create(commands: readonly ImportCommand[], set: object = {}): Command {
   const about = { uid: UID, name: 'plan.csv', about: '{}', rows: '' }
   const counts = { partCount: 1, stepCount: commands.length }
-  return { type: 'import.create', ...about, ...counts, steps: stepsOf(commands), ...set } as Command
+  return {
+    type: 'import.create',
+    ...about,
+    ...counts,
+    steps: stepsJson(commands),
+    ...set,
+  } as Command
 }
 
-const kept = (world: World, uid = UID) => world.rows.imports.imports.byKey(uid) as Import
-const news = (world: World, part = 0) =>
+const storedImport = (world: World, uid = UID) => world.rows.imports.imports.byKey(uid) as Import
+const exceptionsOf = (world: World, part = 0) =>
   JSON.parse(world.rows.imports.parts.byKey(partId(UID, part))?.news ?? '{}') as ImportExceptions
 
-/** As the leader does. @returns how many commands it took */
-function goOn(world: World): number {
+/** Advances the import to its end, as the leader does. @returns the number of commands needed */
+function runToEnd(world: World): number {
   for (let count = 1; ; count++) {
-    const { part, step } = kept(world)
+    const { part, step } = storedImport(world)
     const result = world.result({ type: 'import.advance', uid: UID, part, step })
     if (result.type !== 'slice' || !result.more) return count
   }
@@ -40,7 +46,7 @@ function goOn(world: World): number {
 const host = (ip: string, hostname: string): ImportCommand => ({
   ...{ type: 'allocation.create', vrf: 'default', place: { ip }, hostname },
 })
-const made: readonly ImportCommand[] = [
+const sampleCommands: readonly ImportCommand[] = [
   { type: 'vrf.create', name: 'guest', description: null },
   { ...(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }) as ImportCommand) } as ImportCommand,
   host('10.0.0.5', 'a'),
@@ -53,32 +59,41 @@ const made: readonly ImportCommand[] = [
   { type: 'number.allocate', pool: 'vlans', value: '30', description: 'web', owner: null },
 ]
 
-t.test('what an import has made is gone when it is taken back', t => {
+t.test('undoing an import removes everything it created', t => {
   const world = new World()
   const vrfs = world.ledger.vrfs().length
-  world.result(create(made))
-  t.match(kept(world), { state: 'planned', stepCount: made.length })
+  world.result(create(sampleCommands))
+  t.match(storedImport(world), { state: 'planned', stepCount: sampleCommands.length })
   t.equal(world.ledger.vrfs().length, vrfs, 'nothing has happened yet')
   const step = { uid: UID, part: 0, step: 0 }
   t.match(world.result({ type: 'import.advance', ...step }), { rows: 0, more: false })
 
   world.result({ type: 'import.apply', uid: UID })
-  goOn(world)
-  t.match(kept(world), { state: 'applied', taken: made.length, refused: 0, made: made.length })
+  runToEnd(world)
+  t.match(storedImport(world), {
+    state: 'applied',
+    taken: sampleCommands.length,
+    refused: 0,
+    made: sampleCommands.length,
+  })
   const [change] = world.rows.changes().slice(-1)
   t.match(change?.origin, { actor: 'alice', userAgent: `import ${UID} of plan.csv` })
-  t.match(world.result({ type: 'import.advance', ...step }), { rows: 0, more: false }, 'once')
+  t.match(
+    world.result({ type: 'import.advance', ...step }),
+    { rows: 0, more: false },
+    'a repeated step does nothing',
+  )
 
   world.result({ type: 'import.undo', uid: UID })
-  goOn(world)
-  t.match(kept(world), { state: 'undone', made: 0, kept: 0 })
+  runToEnd(world)
+  t.match(storedImport(world), { state: 'undone', made: 0, kept: 0 })
   t.equal(world.ledger.vrfs().length, vrfs)
   t.equal(world.ledger.network(1), null)
   t.equal(world.ledger.numberPool('vlans'), null)
   t.end()
 })
 
-t.test('what somebody has touched since stays', t => {
+t.test('undo keeps anything that was modified after the import', t => {
   const world = new World()
   world.result(network('10.1.0.0/24', { holdHours: 24 }))
   world.result(allocate(1, { ip: '10.1.0.9' }, { hostname: 'old' }))
@@ -90,23 +105,27 @@ t.test('what somebody has touched since stays', t => {
     create([host('10.1.0.1', 'a'), host('10.1.0.2', 'b'), host('10.1.0.3', 'c'), change, network1]),
   )
   world.result({ type: 'import.apply', uid: UID })
-  goOn(world)
+  runToEnd(world)
   t.match(world.rows.allocation(1), { hostname: 'new', details: { customFields: { rack: '1' } } })
   world.result({ type: 'allocation.update', id: 3, ifRevision: null, set: { hostname: 'mine' } })
   world.result(release(4))
 
   world.result({ type: 'import.undo', uid: UID })
-  goOn(world)
-  t.match(kept(world), { state: 'undone', kept: 1 })
-  t.match(news(world).kept, [[1, { code: 'revision-mismatch' }]])
-  t.match(world.rows.allocation(2), { status: 'released', heldUntilMs: null }, 'free at once')
+  runToEnd(world)
+  t.match(storedImport(world), { state: 'undone', kept: 1 })
+  t.match(exceptionsOf(world).kept, [[1, { code: 'revision-mismatch' }]])
+  t.match(
+    world.rows.allocation(2),
+    { status: 'released', heldUntilMs: null },
+    'released without a hold',
+  )
   t.match(world.rows.allocation(3), { status: 'allocated', hostname: 'mine' })
   t.match(world.rows.allocation(1), { hostname: 'old', description: null })
   t.match(world.ledger.network(1), { description: null, subnet: { customFields: {} } })
   t.end()
 })
 
-t.test('what is there already, and what cannot be, does not hold up the others', t => {
+t.test('existing and invalid rows do not stop the other rows', t => {
   const world = new World()
   world.result(network('10.0.0.0/24'))
   world.result(allocate(1, { ip: '10.0.0.5' }))
@@ -116,9 +135,9 @@ t.test('what is there already, and what cannot be, does not hold up the others',
     create([again, host('10.0.0.5', 'a'), host('10.9.0.1', 'b'), host('10.0.0.7', 'c'), late]),
   )
   world.result({ type: 'import.apply', uid: UID })
-  goOn(world)
-  t.match(kept(world), { state: 'applied', taken: 5, refused: 3, made: 1 })
-  t.match(news(world), {
+  runToEnd(world)
+  t.match(storedImport(world), { state: 'applied', taken: 5, refused: 3, made: 1 })
+  t.match(exceptionsOf(world), {
     same: [[0, 'vrf.create']],
     refused: [
       [1, 'allocation.create', { code: 'address-taken' }],
@@ -129,7 +148,7 @@ t.test('what is there already, and what cannot be, does not hold up the others',
   t.end()
 })
 
-t.test('a large import is taken in small commands, and goes on at the very step', t => {
+t.test('a large import runs in small commands and resumes at the exact step', t => {
   const world = new World()
   world.result(network('10.2.0.0/16'))
   const hosts = Array.from({ length: 600 }, (_, at) =>
@@ -138,23 +157,23 @@ t.test('a large import is taken in small commands, and goes on at the very step'
   world.result(create(hosts.slice(0, 300), { partCount: 2, stepCount: 600 }))
   const state = refusalOf(world.run({ type: 'import.apply', uid: UID }))
   t.match(state, { code: 'import-state', state: 'filling' })
-  const second = { uid: UID, part: 1, rows: '', steps: stepsOf(hosts.slice(300), 300) }
+  const second = { uid: UID, part: 1, rows: '', steps: stepsJson(hosts.slice(300), 300) }
   world.result({ type: 'import.fill', ...second })
   world.result({ type: 'import.fill', ...second })
   world.result({ type: 'import.apply', uid: UID })
   world.result({ type: 'import.advance', uid: UID, part: 0, step: 0 })
-  t.match(kept(world), { part: 0, step: 250, taken: 250 })
+  t.match(storedImport(world), { part: 0, step: 250, taken: 250 })
   world.result({ type: 'import.advance', uid: UID, part: 0, step: 0 })
-  t.match(kept(world), { taken: 250 }, 'said twice it is done once')
-  t.equal(goOn(world), 3)
-  t.match(kept(world), { state: 'applied', taken: 600, made: 600 })
+  t.match(storedImport(world), { taken: 250 }, 'a repeated step does nothing')
+  t.equal(runToEnd(world), 3)
+  t.match(storedImport(world), { state: 'applied', taken: 600, made: 600 })
   world.result({ type: 'import.undo', uid: UID })
-  goOn(world)
+  runToEnd(world)
   t.match(world.ledger.statistics(1), { allocated: 0n })
   t.end()
 })
 
-t.test("an import is one's own, and only who may change something goes on", t => {
+t.test('an import is private to its user, and stops if that user is deactivated', t => {
   const world = worldOfUsers()
   world.result(network('10.3.0.0/24'))
   asUser(world, ANN, create([host('10.3.0.1', 'a')]))
@@ -167,19 +186,19 @@ t.test("an import is one's own, and only who may change something goes on", t =>
     ifRevision: null,
     set: { isActive: false },
   } as never)
-  goOn(world)
-  t.match(kept(world), { state: 'stopped', taken: 0 })
+  runToEnd(world)
+  t.match(storedImport(world), { state: 'stopped', taken: 0 })
   t.end()
 })
 
-t.test('the oldest goes when there are too many, unless it is under way', t => {
+t.test('beyond the limit, the oldest import that is not running is deleted', t => {
   const world = new World()
   const uid = (at: number) => `import-${at}`
   for (let at = 0; at < IMPORTS_MAX; at++) world.result(create([], { uid: uid(at) }))
   world.result({ type: 'import.apply', uid: uid(0) })
   world.result(create([]))
-  t.equal(kept(world, uid(1)), null)
+  t.equal(storedImport(world, uid(1)), null)
   t.equal(world.rows.imports.parts.byKey(partId(uid(1), 0)), null)
-  t.match(kept(world, uid(0)), { state: 'applying' })
+  t.match(storedImport(world, uid(0)), { state: 'applying' })
   t.end()
 })

@@ -1,3 +1,4 @@
+// The ledger's own ISO 8601 time formatter, checked against Date.
 import fc from 'fast-check'
 import t from 'tap'
 import { isoTime, isoTimeOrNull, TIME_MS_MAX } from '../../src/ledger/changes/iso-time.js'
@@ -17,7 +18,7 @@ t.test('times are written as ISO 8601 with milliseconds', async t => {
   t.equal(isoTimeOrNull(0), '1970-01-01T00:00:00.000Z')
 })
 
-t.test('every time up to the year 9999 is written as the runtime would', async () => {
+t.test('every time up to the year 9999 matches Date.toISOString', async () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: TIME_MS_MAX }), timeMs => {
       return isoTime(timeMs) === new Date(timeMs).toISOString()

@@ -1,4 +1,4 @@
-// Tags of many regions and hosts, at once and by a job.
+// Tagging many regions (10.X.Y.0/24 networks) or hosts: in one command, or in a job that advances in batches (slices).
 import t from 'tap'
 import {
   type Command,
@@ -18,24 +18,28 @@ import { allocate, network, release, type World } from './world.js'
 const [ANN, BEN, JOE] = [2, 3, 4]
 const NOT_FOUND = 'Resource not found'
 
-type Work = { resourceType?: 'region' | 'host'; operation?: TagOperation; tags?: string[] }
+type TagOptions = { resourceType?: 'region' | 'host'; operation?: TagOperation; tags?: string[] }
 
 const item = (id: number): TagItem => ({ key: `key ${id}`, id })
 const items = (count: number) => Array.from({ length: count }, (_, at) => item(at + 1))
-const work = ({ resourceType = 'region', operation = 'add', tags = ['a=1'] }: Work) => ({
+const withDefaults = ({
+  resourceType = 'region',
+  operation = 'add',
+  tags = ['a=1'],
+}: TagOptions) => ({
   ...{ resourceType, operation, tags },
 })
-const apply = (ids: readonly TagItem[], set: Work = {}): Command => ({
-  ...{ type: 'tags.apply', items: ids, ...work(set) },
+const apply = (ids: readonly TagItem[], set: TagOptions = {}): Command => ({
+  ...{ type: 'tags.apply', items: ids, ...withDefaults(set) },
 })
-const createJob = (ids: readonly TagItem[], set: Work = {}): Command => ({
-  ...{ type: 'job.create', items: ids, ...work(set) },
+const createJob = (ids: readonly TagItem[], set: TagOptions = {}): Command => ({
+  ...{ type: 'job.create', items: ids, ...withDefaults(set) },
 })
 const advance = (id: number, from: number, count: number): Command => ({
   ...{ type: 'job.advance', id, from, count },
 })
 
-/** Network 1 (10.5.1.0/24) is a region with the tags, and in it network 2 (10.5.1.64/26); network 3 is none. */
+/** Network 1 (10.5.1.0/24) is a region with these tags, network 2 lies inside it, and network 3 is not a region. */
 function worldOfRegion(tags: string[] = []): World {
   const world = worldOfUsers()
   const facts = { name: 'Production', owner: null, description: null, tags }
@@ -45,13 +49,13 @@ function worldOfRegion(tags: string[] = []): World {
   return world
 }
 
-function tagged(world: World, command: Command): readonly TagOutcome[] {
+function applyAsAnn(world: World, command: Command): readonly TagOutcome[] {
   const outcome = asUser(world, ANN, command)
   if (!outcome.ok || outcome.result.type !== 'tagged') throw new Error(JSON.stringify(outcome))
   return outcome.result.outcomes
 }
 
-function madeJob(world: World, command: Command): TagJob {
+function createJobAsAnn(world: World, command: Command): TagJob {
   const outcome = asUser(world, ANN, command)
   if (!outcome.ok || outcome.result.type !== 'job') throw new Error(JSON.stringify(outcome))
   return outcome.result.job
@@ -70,7 +74,7 @@ t.test('tags are added, removed by key, and replaced', async t => {
   ] as [string[], TagOperation, string[], string[]][]) {
     const world = worldOfRegion(before)
     const what = `${operation} ${tags} to ${before}`
-    t.strictSame(tagged(world, apply([item(1)], { operation, tags })), [
+    t.strictSame(applyAsAnn(world, apply([item(1)], { operation, tags })), [
       { key: 'key 1', error: null },
     ])
     t.strictSame(tagsOf(world), after, what)
@@ -86,7 +90,7 @@ t.test('tags are added, removed by key, and replaced', async t => {
   }
 })
 
-t.test('what is so already is a success, and leaves nothing', async t => {
+t.test('an operation that changes nothing succeeds and writes no history', async t => {
   const world = worldOfRegion(['a=1', 'b'])
   const before = world.ledger.network(1)
   for (const [operation, tags] of [
@@ -95,23 +99,23 @@ t.test('what is so already is a success, and leaves nothing', async t => {
     ['remove', ['c']],
     ['replace', ['a=1', 'b=']],
   ] as [TagOperation, string[]][]) {
-    t.match(tagged(world, apply([item(1)], { operation, tags })), [{ error: null }])
+    t.match(applyAsAnn(world, apply([item(1)], { operation, tags })), [{ error: null }])
     t.strictSame(world.lastChanges(), [])
   }
   t.strictSame(world.ledger.network(1), before)
 })
 
-t.test('what is no region fails by itself', async t => {
+t.test('an id that is not a region fails without affecting the others', async t => {
   const world = worldOfRegion()
   const ids = [item(0), item(2), item(3), item(1), item(99)]
   t.strictSame(
-    tagged(world, apply(ids)).map(({ error }) => error),
+    applyAsAnn(world, apply(ids)).map(({ error }) => error),
     [NOT_FOUND, NOT_FOUND, NOT_FOUND, null, NOT_FOUND],
   )
   t.strictSame([tagsOf(world, 1), tagsOf(world, 2)], [['a=1'], []])
 })
 
-t.test('hosts are live addresses and runs in a region, in networks inside it too', async t => {
+t.test('hosts are live addresses and ranges in a region or its child networks', async t => {
   const world = worldOfRegion()
   world.result(network('10.5.0.0/16'))
   const claims = [
@@ -128,7 +132,7 @@ t.test('hosts are live addresses and runs in a region, in networks inside it too
   world.result(release(claims[6][0]))
   const ids = claims.map(([id], at) => ({ key: String(at), id }))
   t.strictSame(
-    tagged(world, apply(ids, { resourceType: 'host' })).map(({ error }) => error),
+    applyAsAnn(world, apply(ids, { resourceType: 'host' })).map(({ error }) => error),
     claims.map(([, error]) => error),
   )
   t.strictSame(world.rows.allocation(claims[2][0])?.tags, ['x', 'a=1'])
@@ -138,34 +142,36 @@ t.test('hosts are live addresses and runs in a region, in networks inside it too
   )
 })
 
-t.test('a Reserved region is tagged as others are', async t => {
+t.test('a Reserved region and its hosts can be tagged', async t => {
   const world = worldOfRegion()
   const host = world.allocation(allocate(1))
   world.result({ type: 'region.update', id: 1, ifRevision: null, set: { status: 'Reserved' } })
-  t.match(tagged(world, apply([item(1)])), [{ error: null }])
-  const ofHost = apply([item(host.id)], { resourceType: 'host' })
-  t.match(tagged(world, ofHost), [{ error: null }])
+  t.match(applyAsAnn(world, apply([item(1)])), [{ error: null }])
+  const tagHost = apply([item(host.id)], { resourceType: 'host' })
+  t.match(applyAsAnn(world, tagHost), [{ error: null }])
 })
 
 t.test('a resource has at most 50 tags afterwards', async t => {
   const many = Array.from({ length: 49 }, (_, n) => `t${n}`)
   const world = worldOfRegion(many)
-  t.match(tagged(world, apply([item(1)], { tags: ['x', 'y'] })), [{ error: 'more than 50 tags' }])
+  t.match(applyAsAnn(world, apply([item(1)], { tags: ['x', 'y'] })), [
+    { error: 'more than 50 tags' },
+  ])
   t.strictSame(world.lastChanges(), [])
-  t.match(tagged(world, apply([item(1)], { tags: ['x', 't1=v'] })), [{ error: null }])
+  t.match(applyAsAnn(world, apply([item(1)], { tags: ['x', 't1=v'] })), [{ error: null }])
   t.equal(tagsOf(world)?.length, 50)
   const more = [...many, 'x', 'y', 'z']
   world.result({ type: 'network.update', id: 1, ifRevision: null, set: { tags: more } })
   const fewer = apply([item(1)], { operation: 'remove', tags: ['x'] })
-  t.match(tagged(world, fewer), [{ error: null }], 'fewer are never too many')
+  t.match(applyAsAnn(world, fewer), [{ error: null }], 'removing is allowed even above the limit')
   t.match(refusalOf(asUser(world, ANN, apply([item(1)], { tags: more }))), { field: 'tags' })
 })
 
-t.test('what no resource could be is refused as a whole', async t => {
+t.test('an invalid request is refused as a whole', async t => {
   const world = worldOfRegion()
   for (const create of [apply, createJob]) {
     t.strictSame(world.refusal(create([item(1)])), { code: 'not-signed-in' })
-    const refusal = (ids: readonly TagItem[], set: Work = {}) =>
+    const refusal = (ids: readonly TagItem[], set: TagOptions = {}) =>
       refusalOf(asUser(world, ANN, create(ids, set)))
     t.match(refusal([]), { code: 'invalid', field: 'resource_ids' })
     t.match(refusal([item(1), item(2), item(1)]), { field: 'resource_ids', value: 'key 1' })
@@ -179,7 +185,7 @@ t.test('what no resource could be is refused as a whole', async t => {
 
 t.test('a job begins with nothing done', async t => {
   const world = worldOfRegion()
-  const job = madeJob(world, createJob(items(120), { tags: ['a=', 'b=1'] }))
+  const job = createJobAsAnn(world, createJob(items(120), { tags: ['a=', 'b=1'] }))
   t.strictSame(job, {
     id: 1,
     userId: ANN,
@@ -200,19 +206,23 @@ t.test('a job begins with nothing done', async t => {
   t.notMatch(JSON.stringify(world.lastChanges()), /key/)
 })
 
-t.test('a job goes on where it is, in the name of whoever asked for it', async t => {
+t.test('a job resumes at its position and acts as the user who created it', async t => {
   const world = worldOfRegion()
-  const job = madeJob(world, createJob(items(120)))
+  const job = createJobAsAnn(world, createJob(items(120)))
   world.timeMs += 5
   t.strictSame(world.result(advance(1, 0, 100)), { type: 'slice', rows: 100, more: true })
   t.match(world.lastChanges(), [
     { action: 'network.updated', origin: { actor: 'ann', userId: ANN, clientAddress: null } },
   ])
   t.match(world.rows.jobs.byKey(1), { startedMs: world.timeMs, completedMs: null })
-  t.equal(world.rows.jobs.byKey(1)?.revision, job.revision, 'the last slice is told of')
+  t.equal(
+    world.rows.jobs.byKey(1)?.revision,
+    job.revision,
+    'only the last slice changes the revision',
+  )
   for (const from of [0, 99, 101, 120]) {
     t.strictSame(world.result(advance(1, from, 20)), { type: 'slice', rows: 0, more: true })
-    t.strictSame(world.lastChanges(), [], 'it is elsewhere')
+    t.strictSame(world.lastChanges(), [], 'the job is not at that position')
   }
   world.timeMs += 5
   t.strictSame(world.result(advance(1, 100, 100)), { type: 'slice', rows: 20, more: false })
@@ -230,9 +240,9 @@ t.test('a job goes on where it is, in the name of whoever asked for it', async t
     t.strictSame(world.result(command), { type: 'slice', rows: 0, more: false })
 })
 
-t.test('a slice has its bounds', async t => {
+t.test('the slice size is validated', async t => {
   const world = worldOfRegion()
-  madeJob(world, createJob(items(3)))
+  createJobAsAnn(world, createJob(items(3)))
   for (const count of [0, -1, 1.5, TAGGED_AT_ONCE_MAX + 1])
     t.match(world.refusal(advance(1, 0, count)), { code: 'invalid', field: 'count' })
 })
@@ -244,7 +254,7 @@ t.test('a job stops tagging when its user may no longer do so', async t => {
     { type: 'user.update', id: ANN, ifRevision: null, set: { role: 'user' } },
   ] as Command[]) {
     const world = worldOfRegion()
-    madeJob(world, createJob([item(1), item(2)]))
+    createJobAsAnn(world, createJob([item(1), item(2)]))
     world.result(end)
     t.strictSame(world.result(advance(1, 0, 100)), { type: 'slice', rows: 2, more: false })
     t.strictSame(tagsOf(world), [])
@@ -253,15 +263,15 @@ t.test('a job stops tagging when its user may no longer do so', async t => {
   }
 })
 
-t.test('a user has so many jobs under way', async t => {
+t.test('the number of running jobs per user is limited', async t => {
   const world = worldOfRegion()
-  for (let n = 0; n < JOBS_MAX; n += 1) madeJob(world, createJob([item(1)]))
+  for (let n = 0; n < JOBS_MAX; n += 1) createJobAsAnn(world, createJob([item(1)]))
   t.strictSame(refusalOf(asUser(world, ANN, createJob([item(1)]))), {
     ...{ code: 'too-many-personal', noun: 'jobs', max: JOBS_MAX },
   })
   t.match(asUser(world, BEN, createJob([item(1)])), { ok: true })
   world.result(advance(1, 0, 1))
-  t.equal(madeJob(world, createJob([item(1)])).id, JOBS_MAX + 2)
+  t.equal(createJobAsAnn(world, createJob([item(1)])).id, JOBS_MAX + 2)
   world.rows.jobs.save(jobRow({ id: 99, userId: JOE }))
   t.equal(world.rows.jobs.openCount(JOE), 1)
 })

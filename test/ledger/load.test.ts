@@ -1,3 +1,5 @@
+// Loading a ledger from its rows at startup. A claim is an allocated address, range, block or number.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { Ledger } from '../../src/ledger/index.js'
 import {
@@ -13,7 +15,7 @@ import {
   World,
 } from './world.js'
 
-t.test('a load breathes after every thousand claims', async t => {
+t.test('loading yields after every thousand address claims', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   world.network('10.1.0.0/16')
@@ -61,7 +63,7 @@ t.test('a loaded ledger knows VRFs, cluster, nesting, claims and holds', async t
   t.strictSame(world.refusal({ type: 'vrf.delete', id: 2, ifRevision: null }), inUse)
 })
 
-t.test('a load breathes after every thousand numbers', async t => {
+t.test('loading yields after every thousand numbers', async t => {
   const world = new World()
   world.result(numberPool('a', { rangeEnd: 9999 }))
   world.result(numberPool('b', { rangeStart: 1000, rangeEnd: 1999 }))
@@ -73,7 +75,7 @@ t.test('a load breathes after every thousand numbers', async t => {
   t.equal(world.number(number('a')).value, 2500)
 })
 
-t.test('a live number without its pool is not passed over', async t => {
+t.test('loading throws on a live number whose pool is missing', async t => {
   const world = new World()
   world.result(numberPool('a'))
   world.number(number('a'))
@@ -81,7 +83,7 @@ t.test('a live number without its pool is not passed over', async t => {
   t.throws(() => world.reopened(), /live number claim 1 lies in no pool/)
 })
 
-t.test('a live claim without its network is not passed over', async t => {
+t.test('loading throws on a live claim whose network is missing', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1))

@@ -1,4 +1,5 @@
-// The address book: wishes for members, one at a time, and ids that are never used again.
+// The replicated list of cluster members: adding, removing and replacing nodes, one change at a time. `member.remove`
+// marks a node as leaving, `member.keep` cancels that, and the leader's `member.forget` completes the removal.
 import t from 'tap'
 import { COMMAND_VERSION, type Command, MEMBERS_MAX } from '../../src/ledger/index.js'
 import { World } from './world.js'
@@ -19,12 +20,12 @@ const bind = (nodeId: number, dataUuid: string): Command => ({
   set: { dataUuid },
 })
 
-const book = (world: World) =>
+const memberList = (world: World) =>
   (world.ledger.cluster()?.members ?? []).map(({ nodeId, leaving, replaces }) =>
     [nodeId, leaving && 'leaving', replaces && `for ${replaces}`].filter(Boolean).join(' '),
   )
 
-t.test('a node is added without data, and bound to the first that is met', async t => {
+t.test('a new member is bound to the first data directory UUID reported for it', async t => {
   const world = new World()
   world.result(add(2))
   t.strictSame(world.ledger.cluster()?.members[1], {
@@ -39,7 +40,7 @@ t.test('a node is added without data, and bound to the first that is met', async
   world.result(bind(2, 'd-2'))
   t.strictSame(world.ledger.cluster()?.members[1]?.dataUuid, 'd-2')
   world.result(bind(2, 'd-2'))
-  t.strictSame(world.lastChanges(), [], 'said twice it changes nothing')
+  t.strictSame(world.lastChanges(), [], 'repeating it changes nothing')
   t.match(world.refusal(bind(2, 'd-x')), { code: 'member-other-data', nodeId: 2 })
   t.match(world.refusal(bind(9, 'd-9')), { code: 'member-not-found', nodeId: 9 })
 })
@@ -53,10 +54,10 @@ t.test('ids and addresses are unique, and an id is never used again', async t =>
   t.match(world.refusal(forget(2)), { code: 'member-not-leaving' })
   world.result(remove(2))
   world.result(remove(2))
-  t.strictSame(world.lastChanges(), [], 'a wish said twice')
-  t.strictSame(book(world), ['1', '2 leaving'])
+  t.strictSame(world.lastChanges(), [], 'repeating the removal changes nothing')
+  t.strictSame(memberList(world), ['1', '2 leaving'])
   world.result(forget(2))
-  t.strictSame(book(world), ['1'])
+  t.strictSame(memberList(world), ['1'])
   t.strictSame(world.ledger.cluster()?.removed, [2])
   t.match(world.refusal(add(2)), { code: 'member-id-used', nodeId: 2 })
   t.match(world.refusal(remove(2)), { code: 'member-not-found' })
@@ -76,25 +77,29 @@ t.test('one change at a time, and the last member stays', async t => {
   world.result(remove(3))
 })
 
-t.test('a replacement is one change, and removing the new node takes it back', async t => {
+t.test('a replacement is one change, and removing the new node cancels it', async t => {
   const world = new World()
   world.result(add(2))
   t.match(world.refusal(add(3, 9)), { code: 'member-not-found', nodeId: 9 })
-  t.strictSame(book(world), ['1', '2'])
+  t.strictSame(memberList(world), ['1', '2'])
   world.result(add(3, 2))
-  t.strictSame(book(world), ['1', '2 leaving', '3 for 2'])
+  t.strictSame(memberList(world), ['1', '2 leaving', '3 for 2'])
   world.result(remove(3))
-  t.strictSame(book(world), ['1', '2', '3 leaving'])
-  t.match(world.refusal(forget(2)), { code: 'member-not-leaving' }, 'a late word of the leader')
+  t.strictSame(memberList(world), ['1', '2', '3 leaving'])
+  t.match(
+    world.refusal(forget(2)),
+    { code: 'member-not-leaving' },
+    'a delayed command from the leader',
+  )
   world.result(forget(3))
 
   world.result(add(4, 2))
   world.result(forget(2))
-  t.strictSame(book(world), ['1', '4'])
+  t.strictSame(memberList(world), ['1', '4'])
   t.strictSame(world.ledger.cluster()?.removed, [2, 3])
 })
 
-t.test('who replaces a node may listen where that one did, and nobody else', async t => {
+t.test('only the replacement of a node may take over its address', async t => {
   const world = new World()
   world.result(add(2))
   world.result(add(3))
@@ -113,15 +118,15 @@ t.test('who replaces a node may listen where that one did, and nobody else', asy
   world.result(move('n2:5001'))
   t.match(world.refusal(move('n3:5001')), { code: 'member-address-taken', nodeId: 3 })
   world.result(remove(4))
-  t.strictSame(book(world), ['1', '2', '3', '4 leaving'], 'taken back, the old one stays')
+  t.strictSame(memberList(world), ['1', '2', '3', '4 leaving'], 'cancelled, so the old node stays')
   world.result(forget(4))
   world.result(at(5, 2, 'n2:5001'))
   world.result(forget(2))
-  t.strictSame(book(world), ['1', '3', '5'])
+  t.strictSame(memberList(world), ['1', '3', '5'])
   t.strictSame(world.reopened().cluster(), world.ledger.cluster())
 })
 
-t.test('a removal is taken back as long as the node is there', async t => {
+t.test('a removal can be cancelled until it is completed', async t => {
   const world = new World()
   world.result(add(2))
   t.match(world.refusal(keep(2)), { code: 'member-not-leaving', nodeId: 2 })
@@ -129,11 +134,15 @@ t.test('a removal is taken back as long as the node is there', async t => {
   world.result(remove(2))
   world.result(keep(2))
   t.match(world.lastChanges(), [{ action: 'member.changed', after: { leaving: false } }])
-  t.strictSame(book(world), ['1', '2'])
-  t.match(world.refusal(forget(2)), { code: 'member-not-leaving' }, 'a late word of the leader')
+  t.strictSame(memberList(world), ['1', '2'])
+  t.match(
+    world.refusal(forget(2)),
+    { code: 'member-not-leaving' },
+    'a delayed command from the leader',
+  )
   world.result(add(3, 2))
   world.result(keep(2))
-  t.strictSame(book(world), ['1', '2', '3 leaving'], 'who was to replace it goes')
+  t.strictSame(memberList(world), ['1', '2', '3 leaving'], 'its replacement leaves instead')
   world.result(forget(3))
   t.match(world.refusal(keep(3)), { code: 'member-not-found', nodeId: 3 })
   t.strictSame(world.reopened().cluster(), world.ledger.cluster())
@@ -149,7 +158,7 @@ t.test('a removal may be forced at once, or later', async t => {
   t.match(world.lastChanges(), [{ action: 'member.leaving', after: { forced: true } }])
   world.result(forced)
   world.result(remove(2))
-  t.strictSame(world.lastChanges(), [], 'said once more it changes nothing')
+  t.strictSame(world.lastChanges(), [], 'repeating it changes nothing')
   t.match(world.ledger.cluster()?.members[1], { leaving: true, forced: true })
   t.strictSame(world.reopened().cluster(), world.ledger.cluster())
   world.result(keep(2))
@@ -161,29 +170,29 @@ t.test('a removal may be forced at once, or later', async t => {
   ])
 })
 
-t.test('the state says how new a program must be to go on from it', async t => {
+t.test('the state records the highest command version applied', async t => {
   const world = new World(true, 1)
   world.result(add(2))
   world.result(remove(2))
-  t.equal(world.ledger.cluster()?.commandVersion, undefined, 'the first version')
+  t.equal(world.ledger.cluster()?.commandVersion, undefined, 'absent means version 1')
   world.refusal(keep(9))
-  t.equal(world.ledger.cluster()?.commandVersion, undefined, 'what was refused left nothing')
+  t.equal(world.ledger.cluster()?.commandVersion, undefined, 'a refused command does not raise it')
   world.result(keep(2))
   t.equal(world.ledger.cluster()?.commandVersion, 2)
   world.result(remove(2))
-  t.equal(world.ledger.cluster()?.commandVersion, 2, 'and stays')
+  t.equal(world.ledger.cluster()?.commandVersion, 2, 'it never goes down')
   t.strictSame(world.reopened().cluster(), world.ledger.cluster())
   const newer = world.request(keep(2), { version: COMMAND_VERSION + 1 })
   t.throws(() => world.apply(newer), /knows versions up to/)
 })
 
-t.test('a member may be the only one of its cluster and be replaced', async t => {
+t.test('the only member of a cluster can be replaced', async t => {
   const world = new World()
   world.result(add(2, 1))
-  t.strictSame(book(world), ['1 leaving', '2 for 1'])
+  t.strictSame(memberList(world), ['1 leaving', '2 for 1'])
 })
 
-t.test('an address changes apart from all else, and there is a limit to members', async t => {
+t.test('addresses can be updated alone, and the number of members is limited', async t => {
   const world = new World()
   world.result({
     type: 'member.update',

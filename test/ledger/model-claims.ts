@@ -1,4 +1,5 @@
-// Networks and allocations as they must be decided, the slow and obvious way. Written apart from the rules.
+// Networks and allocations. Part of the slow reference model that the ledger is compared with. It is written
+// independently of the real rules. A claim is an allocation that is live or on hold.
 import {
   type Allocation,
   addressBits,
@@ -40,7 +41,7 @@ export class ModelClaims {
 
   constructor(readonly now: Now) {}
 
-  /** @returns how to come back to what there is now. */
+  /** @returns a function that rolls back to the current state. */
   save(): () => void {
     const { space } = this
     const ids = { ...this.ids }
@@ -123,6 +124,7 @@ export class ModelClaims {
     return network
   }
 
+  /** Refuses a new network if a reservation in its range would not fit in it or covers its gateway. */
   private checkReserved(
     cidr: Parameters<typeof usableRange>[0],
     reserved: readonly Reservation[],
@@ -244,7 +246,7 @@ export class ModelClaims {
     return allocation
   }
 
-  /** Puts a claim on a place that was chosen. */
+  /** Creates an allocation at a place that has already been chosen. */
   claim(
     network: Network,
     place: Place,
@@ -307,7 +309,7 @@ export class ModelClaims {
     return this.freeBlock(network, prefixLength) ?? this.noBlock(network, wanted)
   }
 
-  /** A free aligned block of its pool, or the lowest one where there is none. */
+  /** The free aligned block that the pool's strategy picks, or the lowest one if the network has no pool. */
   freeBlock(network: Network, prefixLength: number): Place | null {
     const size = 1n << BigInt(addressBits(network.family) - prefixLength)
     const first = chooseBlock(this.space, network, size)
@@ -332,6 +334,7 @@ export class ModelClaims {
     return { first, last, kind: first === last ? 'address' : 'run', prefixLength: null }
   }
 
+  /** An explicitly requested address: it must be free, or reserved by the caller. */
   private named(network: Network, ip: string): bigint {
     const { value, cell } = this.own(network, ip)
     const { reservation, covering } = cell
@@ -341,7 +344,7 @@ export class ModelClaims {
     return covering === null ? value : refuse(coveredBy(reservation, covering))
   }
 
-  /** An address of the network's own that a host may have. */
+  /** Parses `ip`, refusing it unless it is a usable host address of this network, outside its children. */
   own(network: Network, ip: string): { value: bigint; cell: Cell } {
     const address = parseAddress(ip)
     if (address === null) throw new Error('the test makes no wrong addresses')
@@ -350,6 +353,7 @@ export class ModelClaims {
     if (family !== network.family || !contains(rangeOf(network), one)) {
       refuse({ code: 'address-outside-network', ip, networkId: network.id })
     }
+    // The most specific network around the address, in VRF 1 (999 exceeds every prefix length).
     const holder = this.space.around(1, family, one, 999)[0]
     if (holder !== undefined && holder.id !== network.id) {
       refuse({ code: 'address-in-child', ip, childId: holder.id, cidr: formatCidr(holder) })

@@ -1,4 +1,5 @@
-// What reservations become, as it must be decided, the slow and obvious way.
+// Converting reservations into regions (10.X.Y.0/24 networks) and hosts. Part of the slow reference model that the
+// ledger is compared with.
 import {
   type Command,
   formatAddress,

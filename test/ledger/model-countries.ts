@@ -1,4 +1,5 @@
-// Countries as they must be decided, the slow and obvious way. The tests say only names, continents and X that may be said.
+// Countries, each owning a range of X in 10.X.0.0. Part of the slow reference model that the ledger is compared with.
+// Field validation is not modelled: the tests send only valid values.
 import {
   type Command,
   type Country,
@@ -53,6 +54,7 @@ export class ModelCountries {
     return this.find(codeOrName) ?? refuse({ code: 'country-not-found', country: codeOrName })
   }
 
+  /** Looks up a country and checks its revision. */
   private found(code: string, expected: number | null): Country {
     const country = this.named(code)
     const { revision: actual } = country
@@ -65,7 +67,7 @@ export class ModelCountries {
     return this.countries.find(({ code }) => code === codeOrName) ?? this.countries.find(isNamed)
   }
 
-  /** No other one has its name or some of its X. */
+  /** Refuses a name or an X range that another country already has. */
   private checkOthers(
     { name, xFirst, xLast }: Pick<Country, 'name' | 'xFirst' | 'xLast'>,
     others: readonly Country[],

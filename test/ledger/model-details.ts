@@ -1,4 +1,5 @@
-// What is said of an allocation besides, as it must be kept. The tests say only what may be said, MAC addresses in the one spelling.
+// Optional details of an allocation. Part of the slow reference model that the ledger is compared with. The tests send
+// only valid values, with MAC addresses in canonical form.
 import type {
   AllocationDetails,
   AllocationFacts,
@@ -14,7 +15,7 @@ export function noDetails(allocatedBy: number | null): AllocationDetails {
   return { ...nothing, customFields: {}, allocatedBy, releaseReason: null, host: null }
 }
 
-/** @param old null: nothing was said so far, and nothing is as long as the owner alone is */
+/** The details after an update. @param old null if there are none yet; setting only the owner leaves them null */
 export function detailsAfter(
   old: AllocationDetails | null,
   { mac, deviceType, location, customFields, host }: AllocationFacts,
@@ -33,7 +34,7 @@ export function detailsAfter(
   }
 }
 
-/** What is left out stays, and null takes one away. */
+/** Omitted fields stay; null removes a field. */
 export function fieldsAfter(old: CustomFields, set: CustomFieldChanges = {}): CustomFields {
   const fields = new Map(Object.entries(old))
   for (const [name, value] of Object.entries(set))
@@ -42,7 +43,7 @@ export function fieldsAfter(old: CustomFields, set: CustomFieldChanges = {}): Cu
   return Object.fromEntries(fields)
 }
 
-/** The tests say no empty text. */
+/** Empty strings need no handling: the tests never send them. */
 function hostAfter(old: HostFacts | null, said: Partial<HostFacts> = {}): HostFacts | null {
   const nothing = { osType: null, application: null, costCenter: null, purpose: null, notes: null }
   const host = { ...nothing, ...old, ...said }

@@ -1,4 +1,5 @@
-// What time ends, as it must be decided: leases, then holds, then reservations.
+// The expire command: ends due leases, then holds, then reservations. Part of the slow reference model that the ledger
+// is compared with.
 import type { Allocation, Command, Reservation, Result } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { isHeld, isLive } from './model-space.js'

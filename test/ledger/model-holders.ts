@@ -1,4 +1,4 @@
-// Whose an address is, as the refusal of it says.
+// Builds the refusals that say who holds an address. Part of the slow reference model that the ledger is compared with.
 import {
   type Allocation,
   type ClaimHolder,
@@ -12,7 +12,7 @@ import { type Cell, isLive } from './model-space.js'
 
 const iso = (timeMs: number | null) => (timeMs === null ? null : new Date(timeMs).toISOString())
 
-/** Who signed in holds by his id, and by nothing else. */
+/** Whether the caller holds the reservation: by user id, or by actor name if neither side has a user id. */
 export function isHolder(now: Now, { holder, holderId }: Reservation): boolean {
   if (holderId === null && now.userId === null) return holder === now.actor
   return holderId === now.userId
@@ -43,7 +43,7 @@ export function reserver({ id, holder, expiresMs }: Reservation): ClaimHolder {
   return { kind: 'reservation', id, hostname: holder, until: iso(expiresMs) }
 }
 
-/** Of an address that is its holder's, but not as long as the CIDR around it is reserved too. */
+/** The refusal for a holder's own reserved address while a CIDR around it is also reserved. */
 export function coveredBy({ id }: Reservation, covering: Reservation): Refusal {
   return { code: 'reservation-covered', id, coveringId: covering.id, cidr: formatCidr(covering) }
 }

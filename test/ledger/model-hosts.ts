@@ -1,4 +1,5 @@
-// Hosts, and the regions that they are in, as they must be decided, the slow and obvious way. The tests say no wrong names.
+// Hosts: addresses allocated in a region (a 10.X.Y.0/24 network). Part of the slow reference model that the ledger is
+// compared with. The tests send only valid hostnames.
 import type { Allocation, Command, Network, Result } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { detailsAfter, noDetails } from './model-details.js'
@@ -7,21 +8,21 @@ import { contains, isLive, type ModelSpace, rangeOf } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
-/** The network itself, or the one around it that is a region. */
+/** The region that the network is, or lies in. */
 export function regionOf(space: ModelSpace, network: Network): Network | undefined {
   const { family, prefixLength } = network
   const around = space.around(1, family, rangeOf(network), prefixLength)
   return [network, ...around].find(({ region }) => region !== null)
 }
 
-/** Nobody is given anything in one that is reserved. */
+/** Refuses allocation inside a region whose status is Reserved. */
 export function checkMayAllocate(space: ModelSpace, network: Network): void {
   const region = regionOf(space, network)
   if (region?.region?.status !== 'Reserved') return
   refuse({ code: 'region-reserved', id: region.id, name: region.region.name })
 }
 
-/** Live allocations of addresses in its range, whoever made them, in the order in which they were made. */
+/** The live allocations in the region and its child networks, except blocks, in order of creation. */
 export function hostsIn(space: ModelSpace, region: Network): Allocation[] {
   return space.allocations.filter(claim => {
     const home =
@@ -30,7 +31,7 @@ export function hostsIn(space: ModelSpace, region: Network): Allocation[] {
   })
 }
 
-/** A name is its region's once, whatever the case of its letters. @param own whose it may be already */
+/** Hostnames are unique per region, ignoring case. `own` is the id of a host that may keep its name. */
 export function checkNamesFree(
   space: ModelSpace,
   region: Network,
@@ -38,7 +39,7 @@ export function checkNamesFree(
 ): void {
   const taken = hostsIn(space, region).filter(({ id }) => id !== own)
   names.forEach((hostname, at) => {
-    // Of two hosts that others gave the same name, the one at the higher address is named.
+    // Plain allocations can share a hostname. The refusal then reports the one at the highest address.
     const holder = taken
       .filter(host => host.hostname?.toLowerCase() === hostname)
       .sort((a, b) => (a.first < b.first ? -1 : 1))

@@ -1,19 +1,21 @@
-// The address book again, written apart from the rules: who is a member, who is leaving, which ids are used up.
+// Cluster membership: who is a member, who is leaving, and which ids are used up. Part of the slow reference model that
+// the ledger is compared with.
 import type { Command, Member, Refusal } from '../../src/ledger/index.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 export type MemberCommand = Extract<Command, { type: `member.${string}` }>
 
 export class ModelMembers {
-  /** By id; null before the cluster is founded. */
+  /** The members by node id; null before the cluster is created. */
   book: ReadonlyMap<number, Member> | null = null
   readonly removed = new Set<number>()
 
+  /** Creates the cluster with its initial members, once. */
   found(members: readonly Member[]): void {
     this.book ??= new Map(members.map(member => [member.nodeId, member]))
   }
 
-  /** @returns why not; null when it is done */
+  /** @returns the refusal, or null if the command was applied */
   decide(command: MemberCommand): Refusal | null {
     switch (command.type) {
       case 'member.add':
@@ -42,6 +44,7 @@ export class ModelMembers {
     return null
   }
 
+  /** Refuses a new membership change while a member is still leaving. */
   #underWay(): Refusal | null {
     const leaving = [...(this.book?.values() ?? [])]
       .filter(member => member.leaving === true)
@@ -50,7 +53,7 @@ export class ModelMembers {
     return { code: 'member-change-under-way', nodeId: Math.min(...leaving) }
   }
 
-  /** @param beside the member whose place it takes where that one listened */
+  /** Refuses a Raft address that another member uses. @param beside the member being replaced, which may share it */
   #holder(nodeId: number, raftAddress?: string, beside: number | null = null): Refusal | null {
     const holder = [...(this.book?.values() ?? [])].find(
       other => ![nodeId, beside].includes(other.nodeId) && other.raftAddress === raftAddress,

@@ -1,4 +1,5 @@
-// Number pools as they must be decided, the slow and obvious way: a list of pools, a list of claims.
+// Number pools (VLAN ids, route targets and so on). Part of the slow reference model that the ledger is compared with.
+// A claim is one allocated number.
 import type {
   Command,
   NumberClaim,
@@ -114,7 +115,7 @@ export class ModelNumbers {
     return all.filter(number => !taken.has(number))
   }
 
-  /** Live claims of all pools that write their numbers as this one does. */
+  /** Live claims of all pools with the same kind and administrator field, which share one number space. */
   private live({ kind, administrator }: NumberPool): NumberClaim[] {
     const ids = this.pools
       .filter(pool => pool.kind === kind)
@@ -123,6 +124,7 @@ export class ModelNumbers {
     return this.claims.filter(claim => isLive(claim) && ids.includes(claim.poolId))
   }
 
+  /** An explicitly requested number: it must be in the pool's range and free. */
   private named(pool: NumberPool, value: string): number {
     const { rangeStart, rangeEnd } = pool
     for (let number = rangeStart; number <= rangeEnd; number += 1) {

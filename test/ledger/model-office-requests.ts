@@ -1,4 +1,5 @@
-// Random requests about subnets with their gateways.
+// Random subnet and gateway commands for the model tests. Values are drawn blindly, then "aimed": rewritten to refer to
+// entities that exist.
 import fc from 'fast-check'
 import {
   addressBits,
@@ -21,14 +22,14 @@ type Addresses = fc.Arbitrary<{ readonly text: string }>
 const ids = fc.nat(20)
 const ifRevisions = fc.constantFrom(null, null, null, null, 0, 1)
 const vlanIds = fc.constantFrom(null, null, 1, 1, 4093, 4094)
-/** Stands for a subnet that takes half of a network, and its gateway with it. */
+/** Marker VLAN id: aim the subnet at the half of an existing network that contains its gateway. */
 const VLAN_OF_A_HALF = 4094
-/** Stands for a subnet of one reserved address. */
+/** Marker VLAN id: aim the subnet at a single reserved address. */
 const VLAN_OF_ONE = 4093
 const texts = fc.constantFrom(null, 'text')
 const fields = fc.constantFrom({}, { rack: 'A1', units: 2 })
 
-/** A network that is given the facet stands for one whose description is a text. */
+/** A creation with a non-null description is later aimed at an existing network, to turn that into a subnet. */
 export function subnetCommands(
   networks: fc.Arbitrary<Command>,
   addresses: Addresses,
@@ -67,7 +68,7 @@ export function subnetCommands(
   return fc.oneof({ weight: 3, arbitrary: creations }, { weight: 3, arbitrary: updates })
 }
 
-/** Networks and reservations that are there, addresses near them, and at times the gateway of the network around. */
+/** Aims subnet, pool deletion and reservation commands. An ifRevision of 0 becomes the current revision. */
 export function aimedAtOffice<Aimed extends Command>(command: Aimed, targets: Targets): Aimed {
   const { networks } = targets
   switch (command.type) {
@@ -92,7 +93,7 @@ export function aimedAtOffice<Aimed extends Command>(command: Aimed, targets: Ta
   }
 }
 
-/** At times that of a reservation, or of the gateway. */
+/** About half the time, replaces `ip` with a reserved address or the gateway. `ip` modulo 97 serves as the dice. */
 export function atHolder(ip: string, networkId: number, targets: Targets): string {
   const { networks, reservations } = targets
   const active = reservations.filter(one => one.status === 'active' && one.networkId === networkId)
@@ -106,7 +107,7 @@ export function atHolder(ip: string, networkId: number, targets: Targets): strin
   return formatAddress(network.family, found)
 }
 
-/** An address of the network; at times one that is allocated. */
+/** An address in or next to the network; about half the time an allocated one. */
 function atClaim(network: Network, gateway: string, { allocations }: Targets): string {
   const claims = allocations.filter(claim => isLive(claim) && claim.networkId === network.id)
   const value = Number((parseAddress(gateway)?.value ?? 0n) % 97n)
@@ -138,13 +139,13 @@ function aimedCreation(
   return { cidr, subnet: { ...subnet, gateway } }
 }
 
-/** Nothing but the address of the reservation. */
+/** A subnet that consists of the reservation's first address alone. */
 function at({ family, first }: Reservation, { subnet }: { readonly subnet: SubnetFacts }) {
   const cidr = formatCidr({ family, first, prefixLength: addressBits(family) })
   return { cidr, subnet: { ...subnet, gateway: null } }
 }
 
-/** A part of a network with a gateway, around that and with that. */
+/** The half of an existing subnet that contains its gateway, with the same gateway. */
 function aroundGateway(
   command: Extract<Command, { type: 'subnet.create' }>,
   networks: readonly Network[],

@@ -1,4 +1,5 @@
-// Random requests about pools, blocks, numbers, and transactions over all kinds.
+// Random pool, block, number and transaction commands for the model tests. Values are drawn blindly, then "aimed":
+// rewritten to refer to entities that exist.
 import fc from 'fast-check'
 import {
   type Command,
@@ -18,7 +19,7 @@ const STRATEGIES: readonly PlacementStrategy[] = [
   'sparse',
 ]
 
-/** A name that is not aimed. */
+/** This name is never aimed at an existing pool, so it usually gives not-found. */
 const MISSED = 'z'
 const poolNames = fc.constantFrom('a', 'b', 'c', 'd', 'e', MISSED)
 const strategies = fc.constantFrom(...STRATEGIES)
@@ -30,7 +31,7 @@ const texts = fc.constantFrom(null, 'text')
 type Networks = fc.Arbitrary<Command>
 type Ttls = fc.Arbitrary<number | null>
 
-/** `prefixLength` and `cidr` are picks until they are aimed. */
+/** Until they are aimed, `prefixLength` here and `cidr` below are just random numbers. */
 const blockAllocations = (ttls: Ttls) =>
   fc
     .record({ pool: poolNames, prefixLength: lengths, owner: owners, ttlMs: ttls })
@@ -110,7 +111,7 @@ export const numberCommands: fc.Arbitrary<Command> = fc.oneof(
 
 const references = fc.nat(3).map(step => ({ step }))
 
-/** Steps over all kinds, some of which refer to earlier ones, rightly or not. */
+/** Transactions with steps of all kinds. Some steps refer to others, validly or not. */
 export function transactions(
   plain: fc.Arbitrary<Command>,
   childNetworks: fc.Arbitrary<Command>,
@@ -147,7 +148,7 @@ export function transactions(
   })
 }
 
-/** Steps that refer to one another as a client would have them: a block, what is made in it, and what is taken there. */
+/** Realistic chains of references, such as a block, a network inside it, and an address in that network. */
 function chains(
   networks: fc.Arbitrary<Command>,
   plain: fc.Arbitrary<Command>,
@@ -204,7 +205,7 @@ function cidrOf(command: Command): string {
   return 'cidr' in place ? place.cidr : '10.0.0.0/26'
 }
 
-/** Pools that are there, lengths near the pool's own, blocks and numbers that were handed out. */
+/** Aims a command at existing pools, prefix lengths near the pool's own, and allocated blocks and numbers. */
 export function aimedAtPool<Aimed extends Command>(command: Aimed, targets: Targets): Aimed {
   switch (command.type) {
     case 'block.allocate': {
@@ -238,7 +239,7 @@ export function aimedAtPool<Aimed extends Command>(command: Aimed, targets: Targ
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
-/** At a network that is there, with a pool or without. */
+/** Uses the CIDR of an existing network, with or without a pool. */
 function atNetwork({ cidr, name }: Of<'pool.create'>, { networks }: Targets) {
   const network = networks[name.charCodeAt(0) % Math.max(networks.length, 1)]
   return typeof cidr !== 'string' || network === undefined ? {} : { cidr: formatCidr(network) }
@@ -263,7 +264,7 @@ function aimedNumber(command: Of<'number.release'>, { numberPools, numbers }: Ta
   return { pool: name, value: textOf(pool, claim.value) }
 }
 
-/** Most often the name of one that is there; references to steps stay. */
+/** Usually the name of an existing pool. References to transaction steps are left alone. */
 function named<Name>(name: Name, among: readonly { readonly name: string }[]): Name | string {
   if (typeof name !== 'string' || name === MISSED || among.length === 0) return name
   return among[name.charCodeAt(0) % among.length]?.name ?? name

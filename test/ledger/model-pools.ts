@@ -1,4 +1,4 @@
-// Pools of addresses as they must be decided, the slow and obvious way.
+// IP pools and their blocks. Part of the slow reference model that the ledger is compared with.
 import {
   addressBits,
   type Command,
@@ -99,7 +99,7 @@ export class ModelPools {
     return { type: 'none' }
   }
 
-  /** It is a subnet or a region too: only the pool goes, and with it what is held of blocks. */
+  /** For a network that is also a subnet or region: removes only the pool, and ends the holds on its blocks. */
   private keepNetwork(network: Network): void {
     const { space } = this.claims
     const { revision, timeMs: updatedMs } = this.now

@@ -1,4 +1,4 @@
-// What surfaces ask of the address space, answered address by address and compared.
+// Compares the ledger's address space queries with the slow reference model, which counts address by address.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type AddressRange,
@@ -12,7 +12,7 @@ import { contains, isFree, isLive, type ModelSpace, rangeOf } from './model-spac
 /** The default VRF's id. */
 const VRF_ID = 1
 
-/** @throws with the question whose answer is another one than the model's. */
+/** @throws naming the first query whose result differs from the model's. */
 export function checkQueries(ledger: Ledger, space: ModelSpace): void {
   same([...ledger.networksInTreeOrder(VRF_ID)], inTreeOrder(space), 'networks in tree order')
   for (const network of space.networks) checkNetwork(ledger, space, network)
@@ -58,6 +58,7 @@ function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void
   const half = { family, first, prefixLength: longer }
   same(ledger.surroundings(VRF_ID, half, 2), surroundings(space, half), `what is around half ${id}`)
   const address = { family, value: first }
+  // 999 exceeds every prefix length, so this finds the most specific network.
   const at = space.around(VRF_ID, family, { first, last: first }, 999)[0]
   same(ledger.networkAt(VRF_ID, address), at ?? null, `the network at ${first}`)
 }

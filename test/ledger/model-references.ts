@@ -1,4 +1,5 @@
-// What an earlier step of a transaction made, put where a later one refers to it.
+// Resolves a transaction step's references to the results of earlier steps. Part of the slow reference model that the
+// ledger is compared with.
 import {
   type Command,
   formatCidr,
@@ -8,6 +9,7 @@ import {
 } from '../../src/ledger/index.js'
 import { refuse } from './model-refused.js'
 
+/** How to get one field's value from an earlier result. `field` and `what` are for the refusal message. */
 type Read = { readonly field: string; readonly what: string; read(result: Result): unknown }
 
 const cidr: Read = {
@@ -47,7 +49,7 @@ const numberPool: Read = {
   read: result => (result.type === 'number-pool' ? result.pool.name : null),
 }
 
-/** @throws Refused when a reference leads nowhere. */
+/** @throws Refused when a reference is invalid. */
 export function resolved(step: TransactionStep, results: readonly Result[]): Command {
   const all = { ...reads, pool: step.type === 'number.allocate' ? numberPool : pool }
   return replaced(step, all, results) as Command

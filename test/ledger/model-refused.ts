@@ -1,7 +1,7 @@
-// How a rule of the model says no, and what every rule knows of the entry.
+// Shared by the rules of the ledger's slow reference model: how to refuse a command, and the command's context.
 import type { Refusal } from '../../src/ledger/index.js'
 
-/** Thrown by a rule of the model; caught where the command was decided. */
+/** Thrown by a rule of the model; Model turns it into an outcome. */
 export class Refused extends Error {
   constructor(readonly refusal: Refusal) {
     super(refusal.code)
@@ -12,7 +12,7 @@ export const refuse = (refusal: Refusal): never => {
   throw new Refused(refusal)
 }
 
-/** Log index and entry time of the command under decision, and who asks. */
+/** Log index, time and caller of the command being applied. */
 export type Now = {
   revision: number
   timeMs: number

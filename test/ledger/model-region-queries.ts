@@ -1,11 +1,11 @@
-// What surfaces ask of countries and regions, answered address by address and compared.
+// Compares the ledger's queries on countries and regions (10.X.Y.0/24 networks) with the slow reference model.
 import type { Ledger, Network } from '../../src/ledger/index.js'
 import type { Model } from './model.js'
 import { hostsIn } from './model-hosts.js'
 import { same } from './model-queries.js'
 import { contains, type ModelSpace, rangeOf } from './model-space.js'
 
-/** @throws with the question whose answer is another one than the model's. */
+/** @throws naming the first query whose result differs from the model's. */
 export function checkRegions(ledger: Ledger, { space, countries }: Model): void {
   const view = ledger.regions()
   same(view.countries(), countries.countries, 'the countries')

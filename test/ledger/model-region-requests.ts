@@ -1,4 +1,5 @@
-// Random requests about countries, regions and hosts, where the networks and reservations of the other requests are.
+// Random country, region and host commands for the model tests. A region is a 10.X.Y.0/24 network; X identifies its
+// country. Values are drawn blindly, then "aimed": rewritten to refer to entities that exist.
 import fc from 'fast-check'
 import type { Command, TagItem } from '../../src/ledger/index.js'
 import type { Targets } from './model-requests.js'
@@ -13,7 +14,7 @@ const tags = fc.constantFrom([], ['a'], ['a=1', 'b'])
 const names = fc.constantFrom('north', 'south')
 const hostnames = fc.constantFrom('web', 'Web', 'mail', 'db.example.net')
 
-/** Around the networks, where reservations are aimed, and beside; and what is none. */
+/** CIDRs on and next to those that the other generators use. The /25 is not a valid region. */
 const CIDRS = [
   '10.0.0.0/24',
   '10.0.0.0/24',
@@ -22,7 +23,7 @@ const CIDRS = [
   '10.1.0.0/24',
   '10.0.0.0/25',
 ]
-/** Of X = 0, which is of none at first. */
+/** Code of a test country for X = 0, which no default country covers. */
 const NEAR = 'ZZ'
 
 const facts = { description: texts, tags }
@@ -113,7 +114,7 @@ const tagging = fc
     return { type: 'tags.apply', ...work, items: items.map(id => ({ key: `key ${id}`, id })) }
   })
 
-/** What may become a region, or is more than one; what nobody is given in one that is reserved; what goes with one. */
+/** Commands that interact with regions: networks and pools on the same CIDRs, reservations, and bulk allocations. */
 const others = fc.oneof(
   fc.constantFrom(...CIDRS).map(cidr => network(cidr)),
   fc.constantFrom(...CIDRS).map(cidr => pool(`of ${cidr}`, cidr)),
@@ -134,7 +135,7 @@ export const regionCommands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 14, arbitrary: others },
 )
 
-/** Regions and hosts that are there; 0 as ifRevision becomes the right one. */
+/** Aims a command at existing regions and hosts. An ifRevision of 0 becomes the current revision. */
 export function aimedAtRegion<Aimed extends Command>(command: Aimed, targets: Targets): Aimed {
   const { networks, allocations } = targets
   const regions = networks.filter(({ region }) => region !== null)
@@ -157,7 +158,7 @@ export function aimedAtRegion<Aimed extends Command>(command: Aimed, targets: Ta
 
 type Entity = { readonly id: number; readonly revision: number }
 
-/** One in seven stays as it was drawn. */
+/** Picks an existing entity, except for one id in seven, which is left as drawn. */
 function pickOf<Found extends Entity>(id: number, among: readonly Found[]): Found | undefined {
   return id % 7 === 0 ? undefined : among[id % Math.max(among.length, 1)]
 }

@@ -1,4 +1,5 @@
-// Regions as they must be decided, the slow and obvious way. The tests say only names and owners that may be said.
+// Regions. A region is a 10.X.Y.0/24 network; X identifies its country. Part of the slow reference model that the
+// ledger is compared with. The tests send only valid names and owners.
 import {
   type Command,
   formatCidr,
@@ -31,7 +32,7 @@ export class ModelRegions {
     return { type: 'network', network: this.make(cidr, region) }
   }
 
-  /** @param converting what the region is made of */
+  /** @param converting the reservation that is being converted into this region */
   make(cidr: string, facts: RegionFacts, converting: Reservation | null = null): Network {
     const { name, owner, description, tags } = facts
     if (!/^10\.\d+\.\d+\.0\/24$/.test(cidr)) {
@@ -96,7 +97,7 @@ export class ModelRegions {
     return { type: 'region-retired', hosts: hosts.length }
   }
 
-  /** The lowest of the country where there is nothing of anybody's. */
+  /** The country's lowest /24 with no network, allocation, reservation or gateway in it. */
   private next(codeOrName: string): string {
     const { code, xFirst, xLast } = this.parts.countries.named(codeOrName)
     const x = ({ first }: Network) => Number((first >> 16n) & 255n)
@@ -123,7 +124,7 @@ export class ModelRegions {
     return !isGateway && space.claims(around.id, range).length === 0
   }
 
-  /** It is its country's once; regions of no country are together. */
+  /** Region names are unique per country; regions without a country form one group. `own` may keep its name. */
   private checkName(name: string, x: number, own: number | null): void {
     const { countries } = this.parts
     const country = countries.ofX(x)
@@ -149,7 +150,7 @@ export class ModelRegions {
   }
 }
 
-/** @param cidr 10.X.Y.0/24 */
+/** Returns the X of 10.X.Y.0/24. */
 function xOf(cidr: string): number {
   return Number(cidr.split('.')[1])
 }

@@ -1,4 +1,5 @@
-// Random requests in a small world: 64 IPv4 and 16 IPv6 addresses, so that everything meets everything.
+// Random commands for the model tests, confined to 64 IPv4 and 16 IPv6 addresses so that they often collide. Values are
+// drawn blindly, then "aimed": rewritten to refer to entities that exist.
 import fc from 'fast-check'
 import {
   type Address,
@@ -32,28 +33,28 @@ import {
 } from './world.js'
 
 /**
- * One step of a random history. `pick` chooses among the requests made so far, modulo their number; so do ids in
- * commands among the networks and allocations that there are (`aimed`).
+ * One step of a random history. `pick` indexes the earlier requests, modulo their count. Ids in commands likewise index
+ * the existing networks and allocations (see `aimed`).
  */
 export type Step =
   | { readonly do: 'request'; readonly command: Command; readonly key: number | null }
-  /** A network at the start of a live block, so much longer than it. */
+  /** Creates a network at the start of a live block, with a prefix `longer` bits longer. */
   | { readonly do: 'delegate'; readonly pick: number; readonly longer: number }
-  /** The very same entry once more. */
+  /** Resends an identical request. */
   | { readonly do: 'retry'; readonly pick: number }
-  /** The same command under the same key, as a new request. */
+  /** Resends a command with the same idempotency key, as a new request. */
   | { readonly do: 'replay'; readonly pick: number }
-  /** No outcome of the requests before is awaited any more. */
+  /** The sender stops waiting for the outcomes of all earlier requests. */
   | { readonly do: 'settle' }
-  /** The client's daemon starts anew. */
+  /** The sending node restarts and begins a new session. */
   | { readonly do: 'start' }
-  /** The node closes and loads its ledger from rows. */
+  /** The ledger is reloaded from its rows. */
   | { readonly do: 'reopen' }
   | { readonly do: 'wait'; readonly halfHours: number }
 
 type Place = CreateAllocationCommand['place']
 
-/** What there is to aim at. */
+/** The existing entities that commands can be aimed at. */
 export type Targets = {
   readonly networks: readonly Network[]
   readonly allocations: readonly Allocation[]
@@ -206,7 +207,7 @@ export const historiesOfRegions: fc.Arbitrary<Step[]> = fc.array(
   LENGTH,
 )
 
-/** The place brought near the network: an address at most one outside, a length at most one too short. */
+/** Moves a place into or just outside the network: at most one address outside, or a prefix one bit too short. */
 function placeIn(network: Network | undefined, place: Place): Place {
   if (network === undefined) return place
   const { family, first, prefixLength } = network
@@ -224,7 +225,7 @@ function placeIn(network: Network | undefined, place: Place): Place {
     : { first: near(place.first), last: near(place.last) }
 }
 
-/** The command with ids of entities that exist and 0 as ifRevision made the right one; references to steps stay. */
+/** Points ids at existing entities, and turns an ifRevision of 0 into the current one. Step references stay. */
 export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): Aimed {
   const { networks, allocations } = targets
   const aim = (pick: number, among: readonly { readonly id: number }[]) =>

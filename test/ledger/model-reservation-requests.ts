@@ -1,4 +1,5 @@
-// Random requests about reservations: addresses and CIDRs, in networks, around them and outside, and what becomes of them.
+// Random reservation commands for the model tests: addresses and CIDRs inside, around and outside networks. Values are
+// drawn blindly, then "aimed": rewritten to refer to entities that exist.
 import fc from 'fast-check'
 import {
   addressBits,
@@ -19,7 +20,7 @@ import { HOUR_MS, START_MS } from './world.js'
 type Addresses = fc.Arbitrary<{ readonly family: 4 | 6; readonly text: string }>
 
 const SHORTEST = { 4: 26, 6: 124 } as const
-/** A region far from where networks are drawn. */
+/** A valid region CIDR outside the range in which random networks are created. */
 const REGION = '10.0.1.0/24'
 
 const ids = fc.nat(20)
@@ -27,7 +28,7 @@ const ifRevisions = fc.constantFrom(null, null, null, null, 0, 1)
 const texts = fc.constantFrom(null, 'text')
 const times = fc.constantFrom(null, 0, START_MS, START_MS + HOUR_MS, START_MS + 3 * HOUR_MS)
 const ttls = fc.constantFrom(null, null, HOUR_MS, 2 * HOUR_MS)
-/** Where a CIDR is aimed: as drawn, around or inside a reservation or a network, or in the region. */
+/** How to aim a CIDR: as drawn, around or inside a reservation, at half of a network, or at REGION. Passed in `uid`. */
 const AIMS = ['drawn', 'drawn', 'around', 'inside', 'half', 'region', 'region'] as const
 
 export function reservationCommands(addresses: Addresses): fc.Arbitrary<Command> {
@@ -90,7 +91,7 @@ const conversions = fc
   })
   .map((facts): Command => ({ type: 'reservation.convert', ...facts }))
 
-/** Reservations that are there, and places near them and near networks. */
+/** Aims a command at existing reservations, or at addresses near reservations and networks. */
 export function aimedAtReservation<Aimed extends Command>(command: Aimed, targets: Targets): Aimed {
   const { networks, reservations } = targets
   switch (command.type) {
@@ -123,7 +124,7 @@ function isRegion(reservation: Reservation): boolean {
   return formatCidr(reservation) === REGION
 }
 
-/** Most often at one that is as it is wanted; 0 as ifRevision becomes the right one. */
+/** Usually picks a reservation that satisfies `wanted`. An ifRevision of 0 becomes the current revision. */
 function aimedId(
   { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
   reservations: readonly Reservation[],
@@ -164,7 +165,10 @@ function aimedCidr(
   }
 }
 
-/** At times a network around, equal to or inside a reservation that waits for one. @param cidr as it is where a step refers to another */
+/**
+ * Sometimes replaces `cidr` with one around, equal to or inside a reservation that is in no network. In a transaction
+ * `cidr` may be a step reference, which is left alone.
+ */
 export function atWaiting(cidr: string, { reservations }: Targets): string {
   if (typeof cidr !== 'string') return cidr
   const waiting = reservations.filter(one => isActive(one) && one.networkId === null)
@@ -183,7 +187,7 @@ function single({ family }: Cidr, ip: string): string {
   return `${ip}/${addressBits(family)}`
 }
 
-/** At most one outside. */
+/** Maps `text` to an address in the range, or at most one address outside it. */
 export function addressIn(range: Cidr, text: string): string {
   const offset = (parseAddress(text)?.value ?? 0n) % (networkSize(range) + 2n)
   const { first } = networkRange(range)

@@ -1,4 +1,4 @@
-// Reservations as they must be decided, the slow and obvious way.
+// Reservations of addresses and CIDRs. Part of the slow reference model that the ledger is compared with.
 import {
   addressBits,
   type Cidr,
@@ -87,11 +87,12 @@ export class ModelReservations {
     refuse({ code: 'reservation-not-yours', id: found.id, holder: found.holder })
   }
 
+  /** The most specific network around the address, in VRF 1 (999 exceeds every prefix length). */
   private networkOf(family: 4 | 6, first: bigint): Network | undefined {
     return this.claims.space.around(1, family, { first, last: first }, 999)[0]
   }
 
-  /** It is free, or the asker's own as a part of a CIDR. */
+  /** The address must be free, or inside a CIDR that the caller has reserved. */
   private checkAddress(network: Network, ip: string): void {
     const { cell } = this.claims.own(network, ip)
     const { reservation } = cell
@@ -136,7 +137,7 @@ export class ModelReservations {
     return refuse({ code: 'range-taken', cidr: text, taken, holder: reserver(other) })
   }
 
-  /** Of claims and the gateway. */
+  /** Refuses a CIDR that overlaps an allocation (live or on hold) or the gateway. */
   private checkFree(network: Network, cidr: Cidr): void {
     const { space } = this.claims
     const range = networkRange(cidr)

@@ -1,4 +1,4 @@
-// Which allocations that are over can go on, and how they are then.
+// Restoring released or expired allocations. Part of the slow reference model that the ledger is compared with.
 import {
   type Allocation,
   type Command,
@@ -56,7 +56,7 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
   refuse({ code: 'allocation-rests', id: found.id, pool: network.pool?.name ?? '' })
 }
 
-/** Whether a pool that goes by age would forget when one of its addresses was released. */
+/** Whether a least_recently_released pool relies on this allocation for the last release time of any address. */
 function isLastOfAny(space: ModelSpace, network: Network, found: Allocation): boolean {
   if (network.pool?.strategy !== 'least_recently_released') return false
   const ended = endedSince(space, network)

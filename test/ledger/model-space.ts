@@ -1,4 +1,5 @@
-// The slow and obvious address space: networks and allocations in lists, every question answered address by address.
+// The address space of the ledger's slow reference model: plain lists, with every query answered address by address. A
+// claim is an allocation that is live or on hold.
 import {
   type Allocation,
   type Family,
@@ -13,16 +14,16 @@ import {
 
 type Range = { readonly first: bigint; readonly last: bigint }
 
-/** One address whose most specific network is the one asked about. */
+/** The state of one address that belongs directly to a network. */
 export type Cell = {
   readonly address: bigint
   readonly usable: boolean
   readonly claim: Allocation | null
-  /** Active: its own, or else that of a CIDR around it. */
+  /** The address's own active reservation, or else that of a CIDR around it. */
   readonly reservation: Reservation | null
-  /** Active, of a CIDR around it. */
+  /** The active reservation of a CIDR around the address. */
   readonly covering: Reservation | null
-  /** The network's gateway, and no claim has it. */
+  /** Whether it is the network's gateway and not allocated. */
   readonly gateway: boolean
 }
 
@@ -40,7 +41,7 @@ export const rangeOf = (network: Network): Range => {
 export const touches = (one: Range, other: Range) =>
   one.first <= other.last && other.first <= one.last
 
-/** By address, what covers an address before the address. */
+/** Orders by address, with a CIDR before the addresses inside it. */
 function outerFirst(a: Reservation, b: Reservation): number {
   if (a.first !== b.first) return a.first < b.first ? -1 : 1
   return a.prefixLength - b.prefixLength
@@ -67,14 +68,14 @@ export class ModelSpace {
     this.networks = this.networks.map(old => (old.id === network.id ? network : old))
   }
 
-  /** Active ones directly in the network, in address order. */
+  /** Active reservations directly in the network, in address order. */
   reserved(networkId: number): Reservation[] {
     return this.reservations
       .filter(one => one.networkId === networkId && one.status === 'active')
       .sort(outerFirst)
   }
 
-  /** Active ones in no network. */
+  /** Active reservations that no network contains. */
   waiting(family: Family): Reservation[] {
     return this.reservations
       .filter(one => one.networkId === null && one.family === family && one.status === 'active')
@@ -141,7 +142,7 @@ export class ModelSpace {
       .map(cell => cell.address)
   }
 
-  /** Addresses that a block may have: all of the network's own where there is a pool. */
+  /** Free addresses that a block may use. In a pool these include the network's first and last address. */
   freeForBlocks(network: Network): bigint[] {
     if (network.pool === null) return this.free(network)
     return this.cells(network)

@@ -1,4 +1,5 @@
-// Which free aligned block each placement strategy means, by looking at all of them.
+// The block that each placement strategy must choose, found by brute force. Part of the slow reference model that the
+// ledger is compared with.
 import { type Allocation, type Network, networkSize } from '../../src/ledger/index.js'
 import { isHeld, isLive, type ModelSpace } from './model-space.js'
 
@@ -58,7 +59,7 @@ function lowest([block]: readonly Block[]): bigint | null {
   return block?.first ?? null
 }
 
-/** What a pool that goes by age goes by, from the first to the last that ended. */
+/** The ended allocations that least_recently_released considers, oldest release first. */
 export function endedSince(space: ModelSpace, network: Network): Allocation[] {
   return space.allocations
     .filter(claim => claim.networkId === network.id && !isLive(claim) && !isHeld(claim))
@@ -66,7 +67,7 @@ export function endedSince(space: ModelSpace, network: Network): Allocation[] {
     .sort((a, b) => a.revision - b.revision || a.id - b.id)
 }
 
-/** @param ended from the first to the last that ended. */
+/** @param ended oldest release first. */
 function leastRecent(starts: bigint[], size: bigint, ended: readonly Allocation[]): bigint | null {
   const age = (first: bigint) =>
     ended.findLastIndex(claim => claim.first < first + size && first <= claim.last)

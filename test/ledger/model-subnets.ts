@@ -1,4 +1,5 @@
-// Subnets as they must be decided, the slow and obvious way.
+// Subnets: networks with a gateway, VLAN and similar fields. Part of the slow reference model that the ledger is
+// compared with.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
@@ -78,6 +79,7 @@ export class ModelSubnets {
     if (cell.reservation !== null) refuse(takenByReservation(cell.reservation, text))
   }
 
+  /** Checks the gateway of a network that does not exist yet. */
   private checkNew(cidr: Parameters<typeof usableRange>[0], ip: string): void {
     const value = addressOf(ip) ?? 0n
     const one = { first: value, last: value }

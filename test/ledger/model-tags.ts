@@ -1,4 +1,5 @@
-// Tags of many regions and hosts, at once and by jobs, as they must be decided, the slow and obvious way. The tests give a key one value.
+// Tagging many regions or hosts, in one command or by a job. Part of the slow reference model that the ledger is
+// compared with. The tests never give one tag key two values.
 import {
   type Command,
   type Result,
@@ -64,10 +65,12 @@ export class ModelTags {
     return { type: 'slice', rows: items.length, more }
   }
 
+  /** The signed-in user's id; refuses if there is none. */
   private asker(): number {
     return this.now.userId ?? refuse({ code: 'not-signed-in' })
   }
 
+  /** Tags one resource. Returns an error message, or null on success. */
   private tag(work: TagWork, id: number): string | null {
     const { hosts } = this.parts
     try {

@@ -1,4 +1,4 @@
-// Users, and whether whoever signed in may still ask, as it must be decided, the slow and obvious way.
+// Users and permission checks. Part of the slow reference model that the ledger is compared with.
 import {
   type Command,
   type Principal,
@@ -19,7 +19,7 @@ export class ModelUsers {
 
   constructor(private readonly now: Now) {}
 
-  /** @returns why he may not ask; null: he may. It knows no permanent tokens, and no logouts. */
+  /** @returns the refusal, or null if the caller is allowed. API tokens and logouts are not modelled. */
   refusal(principal: Principal | null): Refusal | null {
     if (principal === null) return null
     if (principal.kind !== 'access') throw new Error('the test makes no permanent tokens')

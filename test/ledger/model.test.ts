@@ -1,3 +1,5 @@
+// Runs random command sequences through the ledger and a slow reference model, comparing outcomes, queries, rows and
+// history records (Changes) after every command. A claim is an allocation that is live or on hold.
 import fc from 'fast-check'
 import t from 'tap'
 import { allocationImage } from '../../src/ledger/changes/images.js'
@@ -26,17 +28,17 @@ import { allocate, block, network, pool, World } from './world.js'
 
 const RUNS = 240
 const RUNS_OF_REGIONS = 120
-/** Of a quarter as many. */
+/** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
 const MORE_ROUNDS_MAX = 16
 
-/** How often something happened in all runs together: a property of what never happens proves nothing. */
+/** How often each case occurred in all runs. A comparison proves nothing about a case that never occurs. */
 const seen = new Map<string, number>()
 
 function note(what: string): void {
   seen.set(what, (seen.get(what) ?? 0) + 1)
 }
 
-/** Every rule and refusal that these histories can come to. */
+/** The commands, refusals and special cases that the random sequences must reach. */
 const EXPECTED = [
   'network.create',
   'network.update',
@@ -150,13 +152,13 @@ const EXPECTED = [
   'step pool-not-found',
 ]
 
-/** A ledger and the model, led through the same history. */
+/** Sends the same requests to a ledger and to the model. */
 class Comparison {
   readonly world = new World()
   private readonly model = new Model()
   private checkedChanges = this.world.rows.changes().length
   private readonly latest = new Map<string, Image | null>()
-  /** Gateways whose addresses claims have, by network. */
+  /** By network id, gateway addresses that an allocation or hold still occupies. */
   private readonly waiting = new Map<number, bigint>()
 
   send(request: Request): void {
@@ -176,7 +178,7 @@ class Comparison {
     this.checkChanges(effective)
   }
 
-  /** Counters equal a recount; nesting and free space are as the model has them. */
+  /** Statistics, nesting and free space must match the model. */
   private checkNetworks(): void {
     const { ledger, rows } = this.world
     const { space } = this.model
@@ -242,7 +244,10 @@ class Comparison {
     checkReserved(space)
   }
 
-  /** Each entity's Changes join without a gap and end in what its row holds; what has no effect has no Changes. */
+  /**
+   * Each history record must start where the entity's previous one ended, and the last must match its row. A command
+   * without effect must write none.
+   */
   private checkChanges(effective: boolean): void {
     const { revision } = this.world
     const all = this.world.rows.changes()
@@ -283,6 +288,7 @@ class Comparison {
   }
 }
 
+/** Counts the special cases that involve subnets and reservations. */
 function noteOffice({ action, n, before, after }: Change): void {
   if (action.startsWith('reservation.')) note(action)
   if (action === 'reservation.converted' && after?.made_network_id != null) note('became a region')
@@ -323,7 +329,10 @@ function outcomeName(request: Request, outcome: Outcome, revision: number): stri
   return refusal.code === 'step-refused' ? `step ${refusal.refusal.code}` : refusal.code
 }
 
-/** Invariants 1 and 2, asked of the model, whose rows the ledger's equal. */
+/**
+ * No two claims overlap, and live addresses are usable in their network. Checked on the model, whose rows equal the
+ * ledger's.
+ */
 function checkOverlaps(space: ModelSpace): void {
   for (const network of space.networks) {
     const claims = space.claims(network.id, { first: 0n, last: 1n << 128n })
@@ -343,7 +352,7 @@ function checkOverlaps(space: ModelSpace): void {
   if (space.allocations.some(isHeld)) note('held')
 }
 
-/** Invariant 1 for what is reserved: nothing of anybody's lies in it, but for addresses in a CIDR of the same holder. */
+/** Nothing overlaps a reservation, except an address reserved inside a CIDR by the same holder. */
 function checkReserved(space: ModelSpace): void {
   const active = space.reservations.filter(({ status }) => status === 'active')
   for (const one of active) {
@@ -359,6 +368,7 @@ function checkReserved(space: ModelSpace): void {
     }
     const networks = space.networks.filter(({ family }) => family === one.family)
     const isAround = (network: Network) => contains(rangeOf(network), range)
+    // 999 exceeds every prefix length, so this finds the most specific network.
     const around = space.around(1, one.family, range, 999)[0]
     same(one.networkId, around?.id ?? null, `the network of ${what}`)
     if (isSingleAddress(one)) continue
@@ -386,7 +396,7 @@ t.test('whatever is asked of regions and in them, it answers as the model, too',
   fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS })
 })
 
-/** What chance seldom meets. Networks 1 and 2 are the first two. */
+/** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */
 const directed: readonly Command[] = [
   network('10.0.0.0/24'),
   pool('kept', '10.0.1.0/24'),
@@ -410,8 +420,9 @@ t.test('what chance seldom meets is decided as by the model', async () => {
   for (const command of directed) comparison.send(comparison.world.request(command))
 })
 
+// Every case in EXPECTED must have occurred.
 t.test('all that can come of it came of it', async t => {
-  // Some of it comes of two or three in a hundred histories only: chance is given more of them.
+  // Some cases occur in only 2 or 3 % of sequences, so run more until all have been seen.
   const isUnseen = (what: string) => !seen.has(what)
   for (let round = 0; round < MORE_ROUNDS_MAX && EXPECTED.some(isUnseen); round++) {
     fc.assert(fc.property(histories, compare), { numRuns: RUNS / 4 })

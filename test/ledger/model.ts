@@ -1,4 +1,5 @@
-// What the ledger must answer, decided the slow and obvious way. Written apart from the rules.
+// A slow, simple reference model of the ledger (the replicated state machine), written independently of the real rules.
+// Tests compare the two over random command sequences.
 import type { Command, Outcome, Refusal, Request, Result } from '../../src/ledger/index.js'
 import { ModelClaims } from './model-claims.js'
 import { ModelConversions } from './model-conversions.js'
@@ -34,7 +35,7 @@ export class Model {
   readonly regions = new ModelRegions(this.claims, this, this.now)
   private readonly conversions = new ModelConversions(this.claims, this, this.now)
   readonly tags = new ModelTags(this.claims, this, this.now)
-  /** Every answer ever given, by node, start and sequence. */
+  /** Every outcome so far, by node id, process start and sequence number. */
   private readonly answers = new Map<string, Outcome>()
   private readonly sessions = new Map<number, { start: number; awaitedFrom: number }>()
   private readonly keys = new Map<string, { requestHash: string; outcome: Outcome }>()
@@ -43,7 +44,10 @@ export class Model {
     return this.claims.space
   }
 
-  /** @param told what a command that the model does not know was decided; whether it may be asked, and what a retry is answered, the model knows */
+  /**
+   * @param told the real ledger's outcome, for a command that the model does not implement. The model still checks
+   * permissions, retries and idempotency keys.
+   */
   execute(
     request: Request,
     revision: number,
@@ -72,6 +76,7 @@ export class Model {
     return outcome
   }
 
+  /** Checks permissions and the idempotency key, then applies the command. */
   private keyed(request: Request, told: Outcome | null): Outcome {
     const { idempotency, command, principal } = request
     const refusal = this.users.refusal(principal)
@@ -241,7 +246,7 @@ export class Model {
     return { type: 'bulk', allocations }
   }
 
-  /** All or none. */
+  /** Applies the steps atomically. */
   private steps(steps: Of<'transaction'>['steps']): Result[] {
     const goBack = [this.claims.save(), this.numbers.save(), this.pools.save()]
     const results: Result[] = []

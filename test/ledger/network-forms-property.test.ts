@@ -1,4 +1,5 @@
-// Random networks in use become others: nothing that somebody has is lost, and every figure is what counting address by address gives.
+// Randomly resizes, splits, merges and moves networks in use. No allocation may be lost, and all statistics must match
+// a count address by address.
 import fc from 'fast-check'
 import t from 'tap'
 import { type Command, formatAddress, formatCidr } from '../../src/ledger/index.js'
@@ -8,7 +9,7 @@ import { allocate, network, World } from './world.js'
 
 const RUNS = 100
 const BASE = 10n << 24n
-const seen = new Map<string, number>()
+const outcomeCounts = new Map<string, number>()
 
 const address = (at: number) => formatAddress(4, BASE + BigInt(at))
 const cidrOf = (at: number, prefixLength: number) => {
@@ -19,24 +20,24 @@ const cidrOf = (at: number, prefixLength: number) => {
 const place = fc.nat(63)
 const id = fc.integer({ min: 1, max: 6 })
 const length = fc.integer({ min: 26, max: 31 })
-const one = { ifRevision: null }
-const changed: fc.Arbitrary<Command> = fc.oneof(
+const anyRevision = { ifRevision: null }
+const reshapeCommands: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ id, at: place, length }).map(
     ({ id, at, length }): Command => ({
-      ...{ type: 'network.resize', id, ...one, cidr: cidrOf(at, length) },
+      ...{ type: 'network.resize', id, ...anyRevision, cidr: cidrOf(at, length) },
     }),
   ),
   fc
     .record({ id, prefixLength: length })
-    .map((set): Command => ({ type: 'network.split', ...one, ...set })),
+    .map((set): Command => ({ type: 'network.split', ...anyRevision, ...set })),
   fc
     .record({ id, others: fc.array(id, { minLength: 1, maxLength: 3 }) })
-    .map((set): Command => ({ type: 'network.merge', ...one, ...set })),
+    .map((set): Command => ({ type: 'network.merge', ...anyRevision, ...set })),
   fc
     .record({ id, vrf: fc.constantFrom('default', 'red') })
-    .map((set): Command => ({ type: 'network.move', ...one, ...set })),
+    .map((set): Command => ({ type: 'network.move', ...anyRevision, ...set })),
 )
-const filled: fc.Arbitrary<Command> = fc.oneof(
+const fillCommands: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ at: place, length }).map(({ at, length }) => network(cidrOf(at, length))),
   fc
     .record({ at: place, length, gateway: place })
@@ -55,15 +56,15 @@ const filled: fc.Arbitrary<Command> = fc.oneof(
   id.map((id): Command => ({ type: 'allocation.release', id, ifRevision: null })),
 )
 const commands = fc.array(
-  fc.oneof({ arbitrary: filled, weight: 3 }, { arbitrary: changed, weight: 2 }),
+  fc.oneof({ arbitrary: fillCommands, weight: 3 }, { arbitrary: reshapeCommands, weight: 2 }),
   {
     minLength: 15,
     maxLength: 50,
   },
 )
 
-/** Whose is what, wherever it lies. */
-const claimsOf = (world: World) =>
+/** The allocations, without the ids of their network and VRF, which may change. */
+const allocationsWithoutNetwork = (world: World) =>
   world.rows.allocations().map(({ id, first, last, status, hostname }) => ({
     ...{ id, first, last, status, hostname },
   }))
@@ -78,38 +79,42 @@ function check(world: World): void {
   for (const network of space.networks) {
     const counted = space.statistics(network)
     const name = formatCidr(network)
-    same(world.ledger.statistics(network.id), counted, `${name}, as it is`)
-    same(reopened.statistics(network.id), counted, `${name}, opened anew`)
+    assertSame(world.ledger.statistics(network.id), counted, `${name}, as it is`)
+    assertSame(reopened.statistics(network.id), counted, `${name}, opened anew`)
   }
   for (const claim of space.allocations.filter(isLive)) {
-    const home = space.network(claim.networkId)
-    if (home === undefined || home.vrfId !== claim.vrfId || !(home.first <= claim.first))
+    const containing = space.network(claim.networkId)
+    if (
+      containing === undefined ||
+      containing.vrfId !== claim.vrfId ||
+      !(containing.first <= claim.first)
+    )
       throw new Error(
         `allocation ${claim.id} lies in network ${claim.networkId}, which is elsewhere`,
       )
   }
 }
 
-function same(found: unknown, wanted: unknown, what: string): void {
+function assertSame(found: unknown, wanted: unknown, what: string): void {
   const text = (value: unknown) =>
-    JSON.stringify(value, (_, one) => (typeof one === 'bigint' ? String(one) : one))
+    JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part))
   if (text(found) !== text(wanted)) throw new Error(`${what}: ${text(found)}, not ${text(wanted)}`)
 }
 
-t.test('networks in use become others without a loss', t => {
+t.test('reshaping networks in use loses no allocation', t => {
   fc.assert(
     fc.property(commands, commands => {
       const world = new World()
       world.result({ type: 'vrf.create', name: 'red', description: null })
       world.result(network('10.0.0.0/26', { holdHours: 1 }))
       for (const command of commands) {
-        const before = claimsOf(world)
+        const before = allocationsWithoutNetwork(world)
         const outcome = world.run(command)
-        const isForm = /^network\.(?:resize|split|merge|move)$/.test(command.type)
-        if (!isForm) continue
+        const isReshape = /^network\.(?:resize|split|merge|move)$/.test(command.type)
+        if (!isReshape) continue
         const what = outcome.ok ? command.type : outcome.refusal.code
-        seen.set(what, (seen.get(what) ?? 0) + 1)
-        same(claimsOf(world), before, command.type)
+        outcomeCounts.set(what, (outcomeCounts.get(what) ?? 0) + 1)
+        assertSame(allocationsWithoutNetwork(world), before, command.type)
         check(world)
       }
     }),
@@ -119,6 +124,6 @@ t.test('networks in use become others without a loss', t => {
     ...['network.resize', 'network.split', 'network.merge', 'network.move'],
     ...['left-outside', 'network-exists', 'network-in-the-way', 'network-not-found', 'invalid'],
   ]
-  for (const what of expected) t.ok((seen.get(what) ?? 0) > 0, `${what} happens`)
+  for (const what of expected) t.ok((outcomeCounts.get(what) ?? 0) > 0, `${what} happens`)
   t.end()
 })

@@ -1,40 +1,50 @@
-// Networks in use are resized, split, merged and moved: what lies in them stays with whoever has it.
+// Resizing, splitting, merging and moving networks in use. Their allocations and reservations are preserved.
 import t, { type Test } from 'tap'
 import { type Command, formatCidr } from '../../src/ledger/index.js'
 import { cancel, subnet } from './office.js'
 import { allocate, network, pool, World } from './world.js'
 
-const one = { ifRevision: null }
-const resize = (id: number, cidr: string): Command => ({ type: 'network.resize', id, ...one, cidr })
+const anyRevision = { ifRevision: null }
+const resize = (id: number, cidr: string): Command => ({
+  type: 'network.resize',
+  id,
+  ...anyRevision,
+  cidr,
+})
 const split = (id: number, prefixLength: number): Command => ({
-  ...{ type: 'network.split', id, ...one, prefixLength },
+  ...{ type: 'network.split', id, ...anyRevision, prefixLength },
 })
 const merge = (id: number, ...others: number[]): Command => ({
-  ...{ type: 'network.merge', id, ...one, others },
+  ...{ type: 'network.merge', id, ...anyRevision, others },
 })
-const move = (id: number, vrf: string): Command => ({ type: 'network.move', id, ...one, vrf })
+const move = (id: number, vrf: string): Command => ({
+  type: 'network.move',
+  id,
+  ...anyRevision,
+  vrf,
+})
 const reserve = (networkId: number, ip: string): Command => ({
   ...{ type: 'reservation.add', networkId, uid: ip, ip, reason: null, expiresMs: null },
 })
 
-const networksOf = ({ ledger, rows }: World) =>
+const networkSummaries = ({ ledger, rows }: World) =>
   rows.image().networks.map(({ id, vrfId, ...cidr }) => ({
     ...{ id, vrfId, cidr: formatCidr(cidr), ...ledger.statistics(id) },
   }))
 
-/** A node that loads the rows knows the same as the one that took the commands. */
-function holds(t: Test, world: World, message: string): void {
-  const before = networksOf(world)
+/** Checks that a ledger reloaded from the rows reports the same networks and statistics. */
+function checkAfterRestart(t: Test, world: World, message: string): void {
+  const before = networkSummaries(world)
   world.ledger = world.reopened()
-  t.same(networksOf(world), before, message)
+  t.same(networkSummaries(world), before, message)
 }
 
-const placeOf = ({ rows }: World, id: number) => {
+const networkAndVrf = ({ rows }: World, id: number) => {
   const { networkId, vrfId } = rows.allocation(id) ?? {}
   return { networkId, vrfId }
 }
 
-t.test('a network grows and takes over what lies there, and shrinks as far as it may', t => {
+t.test('a network takes over allocations as it grows, and cannot shrink past them', t => {
   const world = new World()
   world.result(network('10.0.0.0/16'))
   world.result(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }))
@@ -43,18 +53,18 @@ t.test('a network grows and takes over what lies there, and shrinks as far as it
   world.result(network('10.0.1.64/26'))
   world.result(resize(2, '10.0.0.0/23'))
   t.match(world.ledger.network(2), { prefixLength: 23, subnet: { vlanId: null } })
-  t.same(placeOf(world, 2), { networkId: 2, vrfId: 1 }, 'it lay in the network around it')
+  t.same(networkAndVrf(world, 2), { networkId: 2, vrfId: 1 }, 'taken over from the parent network')
   t.equal(world.ledger.parentNetwork(3)?.id, 2)
   t.match(world.ledger.statistics(2), { allocated: 3n })
-  holds(t, world, 'grown')
+  checkAfterRestart(t, world, 'grown')
 
   t.match(world.refusal(resize(2, '10.0.0.0/24')), { code: 'left-outside', what: '10.0.1.7' })
   world.result({ type: 'allocation.release', id: 2, ifRevision: null })
   t.match(world.refusal(resize(2, '10.0.0.0/25')), { code: 'left-outside', what: '10.0.0.200' })
   t.match(world.refusal(resize(2, '10.0.0.128/25')), { code: 'left-outside', what: '10.0.0.1' })
   world.result(resize(2, '10.0.0.0/24'))
-  t.equal(world.ledger.parentNetwork(3)?.id, 1, 'it is beside it again')
-  holds(t, world, 'shrunk')
+  t.equal(world.ledger.parentNetwork(3)?.id, 1, 'network 3 is a sibling again')
+  checkAfterRestart(t, world, 'shrunk')
   t.match(world.refusal(resize(2, '10.0.0.0/16')), { code: 'network-exists' })
   t.match(world.refusal(resize(2, '10.9.0.0/24')), { code: 'invalid', field: 'cidr' })
   t.end()
@@ -74,11 +84,11 @@ t.test('a network is split, and merged again', t => {
     { network: { id: 4 } },
   ])
   t.same(
-    [1, 2, 3].map(id => placeOf(world, id).networkId),
+    [1, 2, 3].map(id => networkAndVrf(world, id).networkId),
     [1, 2, 4],
   )
   t.equal(world.rows.reservation(1)?.networkId, 4)
-  holds(t, world, 'split')
+  checkAfterRestart(t, world, 'split')
 
   world.result(merge(1, 2, 3, 4))
   t.match(world.ledger.network(1), { prefixLength: 24 })
@@ -87,12 +97,12 @@ t.test('a network is split, and merged again', t => {
     [null, null, null],
   )
   t.match(world.ledger.statistics(1), { allocated: 4n, reserved: 1n })
-  holds(t, world, 'merged')
+  checkAfterRestart(t, world, 'merged')
   world.result(cancel(1))
   t.end()
 })
 
-t.test('what would be on an edge, or a second gateway, is named', t => {
+t.test('a split or merge that would strand a range or a gateway is refused', t => {
   const world = new World()
   world.result(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }))
   world.result(subnet('10.0.1.0/24', { gateway: '10.0.1.1' }))
@@ -101,11 +111,11 @@ t.test('what would be on an edge, or a second gateway, is named', t => {
   t.match(world.refusal(merge(1, 2)), { code: 'left-outside', what: '10.0.1.1' })
   world.result(pool('blocks', '10.5.0.0/16'))
   t.match(world.refusal(resize(3, '10.4.0.0/15')), { code: 'network-fixed', facet: 'pool' })
-  holds(t, world, 'nothing was done')
+  checkAfterRestart(t, world, 'nothing was done')
   t.end()
 })
 
-t.test('a network moves to another VRF with all that lies in it', t => {
+t.test('a network moves to another VRF with all its contents', t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'red', description: null })
   world.result(network('10.0.0.0/8'))
@@ -118,10 +128,10 @@ t.test('a network moves to another VRF with all that lies in it', t => {
   world.result(move(2, 'red'))
   t.equal(world.ledger.parentNetwork(2), null)
   t.equal(world.ledger.parentNetwork(3)?.id, 2)
-  t.same(placeOf(world, 2), { networkId: 3, vrfId: 2 })
+  t.same(networkAndVrf(world, 2), { networkId: 3, vrfId: 2 })
   t.match(world.rows.reservation(1), { networkId: 2, vrfId: 2 })
   t.match(world.ledger.statistics(1), { allocated: 0n, reserved: 0n })
-  holds(t, world, 'moved')
+  checkAfterRestart(t, world, 'moved')
   world.result(network('10.1.9.0/24'))
   t.match(world.refusal(move(2, 'default')), { code: 'network-in-the-way', network: '10.1.9.0/24' })
   t.match(world.refusal(move(2, 'blue')), { code: 'vrf-not-found' })

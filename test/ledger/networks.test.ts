@@ -1,3 +1,5 @@
+// Creating, updating, nesting and deleting networks.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { allocate, childNetwork, deleteNetwork, network, release, World } from './world.js'
@@ -8,7 +10,7 @@ const update = (
   ifRevision: number | null = null,
 ): Command => ({ type: 'network.update', id, set, ifRevision })
 
-t.test('a network is made with its host bits cleared and remembered in full', async t => {
+t.test('a network is created with host bits cleared, and recorded with all fields', async t => {
   const world = new World()
   const made = world.network(
     network('192.168.1.77/24', { description: 'Office', tags: ['a', 'b=1', 'a'], holdHours: 2 }),
@@ -55,7 +57,7 @@ t.test('a network is made with its host bits cleared and remembered in full', as
   ])
 })
 
-t.test('networks are refused with the reason, and nothing happens', async t => {
+t.test('invalid network commands are refused with a reason and change nothing', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1))
@@ -90,7 +92,7 @@ t.test('networks are refused with the reason, and nothing happens', async t => {
   t.strictSame(world.rows.image().networks.length, 1)
 })
 
-t.test('an update changes what it names and nothing else', async t => {
+t.test('an update changes only the given fields', async t => {
   const world = new World()
   const made = world.network(
     network('10.0.0.0/24', { description: 'a', tags: ['x'], holdHours: 3 }),
@@ -110,7 +112,7 @@ t.test('an update changes what it names and nothing else', async t => {
   t.equal(world.ledger.network(1)?.revision, 5)
 })
 
-t.test('the tree is implied by containment, in whatever order networks come', async t => {
+t.test('nesting follows from containment, whatever the order of creation', async t => {
   const world = new World()
   for (const cidr of [
     '10.1.0.0/16',
@@ -153,7 +155,7 @@ t.test('the tree is implied by containment, in whatever order networks come', as
   t.strictSame(world.ledger.freeRanges(99, 0n, 5), [])
 })
 
-t.test('a deleted CIDR may be made again, under a new number', async t => {
+t.test('a deleted CIDR can be created again, with a new id', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const { id } = world.allocation(allocate(1))
@@ -171,7 +173,7 @@ t.test('a child takes its range out of its parent and gives it back', async t =>
   world.network('10.0.0.0/24')
   t.equal(world.figures(1), '254 0 0 254')
   const low = world.network(childNetwork(1, 26))
-  t.equal(low.first, 0x0a000000n, 'a child may begin at the address that no host may have')
+  t.equal(low.first, 0x0a000000n, 'a child may start at the network address of its parent')
   t.equal(world.figures(1), '191 0 0 191')
   t.equal(world.allocation(allocate(1)).first, 0x0a000040n)
   const high = world.network('10.0.0.128/25')
@@ -206,14 +208,14 @@ t.test('child networks are placed at the lowest free aligned range', async t => 
   t.equal(world.network(childNetwork(1, 32)).first, 0x0a000040n)
 })
 
-t.test('a child placed by its parent comes into the VRF of the parent', async t => {
+t.test('an automatically placed child gets the VRF of its parent', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
   world.network(network('10.0.0.0/24', { vrf: 'lab' }))
   t.equal(world.network(childNetwork(1, 26, { vrf: 'no such VRF' })).vrfId, 2)
 })
 
-t.test('networks of every length are counted by what is usable in them', async t => {
+t.test('usable addresses are counted correctly for every prefix length', async t => {
   const world = new World()
   const cases = [
     ['0.0.0.0/0', '4294967294'],

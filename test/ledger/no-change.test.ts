@@ -1,4 +1,5 @@
-// An edit that says only what is so already leaves no Change, no new time and no new revision: of everything that can be edited.
+// An update that changes nothing writes no history record (Change) and keeps the time and revision, for every entity
+// type. This holds from command version 7 on.
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { asUser, subnet, updateSubnet } from './office.js'
@@ -7,10 +8,10 @@ import { hosts, updateHost, updateRegion } from './regions-world.js'
 import { allocate, HOUR_MS, network, number, numberPool, pool, renew, type World } from './world.js'
 
 const ADMIN = 1
-const at = { id: 1, ifRevision: null }
+const firstEntity = { id: 1, ifRevision: null }
 
-/** Makes one of each, with something said of it. */
-function filled(version: number): World {
+/** Creates one entity of each type, with some fields set. */
+function worldWithEverything(version: number): World {
   const world = worldOfUsers(version)
   region(world, '10.0.0.0/24')
   for (const command of [
@@ -42,42 +43,43 @@ function filled(version: number): World {
 }
 
 const edits: readonly Command[] = [
-  { type: 'vrf.update', ...at, id: 2, set: { name: 'red', description: 'of red' } },
-  { type: 'network.update', ...at, id: 4, set: { tags: ['a', 'b=c'], holdHours: 2 } },
+  { type: 'vrf.update', ...firstEntity, id: 2, set: { name: 'red', description: 'of red' } },
+  { type: 'network.update', ...firstEntity, id: 4, set: { tags: ['a', 'b=c'], holdHours: 2 } },
   updateSubnet(2, { gateway: '10.1.0.1', vlanId: 7, customFields: { revision: 'b' } }),
   { type: 'pool.update', name: 'blocks', ifRevision: null, set: { strategy: 'first' } },
   { type: 'number-pool.update', name: 'targets', ifRevision: null, set: {} },
-  { type: 'allocation.update', ...at, id: 2, set: { hostname: 'db', tags: [] } },
+  { type: 'allocation.update', ...firstEntity, id: 2, set: { hostname: 'db', tags: [] } },
   renew(2, null),
   updateHost(1, { hostname: 'WEB', customFields: { rack: 7 }, tags: ['env=prod'] }),
   updateRegion(1, { name: 'of 10.0.0.0/24', status: 'Active' }),
   { type: 'country.update', code: 'US', ifRevision: null, set: {} },
-  { type: 'tag.update', ...at, set: { color: '#FF0000' } },
-  { type: 'custom-field.update', ...at, set: { fieldOptions: ['bsd', 'linux'] } },
+  { type: 'tag.update', ...firstEntity, set: { color: '#FF0000' } },
+  { type: 'custom-field.update', ...firstEntity, set: { fieldOptions: ['bsd', 'linux'] } },
   { type: 'webhook.update', id: 1, set: { events: ['region.created'], isActive: true } },
-  { type: 'user.update', ...at, id: 2, set: { role: 'user', isActive: true } },
+  { type: 'user.update', ...firstEntity, id: 2, set: { role: 'user', isActive: true } },
   { type: 'settings.update', ifRevision: null, set: { smtpHost: 'mail.example.com' } },
   { type: 'rule.update', id: 1, set: { resourceIds: [1], isActive: true } },
   merge({ theme: { dark: true } }),
 ]
 
-t.test('an edit that says what is so already leaves no trace', async t => {
-  const [world, older] = [filled(7), filled(6)]
+t.test('an update to the current values leaves no trace', async t => {
+  const [world, older] = [worldWithEverything(7), worldWithEverything(6)]
   for (const command of edits) {
     const outcome = asUser(world, ADMIN, command)
     t.match(outcome, { ok: true }, command.type)
     t.strictSame(world.lastChanges(), [], `${command.type} has no Change`)
     const { result } = outcome as Extract<typeof outcome, { ok: true }>
-    const [thing] = Object.values(result).filter(value => Object(value) === value)
-    if (thing !== undefined) t.ok(thing.revision < world.revision, `${command.type}: old revision`)
-    t.not(thing?.updatedMs ?? 0, world.timeMs, `${command.type}: old time`)
+    const [entity] = Object.values(result).filter(value => Object(value) === value)
+    if (entity !== undefined)
+      t.ok(entity.revision < world.revision, `${command.type}: old revision`)
+    t.not(entity?.updatedMs ?? 0, world.timeMs, `${command.type}: old time`)
     asUser(older, ADMIN, command)
     t.ok(older.lastChanges().length > 0, `${command.type} left a Change before version 7`)
   }
 })
 
-t.test('an edit of a number that says what is so already leaves no trace', async t => {
-  const world = filled(8)
+t.test('an update of a number to its current values leaves no trace', async t => {
+  const world = worldWithEverything(8)
   world.number(number('targets'))
   const set = { name: 'core', tags: ['a'], customFields: { rack: 7 } }
   const edit: Command = {
@@ -93,11 +95,11 @@ t.test('an edit of a number that says what is so already leaves no trace', async
   t.strictSame(world.lastChanges(), [])
 })
 
-t.test('one word that differs counts', async t => {
-  const world = filled(7)
+t.test('any single difference counts as a change', async t => {
+  const world = worldWithEverything(7)
   for (const command of [
-    { type: 'network.update', ...at, id: 4, set: { tags: ['b=c', 'a'] } },
-    { type: 'tag.update', ...at, set: { description: '' } },
+    { type: 'network.update', ...firstEntity, id: 4, set: { tags: ['b=c', 'a'] } },
+    { type: 'tag.update', ...firstEntity, set: { description: '' } },
     updateSubnet(2, { customFields: { revision: 'c' } }),
     merge({ revision: 2 }),
     merge({ theme: null }),
@@ -108,18 +110,20 @@ t.test('one word that differs counts', async t => {
   }
 })
 
-t.test('what nobody has set yet is not written by an edit without a word', async t => {
+t.test('a no-op update does not store default settings or empty preferences', async t => {
   const world = worldOfUsers()
-  const nothing: Command = { type: 'settings.update', ifRevision: 0, set: { smtpPort: 587 } }
-  t.match(asUser(world, ADMIN, nothing), { result: { settings: { smtpPort: 587, revision: 0 } } })
+  const setDefault: Command = { type: 'settings.update', ifRevision: 0, set: { smtpPort: 587 } }
+  t.match(asUser(world, ADMIN, setDefault), {
+    result: { settings: { smtpPort: 587, revision: 0 } },
+  })
   t.strictSame(world.lastChanges(), [])
   t.match(asUser(world, ADMIN, merge({ gone: null })), { result: { updatedMs: world.timeMs } })
   t.strictSame(world.lastChanges(), [])
   t.equal(world.rows.preferences.byKey(ADMIN), null)
 })
 
-t.test('a wrong If-Match is refused though nothing would change, and a key is kept', async t => {
-  const world = filled(7)
+t.test('a no-op update still checks If-Match and stores its idempotency key', async t => {
+  const world = worldWithEverything(7)
   const { revision } = world.ledger.network(4) ?? { revision: 0 }
   const edit = (ifRevision: number): Command => ({
     ...{ type: 'network.update', id: 4, ifRevision, set: { description: 'lab' } },
@@ -131,7 +135,7 @@ t.test('a wrong If-Match is refused though nothing would change, and a key is ke
   t.match(first, { ok: true, revision: world.revision, result: { network: { revision } } })
   world.result({ ...edit(revision), set: { description: 'other' } } as Command)
   const retried = world.run(edit(revision), key)
-  t.strictSame(retried, { ...first, revision: world.revision }, 'as it was answered first')
+  t.strictSame(retried, { ...first, revision: world.revision }, 'the original response')
   t.match(world.run(edit(revision), { ...key, requestHash: 'another' }), {
     ...{ ok: false, refusal: { code: 'idempotency-key-reused' } },
   })

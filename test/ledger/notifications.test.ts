@@ -1,3 +1,4 @@
+// Marking notifications as read, and deleting them.
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { asUser } from './office.js'
@@ -7,8 +8,8 @@ import { START_MS, type World } from './world.js'
 const read = (id: number, isRead = true): Command => ({ type: 'notification.read', id, isRead })
 const deletion = (id: number): Command => ({ type: 'notification.delete', id })
 
-/** Two notifications of Anna. */
-function told(): World {
+/** A test ledger in which Anna has two notifications. */
+function worldWithNotifications(): World {
   const world = worldOfUsers()
   const crossings = ['10.1.0.0/24', '10.2.0.0/24'].map(cidr => {
     const { id: resourceId } = region(world, cidr)
@@ -19,8 +20,8 @@ function told(): World {
   return world
 }
 
-t.test('a notification is read and unread again; said twice it changes nothing', async t => {
-  const world = told()
+t.test('a notification is marked read and unread; repeating that changes nothing', async t => {
+  const world = worldWithNotifications()
   const unread = world.rows.personal.notifications.byKey(1)
   world.timeMs += 5
   const first = resultFor(world, ANNA, read(1), 'notification').notification
@@ -41,8 +42,8 @@ t.test('a notification is read and unread again; said twice it changes nothing',
   t.equal(world.rows.personal.notifications.byKey(2)?.readMs, null)
 })
 
-t.test('it is for its user; an admin may delete it and not read it for him', async t => {
-  const world = told()
+t.test('only its owner can mark a notification read; an admin may also delete it', async t => {
+  const world = worldWithNotifications()
   const notFound = { code: 'personal-not-found', noun: 'notification', id: 1 }
   for (const command of [read(1), deletion(1)]) {
     t.strictSame(refusalFor(world, BEN, command), notFound)

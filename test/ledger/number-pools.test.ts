@@ -1,3 +1,6 @@
+// Pools of VLAN ids, AS numbers, route targets (rt) and route distinguishers (rd). In 65000:100, 65000 is the
+// administrator field and `format` is its RFC 4364 type.
+// world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
 import { HOUR_MS, number, numberPool, releaseNumber, START_MS, World } from './world.js'
@@ -8,7 +11,7 @@ const remove = (name: string, ifRevision: number | null = null): Command => {
   return { type: 'number-pool.delete', name, ifRevision }
 }
 
-t.test('a number pool is answered, kept and recorded in full', async t => {
+t.test('a number pool is returned, stored and recorded in history with all fields', async t => {
   const world = new World()
   const facts = { rangeStart: 1000, rangeEnd: 1999, description: 'VPNs' }
   const made = {
@@ -49,7 +52,7 @@ t.test('a number pool is answered, kept and recorded in full', async t => {
   })
 })
 
-t.test('each kind and format has its administrators and numbers', async t => {
+t.test('administrator and range are validated for each kind and format', async t => {
   const world = new World()
   const max = 4_294_967_295
   const good = [
@@ -118,7 +121,7 @@ t.test('each kind and format has its administrators and numbers', async t => {
   t.equal(world.rows.changes().length, before)
 })
 
-t.test('names of number pools are their own, and unique among all kinds', async t => {
+t.test('number pool names are unique across kinds, but separate from IP pool names', async t => {
   const world = new World()
   world.result({ ...numberPool('a') })
   const vlan = { kind: 'vlan', format: null, administrator: null, rangeStart: 1 } as const
@@ -138,7 +141,7 @@ t.test('names of number pools are their own, and unique among all kinds', async 
   t.equal(world.ledger.pool('a')?.id, 1)
 })
 
-t.test('a number pool is described anew', async t => {
+t.test('the description of a number pool can be updated', async t => {
   const world = new World()
   world.result(numberPool('a', { description: 'old' }))
   world.number(number('a'))
@@ -160,7 +163,7 @@ t.test('a number pool is described anew', async t => {
     },
   ])
   t.match(world.result({ ...update('a', null), set: {} }), { pool: { description: 'new' } })
-  t.equal(world.ledger.numberPool('a')?.revision, 6, 'nothing was said of it')
+  t.equal(world.ledger.numberPool('a')?.revision, 6, 'an empty update keeps the revision')
 })
 
 t.test('a deleted number pool releases its numbers, and its name is free', async t => {
@@ -186,7 +189,7 @@ t.test('a deleted number pool releases its numbers, and its name is free', async
   t.match(world.refusal(releaseNumber('a', '65000:0')), { code: 'number-not-found' })
 })
 
-t.test('every refusal of a command for another kind of pool names the kind', async t => {
+t.test('an IP pool command does not find a number pool, and says which kind it wants', async t => {
   const world = new World()
   world.result(numberPool('n'))
   const missing = { code: 'pool-not-found', kind: 'ip', pool: 'n' } satisfies Refusal

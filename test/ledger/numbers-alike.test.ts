@@ -1,13 +1,15 @@
-// Numbers that two pools would write alike are one number; AS numbers that are reserved are nobody's.
+// Numbers with the same text (65000:100 in the two-octet and four-octet AS formats) count as one number. Reserved AS
+// numbers are never handed out. Both rules apply from command version 7 on.
+// world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import { number, numberPool, releaseNumber, World } from './world.js'
 
 const twoOctets = { kind: 'rd', format: 0, administrator: '65000' } as const
 const fourOctets = { kind: 'rd', format: 2, administrator: '65000' } as const
 const asns = { kind: 'asn', format: null, administrator: null } as const
-const OLD = 6
+const OLD_COMMAND_VERSION = 6
 
-t.test('a text is handed out once, whichever format it is meant in', async t => {
+t.test('the same text is handed out only once across formats', async t => {
   for (const kind of ['rd', 'rt'] as const) {
     const world = new World()
     const range = { kind, rangeStart: 100, rangeEnd: 103 }
@@ -29,7 +31,7 @@ t.test('a text is handed out once, whichever format it is meant in', async t => 
   }
 })
 
-t.test('only what is written alike is one number', async t => {
+t.test('numbers conflict only if their kind and text are the same', async t => {
   const world = new World()
   world.result(numberPool('two', { ...twoOctets, rangeStart: 65_535, rangeEnd: 70_000 }))
   world.result(numberPool('four', { ...fourOctets, rangeStart: 65_535, rangeEnd: 65_535 }))
@@ -39,7 +41,7 @@ t.test('only what is written alike is one number', async t => {
   world.result(numberPool('large', { ...fourOctets, administrator: '65536' }))
   world.result(numberPool('address', { kind: 'rd', format: 1, administrator: '10.0.0.1' }))
   t.equal(world.number(number('four')).value, 65_535)
-  t.equal(world.number(number('two')).value, 65_536, 'the next one has no double in format 2')
+  t.equal(world.number(number('two')).value, 65_536, '65536 does not exist in format 2')
   t.equal(world.poolFigures('two'), '4466 1 4464')
   for (const [pool, value] of [
     ['rt', 65_535],
@@ -49,31 +51,28 @@ t.test('only what is written alike is one number', async t => {
     t.equal(world.number(number(pool)).value, value, pool)
 })
 
-t.test(
-  'what an older program gave twice is shown, and stays taken until both release it',
-  async t => {
-    const world = new World(true, 1)
-    world.result(numberPool('two', twoOctets))
-    world.result(numberPool('four', fourOctets))
-    world.result(numberPool('third', { ...twoOctets, rangeStart: 0, rangeEnd: 0 }))
-    for (const pool of ['two', 'four']) t.equal(world.number(number(pool)).value, 0)
-    t.equal(world.poolFigures('two'), '10 1 9')
-    world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
-    const reopened = world.reopened()
-    for (const ledger of [world.ledger, reopened]) {
-      for (const id of [1, 2])
-        t.strictSame(ledger.numberFigures(id), { total: 10, allocated: 1, available: 9 })
-    }
-    world.ledger = reopened
-    world.result(releaseNumber('two', '65000:0'))
-    t.match(world.refusal(number('two', '65000:0')), { holder: 'number 2 of pool four' })
-    t.match(world.refusal(number('third')), { code: 'pool-exhausted' })
-    world.result(releaseNumber('four', '65000:0'))
-    t.equal(world.number(number('third')).value, 0)
-  },
-)
+t.test('a number that an older release allocated twice is taken until both release it', async t => {
+  const world = new World(true, 1)
+  world.result(numberPool('two', twoOctets))
+  world.result(numberPool('four', fourOctets))
+  world.result(numberPool('third', { ...twoOctets, rangeStart: 0, rangeEnd: 0 }))
+  for (const pool of ['two', 'four']) t.equal(world.number(number(pool)).value, 0)
+  t.equal(world.poolFigures('two'), '10 1 9')
+  world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
+  const reopened = world.reopened()
+  for (const ledger of [world.ledger, reopened]) {
+    for (const id of [1, 2])
+      t.strictSame(ledger.numberFigures(id), { total: 10, allocated: 1, available: 9 })
+  }
+  world.ledger = reopened
+  world.result(releaseNumber('two', '65000:0'))
+  t.match(world.refusal(number('two', '65000:0')), { holder: 'number 2 of pool four' })
+  t.match(world.refusal(number('third')), { code: 'pool-exhausted' })
+  world.result(releaseNumber('four', '65000:0'))
+  t.equal(world.number(number('third')).value, 0)
+})
 
-t.test('a pool of AS numbers hands out none that is reserved', async t => {
+t.test('a pool of AS numbers skips reserved ones', async t => {
   const world = new World()
   const pools = [
     ['trans', 23_455, 23_457],
@@ -84,10 +83,10 @@ t.test('a pool of AS numbers hands out none that is reserved', async t => {
     world.result(numberPool(name, { ...asns, rangeStart, rangeEnd }))
     const free = rangeEnd - rangeStart
     t.equal(world.poolFigures(name), `${free} 0 ${free}`)
-    const given = Array.from({ length: free }, () => world.number(number(name)).value)
+    const allocated = Array.from({ length: free }, () => world.number(number(name)).value)
     t.notOk(
-      given.some(value => [23_456, 65_535, 4_294_967_295].includes(value)),
-      `${given}`,
+      allocated.some(value => [23_456, 65_535, 4_294_967_295].includes(value)),
+      `${allocated}`,
     )
     t.match(world.refusal(number(name)), { code: 'pool-exhausted' })
     t.equal(world.poolFigures(name), `${free} ${free} 0`)
@@ -95,16 +94,13 @@ t.test('a pool of AS numbers hands out none that is reserved', async t => {
   t.match(world.refusal(number('small', '65535')), { code: 'invalid', reason: /reserved/ })
 })
 
-t.test(
-  'a reserved AS number that an older program gave can be released, and is gone then',
-  async t => {
-    const world = new World(true, OLD)
-    world.result(numberPool('all', { ...asns, rangeStart: 65_535, rangeEnd: 65_536 }))
-    t.equal(world.number(number('all')).value, 65_535)
-    world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
-    t.equal(world.poolFigures('all'), '2 1 1')
-    world.result(releaseNumber('all', '65535'))
-    t.equal(world.poolFigures('all'), '1 0 1')
-    t.equal(world.number(number('all')).value, 65_536)
-  },
-)
+t.test('a reserved AS number from an older release can be released, but not reused', async t => {
+  const world = new World(true, OLD_COMMAND_VERSION)
+  world.result(numberPool('all', { ...asns, rangeStart: 65_535, rangeEnd: 65_536 }))
+  t.equal(world.number(number('all')).value, 65_535)
+  world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
+  t.equal(world.poolFigures('all'), '2 1 1')
+  world.result(releaseNumber('all', '65535'))
+  t.equal(world.poolFigures('all'), '1 0 1')
+  t.equal(world.number(number('all')).value, 65_536)
+})

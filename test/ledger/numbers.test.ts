@@ -1,10 +1,13 @@
+// Allocating and releasing numbers (VLAN ids, route targets and so on) from number pools. Pools with the same kind and
+// administrator field share one number space.
+// world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
 import { HOUR_MS, number, numberPool, releaseNumber, START_MS, World } from './world.js'
 
 const vlans = { kind: 'vlan', format: null, administrator: null, rangeStart: 1 } as const
 
-t.test('a number is answered, kept and recorded in full', async t => {
+t.test('a number is returned, stored and recorded in history with all fields', async t => {
   const world = new World()
   world.result(numberPool('customers', { rangeStart: 1000, rangeEnd: 1999 }))
   const command = { ...number('customers', null, 'customer-abc'), description: 'ABC' }
@@ -86,7 +89,7 @@ t.test('a number is never handed out twice in pools of one space', async t => {
   t.equal(next('b'), 4)
 })
 
-t.test('a number may be named, as its pool writes it', async t => {
+t.test('a specific number can be requested, in the notation of its pool', async t => {
   const world = new World()
   world.result(numberPool('a', { rangeStart: 100, rangeEnd: 199 }))
   world.result(numberPool('ip', { format: 1, administrator: '10.0.0.1' }))
@@ -119,7 +122,7 @@ t.test('a number may be named, as its pool writes it', async t => {
   }
 })
 
-t.test('a number that is taken says who has it', async t => {
+t.test('the refusal of a taken number identifies its holder', async t => {
   const world = new World()
   world.result(numberPool('a'))
   world.result(numberPool('b'))
@@ -133,7 +136,7 @@ t.test('a number that is taken says who has it', async t => {
   t.strictSame(world.refusal(number('b', '65000:4')), taken('65000:4', 'number 2 of pool b'))
 })
 
-t.test('only what the pool handed out is released, once, in its exact spelling', async t => {
+t.test('a number is released once, through its own pool, by its exact text', async t => {
   const world = new World()
   world.result(numberPool('a'))
   world.result(numberPool('b'))
@@ -158,7 +161,7 @@ t.test('only what the pool handed out is released, once, in its exact spelling',
   t.equal(world.refusal(releaseNumber('a', '65000:0')).code, 'number-not-found')
 })
 
-t.test('the whole of 2^32 is one pool', async t => {
+t.test('one pool can span all 2^32 numbers', async t => {
   const world = new World()
   world.result(numberPool('all', { rangeEnd: 4_294_967_295 }))
   for (const value of ['65000:4294967295', '65000:0', '65000:65536']) {
@@ -168,7 +171,7 @@ t.test('the whole of 2^32 is one pool', async t => {
   t.equal(world.number(number('all')).value, 1)
 })
 
-t.test('a number that is taken is renamed and described, and stays taken', async t => {
+t.test('an allocated number can be updated and stays allocated', async t => {
   const world = new World()
   world.result(numberPool('a'))
   const taken = world.number({ ...number('a'), details: { tags: ['role=web'] } })

@@ -1,4 +1,4 @@
-// Commands about subnets and reservations with only the options that matter set, and who asks for them.
+// Builders for subnet and reservation commands, and helpers that run a command as a given user.
 import type {
   Command,
   Outcome,
@@ -14,8 +14,8 @@ type SubnetOptions = Partial<SubnetFacts> & Partial<Pick<Command<'subnet.create'
 
 export function subnet(cidr: string, { description = null, ...facts }: SubnetOptions = {}) {
   const none = { gateway: null, vlanId: null, location: null, customFields: {} }
-  const said = { vrf: 'default', cidr, description, tags: [], subnet: { ...none, ...facts } }
-  return { type: 'subnet.create', ...said } as const
+  const fields = { vrf: 'default', cidr, description, tags: [], subnet: { ...none, ...facts } }
+  return { type: 'subnet.create', ...fields } as const
 }
 
 export function updateSubnet(
@@ -34,7 +34,7 @@ export function reserve(
   return { type: 'reservation.create', ip, ...facts, ...set }
 }
 
-/** A CIDR, or an address with its whole length. */
+/** Reserves a CIDR; write a single address as /32 or /128. */
 export function placed(
   cidr: string,
   set: Partial<Command<'reservation.place'>> = {},
@@ -79,13 +79,13 @@ export function reservation(world: World, command: Command): Reservation {
   return result.reservation
 }
 
-/** As somebody else, who has not signed in either. */
+/** Runs the command under another actor name, without a signed-in user. */
 export function as(world: World, actor: string, command: Command): Outcome {
   const origin = { actor, clientAddress: null, userAgent: null }
   return world.apply(world.request(command, { origin }))
 }
 
-/** As a user who has signed in. */
+/** Runs the command as a signed-in user. */
 export function asUser(world: World, userId: number, command: Command): Outcome {
   const { username: actor = '', epoch = 0 } = world.ledger.identities().user(userId) ?? {}
   const origin = { actor, clientAddress: null, userAgent: null }

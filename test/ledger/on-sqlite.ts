@@ -1,4 +1,4 @@
-// The rows of a ledger in SQLite, as a store opens them, for tests that compare them with rows in memory.
+// Ledger rows in SQLite, opened as the store opens them, for tests that compare them with the in-memory rows.
 import { readImage } from '../../src/store/image.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -8,7 +8,7 @@ import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
 
 const CACHE_BYTES = 1 << 20
 
-/** Rows on a database of their own in memory, and what a ledger would load of them. */
+/** Opens a fresh in-memory database. `image()` flushes it and returns the state that a ledger loads at startup. */
 export function onSqlite() {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: CACHE_BYTES })
   migrate(db)

@@ -1,4 +1,5 @@
-// What is over goes with the history that speaks of it, in slices; a pool that goes by age keeps what it chooses by.
+// Pruning of ended allocations, numbers and reservations along with their history, in batches (slices). A
+// least_recently_released pool keeps the rows it needs for its order.
 
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
@@ -26,7 +27,7 @@ const forget = (beforeRevision: number, rowsMax = 1000, fromRevision = 0): Comma
 })
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
-t.test('allocations, numbers and reservations that are over go, live ones stay', async t => {
+t.test('ended allocations, numbers and reservations are pruned; live ones stay', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.result(numberPool('a'))
@@ -36,17 +37,17 @@ t.test('allocations, numbers and reservations that are over go, live ones stay',
   world.result(releaseNumber('a', '65000:0'))
   for (const ip of ['10.0.0.8', '10.0.0.9']) world.result(reserve(ip))
   world.result(cancel(1))
-  const kept = world.revision + 1
+  const firstKeptRevision = world.revision + 1
   world.result(release(3))
-  t.strictSame(world.result(forget(kept, 1)), slice(1, true))
-  t.strictSame(world.result(forget(kept)), slice(3, false))
+  t.strictSame(world.result(forget(firstKeptRevision, 1)), slice(1, true))
+  t.strictSame(world.result(forget(firstKeptRevision)), slice(3, false))
   t.equal(world.rows.reservation(1), null)
   t.equal(world.rows.reservation(2)?.status, 'active')
-  t.strictSame(world.lastChanges(), [], 'what is forgotten was told of when it ended')
+  t.strictSame(world.lastChanges(), [], 'pruning these rows writes no history')
   t.strictSame(
     world.rows.allocations().map(row => row.id),
     [3],
-    'history speaks of it still',
+    'history still refers to it',
   )
   t.strictSame(
     world.rows.numbers().map(row => row.id),
@@ -54,10 +55,10 @@ t.test('allocations, numbers and reservations that are over go, live ones stay',
     'a live one',
   )
   t.match(world.refusal(release(1)), { code: 'allocation-not-found' })
-  t.equal(world.allocation(allocate(1)).id, 4, 'no id is given again')
+  t.equal(world.allocation(allocate(1)).id, 4, 'ids are not reused')
 })
 
-t.test('a pool that goes by age chooses as before, also after a restart', async t => {
+t.test('least_recently_released keeps its order after pruning and a restart', async t => {
   const world = new World()
   world.pool(pool('old', '10.0.0.0/30', { strategy: 'least_recently_released' }))
   const take = () => world.block(block('old', 32))
@@ -73,13 +74,16 @@ t.test('a pool that goes by age chooses as before, also after a restart', async 
     world.rows.allocations().map(({ id }) => id),
     [1, 2, 4, 5],
   )
-  const over = world.ledger.searchPast({ fromRevision: 0, fromId: 0, beforeRevision: before }, 9)
-  t.equal(over.state, 'end', 'what is left is needed')
+  const secondSearch = world.ledger.searchPast(
+    { fromRevision: 0, fromId: 0, beforeRevision: before },
+    9,
+  )
+  t.equal(secondSearch.state, 'end', 'what is left is needed')
   world.ledger = world.reopened()
   t.strictSame([take(), take(), take(), take()], [a, d, b, c])
 })
 
-t.test('a search goes on where it stopped', async t => {
+t.test('a search for prunable rows resumes where it stopped', async t => {
   const world = new World()
   world.pool(pool('old', '10.0.0.0/29', { strategy: 'least_recently_released' }))
   const blocks = Array.from({ length: 6 }, () => world.block(block('old', 32)))

@@ -1,4 +1,4 @@
-// Users with things of their own, and commands about these with only the options that matter set.
+// Test users, and command builders for what each user owns: share links, notification rules and preferences.
 import {
   COMMAND_VERSION,
   type Command,
@@ -13,10 +13,10 @@ import { World } from './world.js'
 export const ADMIN = 1
 export const ANNA = 2
 export const BEN = 3
-/** As much as 128 bits of chance have in base64url. */
+/** A share token of minimum length: 128 bits in base64url. */
 export const TOKEN = 'AAAAAAAAAAAAAAAAAAAAA-'
 
-/** A world with an admin, and two users who may read. */
+/** A test ledger with one admin and two read-only users. */
 export function worldOfUsers(version = COMMAND_VERSION): World {
   const world = new World(true, version)
   for (const [username, role] of [
@@ -54,7 +54,7 @@ export function merge(patch: unknown): Command {
   return { type: 'preferences.merge', patch: JSON.stringify(patch) }
 }
 
-/** What a user is answered; throws when he is refused. */
+/** Runs the command as the user and returns its result; throws if it is refused. */
 export function resultFor<Type extends Result['type']>(
   world: World,
   userId: number,

@@ -1,3 +1,7 @@
+// Allocating and releasing blocks in IP pools. Unlike hosts, blocks may include a network's first and last address (its
+// edges).
+// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
+// available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
 import {
@@ -14,7 +18,7 @@ import {
   World,
 } from './world.js'
 
-t.test('a block is answered, kept and recorded in full', async t => {
+t.test('a block is returned, stored and recorded in history with all fields', async t => {
   const world = new World()
   const made = world.pool(pool('mgmt', '10.100.0.0/24'))
   const facts = { description: 'Uplink', owner: 'router-01', ttlMs: HOUR_MS }
@@ -63,13 +67,13 @@ t.test('a pool hands out every address, the first and the last too', async t => 
   })
   world.result(releaseBlock('a', '10.0.0.3/32'))
   t.match(world.refusal(block('a', 31)), { code: 'pool-exhausted', free: '1' })
-  t.equal(world.figures(1), '2 2 0 0', 'the core figures count usable addresses only')
+  t.equal(world.figures(1), '2 2 0 0', 'network statistics count usable addresses only')
   world.pool(pool('b', '10.1.0.0/24'))
   t.equal(world.block(block('b', 24)), '10.1.0.0/24', 'the whole pool may be one block')
   t.equal(world.figures(2), '254 254 0 0')
 })
 
-t.test('hosts get no edges of a network with a pool', async t => {
+t.test('hosts never get the edges of a network, even if it has a pool', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/29'))
   const notUsable = (ip: string, name: string) =>
@@ -101,7 +105,7 @@ t.test('hosts get no edges of a network with a pool', async t => {
   t.equal(world.ledger.statistics(1)?.firstAvailable, 0x0a000006n)
 })
 
-t.test('a block by the core surface is a block of the pool', async t => {
+t.test('a block allocated through the network also belongs to its pool', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   const made = world.allocation(allocate(1, { prefixLength: 24 }, { hostname: 'x', tags: ['t'] }))
@@ -113,7 +117,7 @@ t.test('a block by the core surface is a block of the pool', async t => {
   t.match(released, { type: 'block', allocation: { id: 1, status: 'released' } })
   world.network('10.9.0.0/24')
   const plain = world.allocation(allocate(2, { prefixLength: 30 }))
-  t.match(plain, { first: 0x0a090004n, blockId: null }, 'without a pool edges stay barred')
+  t.match(plain, { first: 0x0a090004n, blockId: null }, 'without a pool, blocks avoid the edges')
 })
 
 t.test('a child network may begin and end where the pool does', async t => {
@@ -132,7 +136,7 @@ t.test('a child network may begin and end where the pool does', async t => {
   t.equal(world.block(block('a', 32)), '10.0.0.1/32')
 })
 
-t.test('networks are made in a block, at the edge of its pool too', async t => {
+t.test('networks can be created inside a block, even at the edge of the pool', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   world.block(block('a', 26))
@@ -150,7 +154,7 @@ t.test('networks are made in a block, at the edge of its pool too', async t => {
   t.equal(world.poolFigures('a'), '256 0 256')
 })
 
-t.test('a held block is not free, and its edge neither', async t => {
+t.test('a block on hold is not free, including an edge address in it', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 2 }))
   world.pool(pool('a', '10.0.0.0/24'))
@@ -178,7 +182,7 @@ t.test('a lease of a block runs out', async t => {
   t.equal(world.refusal(releaseBlock('a', '10.0.0.0/25')).code, 'block-not-found')
 })
 
-t.test('blocks are refused with the reason, and nothing happens', async t => {
+t.test('invalid block commands are refused with a reason and change nothing', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   world.pool(pool('six', '2001:db8::/48'))
@@ -228,7 +232,7 @@ t.test('blocks are refused with the reason, and nothing happens', async t => {
   world.result(releaseBlock('a', '10.0.0.0/30', 4))
 })
 
-t.test('figures are exact to 2^128', async t => {
+t.test('pool statistics are exact up to 2^128', async t => {
   const world = new World()
   world.pool(pool('all', '::/0'))
   t.equal(world.block(block('all', 1)), '::/1')
@@ -236,7 +240,7 @@ t.test('figures are exact to 2^128', async t => {
   t.equal(world.poolFigures('all'), `${1n << 128n} ${(1n << 127n) + 1n} ${(1n << 127n) - 1n}`)
 })
 
-t.test('a pool that was not closed chooses as one that was', async t => {
+t.test('pool statistics are the same after a restart', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   for (const length of [26, 27, 26, 30]) world.block(block('a', length))

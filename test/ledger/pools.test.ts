@@ -1,3 +1,6 @@
+// Creating, updating and deleting IP pools. A pool is an optional part (a facet) of a network that hands out blocks.
+// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
+// available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
 import {
@@ -14,14 +17,14 @@ import {
   World,
 } from './world.js'
 
-type Set = Extract<Command, { type: 'pool.update' }>['set']
-const update = (name: string, set: Set, ifRevision: number | null = null): Command => {
+type PoolChanges = Extract<Command, { type: 'pool.update' }>['set']
+const update = (name: string, set: PoolChanges, ifRevision: number | null = null): Command => {
   return { type: 'pool.update', name, ifRevision, set }
 }
 const actions = (world: World) =>
   world.lastChanges().map(change => `${change.action} ${change.entityId}`)
 
-t.test('a pool is made with its network when there is none', async t => {
+t.test('creating a pool also creates its network if needed', async t => {
   const world = new World()
   const result = world.result(pool('mgmt', '10.100.0.77/24', { description: 'DC1' }))
   const made = {
@@ -79,7 +82,7 @@ t.test('a pool is made with its network when there is none', async t => {
   )
 })
 
-t.test('a network that is there gets the pool, and keeps what it has', async t => {
+t.test('an existing network gets the pool and keeps its contents', async t => {
   const world = new World()
   const before = world.network(network('10.0.0.0/24', { description: 'Office', holdHours: 2 }))
   world.allocation(allocate(1))
@@ -89,10 +92,10 @@ t.test('a network that is there gets the pool, and keeps what it has', async t =
   t.equal(facet?.strategyRevision, 4)
   t.strictSame(actions(world), ['pool.created 1'])
   t.equal(world.poolFigures('office'), '256 1 255')
-  t.equal(world.figures(1), '254 1 0 253', 'hosts still get no edges')
+  t.equal(world.figures(1), '254 1 0 253', 'hosts still cannot use the first and last address')
 })
 
-t.test('live blocks of the network become the pool’s; what has ended does not', async t => {
+t.test('live blocks of the network join the new pool; released ones do not', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 1 }))
   for (const prefixLength of [26, 26, 30]) world.allocation(allocate(1, { prefixLength }))
@@ -125,7 +128,7 @@ t.test('a network with more live blocks than one command may write gets no pool'
   t.equal(world.lastChanges().length, 1001)
 })
 
-t.test('a pool takes over what lies in its range as every new network does', async t => {
+t.test('a pool takes over allocations in its range, like any new network', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   world.allocation(allocate(1, { ip: '10.0.0.9' }))
@@ -134,12 +137,12 @@ t.test('a pool takes over what lies in its range as every new network does', asy
   t.equal(world.poolFigures('a'), '256 1 255')
   world.allocation(allocate(1, { prefixLength: 18 }))
   const inside = world.pool(pool('b', '10.0.64.0/24'))
-  t.equal(world.parent(inside.id), 1, 'a block is a delegation')
+  t.equal(world.parent(inside.id), 1, 'a pool may lie inside a block')
   const refusal = world.refusal(pool('c', '10.0.64.0/17'))
-  t.equal(refusal.code, 'claim-in-the-way', 'and nothing may lie around it')
+  t.equal(refusal.code, 'claim-in-the-way', 'but a new pool may not contain one')
 })
 
-t.test('pools are refused with the reason, and nothing happens', async t => {
+t.test('invalid pool commands are refused with a reason and change nothing', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   world.network('10.1.0.0/16')
@@ -191,7 +194,7 @@ t.test('before the cluster is founded there is no VRF for a pool', async t => {
   t.strictSame(new World(false).refusal(pool('a', '10.0.0.0/24')), wanted)
 })
 
-t.test('a pool is described anew, and its strategy changed', async t => {
+t.test('the description and strategy of a pool can be updated', async t => {
   const world = new World()
   world.pool(pool('a', '2001:db8::/48', { description: 'old' }))
   world.timeMs += HOUR_MS
@@ -242,10 +245,10 @@ t.test('a deleted pool releases its blocks; its networks move up and its name is
   t.equal(world.ledger.pool('a'), null)
   t.equal(world.refusal(release(1)).code, 'allocation-ended')
   t.equal(world.pool(pool('a', '10.0.0.0/16')).pool?.id, 2, 'no id is used again')
-  t.equal(world.poolFigures('a'), '65536 128 65408', 'what the networks inside have is not free')
+  t.equal(world.poolFigures('a'), '65536 128 65408', 'addresses of the child networks are not free')
 })
 
-t.test('a pool with addresses that were allocated directly in it stays as it is', async t => {
+t.test('a pool with directly allocated addresses cannot be deleted', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   world.block(block('a', 30))
@@ -260,7 +263,7 @@ t.test('a pool with addresses that were allocated directly in it stays as it is'
   t.equal(world.ledger.network(1), null)
 })
 
-t.test('a network with a pool is deleted like any other, and its pool goes first', async t => {
+t.test('deleting a network deletes its pool first', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/24'))
   world.block(block('a', 25))
@@ -273,7 +276,7 @@ t.test('a network with a pool is deleted like any other, and its pool goes first
   t.strictSame(world.ledger.poolNetworks(), [])
 })
 
-t.test('pools are listed by their ids, whatever their networks’ are', async t => {
+t.test('pools are listed by pool id, not network id', async t => {
   const world = new World()
   for (const cidr of ['10.0.0.0/24', '10.1.0.0/24', '10.2.0.0/24']) world.network(cidr)
   world.pool(pool('z', '10.2.0.0/24'))
@@ -281,7 +284,7 @@ t.test('pools are listed by their ids, whatever their networks’ are', async t 
   world.pool(pool('a', '2001:db8::/32'))
   const names = () => world.ledger.poolNetworks().map(({ pool }) => `${pool?.id} ${pool?.name}`)
   t.strictSame(names(), ['1 z', '2 m', '3 a'])
-  t.equal(world.ledger.poolFigures(2), null, 'a network without a pool has no figures of one')
+  t.equal(world.ledger.poolFigures(2), null, 'a network without a pool has no pool statistics')
   world.ledger = world.reopened()
   t.strictSame(names(), ['1 z', '2 m', '3 a'])
 })

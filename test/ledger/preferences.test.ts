@@ -1,3 +1,4 @@
+// User preferences: one JSON document per user, updated by JSON Merge Patch (RFC 7396).
 import * as fc from 'fast-check'
 import t from 'tap'
 import { PREFERENCES_BYTES_MAX } from '../../src/ledger/index.js'
@@ -16,7 +17,7 @@ function merged(world: World, ...patches: unknown[]): string | undefined {
 
 const nested = (depth: number): string => `${'{"a":'.repeat(depth)}1${'}'.repeat(depth)}`
 
-t.test('what is said is merged into what was said before, at any depth', async t => {
+t.test('a patch is merged into the stored document at any depth', async t => {
   const world = worldOfUsers()
   const settings = { email_enabled: false, in_app_enabled: true }
   merged(world, { notification_settings: settings, dashboard_layout: { widgets: ['a', 'b'] } })
@@ -32,7 +33,7 @@ t.test('what is said is merged into what was said before, at any depth', async t
   )
 })
 
-t.test('null takes away and leaves nothing behind; in a list it is a value', async t => {
+t.test('null removes a key, but is an ordinary value inside an array', async t => {
   const world = worldOfUsers()
   t.equal(merged(world, { a: { b: 1, c: 2 }, d: 3 }), '{"a":{"b":1,"c":2},"d":3}')
   t.equal(merged(world, { a: { b: null }, d: null, e: null }), '{"a":{"c":2}}')
@@ -40,7 +41,7 @@ t.test('null takes away and leaves nothing behind; in a list it is a value', asy
   t.equal(merged(world, { a: { x: 1 }, b: 1 }), '{"a":{"x":1},"b":1}')
 })
 
-t.test('names that mean something to JavaScript are data like others', async t => {
+t.test('keys such as __proto__ are treated as plain data', async t => {
   const world = worldOfUsers()
   const patch = '{"__proto__":{"isAdmin":true},"constructor":{"prototype":{"x":1}},"toString":null}'
   for (let times = 0; times < 2; times += 1)
@@ -50,7 +51,7 @@ t.test('names that mean something to JavaScript are data like others', async t =
   t.equal(({} as Record<string, unknown>).x, undefined)
 })
 
-t.test('one user has one document; history tells its size alone', async t => {
+t.test('each user has one document; history records only its size', async t => {
   const world = worldOfUsers()
   const { updatedMs } = resultFor(world, ANNA, merge({ secret: 'ü' }), 'preferences')
   t.equal(updatedMs, START_MS)
@@ -73,22 +74,22 @@ t.test('one user has one document; history tells its size alone', async t => {
   t.strictSame(world.refusal(merge({})), { code: 'not-signed-in' })
 })
 
-t.test('no more than so many bytes of UTF-8 are kept', async t => {
+t.test('the document size is limited, in UTF-8 bytes', async t => {
   const world = worldOfUsers()
   const overhead = JSON.stringify({ a: '' }).length
-  const room = PREFERENCES_BYTES_MAX - overhead
-  merged(world, { a: 'ü'.repeat(room / 2) })
-  t.equal(utf8Bytes(document(world) ?? ''), overhead + 2 * Math.floor(room / 2))
+  const textBytesMax = PREFERENCES_BYTES_MAX - overhead
+  merged(world, { a: 'ü'.repeat(textBytesMax / 2) })
+  t.equal(utf8Bytes(document(world) ?? ''), overhead + 2 * Math.floor(textBytesMax / 2))
   const refused = { code: 'invalid', field: 'preferences' }
   t.match(refusalFor(world, ANNA, merge({ b: 'x'.repeat(20) })), refused)
-  t.match(refusalFor(world, ANNA, merge({ a: '\u{1f310}'.repeat(room / 4 + 1) })), refused)
-  t.match(refusalFor(world, ANNA, merge({ a: 'x'.repeat(room + 1) })), {
+  t.match(refusalFor(world, ANNA, merge({ a: '\u{1f310}'.repeat(textBytesMax / 4 + 1) })), refused)
+  t.match(refusalFor(world, ANNA, merge({ a: 'x'.repeat(textBytesMax + 1) })), {
     ...{ ...refused, value: String(PREFERENCES_BYTES_MAX + 1) },
   })
-  t.equal(merged(world, { a: 'x'.repeat(room) })?.length, PREFERENCES_BYTES_MAX)
+  t.equal(merged(world, { a: 'x'.repeat(textBytesMax) })?.length, PREFERENCES_BYTES_MAX)
 })
 
-t.test('what is no JSON object, or would not come back as it is, is refused', async t => {
+t.test('a patch must be a JSON object that round-trips and is not nested too deeply', async t => {
   const world = worldOfUsers()
   for (const patch of ['', '{', '[]', 'null', '1', '"a"', '{"a":1e999}', '{"a":[-1e400]}']) {
     const refusal = refusalFor(world, ANNA, { type: 'preferences.merge', patch })
@@ -103,7 +104,7 @@ t.test('what is no JSON object, or would not come back as it is, is refused', as
   t.equal(document(world), nested(20))
 })
 
-/** As RFC 7396 has it, on lists of names and values. */
+/** A naive RFC 7396 merge, on lists of key-value pairs. */
 function slowMerge(target: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch
   let members: (readonly [string, Json])[] = isObject(target) ? Object.entries(target) : []
@@ -133,20 +134,20 @@ const { object } = fc.letrec<{ value: Json; object: JsonObject }>(tie => ({
     .map(pairs => Object.fromEntries(pairs)),
 }))
 
-t.test('merging is what RFC 7396 says, whatever is merged into whatever', async t => {
+t.test('mergeJson follows RFC 7396 for any target and patch', async t => {
   fc.assert(
     fc.property(object, object, (target, patch) => {
       const before = JSON.stringify([target, patch])
       const result = mergeJson(target, patch)
       t.equal(JSON.stringify(result), JSON.stringify(slowMerge(target, patch)))
-      t.equal(JSON.stringify(mergeJson(result, patch)), JSON.stringify(result), 'once is enough')
-      t.equal(JSON.stringify([target, patch]), before, 'what was there is as it was')
+      t.equal(JSON.stringify(mergeJson(result, patch)), JSON.stringify(result), 'idempotent')
+      t.equal(JSON.stringify([target, patch]), before, 'the inputs are not mutated')
     }),
     { numRuns: 300 },
   )
 })
 
-t.test('bytes are those of UTF-8', async t => {
+t.test('utf8Bytes matches Buffer.byteLength', async t => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), text => {
       t.equal(utf8Bytes(text), Buffer.byteLength(text))

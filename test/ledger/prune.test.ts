@@ -1,3 +1,6 @@
+// Pruning of history records (Changes) and idempotency keys, by age and by count. A slice is one bounded batch of a
+// longer job.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { allocate, START_MS, World } from './world.js'
 
@@ -14,7 +17,7 @@ const keep = (changesMax: number | null, idempotencyMax: number | null, rowsMax 
   ({ ...prune(0, rowsMax), changesMax, idempotencyMax }) as const
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
-t.test('history goes first, then keys, within one limit', async t => {
+t.test('history is pruned first, then keys, within one row limit', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const key = (scopeHash: string) => ({ scopeHash, requestHash: 'r' })
@@ -39,20 +42,20 @@ t.test('history goes first, then keys, within one limit', async t => {
   t.equal(world.rows.idempotencyRecord('b')?.timeMs, START_MS + 1000)
   t.strictSame(world.result(prune(START_MS + 1, 3)), slice(0, false))
   t.equal(world.run(allocate(1), key('a')).ok, true)
-  t.equal(world.figures(1), '254 3 0 251', 'a key that was forgotten is new')
+  t.equal(world.figures(1), '254 3 0 251', 'a pruned key counts as new')
 })
 
-t.test('each limit goes by its own time', async t => {
+t.test('history and keys have separate cutoff times', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.run(allocate(1), { scopeHash: 'a', requestHash: 'r' })
   const keysOnly = { ...prune(START_MS + 1), changesBeforeMs: 0 }
   t.strictSame(world.result(keysOnly), slice(1, false))
-  t.strictSame(world.lastChanges(), [], 'forgetting keys is not history')
+  t.strictSame(world.lastChanges(), [], 'pruning keys writes no history')
   t.match(world.refusal(prune(1, 0)), { code: 'invalid', field: 'rowsMax', value: '0' })
 })
 
-t.test('what is more than may be kept goes, the oldest first, however young it is', async t => {
+t.test('rows beyond the maximum count are pruned oldest first, whatever their age', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   for (const key of ['a', 'b', 'c', 'd']) {
@@ -61,12 +64,12 @@ t.test('what is more than may be kept goes, the oldest first, however young it i
   }
   // Genesis wrote two Changes, the network one, each allocation one.
   t.equal(world.rows.changeCount(), 7)
-  t.strictSame(world.result(keep(7, 4)), slice(0, false), 'no more than may be kept')
-  t.strictSame(world.result(keep(null, null)), slice(0, false), 'any number may be kept')
+  t.strictSame(world.result(keep(7, 4)), slice(0, false), 'exactly at the limits')
+  t.strictSame(world.result(keep(null, null)), slice(0, false), 'no limits')
   t.strictSame(world.lastChanges(), [])
 
   t.strictSame(world.result(keep(null, 3)), slice(1, false))
-  t.strictSame(world.lastChanges(), [], 'forgetting keys is not history')
+  t.strictSame(world.lastChanges(), [], 'pruning keys writes no history')
   t.equal(world.rows.idempotencyRecord('a'), null)
 
   t.strictSame(world.result(keep(2, 1, 3)), slice(3, true), 'a slice of a larger excess')
@@ -74,7 +77,7 @@ t.test('what is more than may be kept goes, the oldest first, however young it i
     { action: 'history.pruned', before: null, after: { changes: 3, kept_max: 2 } },
   ])
   t.strictSame(world.result(keep(2, 1, 10)), slice(5, false), 'three Changes and two keys')
-  t.equal(world.rows.changeCount(), 3, 'two, and the line that tells of it')
+  t.equal(world.rows.changeCount(), 3, 'two, plus the record of the pruning')
   t.equal(world.rows.idempotencyCount(), 1)
   t.ok(world.rows.idempotencyRecord('d') !== null)
   t.match(world.refusal(keep(-1, null)), { code: 'invalid', field: 'changesMax', value: '-1' })

@@ -1,4 +1,5 @@
-// Where the next region of a country goes, against a look at every site; and what it costs where much is in the way.
+// Finding a country's next free region, checked against brute force, and the cost of the search in a crowded country. A
+// region is a 10.X.Y.0/24 network; X identifies its country. A site is a /24 where a region could go.
 
 import fc from 'fast-check'
 import t from 'tap'
@@ -17,13 +18,13 @@ import { placed } from './office.js'
 import { stepsToNextRegion } from './region-steps.js'
 import { allocate, network, World } from './world.js'
 
-/** 10.X.0.0 of the countries below. */
+/** 10.250.0.0, the first address of the test country. */
 const BASE = 0x0afa0000n
 const SITE_SIZE = 256n
 const SITES = Array.from({ length: 512 }, (_, at) => BASE + BigInt(at) * SITE_SIZE)
 
-const age = { createdMs: 0, updatedMs: 0, revision: 0 }
-/** Two X wide. */
+const timestamps = { createdMs: 0, updatedMs: 0, revision: 0 }
+/** Covers 10.250.0.0 to 10.251.255.255. */
 const COUNTRY: Country = {
   id: 99,
   code: 'ZZ',
@@ -31,10 +32,10 @@ const COUNTRY: Country = {
   continent: 'x',
   xFirst: 250,
   xLast: 251,
-  ...age,
+  ...timestamps,
 }
 
-/** In the first four sites, so that they meet. */
+/** Offsets within the first four sites, so that the random steps collide. */
 const offset = fc.integer({ min: 0, max: 1023 })
 const length = fc.constantFrom(22, 23, 24, 25, 26, 30, 31, 32)
 const cidr = fc.tuple(offset, length).map(([at, prefixLength]) => {
@@ -51,7 +52,7 @@ const step = fc.oneof(
     .map(([id, at]) => allocate(id, { ip: formatAddress(4, BASE + BigInt(at)) })),
 )
 
-/** Looks at every site: no network equal to it or inside it, no claim, nothing reserved. */
+/** Brute force: the lowest site with no network (/24 or smaller), allocation or reservation in it. */
 function lowestFree({ rows }: World): bigint | undefined {
   const inside = rows.image().networks.filter(({ prefixLength }) => prefixLength >= 24)
   const reserved: Reservation[] = []
@@ -66,7 +67,7 @@ function lowestFree({ rows }: World): bigint | undefined {
   )
 }
 
-t.test('the next region is at the lowest site where there is nothing', async t => {
+t.test('the next region is the lowest empty site', async t => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 30 }), steps => {
       const world = new World()
@@ -80,27 +81,27 @@ t.test('the next region is at the lowest site where there is nothing', async t =
   t.pass()
 })
 
-t.test('reservations that wait all over a country are read in pages', async t => {
+t.test('reservations outside any network are read in pages', async t => {
   const world = new World()
   for (const site of SITES) {
     world.result(placed(formatCidr({ family: 4, first: site, prefixLength: 24 })))
   }
-  let asked = 0
+  let queryCount = 0
   const rows = {
     ...world.rows,
     reservationsOutside: (...site: Parameters<World['rows']['reservationsOutside']>) => {
-      asked += 1
+      queryCount += 1
       return world.rows.reservationsOutside(...site)
     },
   } as unknown as World['rows']
   const space = new AddressSpace(new UndoList())
   t.equal(nextRegion({ space, rows }, COUNTRY), null)
-  t.ok(asked < 16, `${asked} times`)
+  t.ok(queryCount < 16, `${queryCount} times`)
   const [xFirst, xLast] = [250, 252]
   t.equal(nextRegion({ space, rows }, { ...COUNTRY, xFirst, xLast })?.first, BASE + 512n * 256n)
 })
 
-t.test('a country full of small things is not searched through', async t => {
+t.test('a country full of small allocations or networks is not scanned one by one', async t => {
   const world = new World()
   const around: Network = world.network('10.0.0.0/8')
   const crowded = new AddressSpace(new UndoList())

@@ -1,12 +1,12 @@
-// How much work the search for the next region is, counted instead of timed.
+// Measures the cost of finding a country's next free region (a 10.X.Y.0/24) in steps, which is steadier than timing.
 import type { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import type { Country, LedgerRows } from '../../src/ledger/index.js'
 import { nextRegion } from '../../src/ledger/regions/region-queries.js'
 
-/** Networks looked at, and questions to their free space, in 10.1.0.0 to 10.31.255.255. */
+/** Counts the networks visited and the method calls made while searching 10.1.0.0 to 10.31.255.255. */
 export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number {
   let steps = 0
-  const watched = <Thing extends object>(thing: Thing): Thing =>
+  const counting = <Thing extends object>(thing: Thing): Thing =>
     new Proxy(thing, {
       get(target, name) {
         const value: unknown = Reflect.get(target, name)
@@ -16,10 +16,10 @@ export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number
         }
         if (typeof value !== 'object' || value === null) return value
         if (Array.isArray(target)) steps++
-        return watched(value)
+        return counting(value)
       },
     })
-  const roots: AddressSpace['roots'] = (vrfId, family) => watched(space.roots(vrfId, family))
+  const roots: AddressSpace['roots'] = (vrfId, family) => counting(space.roots(vrfId, family))
   nextRegion({ space: { roots } as AddressSpace, rows }, { xFirst: 1, xLast: 31 } as Country)
   return steps
 }

@@ -1,5 +1,5 @@
-// Random histories around regions against a recount, address by address: figures, totals, the next region and the next host; and a
-// ledger that is opened anew on the same rows.
+// Runs random commands, then checks region statistics and the next free region against a count address by address, also
+// after a restart. A region is a 10.X.Y.0/24 network; X identifies its country.
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
 import {
@@ -79,7 +79,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
 
 type Recount = { hosts: number; allocated: number; available: number }
 
-/** Whose an address is, from rows alone. */
+/** Works out how each address is used, from the rows alone. */
 class Recounter {
   private readonly networks: readonly Network[]
   private readonly claims: readonly Allocation[]
@@ -125,7 +125,7 @@ class Recounter {
     return network.subnet?.gateway === address ? 'allocated' : 'free'
   }
 
-  /** Nothing of the /24 is anybody's, and no network is equal to it or inside it. */
+  /** Whether the /24 has no address in use and no network equal to it or inside it. */
   isFreeSite(site: bigint): boolean {
     const inside = this.networks.some(
       one => one.prefixLength >= 24 && one.first >> 8n === site >> 8n,
@@ -178,24 +178,21 @@ function expectSame(t: Test, world: World): void {
   )
 }
 
-t.test(
-  'figures of regions are those of a recount, also of a ledger that is opened anew',
-  async t => {
-    fc.assert(
-      fc.property(fc.array(command, { minLength: 5, maxLength: 40 }), commands => {
-        const world = new World()
-        const country = { continent: 'x', xFirst: X, xLast: X }
-        world.result({ type: 'country.create', code: 'ZZ', name: 'Zed', ...country })
-        for (const one of commands) {
-          if (one.type === 'expire') world.timeMs += HOUR_MS
-          world.run(one)
-        }
-        expectSame(t, world)
-        world.ledger = world.reopened()
-        expectSame(t, world)
-        return t.passing()
-      }),
-      { numRuns: 60 },
-    )
-  },
-)
+t.test('region statistics match a recount, also after a restart', async t => {
+  fc.assert(
+    fc.property(fc.array(command, { minLength: 5, maxLength: 40 }), commands => {
+      const world = new World()
+      const country = { continent: 'x', xFirst: X, xLast: X }
+      world.result({ type: 'country.create', code: 'ZZ', name: 'Zed', ...country })
+      for (const one of commands) {
+        if (one.type === 'expire') world.timeMs += HOUR_MS
+        world.run(one)
+      }
+      expectSame(t, world)
+      world.ledger = world.reopened()
+      expectSame(t, world)
+      return t.passing()
+    }),
+    { numRuns: 60 },
+  )
+})

@@ -1,4 +1,5 @@
-// Commands about countries, regions and hosts with only the options that matter set, by users who have signed in or not.
+// Command builders and result helpers for countries, regions and hosts. A region is a 10.X.Y.0/24 network; X identifies
+// its country.
 import {
   type Allocation,
   type Command,
@@ -12,7 +13,7 @@ import type { World } from './world.js'
 
 const facts = { owner: null, description: null, tags: [] }
 
-/** At the CIDR, or the next one of the country. */
+/** `place` is a CIDR, or a country whose next free /24 is to be used. */
 export function region(place: string, set: Partial<RegionFacts> = {}): Command {
   const where = place.includes('/') ? { cidr: place } : { country: place }
   return { type: 'region.create', place: where, region: { name: place, ...facts, ...set } }
@@ -35,8 +36,8 @@ export function hosts(
   hostnames: readonly string[],
   set: Partial<Command<'hosts.create'>> = {},
 ): Command {
-  const said = { description: null, tags: [], facts: {} }
-  return { type: 'hosts.create', regionId, hostnames, ...said, ...set }
+  const defaults = { description: null, tags: [], facts: {} }
+  return { type: 'hosts.create', regionId, hostnames, ...defaults, ...set }
 }
 
 export function updateHost(
@@ -51,12 +52,12 @@ export function comment(resourceType: 'region' | 'host', resourceId: number, tex
   return { type: 'comment.create', resourceType, resourceId, text }
 }
 
-/** CIDR of the region that it makes. */
+/** Runs the command and returns the CIDR of the new region. */
 export function placeOf(world: World, command: Command): string {
   return formatCidr(world.network(command))
 }
 
-/** Their addresses, in the order of the names. */
+/** Runs the command and returns the new hosts' addresses, in the order of the hostnames. */
 export function addressesOf(world: World, command: Command): string[] {
   return hostsOf(world, command).map(({ family, first }) => formatAddress(family, first))
 }
@@ -73,7 +74,7 @@ export function countryOf(world: World, command: Command): Country {
   return result.country
 }
 
-/** As somebody who has signed in: no rule of regions looks at his role. */
+/** Runs the command as a signed-in user. The user need not exist: region rules do not check roles. */
 export function regionBy(world: World, command: Command, userId: number, actor: string): Network {
   const origin = { actor, userId, clientAddress: null, userAgent: null }
   const outcome = world.apply(world.request(command, { origin }))

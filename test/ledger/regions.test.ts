@@ -1,3 +1,6 @@
+// Creating, updating and retiring (deleting) regions. A region is a 10.X.Y.0/24 network; X identifies its country. Its
+// hosts are the addresses allocated in it.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import type { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { type Command, formatCidr, type Network } from '../../src/ledger/index.js'
@@ -15,10 +18,10 @@ import {
   World,
 } from './world.js'
 
-const nothing = { gateway: null, vlanId: null, location: null, customFields: {} }
+const emptySubnet = { gateway: null, vlanId: null, location: null, customFields: {} }
 
 function subnet(cidr: string, gateway: string | null = null): Command {
-  const facts = { ...nothing, gateway }
+  const facts = { ...emptySubnet, gateway }
   return { type: 'subnet.create', vrf: 'default', cidr, description: null, tags: [], subnet: facts }
 }
 
@@ -32,7 +35,7 @@ function place(cidr: string): Command {
   return { type: 'reservation.place', cidr, ...facts }
 }
 
-t.test('a region is a network with the facet, and its history says so', async t => {
+t.test('a region is a network with region fields, which history records too', async t => {
   const world = new World()
   const made = world.network(
     region('10.5.23.0/24', { name: 'Prod', description: 'd', tags: ['env=prod'] }),
@@ -51,7 +54,7 @@ t.test('a region is a network with the facet, and its history says so', async t 
   t.equal(world.ledger.regions().regionAt({ family: 6, value: 0x0a0517ffn }), null)
 })
 
-t.test('who signed in made it, and answers for it if nobody else is said to', async t => {
+t.test('the signed-in user is the creator, and the default owner', async t => {
   const world = new World()
   const made = regionBy(world, region('10.1.0.0/24'), 7, 'bob')
   t.match(made.region, { owner: 'bob', createdBy: 7, createdByName: 'bob' })
@@ -59,7 +62,7 @@ t.test('who signed in made it, and answers for it if nobody else is said to', as
   t.match(other.region, { owner: 'ops', createdByName: 'bob' })
 })
 
-t.test('a network that is there gets the facet, and keeps what is not said anew', async t => {
+t.test('an existing network becomes a region and keeps the fields not given', async t => {
   const world = new World()
   world.network(network('10.5.0.0/24', { description: 'old', tags: ['a'], holdHours: 3 }))
   world.allocation(allocate(1))
@@ -98,7 +101,7 @@ t.test('only 10.X.Y.0/24 of the default VRF may be a region', async t => {
   }
 })
 
-t.test('what a region may not be called is refused, and what is its country’s already', async t => {
+t.test('invalid region names, and duplicates within a country, are refused', async t => {
   const world = new World()
   world.network(region('10.5.0.0/24', { name: 'Prod' }))
   world.network(region('10.240.0.0/24', { name: 'Prod' }))
@@ -121,7 +124,7 @@ t.test('what a region may not be called is refused, and what is its country’s 
   t.match(world.refusal(region('US', { tags: ['a=1', 'a=2'] })), { field: 'tags' })
 })
 
-t.test('an edit says what changes, and its own name is not taken', async t => {
+t.test('an update changes only the given fields, and may keep the name', async t => {
   const world = new World()
   const made = world.network(region('10.5.0.0/24', { name: 'Prod', owner: 'ops', tags: ['a'] }))
   const reserved = world.network(updateRegion(1, { name: 'Prod', status: 'Reserved' }))
@@ -141,7 +144,7 @@ t.test('an edit says what changes, and its own name is not taken', async t => {
   t.equal(world.network(region('US', { name: 'Prod' })).id, 3)
 })
 
-t.test('a country is given its lowest place that is wholly free', async t => {
+t.test('a new region gets the lowest entirely free /24 of its country', async t => {
   const world = new World()
   t.equal(world.refusal(region('XX')).code, 'country-not-found')
   t.equal(placeOf(world, region('US', { name: 'a' })), '10.1.0.0/24')
@@ -163,7 +166,7 @@ t.test('a country is given its lowest place that is wholly free', async t => {
   t.equal(world.ledger.regions().nextRegion('XX'), null)
 })
 
-t.test('nothing of the network around it is in the way of the next region', async t => {
+t.test('the next region avoids gateways, holds and reservations of the parent network', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
   const held = world.network(network('10.1.0.0/20', { holdHours: 1 }))
@@ -179,7 +182,7 @@ t.test('nothing of the network around it is in the way of the next region', asyn
   t.equal(placeOf(world, region('US', { name: 'b' })), '10.1.1.0/24')
 })
 
-t.test('what is reserved is passed over, whether a network contains it or not', async t => {
+t.test('reserved ranges are skipped, whether or not a network contains them', async t => {
   const world = new World()
   const cidrs = ['10.1.0.0/23', '10.1.2.9/32', '10.1.4.0/24']
   for (const cidr of cidrs) world.result(place(cidr))
@@ -192,7 +195,7 @@ t.test('what is reserved is passed over, whether a network contains it or not', 
   t.equal(world.refusal(region('10.1.4.0/24')).code, 'reservation-in-the-way')
 })
 
-t.test('edges of a network are free for a region, though no host may have them', async t => {
+t.test('a region may include the first or last address of its parent network', async t => {
   const world = new World()
   world.network('10.1.0.0/23')
   t.equal(placeOf(world, region('US', { name: 'a' })), '10.1.0.0/24')
@@ -200,7 +203,7 @@ t.test('edges of a network are free for a region, though no host may have them',
   t.equal(placeOf(world, region('US', { name: 'c' })), '10.1.2.0/24')
 })
 
-t.test('a country without a place is exhausted, until one of its regions is retired', async t => {
+t.test('a full country is exhausted until one of its regions is retired', async t => {
   const world = new World()
   const tiny = { continent: 'x', xFirst: 250, xLast: 250 }
   world.result({ type: 'country.create', code: 'ZZ', name: 'Zed', ...tiny })
@@ -215,27 +218,24 @@ t.test('a country without a place is exhausted, until one of its regions is reti
   t.equal(placeOf(world, region('ZZ')), '10.250.16.0/24')
 })
 
-t.test(
-  'the next region of a packed country is found along its siblings, not by a search for each place',
-  async t => {
-    for (const around of [false, true]) {
-      const world = new World()
-      if (around) world.network('10.0.0.0/8')
-      const { space } = spaceOf(world)
-      for (let place = 0; place < 31 * 256 - 1; place += 1) {
-        const first = 0x0a010000n + BigInt(place) * 256n
-        space.addNetwork(plain(1000 + place, first), [], 'none')
-      }
-      const view = world.ledger.regions()
-      t.equal(
-        formatCidr(view.nextRegion('US') ?? { family: 4, first: 0n, prefixLength: 0 }),
-        '10.31.255.0/24',
-      )
-      const steps = stepsToNextRegion(space, world.rows) / (31 * 256)
-      t.ok(steps > 0.9 && steps < 4, `${steps} steps for each place, in a network: ${around}`)
+t.test('finding the next region in a packed country takes one pass over its networks', async t => {
+  for (const around of [false, true]) {
+    const world = new World()
+    if (around) world.network('10.0.0.0/8')
+    const { space } = internalState(world)
+    for (let place = 0; place < 31 * 256 - 1; place += 1) {
+      const first = 0x0a010000n + BigInt(place) * 256n
+      space.addNetwork(plainNetwork(1000 + place, first), [], 'none')
     }
-  },
-)
+    const view = world.ledger.regions()
+    t.equal(
+      formatCidr(view.nextRegion('US') ?? { family: 4, first: 0n, prefixLength: 0 }),
+      '10.31.255.0/24',
+    )
+    const steps = stepsToNextRegion(space, world.rows) / (31 * 256)
+    t.ok(steps > 0.9 && steps < 4, `${steps} steps for each place, in a network: ${around}`)
+  }
+})
 
 t.test('a Reserved region allocates nothing, nor do networks inside it', async t => {
   const world = new World()
@@ -244,14 +244,15 @@ t.test('a Reserved region allocates nothing, nor do networks inside it', async t
   const id = world.allocation(allocate(1)).id
   world.network(updateRegion(1, { status: 'Reserved' }))
   const refused = { code: 'region-reserved', id: 1, name: 'Prod' }
-  const ways: Command[] = [
+  const allocatingCommands: Command[] = [
     allocate(1),
     allocate(1, { ip: '10.5.0.9' }),
     allocate(2, { count: 3 }),
     block('p', 28),
     hosts(1, ['a']),
   ]
-  for (const way of ways) t.strictSame(world.refusal(way), refused, way.type)
+  for (const command of allocatingCommands)
+    t.strictSame(world.refusal(command), refused, command.type)
   const bulk = world.refusal({ type: 'bulk', steps: [allocate(2)] })
   t.match(bulk, { code: 'step-refused', refusal: refused })
   const steps = [block('p', 28)]
@@ -263,7 +264,7 @@ t.test('a Reserved region allocates nothing, nor do networks inside it', async t
   t.equal(world.allocation(allocate(1)).first, 0x0a050001n)
 })
 
-t.test('a region with hosts or reservations is not retired, unless they go with it', async t => {
+t.test('retiring a region with hosts or reservations needs cascade', async t => {
   const world = new World()
   world.network(region('10.5.0.0/24'))
   world.network('10.5.0.64/26')
@@ -286,22 +287,19 @@ t.test('a region with hosts or reservations is not retired, unless they go with 
   t.equal(world.refusal(retire(1)).code, 'region-not-found')
 })
 
-t.test(
-  'hosts in a network inside a region keep it as its own do; reservations there stay',
-  async t => {
-    const world = new World()
-    world.network(region('10.5.0.0/24'))
-    world.network('10.5.0.64/26')
-    const { id } = world.allocation(allocate(2))
-    world.result(reserve('10.5.0.99'))
-    t.strictSame(world.refusal(retire(1)), { code: 'network-in-use', id: 1, allocations: 1 })
-    world.result(release(id))
-    world.result(retire(1))
-    t.equal(world.figures(2), '62 0 1 61')
-  },
-)
+t.test('hosts in a child network prevent retiring a region; reservations there do not', async t => {
+  const world = new World()
+  world.network(region('10.5.0.0/24'))
+  world.network('10.5.0.64/26')
+  const { id } = world.allocation(allocate(2))
+  world.result(reserve('10.5.0.99'))
+  t.strictSame(world.refusal(retire(1)), { code: 'network-in-use', id: 1, allocations: 1 })
+  world.result(release(id))
+  world.result(retire(1))
+  t.equal(world.figures(2), '62 0 1 61')
+})
 
-t.test('live blocks are no hosts, and keep a region whatever is asked', async t => {
+t.test('live blocks are not hosts, and prevent retiring even with cascade', async t => {
   const world = new World()
   world.network(region('10.5.0.0/24'))
   world.allocation(allocate(1, { prefixLength: 28 }))
@@ -313,7 +311,7 @@ t.test('live blocks are no hosts, and keep a region whatever is asked', async t 
   t.match(world.lastChanges(), [])
 })
 
-t.test('held addresses end with their region, and its reason is checked', async t => {
+t.test('holds end normally after their region is retired; the reason is validated', async t => {
   const world = new World()
   world.network(network('10.5.0.0/24', { holdHours: 1 }))
   world.network(region('10.5.0.0/24'))
@@ -326,26 +324,23 @@ t.test('held addresses end with their region, and its reason is checked', async 
   t.notOk('regionId' in (world.lastChanges()[0] ?? {}))
 })
 
-t.test(
-  'elsewhere the network of a region goes as every network, and its pool without it',
-  async t => {
-    const world = new World()
-    world.network(region('10.5.0.0/24'))
-    world.pool(pool('p', '10.5.0.0/24'))
-    t.match(world.ledger.network(1)?.region, { status: 'Active' })
-    world.result(deletePool('p'))
-    t.equal(world.ledger.regions().regionCount(), 1)
-    world.allocation(allocate(1))
-    const remove = { type: 'network.delete', id: 1, ifRevision: null } as const
-    t.equal(world.refusal(remove).code, 'network-in-use')
-    world.result(release(1))
-    world.result(remove)
-    t.match(world.lastChanges(), [{ before: { region_status: 'Active' }, after: null }])
-    t.equal(world.ledger.regions().regionCount(), 0)
-  },
-)
+t.test('a region can be deleted as a plain network, and survives deletion of its pool', async t => {
+  const world = new World()
+  world.network(region('10.5.0.0/24'))
+  world.pool(pool('p', '10.5.0.0/24'))
+  t.match(world.ledger.network(1)?.region, { status: 'Active' })
+  world.result(deletePool('p'))
+  t.equal(world.ledger.regions().regionCount(), 1)
+  world.allocation(allocate(1))
+  const remove = { type: 'network.delete', id: 1, ifRevision: null } as const
+  t.equal(world.refusal(remove).code, 'network-in-use')
+  world.result(release(1))
+  world.result(remove)
+  t.match(world.lastChanges(), [{ before: { region_status: 'Active' }, after: null }])
+  t.equal(world.ledger.regions().regionCount(), 0)
+})
 
-t.test('a Change of an address says the region that it lies in, and no other one does', async t => {
+t.test('only history records of addresses in a region carry its id', async t => {
   const world = new World()
   world.network(network('10.5.0.0/16'))
   const regionIds = () => world.lastChanges().map(change => change.regionId)
@@ -363,7 +358,7 @@ t.test('a Change of an address says the region that it lies in, and no other one
   t.strictSame(regionIds(), [2])
 })
 
-t.test('figures are of all that lies in a region, and totals of all regions by X', async t => {
+t.test('region statistics include child networks, and totals are grouped by X', async t => {
   const world = new World()
   world.network(region('10.5.0.0/24'))
   world.network(region('10.5.1.0/24'))
@@ -394,7 +389,7 @@ t.test('figures are of all that lies in a region, and totals of all regions by X
   ])
 })
 
-t.test('regions of a ledger that was opened anew are the same', async t => {
+t.test('regions are the same after a restart', async t => {
   const world = new World()
   world.network(region('US', { name: 'a' }))
   world.network(region('IN', { name: 'a' }))
@@ -407,14 +402,14 @@ t.test('regions of a ledger that was opened anew are the same', async t => {
   t.strictSame(after.nextRegion('US'), before.nextRegion('US'))
 })
 
-/** The address space of a ledger, to fill it without a command for each network. */
-function spaceOf(world: World) {
+/** Reaches into the ledger's private state, to fill the address space without one command per network. */
+function internalState(world: World) {
   return Reflect.get(world.ledger, 'state') as {
     readonly space: AddressSpace
   }
 }
 
-function plain(id: number, first: bigint): Network {
+function plainNetwork(id: number, first: bigint): Network {
   const times = { createdMs: 0, updatedMs: 0, revision: 1 }
   const facets = { pool: null, subnet: null, region: null }
   const place = { vrfId: 1, family: 4, first, prefixLength: 24 } as const

@@ -1,3 +1,5 @@
+// Converting a reservation into a region (a 10.X.Y.0/24 network) or a host, and dismissing ended reservations.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
   as,
@@ -13,7 +15,7 @@ import {
 } from './office.js'
 import { allocate, deleteNetwork, expire, network, World } from './world.js'
 
-/** The admin root (1), and ann (2) and ben (3), who are none. */
+/** A test ledger with the admin root (id 1) and the managers ann (2) and ben (3). */
 function withUsers(): World {
   const world = new World()
   world.result({ type: 'user.bootstrap', username: 'root', email: 'r@x.y', passwordHash: 'h' })
@@ -28,7 +30,7 @@ function actions(world: World) {
   return world.lastChanges().map(({ action, entityId }) => [action, entityId])
 }
 
-t.test('a /24 of 10.0.0.0/8 becomes a region, and its addresses move in', async t => {
+t.test('a reserved /24 becomes a region, and reserved addresses in it move there', async t => {
   const world = withUsers()
   t.ok(asUser(world, 2, placed('10.5.23.0/24', { reason: 'Lagos' })).ok)
   t.ok(asUser(world, 2, placed('10.5.23.100/32')).ok)
@@ -63,7 +65,7 @@ t.test('a /24 of 10.0.0.0/8 becomes a region, and its addresses move in', async 
   t.equal(world.figures(1), '254 1 0 253')
 })
 
-t.test('in a network around it its range changes hands whole', async t => {
+t.test('inside a parent network, the whole reserved range passes to the new region', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
   world.result(placed('10.5.0.0/24'))
@@ -111,10 +113,10 @@ t.test('an address becomes a host of the network that contains it', async t => {
   ])
   t.equal(world.figures(1), '254 1 0 253')
   const over = { code: 'reservation-ended', id: 1, status: 'converted' }
-  t.strictSame(refusalOf(asUser(world, 2, toHost(1))), over, 'and never a second one')
+  t.strictSame(refusalOf(asUser(world, 2, toHost(1))), over, 'it cannot be converted twice')
 })
 
-t.test('a host names the step that is missing', async t => {
+t.test('a refused conversion to a host says what must be done first', async t => {
   const world = new World()
   world.result(placed('10.5.23.100/32'))
   t.strictSame(world.refusal(toHost(1)), { code: 'address-in-no-network', ip: '10.5.23.100' })
@@ -137,13 +139,17 @@ t.test('a host names the step that is missing', async t => {
   world.result({ ...update, set: { status: 'Reserved' } })
   const reserved = { code: 'region-reserved', id: 2, name: 'north' }
   t.strictSame(world.refusal(toHost(3, 'mail')), reserved)
-  t.match(reservation(world, placed('10.5.23.9/32')), { networkId: 2 }, 'it may be reserved there')
+  t.match(
+    reservation(world, placed('10.5.23.9/32')),
+    { networkId: 2 },
+    'reserving is still allowed in a Reserved region',
+  )
   world.result({ ...update, set: { status: 'Active' } })
   world.result(toHost(3, 'mail'))
   t.equal(world.figures(2), '254 2 2 250')
 })
 
-t.test('a region is refused as it is to whoever makes one, and the reservation stays', async t => {
+t.test('conversion validates like region creation; on refusal the reservation stays', async t => {
   const world = new World()
   world.result(placed('10.5.1.0/24'))
   world.result(placed('10.5.2.0/24'))
@@ -154,13 +160,17 @@ t.test('a region is refused as it is to whoever makes one, and the reservation s
   t.match(world.refusal(toRegion(2, { name: '' })), { code: 'invalid', field: 'region_name' })
   t.match(world.refusal(toRegion(2, { tags: [''] })), { code: 'invalid', field: 'tags' })
   const inTheWay = { code: 'reservation-in-the-way', reservationId: 3, ip: '10.5.2.0' }
-  t.match(world.refusal(toRegion(2, { name: 'south' })), inTheWay, 'its own, but no host of a /24')
+  t.match(
+    world.refusal(toRegion(2, { name: 'south' })),
+    inTheWay,
+    'same holder, but 10.5.2.0 would be the network address',
+  )
   t.match(world.rows.reservation(2), { status: 'active' })
   world.result(cancel(3))
   world.result(toRegion(2, { name: 'south' }))
 })
 
-t.test('what it cannot become is refused by the field', async t => {
+t.test('converting to the wrong kind is refused with the field name', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
   world.result(placed('10.5.1.0/24'))
@@ -195,7 +205,7 @@ t.test('only its holder converts it, once', async t => {
   t.strictSame(refusalOf(asUser(world, 2, toHost(1))), over)
 })
 
-t.test('what is over is hidden, and what it became stays', async t => {
+t.test('dismissing hides an ended reservation and keeps what it was converted to', async t => {
   const world = withUsers()
   world.network('10.0.0.0/24')
   for (const last of [1, 2, 3, 4]) {
@@ -223,39 +233,33 @@ t.test('what is over is hidden, and what it became stays', async t => {
   }
 })
 
-t.test(
-  'a region that is retired takes what is reserved in it along when it is told to',
-  async t => {
-    const world = new World()
-    world.network('10.0.0.0/8')
-    world.result(placed('10.5.1.0/24'))
-    world.result(toRegion(1))
-    world.result(placed('10.5.1.0/25'))
-    world.result(placed('10.5.1.5/32'))
-    world.result(reserve('10.5.1.200'))
-    const retire = { type: 'region.retire', id: 2, ifRevision: null, reason: 'gone' } as const
-    t.match(world.refusal({ ...retire, cascade: false }), {
-      code: 'network-in-use',
-      reservations: 3,
-    })
-    world.result({ ...retire, cascade: true })
-    t.equal(world.figures(1), '16777214 0 0 16777214')
-    t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
-    t.match(world.rows.reservation(2), { status: 'cancelled', cancelReason: 'gone' })
-  },
-)
+t.test('retiring a region with cascade cancels the reservations in it', async t => {
+  const world = new World()
+  world.network('10.0.0.0/8')
+  world.result(placed('10.5.1.0/24'))
+  world.result(toRegion(1))
+  world.result(placed('10.5.1.0/25'))
+  world.result(placed('10.5.1.5/32'))
+  world.result(reserve('10.5.1.200'))
+  const retire = { type: 'region.retire', id: 2, ifRevision: null, reason: 'gone' } as const
+  t.match(world.refusal({ ...retire, cascade: false }), {
+    code: 'network-in-use',
+    reservations: 3,
+  })
+  world.result({ ...retire, cascade: true })
+  t.equal(world.figures(1), '16777214 0 0 16777214')
+  t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
+  t.match(world.rows.reservation(2), { status: 'cancelled', cancelReason: 'gone' })
+})
 
-t.test(
-  'an allocation of what one has reserved converts it, unless a CIDR is around it',
-  async t => {
-    const world = new World()
-    world.network(network('10.5.1.0/24'))
-    world.result(placed('10.5.1.5/32'))
-    world.result(placed('10.5.1.0/25'))
-    const named = allocate(1, { ip: '10.5.1.5' })
-    t.match(world.refusal(named), { code: 'reservation-covered', id: 1, coveringId: 2 })
-    world.result(cancel(2))
-    t.match(world.allocation(named), { id: 1 })
-    t.match(world.rows.reservation(1), { status: 'converted', allocationId: 1 })
-  },
-)
+t.test('allocating a reserved address converts it, unless a reserved CIDR covers it', async t => {
+  const world = new World()
+  world.network(network('10.5.1.0/24'))
+  world.result(placed('10.5.1.5/32'))
+  world.result(placed('10.5.1.0/25'))
+  const named = allocate(1, { ip: '10.5.1.5' })
+  t.match(world.refusal(named), { code: 'reservation-covered', id: 1, coveringId: 2 })
+  world.result(cancel(2))
+  t.match(world.allocation(named), { id: 1 })
+  t.match(world.rows.reservation(1), { status: 'converted', allocationId: 1 })
+})

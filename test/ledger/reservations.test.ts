@@ -1,3 +1,5 @@
+// Reservations of single addresses, which only their holder can allocate.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { COMMAND_ROWS_MAX } from '../../src/ledger/index.js'
 import { as, asUser, cancel, refusalOf, reservation, reserve } from './office.js'
@@ -27,7 +29,7 @@ t.test(
   },
 )
 
-t.test('what cannot be reserved is refused with the reason', async t => {
+t.test('invalid reservations are refused with a reason', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const { id } = world.allocation(allocate(1, { ip: '10.0.0.5' }, { hostname: 'h' }))
@@ -51,34 +53,31 @@ t.test('what cannot be reserved is refused with the reason', async t => {
   }
 })
 
-t.test(
-  'nobody but its holder is given a reserved address, and the holder by asking for it',
-  async t => {
-    const world = new World()
-    world.network('10.0.0.0/30')
-    world.result(reserve('10.0.0.1'))
-    t.equal(world.allocation(allocate(1)).first, 0x0a000002n, 'automatic choice passes it by')
-    const taken = { code: 'address-taken', ip: '10.0.0.1', holder: { kind: 'reservation', id: 1 } }
-    t.match(refusalOf(as(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), taken)
-    const allocation = world.allocation(allocate(1, { ip: '10.0.0.1' }))
-    t.match(
-      world.lastChanges().map(({ action, entityId }) => [action, entityId]),
-      [
-        ['allocation.created', allocation.id],
-        ['reservation.converted', 1],
-      ],
-    )
-    const ended = { status: 'converted', allocationId: allocation.id, endedMs: world.timeMs }
-    t.match(world.rows.reservation(1), ended)
-    t.equal(world.figures(1), '2 2 0 0')
-    const over = { code: 'reservation-ended', id: 1, status: 'converted' }
-    t.strictSame(world.refusal(cancel(1)), over)
-    world.result(release(allocation.id))
-    t.equal(world.figures(1), '2 1 0 1')
-  },
-)
+t.test('only the holder can allocate a reserved address, by requesting it explicitly', async t => {
+  const world = new World()
+  world.network('10.0.0.0/30')
+  world.result(reserve('10.0.0.1'))
+  t.equal(world.allocation(allocate(1)).first, 0x0a000002n, 'automatic allocation skips it')
+  const taken = { code: 'address-taken', ip: '10.0.0.1', holder: { kind: 'reservation', id: 1 } }
+  t.match(refusalOf(as(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), taken)
+  const allocation = world.allocation(allocate(1, { ip: '10.0.0.1' }))
+  t.match(
+    world.lastChanges().map(({ action, entityId }) => [action, entityId]),
+    [
+      ['allocation.created', allocation.id],
+      ['reservation.converted', 1],
+    ],
+  )
+  const ended = { status: 'converted', allocationId: allocation.id, endedMs: world.timeMs }
+  t.match(world.rows.reservation(1), ended)
+  t.equal(world.figures(1), '2 2 0 0')
+  const over = { code: 'reservation-ended', id: 1, status: 'converted' }
+  t.strictSame(world.refusal(cancel(1)), over)
+  world.result(release(allocation.id))
+  t.equal(world.figures(1), '2 1 0 1')
+})
 
-t.test('a conversion in a bulk that is refused leaves nothing behind', async t => {
+t.test('a refused bulk command leaves the reservation active', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.result(reserve('10.0.0.1'))
@@ -89,7 +88,7 @@ t.test('a conversion in a bulk that is refused leaves nothing behind', async t =
   t.match(refusalOf(as(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), { code: 'address-taken' })
 })
 
-t.test('its holder cancels it, or an admin, and nobody else', async t => {
+t.test('only the holder or an admin can cancel a reservation', async t => {
   const world = new World()
   world.result({ type: 'user.bootstrap', username: 'root', email: 'r@x.y', passwordHash: 'h' })
   const facts = { role: 'manager', theme: 'light', passwordHash: 'h' } as const
@@ -163,7 +162,7 @@ t.test(
   },
 )
 
-t.test('claims and reservations that would move count together', async t => {
+t.test('moved allocations and reservations count towards the same row limit', async t => {
   const world = new World()
   world.network('2001:db8::/32')
   for (let count = 0; count < COMMAND_ROWS_MAX; count += 1) world.allocation(allocate(1))
@@ -172,7 +171,7 @@ t.test('claims and reservations that would move count together', async t => {
   t.strictSame(world.refusal(network('2001:db8::/64')), tooMany)
 })
 
-t.test('a network is not deleted under a reservation, nor is a pool', async t => {
+t.test('a network or pool with an active reservation cannot be deleted', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.pool(pool('a', '10.1.0.0/24'))
@@ -187,7 +186,7 @@ t.test('a network is not deleted under a reservation, nor is a pool', async t =>
   world.result({ type: 'pool.delete', name: 'a', ifRevision: null })
 })
 
-t.test('an active reservation without its network is not passed over', async t => {
+t.test('loading throws on an active reservation whose network is missing', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.result(reserve('10.0.0.1'))

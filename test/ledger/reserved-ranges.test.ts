@@ -1,3 +1,7 @@
+// Reservations of whole CIDRs (`placed` builds the command). One that no network contains "waits" until such a network
+// is created. A network's edges are its first and last address.
+// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
+// available'.
 import t from 'tap'
 import { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { COMMAND_ROWS_MAX, type Network } from '../../src/ledger/index.js'
@@ -25,7 +29,7 @@ import {
   World,
 } from './world.js'
 
-t.test('a CIDR takes its range in the network that contains it, edges too', async t => {
+t.test('a reserved CIDR occupies its range in the containing network, edges included', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const made = reservation(world, placed('10.0.0.9/28', { reason: 'desk', ttlMs: HOUR_MS }))
@@ -36,16 +40,24 @@ t.test('a CIDR takes its range in the network that contains it, edges too', asyn
   const [change] = world.lastChanges()
   t.match(change?.after, { ip: '10.0.0.0', cidr: '10.0.0.0/28', network_id: 1 })
   t.notOk(Object.hasOwn(change?.after ?? {}, 'hidden'))
-  t.equal(world.allocation(allocate(1)).first, 0x0a000010n, 'automatic choice passes it by')
-  t.equal(world.network(childNetwork(1, 32)).first, 0x0a000011n, 'so does that of a child network')
+  t.equal(world.allocation(allocate(1)).first, 0x0a000010n, 'automatic allocation skips it')
+  t.equal(
+    world.network(childNetwork(1, 32)).first,
+    0x0a000011n,
+    'so does placement of a child network',
+  )
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
   world.timeMs += HOUR_MS
   world.result(expire())
   t.equal(world.figures(1), '253 1 0 252')
-  t.equal(world.network(childNetwork(1, 32)).first, 0x0a000000n, 'the edge is free for one again')
+  t.equal(
+    world.network(childNetwork(1, 32)).first,
+    0x0a000000n,
+    'a child network can use the edge again',
+  )
 })
 
-t.test('an address alone is the same image as ever, and may be placed too', async t => {
+t.test('a /32 is recorded in history like a plain address reservation', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.result(placed('10.0.0.5/32'))
@@ -54,10 +66,10 @@ t.test('an address alone is the same image as ever, and may be placed too', asyn
   t.strictSame(Object.keys(world.lastChanges()[0]?.after ?? {}), fields)
   t.notOk(fields.includes('cidr'))
   world.network('10.1.0.0/32')
-  t.match(reservation(world, placed('10.1.0.0/32')), { networkId: 2 }, 'a network of its own')
+  t.match(reservation(world, placed('10.1.0.0/32')), { networkId: 2 }, 'a /32 network')
 })
 
-t.test("what is somebody else's is in the way of a CIDR", async t => {
+t.test('a CIDR cannot be reserved over networks or addresses in use', async t => {
   const world = new World()
   world.network(network('10.0.0.0/16', { holdHours: 1 }))
   world.network('10.0.1.0/26')
@@ -101,7 +113,7 @@ t.test("what is somebody else's is in the way of a CIDR", async t => {
   t.match(bobs, { code: 'range-taken', taken: '10.0.5.9', holder: { hostname: 'alice' } })
 })
 
-t.test('a block is in the way of a CIDR in it, and a CIDR of blocks', async t => {
+t.test('pool blocks and reserved CIDRs exclude each other', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/28'))
   t.equal(world.block(block('a', 30)), '10.0.0.0/30')
@@ -132,7 +144,7 @@ t.test('the edges of a network that becomes a pool stay reserved', async t => {
   t.equal(world.block(block('a', 32)), '10.0.0.0/32')
 })
 
-t.test('the pool of a subnet goes, and the reserved edges stay reserved', async t => {
+t.test('reserved edges stay reserved when the pool of a subnet is deleted', async t => {
   const world = new World()
   world.network(subnet('10.0.0.0/29'))
   world.pool(pool('a', '10.0.0.0/29'))
@@ -147,7 +159,7 @@ t.test('the pool of a subnet goes, and the reserved edges stay reserved', async 
 
 for (const outerFirst of [true, false]) {
   const order = outerFirst ? 'the CIDR first' : 'the address first'
-  t.test(`one reserves an address and a CIDR around it, ${order}`, async t => {
+  t.test(`one holder can reserve an address and a CIDR around it, ${order}`, async t => {
     const world = new World()
     world.network('10.0.0.0/16')
     const both = [placed('10.0.5.0/24'), placed('10.0.5.100/32')]
@@ -169,7 +181,7 @@ for (const outerFirst of [true, false]) {
   })
 }
 
-t.test('nobody else reserves in it, nor around it', async t => {
+t.test('nobody else can reserve inside or around a reservation', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   world.result(placed('10.0.5.0/24'))
@@ -178,32 +190,29 @@ t.test('nobody else reserves in it, nor around it', async t => {
   t.match(refusalOf(as(world, 'bob', placed('10.0.5.100/32'))), taken)
   t.match(refusalOf(as(world, 'bob', reserve('10.0.5.100'))), taken)
   t.match(refusalOf(as(world, 'bob', placed('10.0.6.0/24'))), { code: 'range-taken' })
-  t.match(reservation(world, reserve('10.0.5.100')), { networkId: 1 }, 'its holder does')
+  t.match(reservation(world, reserve('10.0.5.100')), { networkId: 1 }, 'its holder can')
   t.equal(world.figures(1), '65534 0 257 65277')
 })
 
-t.test(
-  'a move to a new network in a transaction that is refused leaves nothing behind',
-  async t => {
-    const world = new World()
-    world.network('10.0.0.0/16')
-    for (const cidr of ['10.0.5.0/24', '10.0.5.100/32', '10.0.6.1/32']) world.result(placed(cidr))
-    const facts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
-    const around = { type: 'network.create', place: { cidr: '10.0.4.0/22' }, ...facts } as const
-    const before = [world.figures(1), world.ledger.freeRanges(1, 0n, 99)]
-    const steps = [around, allocate(1, { ip: '10.0.0.1' }), allocate(99)]
-    t.match(world.refusal({ type: 'transaction', steps }), { code: 'step-refused', step: 2 })
-    t.strictSame([world.figures(1), world.ledger.freeRanges(1, 0n, 99)], before)
-    t.match(world.rows.reservation(1), { networkId: 1 })
-    world.network('10.0.4.0/22')
-    t.match(world.rows.reservation(2), { networkId: 2 })
-    t.equal(world.figures(2), '1022 0 257 765')
-    t.strictSame(world.reopened().statistics(2), world.ledger.statistics(2))
-    t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
-  },
-)
+t.test('a refused transaction rolls back the move of reservations to a new network', async t => {
+  const world = new World()
+  world.network('10.0.0.0/16')
+  for (const cidr of ['10.0.5.0/24', '10.0.5.100/32', '10.0.6.1/32']) world.result(placed(cidr))
+  const facts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
+  const around = { type: 'network.create', place: { cidr: '10.0.4.0/22' }, ...facts } as const
+  const before = [world.figures(1), world.ledger.freeRanges(1, 0n, 99)]
+  const steps = [around, allocate(1, { ip: '10.0.0.1' }), allocate(99)]
+  t.match(world.refusal({ type: 'transaction', steps }), { code: 'step-refused', step: 2 })
+  t.strictSame([world.figures(1), world.ledger.freeRanges(1, 0n, 99)], before)
+  t.match(world.rows.reservation(1), { networkId: 1 })
+  world.network('10.0.4.0/22')
+  t.match(world.rows.reservation(2), { networkId: 2 })
+  t.equal(world.figures(2), '1022 0 257 765')
+  t.strictSame(world.reopened().statistics(2), world.ledger.statistics(2))
+  t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
+})
 
-t.test('no network is made equal to a reserved CIDR or in it, of any kind', async t => {
+t.test('no network, subnet, pool or region can be created within a reserved CIDR', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   world.result(placed('10.0.5.0/24', { reason: 'mine' }))
@@ -229,12 +238,16 @@ t.test('no network is made equal to a reserved CIDR or in it, of any kind', asyn
   }
 })
 
-t.test('what no network contains waits for one, and moves in', async t => {
+t.test('a reservation outside all networks moves into a network created later', async t => {
   const world = new World()
   const range = reservation(world, placed('10.0.5.0/24'))
   t.match(range, { networkId: null })
   t.equal(world.lastChanges()[0]?.after?.network_id, null)
-  t.match(reservation(world, placed('10.0.5.100/32')), { networkId: null }, 'its own in it')
+  t.match(
+    reservation(world, placed('10.0.5.100/32')),
+    { networkId: null },
+    'an address inside it, by the same holder',
+  )
   const bobs = refusalOf(as(world, 'bob', placed('10.0.5.101/32')))
   t.match(bobs, { code: 'address-taken', ip: '10.0.5.101', holder: { id: 1 } })
   t.match(world.refusal(placed('10.0.5.100/32')), { code: 'address-taken', holder: { id: 2 } })
@@ -260,7 +273,7 @@ t.test('what no network contains waits for one, and moves in', async t => {
   t.equal(world.figures(1), '65534 0 0 65534')
 })
 
-t.test('one that waits ends as any other', async t => {
+t.test('a waiting reservation expires or is cancelled like any other', async t => {
   const world = new World()
   world.result(placed('2001:db8::/48', { ttlMs: HOUR_MS }))
   world.result(placed('2001:db8:0:1::/128'))
@@ -272,7 +285,7 @@ t.test('one that waits ends as any other', async t => {
   t.match(world.rows.reservation(2), { status: 'cancelled' })
 })
 
-t.test('one that waits does not fit into every network', async t => {
+t.test('a waiting reservation can prevent a new network or gateway', async t => {
   const world = new World()
   world.result(placed('10.0.0.128/32'))
   const inTheWay = { code: 'reservation-in-the-way', reservationId: 1, ip: '10.0.0.128' }
@@ -287,7 +300,7 @@ t.test('one that waits does not fit into every network', async t => {
   t.match(world.refusal(updateSubnet(1, { gateway: '10.0.0.2' })), covered)
 })
 
-t.test('VRFs are apart, and one in which something is reserved is in use', async t => {
+t.test('reservations are per VRF, and prevent deletion of their VRF', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
   world.result(placed('10.0.5.0/24', { vrf: 'lab' }))
@@ -300,14 +313,14 @@ t.test('VRFs are apart, and one in which something is reserved is in use', async
   world.result(remove)
 })
 
-t.test('no more addresses are taken into a CIDR than are looked at', async t => {
+t.test('a CIDR that covers too many reserved addresses is refused', async t => {
   const world = new World()
   for (let count = 0; count <= COMMAND_ROWS_MAX; count += 1) {
     world.result(placed(`2001:db8::${count.toString(16)}/128`))
   }
   const tooMany = { code: 'too-many-rows', rows: COMMAND_ROWS_MAX + 1, rowsMax: COMMAND_ROWS_MAX }
   t.strictSame(world.refusal(placed('2001:db8::/64')), tooMany)
-  t.strictSame(world.refusal(network('2001:db8::/32')), tooMany, 'nor into a network')
+  t.strictSame(world.refusal(network('2001:db8::/32')), tooMany, 'so is a network')
   world.result(cancel(1))
   world.result(placed('2001:db8::/64'))
   world.result(placed('2001:db8::ffff/128'))
@@ -316,7 +329,7 @@ t.test('no more addresses are taken into a CIDR than are looked at', async t => 
   t.match(world.rows.reservation(COMMAND_ROWS_MAX + 3), { status: 'active' })
 })
 
-t.test('the end of a CIDR frees all but the many addresses in it', async t => {
+t.test('cancelling a CIDR frees it, except for addresses reserved inside it', async t => {
   const world = new World()
   world.network('2001:db8::/32')
   world.result(placed('2001:db8::/64'))
@@ -329,7 +342,7 @@ t.test('the end of a CIDR frees all but the many addresses in it', async t => {
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
 })
 
-/** CPU time, ms, of ending a thousand reserved CIDRs among so many in one network. */
+/** CPU time in ms to end 1,000 reserved CIDRs in a network that has `count` of them. */
 function costOfEnding(network: Network, count: number): number {
   const space = new AddressSpace(new UndoList())
   space.addNetwork(network, [], 'none')
@@ -346,7 +359,7 @@ function costOfEnding(network: Network, count: number): number {
   return (user + system) / 1000
 }
 
-t.test('what the end of a reserved CIDR costs does not grow with the others there', async t => {
+t.test('the cost of ending a reserved CIDR does not grow with their number', async t => {
   const network = new World().network('10.0.0.0/8')
   costOfEnding(network, 1000)
   const few = costOfEnding(network, 1000)

@@ -1,4 +1,5 @@
-// A release is taken back: the allocation goes on under its id, with all that was said of it.
+// Undoing a release: the allocation becomes live again with the same id and details.
+// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
 import {
@@ -16,13 +17,13 @@ import {
 
 const transaction = (...steps: TransactionStep[]): Command => ({ type: 'transaction', steps })
 
-t.test('what was released goes on as it was, held back or not', async t => {
+t.test('a released allocation is restored unchanged, whether on hold or not', async t => {
   for (const holdHours of [0, 24]) {
     const world = new World()
     world.network(network('10.0.0.0/24', { holdHours }))
-    const said = { hostname: 'web-1', description: 'Web', tags: ['a'], ttlMs: HOUR_MS }
+    const options = { hostname: 'web-1', description: 'Web', tags: ['a'], ttlMs: HOUR_MS }
     const facts = { mac: '02:00:00:00:00:01', owner: 'mona', customFields: { rack: 7 } }
-    const made = world.allocation({ ...allocate(1, { count: 3 }, said), facts })
+    const made = world.allocation({ ...allocate(1, { count: 3 }, options), facts })
     const figures = world.figures(1)
     world.timeMs += 1000
     world.result({ ...release(1), reason: 'by mistake' })
@@ -38,15 +39,15 @@ t.test('what was released goes on as it was, held back or not', async t => {
     ])
     t.equal(world.figures(1), figures)
     t.equal(world.reopened().statistics(1)?.allocated, 3n)
-    t.strictSame(world.allocation(restore(1)), restored, 'said twice it changes nothing')
+    t.strictSame(world.allocation(restore(1)), restored, 'restoring again changes nothing')
     t.strictSame(world.lastChanges(), [])
     world.timeMs += HOUR_MS
     world.result(expire())
-    t.match(world.rows.allocation(1), { status: 'expired' }, 'at the end that it had')
+    t.match(world.rows.allocation(1), { status: 'expired' }, 'at its original expiry time')
   }
 })
 
-t.test('who has the address now is named', async t => {
+t.test('a refused restore identifies the current holder of the address', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1, { count: 4 }))
@@ -64,7 +65,7 @@ t.test('who has the address now is named', async t => {
   t.match(world.refusal(restore(2, { ifRevision: 1 })), { code: 'revision-mismatch' })
 })
 
-t.test('a lease that is over needs a new end', async t => {
+t.test('restoring an expired lease needs a new TTL', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1, { count: 1 }, { ttlMs: HOUR_MS }))
@@ -81,7 +82,7 @@ t.test('a lease that is over needs a new end', async t => {
   t.match(world.refusal(restore(1, { ttlMs: 0, ifRevision: 1 })), { code: 'revision-mismatch' })
 })
 
-t.test('several are given back together or not at all', async t => {
+t.test('a transaction restores all allocations or none', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   for (const count of [1, 2, 3]) world.allocation(allocate(1, { count }))
@@ -94,7 +95,7 @@ t.test('several are given back together or not at all', async t => {
   t.equal(world.figures(1), '254 6 0 248')
 })
 
-t.test('a pool that goes by age chooses the same after a restart', async t => {
+t.test('after a restore, least_recently_released keeps its order across a restart', async t => {
   const world = new World()
   world.pool(pool('old', '10.0.0.0/29', { strategy: 'least_recently_released' }))
   const cidrs = [0, 1, 2, 3].map(() => world.block(block('old', 31)))
@@ -104,39 +105,47 @@ t.test('a pool that goes by age chooses the same after a restart', async t => {
   t.strictSame(
     world.reopened().searchPast(past, 9),
     world.ledger.searchPast(past, 9),
-    'what may be forgotten',
+    'the same rows can be pruned',
   )
   world.result(releaseBlock('old', String(cidrs[1])))
   world.ledger = world.reopened()
   const again = [0, 1, 2, 3].map(() => world.block(block('old', 31)))
   t.strictSame(again, [cidrs[0], cidrs[2], cidrs[3], cidrs[1]])
-  // An address may move to another network later, and then nobody knew how long it has rested.
+  // Refused: a restored address could later move to another network, and the pool would lose its release time.
   world.result(releaseBlock('old', String(cidrs[0])))
   const { id } = world.allocation(allocate(1))
   world.result(release(id))
   t.strictSame(world.refusal(restore(id)), { code: 'allocation-rests', id, pool: 'old' })
 })
 
-t.test('who made an allocation can take it back at once, as if it had never been', async t => {
+t.test('the creator of a fresh allocation can release it without a hold', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 24 }))
-  const atOnce = (id: number) => ({ ...release(id), hold: false }) as const
+  const releaseWithoutHold = (id: number) => ({ ...release(id), hold: false }) as const
   const bob = { actor: 'bob', clientAddress: null, userAgent: null }
   world.result({ type: 'bulk', steps: [1, 2, 3, 4, 5].map(() => allocate(1)) })
   const refused = (id: number) => ({ refusal: { code: 'hold-due', id, hours: 24 } })
-  t.match(world.apply(world.request(atOnce(1), { origin: bob })), refused(1), 'somebody else')
+  t.match(
+    world.apply(world.request(releaseWithoutHold(1), { origin: bob })),
+    refused(1),
+    'somebody else',
+  )
   world.result({ type: 'allocation.update', id: 2, ifRevision: null, set: { hostname: 'web' } })
-  t.match(world.run(atOnce(2)), refused(2), 'something has happened to it')
-  t.match(world.allocation(atOnce(1)), { status: 'released', heldUntilMs: null })
+  t.match(world.run(releaseWithoutHold(2)), refused(2), 'it was modified since')
+  t.match(world.allocation(releaseWithoutHold(1)), { status: 'released', heldUntilMs: null })
   t.equal(world.allocation(allocate(1)).first, 0x0a000001n, 'it is free')
   t.match(world.allocation(restore(3)), { status: 'allocated' })
-  world.result({ type: 'bulk', steps: [atOnce(3), atOnce(4)] })
+  world.result({ type: 'bulk', steps: [releaseWithoutHold(3), releaseWithoutHold(4)] })
   t.equal(world.figures(1), '254 3 0 251')
   world.allocation(release(5))
   world.allocation(restore(5))
-  t.match(world.run(atOnce(5)), refused(5), 'it was somebody’s before')
+  t.match(world.run(releaseWithoutHold(5)), refused(5), 'it was released and restored before')
   world.timeMs += 10 * 60_000 + 1
-  t.match(world.run(atOnce(6)), refused(6), 'too late')
+  t.match(world.run(releaseWithoutHold(6)), refused(6), 'too late')
   world.result({ type: 'network.update', id: 1, ifRevision: null, set: { holdHours: 0 } })
-  t.match(world.allocation(atOnce(6)), { heldUntilMs: null }, 'nothing is held back here')
+  t.match(
+    world.allocation(releaseWithoutHold(6)),
+    { heldUntilMs: null },
+    'the network has no hold period',
+  )
 })

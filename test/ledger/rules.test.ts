@@ -1,3 +1,5 @@
+// Notification rules, which notify their user when a region (a 10.X.Y.0/24 network) or country reaches a utilization
+// threshold, in hundredths of a percent. A crossing is a rule and a resource; a review command checks a list of them.
 import t from 'tap'
 import {
   type Command,
@@ -24,7 +26,7 @@ import {
 } from './personal.js'
 import { allocate, deleteNetwork, release, START_MS, type World } from './world.js'
 
-/** India has X 148 to 177. */
+/** Id of India, which covers 10.148.0.0 to 10.177.255.255. */
 const INDIA = 11
 
 const update = (id: number, set: Command<'rule.update'>['set']): Command => ({
@@ -32,14 +34,14 @@ const update = (id: number, set: Command<'rule.update'>['set']): Command => ({
 })
 const deletion = (id: number): Command => ({ type: 'rule.delete', id })
 const review = (...crossings: Crossing[]): Command => ({ type: 'rules.review', crossings })
-const ofRegion = (resourceId: number, ruleId = 1): Crossing => ({
+const regionCrossing = (resourceId: number, ruleId = 1): Crossing => ({
   ...{ ruleId, resourceType: 'region', resourceId },
 })
-const ofCountry = (resourceId: number, ruleId = 1): Crossing => ({
+const countryCrossing = (resourceId: number, ruleId = 1): Crossing => ({
   ...{ ruleId, resourceType: 'country', resourceId },
 })
 
-function made(
+function createRule(
   world: World,
   set: Partial<Command<'rule.create'>> = {},
   userId = ANNA,
@@ -47,14 +49,14 @@ function made(
   return resultFor(world, userId, rule(set), 'rule').rule
 }
 
-/** Changes made. */
-function reviewed(world: World, ...crossings: Crossing[]): number {
+/** Runs a review and returns the number of history records it wrote. */
+function runReview(world: World, ...crossings: Crossing[]): number {
   const result = world.result(review(...crossings))
   if (result.type !== 'slice' || result.more) throw new Error('no slice, or more of them')
   return result.rows
 }
 
-/** Those of the last entry. */
+/** The messages of the notifications that the last command created. */
 function messages(world: World): unknown[] {
   return world
     .lastChanges()
@@ -62,17 +64,17 @@ function messages(world: World): unknown[] {
     .map(({ after }) => after?.message)
 }
 
-/** A region with so many hosts. */
+/** Creates a region with `hosts` allocated addresses and returns its id. */
 function regionWith(world: World, cidr: string, hosts: number): number {
   const { id } = region(world, cidr)
   if (hosts > 0) world.allocation(allocate(id, { count: hosts }))
   return id
 }
 
-t.test('a rule is made, changed and deleted, and history says so', async t => {
+t.test('a rule is created, updated and deleted, each with a history record', async t => {
   const world = worldOfUsers()
   const resourceIds = [regionWith(world, '10.5.23.0/24', 0), regionWith(world, '10.5.9.0/24', 0)]
-  const rule = made(world, { resourceType: 'region', resourceIds })
+  const rule = createRule(world, { resourceType: 'region', resourceIds })
   const { revision } = world
   t.strictSame(rule, {
     id: 1,
@@ -107,10 +109,10 @@ t.test('a rule is made, changed and deleted, and history says so', async t => {
   t.equal(world.rows.personal.rules.byKey(1), null)
 })
 
-t.test('what a rule cannot be is refused, when it is made and when it is changed', async t => {
+t.test('invalid rules are refused on creation and on update', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.5.23.0/24', 0)
-  made(world)
+  createRule(world)
   const many = Array.from({ length: RULE_RESOURCES_MAX + 1 }, (_, n) => n + 1)
   for (const [field, set] of [
     ['name', { name: '' }],
@@ -140,28 +142,28 @@ t.test('what a rule cannot be is refused, when it is made and when it is changed
   t.equal(world.rows.personal.rules.byKey(2), null)
 })
 
-t.test('a resource that went does not keep its rule from being changed', async t => {
+t.test('a rule can still be updated after a resource it watches is deleted', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.5.23.0/24', 0)
-  made(world, { resourceType: 'region', resourceIds: [id] })
+  createRule(world, { resourceType: 'region', resourceIds: [id] })
   world.result(deleteNetwork(id))
   t.equal(resultFor(world, ANNA, update(1, { name: 'b' }), 'rule').rule.name, 'b')
   const set = { resourceIds: [id] }
   t.match(refusalFor(world, ANNA, update(1, set)), { code: 'resource-not-found' })
 })
 
-t.test('a user has so many rules and no more', async t => {
+t.test('the number of rules per user is limited', async t => {
   const world = worldOfUsers()
-  for (let n = 0; n < RULES_MAX; n += 1) made(world)
+  for (let n = 0; n < RULES_MAX; n += 1) createRule(world)
   t.strictSame(refusalFor(world, ANNA, rule()), {
     ...{ code: 'too-many-personal', noun: 'rules', max: RULES_MAX },
   })
-  t.equal(made(world, {}, BEN).id, RULES_MAX + 1)
+  t.equal(createRule(world, {}, BEN).id, RULES_MAX + 1)
 })
 
 t.test('a rule belongs to its user; an admin may delete it', async t => {
   const world = worldOfUsers()
-  made(world)
+  createRule(world)
   const notFound = { code: 'personal-not-found', noun: 'rule', id: 1 }
   for (const command of [update(1, { isActive: false }), deletion(1)]) {
     t.strictSame(refusalFor(world, BEN, command), notFound)
@@ -172,15 +174,15 @@ t.test('a rule belongs to its user; an admin may delete it', async t => {
   t.ok(asUser(world, ADMIN, deletion(1)).ok)
 })
 
-t.test('whoever comes to the threshold is told of once, and again after it was below', async t => {
+t.test('reaching the threshold notifies once, and again after dropping below it', async t => {
   const world = worldOfUsers()
   const id = region(world, '10.5.23.0/24').id
   world.allocation(allocate(id, { count: 215 }))
-  made(world, { severity: 'critical' })
-  t.equal(reviewed(world, ofRegion(id)), 0, '215 of 254 are 84.6 %')
+  createRule(world, { severity: 'critical' })
+  t.equal(runReview(world, regionCrossing(id)), 0, '215 of 254 are 84.6 %')
   const host = world.allocation(allocate(id))
   world.timeMs += 7
-  t.equal(reviewed(world, ofRegion(id)), 2)
+  t.equal(runReview(world, regionCrossing(id)), 2)
   t.match(world.lastChanges(), [
     {
       action: 'notification.created',
@@ -206,14 +208,14 @@ t.test('whoever comes to the threshold is told of once, and again after it was b
   t.match(world.rows.personal.rules.byKey(1), {
     ...{ lastTriggeredMs: START_MS + 7, updatedMs: START_MS, revision: world.revision },
   })
-  t.equal(reviewed(world, ofRegion(id)), 0, 'said already')
+  t.equal(runReview(world, regionCrossing(id)), 0, 'already notified')
   world.result(release(host.id))
-  t.equal(reviewed(world, ofRegion(id)), 0, 'below: forgotten without a word')
+  t.equal(runReview(world, regionCrossing(id)), 0, 'dropping below resets it silently')
   world.allocation(allocate(id))
-  t.equal(reviewed(world, ofRegion(id), ofRegion(id)), 2)
+  t.equal(runReview(world, regionCrossing(id), regionCrossing(id)), 2)
 })
 
-t.test('percentages have one decimal at most, half up', async t => {
+t.test('percentages are rounded half up to one decimal', async t => {
   for (const [hosts, message] of [
     [0, '0%'],
     [1, '0.4%'],
@@ -225,48 +227,57 @@ t.test('percentages have one decimal at most, half up', async t => {
   ] as const) {
     const world = worldOfUsers()
     const id = regionWith(world, '10.5.23.0/24', hosts)
-    made(world, { threshold: 0 })
-    reviewed(world, ofRegion(id))
+    createRule(world, { threshold: 0 })
+    runReview(world, regionCrossing(id))
     t.strictSame(messages(world), [`Region 10.5.23.0/24 is at ${message} capacity`])
   }
 })
 
-t.test('networks in a region count, a country is all of its regions', async t => {
+t.test('a region includes its child networks, and a country all its regions', async t => {
   const world = worldOfUsers()
   const full = regionWith(world, '10.148.0.0/24', 100)
   const inner = world.network('10.148.0.128/25')
   world.allocation(allocate(inner.id, { count: 101 }))
   regionWith(world, '10.177.255.0/24', 231)
   regionWith(world, '10.178.0.0/24', 254)
-  made(world, { threshold: 7900 })
-  reviewed(world, ofRegion(full), ofCountry(INDIA))
+  createRule(world, { threshold: 7900 })
+  runReview(world, regionCrossing(full), countryCrossing(INDIA))
   t.strictSame(messages(world), [
     'Region 10.148.0.0/24 is at 79.1% capacity',
     'Country India is at 85% capacity',
   ])
-  made(world, { threshold: 1 })
-  t.equal(reviewed(world, ofCountry(1, 2)), 0, 'without regions it is empty')
-  made(world, { threshold: 0 })
-  reviewed(world, ofCountry(1, 3))
+  createRule(world, { threshold: 1 })
+  t.equal(runReview(world, countryCrossing(1, 2)), 0, 'without regions it is empty')
+  createRule(world, { threshold: 0 })
+  runReview(world, countryCrossing(1, 3))
   t.strictSame(messages(world), ['Country United States is at 0% capacity'])
 })
 
-t.test('a rule says nothing of what it does not watch, is not there, or when off', async t => {
+t.test('a rule ignores unwatched or missing resources, and is silent when inactive', async t => {
   const world = worldOfUsers()
   const [one = 0, other = 0] = ['10.1.0.0/24', '10.2.0.0/24'].map(c => regionWith(world, c, 254))
-  made(world, { resourceType: 'region', resourceIds: [one] })
-  t.equal(reviewed(world, ofRegion(other), ofCountry(1), ofRegion(99), ofRegion(one, 9)), 0)
+  createRule(world, { resourceType: 'region', resourceIds: [one] })
+  t.equal(
+    runReview(
+      world,
+      regionCrossing(other),
+      countryCrossing(1),
+      regionCrossing(99),
+      regionCrossing(one, 9),
+    ),
+    0,
+  )
   resultFor(world, ANNA, update(1, { isActive: false }), 'rule')
-  t.equal(reviewed(world, ofRegion(one)), 0)
+  t.equal(runReview(world, regionCrossing(one)), 0)
   resultFor(world, ANNA, update(1, { isActive: true }), 'rule')
-  t.equal(reviewed(world, ofRegion(one)), 2)
+  t.equal(runReview(world, regionCrossing(one)), 2)
 })
 
-t.test('switched on again or about something else it tells anew; renamed it does not', async t => {
+t.test('re-enabling or retargeting a rule notifies again; renaming it does not', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 254)
-  made(world)
-  t.equal(reviewed(world, ofRegion(id)), 2)
+  createRule(world)
+  t.equal(runReview(world, regionCrossing(id)), 2)
   for (const [set, changes] of [
     [{ name: 'b', threshold: 8500, severity: 'info', isActive: true }, 0],
     [{ isActive: false }, 0],
@@ -276,61 +287,61 @@ t.test('switched on again or about something else it tells anew; renamed it does
     [{ resourceType: 'region', resourceIds: [id] }, 2],
   ] as const) {
     resultFor(world, ANNA, update(1, set), 'rule')
-    t.equal(reviewed(world, ofRegion(id)), changes, JSON.stringify(set))
+    t.equal(runReview(world, regionCrossing(id)), changes, JSON.stringify(set))
   }
 })
 
-t.test('what is gone is told of no more, and a crossing of it is forgotten', async t => {
+t.test('a deleted region causes no notification, and its crossing is dropped', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 0)
-  made(world, { threshold: 0 })
-  reviewed(world, ofRegion(id))
-  t.ok(world.rows.personal.crossings.has(ofRegion(id)))
+  createRule(world, { threshold: 0 })
+  runReview(world, regionCrossing(id))
+  t.ok(world.rows.personal.crossings.has(regionCrossing(id)))
   world.result(deleteNetwork(id))
-  t.equal(reviewed(world, ofRegion(id)), 0)
-  t.notOk(world.rows.personal.crossings.has(ofRegion(id)))
+  t.equal(runReview(world, regionCrossing(id)), 0)
+  t.notOk(world.rows.personal.crossings.has(regionCrossing(id)))
 })
 
-t.test('a user who wants nothing in the program gets nothing; his rule was triggered', async t => {
+t.test('with in-app notifications off, the rule triggers but notifies nobody', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 254)
-  const say = (in_app_enabled: unknown) =>
+  const setInAppEnabled = (in_app_enabled: unknown) =>
     resultFor(world, ANNA, merge({ notification_settings: { in_app_enabled } }), 'preferences')
-  say(false)
-  made(world)
-  t.equal(reviewed(world, ofRegion(id)), 1)
+  setInAppEnabled(false)
+  createRule(world)
+  t.equal(runReview(world, regionCrossing(id)), 1)
   t.match(world.lastChanges(), [{ action: 'rule.updated' }])
   t.equal(world.rows.personal.notifications.count(ANNA), 0)
   for (const other of [true, null, 'no']) {
-    say(other)
-    const { id: ruleId } = made(world)
-    t.equal(reviewed(world, ofRegion(id, ruleId)), 2, String(other))
+    setInAppEnabled(other)
+    const { id: ruleId } = createRule(world)
+    t.equal(runReview(world, regionCrossing(id, ruleId)), 2, String(other))
   }
   resultFor(world, ANNA, merge({ notification_settings: 'none' }), 'preferences')
-  const { id: ruleId } = made(world)
-  t.equal(reviewed(world, ofRegion(id, ruleId)), 2)
+  const { id: ruleId } = createRule(world)
+  t.equal(runReview(world, regionCrossing(id, ruleId)), 2)
 })
 
 t.test('a rule whose user is gone is silent', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 254)
-  made(world)
+  createRule(world)
   world.result({ type: 'user.delete', id: ANNA, ifRevision: null })
-  t.equal(reviewed(world, ofRegion(id)), 0)
+  t.equal(runReview(world, regionCrossing(id)), 0)
 })
 
-t.test('the oldest notification goes when there would be too many', async t => {
+t.test('beyond the limit, the oldest notification is deleted', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 254)
   for (let n = 0; n < NOTIFICATIONS_MAX; n += 1) {
-    if (n < 11) made(world, { threshold: n })
+    if (n < 11) createRule(world, { threshold: n })
     for (const on of [false, true])
       resultFor(world, ANNA, update((n % 11) + 1, { isActive: on }), 'rule')
-    reviewed(world, ofRegion(id, (n % 11) + 1))
+    runReview(world, regionCrossing(id, (n % 11) + 1))
   }
   t.equal(world.rows.personal.notifications.count(ANNA), NOTIFICATIONS_MAX)
-  const { id: last } = made(world)
-  t.equal(reviewed(world, ofRegion(id, last)), 3)
+  const { id: last } = createRule(world)
+  t.equal(runReview(world, regionCrossing(id, last)), 3)
   t.match(world.lastChanges(), [
     { action: 'notification.deleted', entityId: 1, after: null },
     { action: 'notification.created', entityId: NOTIFICATIONS_MAX + 1 },
@@ -338,17 +349,17 @@ t.test('the oldest notification goes when there would be too many', async t => {
   ])
 })
 
-t.test('a review is of so many crossings and no more', async t => {
+t.test('the number of crossings per review is limited', async t => {
   const world = worldOfUsers()
-  const many = Array.from({ length: CROSSINGS_OF_REVIEW_MAX + 1 }, (_, n) => ofRegion(n))
+  const many = Array.from({ length: CROSSINGS_OF_REVIEW_MAX + 1 }, (_, n) => regionCrossing(n))
   t.strictSame(world.refusal(review(...many)), {
     code: 'too-many-rows',
     ...{ rows: CROSSINGS_OF_REVIEW_MAX + 1, rowsMax: CROSSINGS_OF_REVIEW_MAX },
   })
-  t.equal(reviewed(world, ...many.slice(1)), 0)
+  t.equal(runReview(world, ...many.slice(1)), 0)
 })
 
-t.test('whoever proposes can ask the same as the ledger', async t => {
+t.test('watches and isCrossed give callers the checks that the ledger uses', async t => {
   const watched = { isActive: true, resourceType: 'region', resourceIds: [3] } as const
   t.ok(watches(watched, 'region', 3))
   t.notOk(watches(watched, 'region', 4))

@@ -1,4 +1,4 @@
-// A secret is replaced by the same one sealed: nothing that can be seen changes.
+// Replacing a plaintext secret with its sealed (encrypted) form changes no revision and writes no history.
 
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
@@ -12,7 +12,7 @@ const seal = (
   return { type: 'secret.seal', what, id, sealed }
 }
 
-t.test('keys and the mail password are sealed, and history says nothing of it', t => {
+t.test('signing keys and the SMTP password are sealed without a history record', t => {
   const world = new World()
   const keys = () =>
     world.ledger
@@ -22,15 +22,23 @@ t.test('keys and the mail password are sealed, and history says nothing of it', 
   const rotate = { type: 'signing-key.rotate', keepMs: 1000, onlyFirst: false } as const
   world.result({ ...rotate, id: 'a', secret: 'clear' })
   world.result({ type: 'settings.update', ifRevision: null, set: { smtpPassword: 'clear' } })
-  const set = world.revision
+  const setRevision = world.revision
   world.result(seal('signing-key', 'a', 'sealed.1.x'))
   t.strictSame(world.lastChanges(), [])
   t.strictSame(keys(), ['sealed.1.x'])
-  world.result(seal('smtp-password', `${set - 1}`, 'sealed.1.old'))
-  t.equal(world.ledger.catalogue().settings().smtpPassword, 'clear', 'another one was set since')
-  world.result(seal('smtp-password', `${set}`, 'sealed.1.y'))
-  t.match(world.reopened().catalogue().settings(), { smtpPassword: 'sealed.1.y', revision: set })
+  // The SMTP password is identified by the revision at which it was set.
+  world.result(seal('smtp-password', `${setRevision - 1}`, 'sealed.1.old'))
+  t.equal(
+    world.ledger.catalogue().settings().smtpPassword,
+    'clear',
+    'a newer password is not overwritten',
+  )
+  world.result(seal('smtp-password', `${setRevision}`, 'sealed.1.y'))
+  t.match(world.reopened().catalogue().settings(), {
+    smtpPassword: 'sealed.1.y',
+    revision: setRevision,
+  })
   for (const what of ['signing-key', 'webhook'] as const) world.result(seal(what, '99', 'x'))
-  t.strictSame(keys(), ['sealed.1.x'], 'what is gone is passed over')
+  t.strictSame(keys(), ['sealed.1.x'], 'unknown ids are ignored')
   t.end()
 })

@@ -1,3 +1,4 @@
+// Shares: expiring links, identified by a secret token, to a country, a region (a 10.X.Y.0/24 network) or a host.
 import t from 'tap'
 import { SHARE_TTL_MS_MAX, SHARES_MAX, VIEWS_OF_COMMAND_MAX } from '../../src/ledger/index.js'
 import { asUser } from './office.js'
@@ -16,11 +17,11 @@ import { allocate, block, pool, release, START_MS, type World } from './world.js
 
 const token = (n: number) => `${TOKEN}${n}`
 
-function shared(world: World, userId: number, n = 0) {
+function createShare(world: World, userId: number, n = 0) {
   return resultFor(world, userId, share({ token: token(n) }), 'share').share
 }
 
-t.test('a share is made for a while, and says nothing of its token afterwards', async t => {
+t.test('a share has an expiry, and its token is in neither the result nor history', async t => {
   const world = worldOfUsers()
   const { id: resourceId } = region(world, '10.5.23.0/24')
   const command = share({ resourceId, description: 'für “ü”' })
@@ -44,7 +45,7 @@ t.test('a share is made for a while, and says nothing of its token afterwards', 
   t.notMatch(JSON.stringify(world.rows.changes()), TOKEN)
 })
 
-t.test('countries, regions and hosts can be shared as long as they are there', async t => {
+t.test('only existing countries, regions and hosts can be shared', async t => {
   const world = worldOfUsers()
   const { id: regionId } = region(world, '10.5.23.0/24')
   const plain = world.network('10.6.0.0/24')
@@ -55,19 +56,19 @@ t.test('countries, regions and hosts can be shared as long as they are there', a
   const gone = world.allocation(allocate(regionId))
   world.result(release(gone.id))
   let made = 0
-  const of = (resourceType: 'country' | 'region' | 'host', resourceId: number) =>
+  const shareOf = (resourceType: 'country' | 'region' | 'host', resourceId: number) =>
     share({ resourceType, resourceId, token: token(++made) })
-  for (const command of [of('country', 1), of('region', regionId)])
+  for (const command of [shareOf('country', 1), shareOf('region', regionId)])
     t.ok(asUser(world, ANNA, command).ok)
-  for (const { id } of [host, innerHost]) t.ok(asUser(world, ANNA, of('host', id)).ok)
+  for (const { id } of [host, innerHost]) t.ok(asUser(world, ANNA, shareOf('host', id)).ok)
   for (const command of [
-    of('country', 16),
-    of('region', plain.id),
-    of('region', 99),
-    of('region', 0.5),
-    of('host', outside.id),
-    of('host', gone.id),
-    of('host', 99),
+    shareOf('country', 16),
+    shareOf('region', plain.id),
+    shareOf('region', 99),
+    shareOf('region', 0.5),
+    shareOf('host', outside.id),
+    shareOf('host', gone.id),
+    shareOf('host', 99),
   ]) {
     const { resourceType, resourceId: id } = command
     t.strictSame(refusalFor(world, ANNA, command), {
@@ -76,7 +77,7 @@ t.test('countries, regions and hosts can be shared as long as they are there', a
   }
 })
 
-t.test('a block is no host', async t => {
+t.test('a block cannot be shared as a host', async t => {
   const world = worldOfUsers()
   world.pool(pool('p', '10.5.23.0/24'))
   region(world, '10.5.23.0/24')
@@ -102,16 +103,16 @@ t.test('tokens, times and descriptions out of bounds are refused', async t => {
     t.match(refusal, { code: 'invalid', field }, JSON.stringify(set))
     t.notMatch(JSON.stringify(refusal), TOKEN)
   }
-  t.equal(shared(world, ANNA).id, 1, 'nothing was made')
+  t.equal(createShare(world, ANNA).id, 1, 'nothing was made')
   t.match(refusalFor(world, BEN, share({ token: token(0) })), { code: 'invalid', field: 'token' })
   const longest = share({ token: token(1), ttlMs: SHARE_TTL_MS_MAX, description: 'x'.repeat(500) })
   t.ok(asUser(world, ANNA, longest).ok)
 })
 
-t.test('a user has so many shares and no more', async t => {
+t.test('the number of shares per user is limited', async t => {
   const world = worldOfUsers()
   region(world, '10.5.23.0/24')
-  for (let n = 0; n < SHARES_MAX; n += 1) shared(world, ANNA, n)
+  for (let n = 0; n < SHARES_MAX; n += 1) createShare(world, ANNA, n)
   const more = share({ token: token(SHARES_MAX) })
   t.strictSame(refusalFor(world, ANNA, more), {
     ...{ code: 'too-many-personal', noun: 'shares', max: SHARES_MAX },
@@ -119,10 +120,10 @@ t.test('a user has so many shares and no more', async t => {
   t.ok(asUser(world, BEN, more).ok)
 })
 
-t.test('a share is revoked by its user or an admin; to others it is not there', async t => {
+t.test('only its owner or an admin can revoke a share; others get not-found', async t => {
   const world = worldOfUsers()
   region(world, '10.5.23.0/24')
-  for (const n of [1, 2]) shared(world, ANNA, n)
+  for (const n of [1, 2]) createShare(world, ANNA, n)
   const revoke = (id: number) => ({ type: 'share.revoke', id }) as const
   const notFound = (id: number) => ({ code: 'personal-not-found', noun: 'share', id })
   t.strictSame(refusalFor(world, BEN, revoke(1)), notFound(1))
@@ -138,10 +139,10 @@ t.test('a share is revoked by its user or an admin; to others it is not there', 
   t.strictSame(refusalFor(world, ANNA, revoke(2)), notFound(2))
 })
 
-t.test('views are counted and leave no history; what is gone is passed over', async t => {
+t.test('views are counted without history; unknown shares are ignored', async t => {
   const world = worldOfUsers()
   region(world, '10.5.23.0/24')
-  const { revision } = shared(world, ANNA)
+  const { revision } = createShare(world, ANNA)
   world.timeMs += 5
   const view = (id: number, count: number) => ({ id, count })
   const viewed = (views: { id: number; count: number }[]) =>

@@ -1,3 +1,4 @@
+// Runs random command sequences on SQLite rows and on in-memory rows, and compares them.
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import t from 'tap'
@@ -7,7 +8,7 @@ import { histories } from './model-requests.js'
 import { onSqlite } from './on-sqlite.js'
 import { GENESIS, World } from './world.js'
 
-t.test('on SQLite the ledger answers and records as it does in memory', async t => {
+t.test('on SQLite the ledger gives the same results and history as in memory', async t => {
   let entries = 0
   fc.assert(
     fc.property(histories, steps => {

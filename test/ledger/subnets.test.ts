@@ -1,10 +1,13 @@
+// Subnets: networks with the optional subnet fields (the facet), such as gateway, VLAN and location.
+// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
+// available'.
 import t from 'tap'
 import { asUser, reserve, subnet, updateSubnet } from './office.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, pool, release, World } from './world.js'
 
 const GATEWAY = { kind: 'gateway', id: 1, hostname: null, until: null }
 
-t.test('a subnet is made with its network, in one Change', async t => {
+t.test('a subnet and its network are created with one history record', async t => {
   const world = new World()
   const facts = { vlanId: 20, location: 'Berlin', customFields: { rack: 'A1' } }
   const made = world.network(subnet('10.0.0.9/24', { gateway: '10.0.0.1', ...facts }))
@@ -24,29 +27,26 @@ t.test('a subnet is made with its network, in one Change', async t => {
   })
   t.equal(world.figures(1), '254 1 0 253')
   t.strictSame(world.ledger.statistics(1)?.lastAllocated, 0x0a000001n)
-  t.equal(world.allocation(allocate(1)).first, 0x0a000002n, 'the gateway is handed out to nobody')
+  t.equal(world.allocation(allocate(1)).first, 0x0a000002n, 'the gateway is never allocated')
 })
 
-t.test('the images of a network without the facet are as they always were', async t => {
+t.test('history records of a plain network have no subnet fields', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   t.notOk('gateway' in (world.lastChanges()[0]?.after ?? {}))
 })
 
-t.test(
-  'a network that is there gets the facet once, and what is said replaces what was',
-  async t => {
-    const world = new World()
-    world.network(network('10.0.0.0/24', { description: 'old', tags: ['a'], holdHours: 3 }))
-    const made = world.network(subnet('10.0.0.0/24', { description: 'new', vlanId: 7 }))
-    t.match(made, { id: 1, description: 'new', tags: [], holdHours: 3, subnet: { vlanId: 7 } })
-    t.match(world.lastChanges(), [{ action: 'network.updated', before: { description: 'old' } }])
-    const twice = { code: 'subnet-exists', id: 1, cidr: '10.0.0.0/24' }
-    t.strictSame(world.refusal(subnet('10.0.0.0/24')), twice)
-  },
-)
+t.test('an existing network becomes a subnet once, and takes the given fields', async t => {
+  const world = new World()
+  world.network(network('10.0.0.0/24', { description: 'old', tags: ['a'], holdHours: 3 }))
+  const made = world.network(subnet('10.0.0.0/24', { description: 'new', vlanId: 7 }))
+  t.match(made, { id: 1, description: 'new', tags: [], holdHours: 3, subnet: { vlanId: 7 } })
+  t.match(world.lastChanges(), [{ action: 'network.updated', before: { description: 'old' } }])
+  const twice = { code: 'subnet-exists', id: 1, cidr: '10.0.0.0/24' }
+  t.strictSame(world.refusal(subnet('10.0.0.0/24')), twice)
+})
 
-t.test('what is left out of an update stays, and a network without the facet gets it', async t => {
+t.test('an update keeps omitted fields, and turns a plain network into a subnet', async t => {
   const world = new World()
   world.result({ type: 'user.bootstrap', username: 'eve', email: 'e@x.y', passwordHash: 'h' })
   world.network('10.0.0.0/24')
@@ -62,7 +62,7 @@ t.test('what is left out of an update stays, and a network without the facet get
   t.match(world.refusal(updateSubnet(9, {})), { code: 'network-not-found', id: 9 })
 })
 
-t.test('what does not fit is refused, and nothing is made', async t => {
+t.test('invalid subnet fields are refused, and nothing is created', async t => {
   const long = 'x'.repeat(201)
   const cases = [
     [{ gateway: '10.0.0' }, { code: 'invalid', field: 'gateway', value: '10.0.0' }],
@@ -85,7 +85,7 @@ t.test('what does not fit is refused, and nothing is made', async t => {
     t.match(world.refusal(subnet('10.0.0.0/24', facts)), refusal, `a new one: ${what}`)
     t.equal(world.ledger.network(2), null)
     world.network('10.0.0.0/24')
-    t.match(world.refusal(subnet('10.0.0.0/24', facts)), refusal, `one that is there: ${what}`)
+    t.match(world.refusal(subnet('10.0.0.0/24', facts)), refusal, `an existing network: ${what}`)
     t.match(world.refusal(updateSubnet(2, facts)), refusal, `an update: ${what}`)
     t.strictSame(world.lastChanges(), [])
     t.equal(world.ledger.network(2)?.subnet, null)
@@ -95,7 +95,7 @@ t.test('what does not fit is refused, and nothing is made', async t => {
   t.match(world.refusal({ ...subnet('10.0.0.0/8'), vrf: 'x' }), { code: 'vrf-not-found' })
 })
 
-t.test('a gateway is nobody else’s, and blocks no deletion', async t => {
+t.test('a gateway cannot be allocated or reserved, and does not prevent deletion', async t => {
   const world = new World()
   world.network(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }))
   const taken = { code: 'address-taken', ip: '10.0.0.1', holder: GATEWAY }
@@ -112,12 +112,12 @@ t.test('a gateway is nobody else’s, and blocks no deletion', async t => {
   t.equal(world.ledger.network(1), null)
 })
 
-t.test('a gateway waits for the claim that has its address, and for the hold after it', async t => {
+t.test('an allocated address counts as the gateway only after its release and hold', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 1 }))
   const { id } = world.allocation(allocate(1, { ip: '10.0.0.1' }))
   world.result(updateSubnet(1, { gateway: '10.0.0.1' }))
-  t.equal(world.figures(1), '254 1 0 253', 'the claim counts, once')
+  t.equal(world.figures(1), '254 1 0 253', 'counted once, as the allocation')
   t.match(world.refusal(allocate(1, { ip: '10.0.0.1' })), { holder: { kind: 'allocation', id } })
   world.result(release(id))
   t.equal(world.figures(1), '254 0 1 253', 'the hold counts')
@@ -128,7 +128,7 @@ t.test('a gateway waits for the claim that has its address, and for the hold aft
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
 })
 
-t.test('an address that somebody reserved is no gateway', async t => {
+t.test('a reserved address cannot become a gateway', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.result(reserve('10.0.0.9'))
@@ -139,7 +139,7 @@ t.test('an address that somebody reserved is no gateway', async t => {
   t.strictSame(world.refusal(subnet('10.0.0.0/28', { gateway: '10.0.0.9' })), taken)
 })
 
-t.test('a network around a gateway has it itself, and takes it over', async t => {
+t.test('a child network that contains the gateway must take it over as its own', async t => {
   const world = new World()
   world.network(subnet('10.0.0.0/24', { gateway: '10.0.0.65' }))
   const inTheWay = {
@@ -175,7 +175,7 @@ t.test('no block and no child network is placed over a gateway', async t => {
   t.match(world.refusal({ ...block, prefixLength: 31, ttlMs: null }), { code: 'pool-exhausted' })
 })
 
-t.test('a pool that is deleted leaves the network that is a subnet too', async t => {
+t.test('deleting a pool keeps its network if that is also a subnet', async t => {
   const world = new World()
   world.network(network('10.0.0.0/28', { holdHours: 1 }))
   world.network(subnet('10.0.0.0/28', { gateway: '10.0.0.1', vlanId: 3 }))

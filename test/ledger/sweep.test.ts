@@ -1,3 +1,7 @@
+// Deleting a large pool. The command itself releases up to 900 blocks or numbers; sweep commands release the rest in
+// batches (slices).
+// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
+// available'.
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import {
@@ -15,30 +19,35 @@ import {
   World,
 } from './world.js'
 
-const removeNumbers = (name: string): Command => {
+const deleteNumberPool = (name: string): Command => {
   return { type: 'number-pool.delete', name, ifRevision: null }
 }
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
-function blocks(world: World, name: string, count: number, ttlMs: number | null = null): void {
+function allocateBlocks(
+  world: World,
+  name: string,
+  count: number,
+  ttlMs: number | null = null,
+): void {
   for (let at = 0; at < count; at += 1) world.result(block(name, 32, { ttlMs }))
 }
-function numbers(world: World, name: string, count: number): void {
+function allocateNumbers(world: World, name: string, count: number): void {
   for (let at = 0; at < count; at += 1) world.number(number(name))
 }
-const liveBlocks = (world: World) =>
+const liveBlockCount = (world: World) =>
   world.rows.allocations().filter(claim => claim.status === 'allocated').length
 
-t.test('a deletion ends 900 blocks itself, and the rest are gone to readers at once', async t => {
+t.test('a deletion releases 900 blocks; the rest appear released at once', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
   world.pool(pool('a', '10.0.0.0/16'))
-  blocks(world, 'a', 1000)
+  allocateBlocks(world, 'a', 1000)
   const inside = world.network('10.0.3.231/32')
   const deletedMs = world.timeMs
   world.result(deletePool('a'))
   t.equal(world.lastChanges().length, 902)
-  t.equal(liveBlocks(world), 100)
+  t.equal(liveBlockCount(world), 100)
   t.equal(world.ledger.deletionsWait(), true)
   t.equal(world.figures(1), '16777213 0 0 16777213')
   t.equal(world.parent(inside.id), 1)
@@ -53,7 +62,7 @@ t.test('a deletion ends 900 blocks itself, and the rest are gone to readers at o
 
   world.timeMs += HOUR_MS
   world.ledger = world.reopened()
-  t.equal(world.figures(1), '16777213 0 0 16777213', 'a node that opens knows it too')
+  t.equal(world.figures(1), '16777213 0 0 16777213', 'the same after a restart')
   t.strictSame(world.result(sweep(60)), slice(60, true))
   t.match(world.lastChanges()[0], {
     action: 'allocation.released',
@@ -66,10 +75,14 @@ t.test('a deletion ends 900 blocks itself, and the rest are gone to readers at o
     heldUntilMs: null,
     revision: world.revision,
   })
-  t.strictSame(world.result(sweep(40)), slice(40, true), 'that it is over is a row too')
+  t.strictSame(
+    world.result(sweep(40)),
+    slice(40, true),
+    'removing the deletion record counts as one more row',
+  )
   t.strictSame(world.result(sweep(40)), slice(1, false))
   t.strictSame(world.lastChanges(), [])
-  t.equal(liveBlocks(world), 0)
+  t.equal(liveBlockCount(world), 0)
   t.equal(world.ledger.deletionsWait(), false)
   t.strictSame(world.rows.deletions(9), [])
   t.strictSame(world.result(sweep()), slice(0, false))
@@ -79,22 +92,22 @@ t.test('a deletion ends 900 blocks itself, and the rest are gone to readers at o
   )
 })
 
-t.test('exactly 900 claims leave nothing to sweep', async t => {
+t.test('exactly 900 allocations leave nothing to sweep', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/16'))
-  blocks(world, 'a', 900)
+  allocateBlocks(world, 'a', 900)
   world.result(numberPool('n', { rangeEnd: 5000 }))
-  numbers(world, 'n', 900)
+  allocateNumbers(world, 'n', 900)
   world.result(deletePool('a'))
-  world.result(removeNumbers('n'))
+  world.result(deleteNumberPool('n'))
   t.equal(world.ledger.deletionsWait(), false)
   t.strictSame(world.rows.deletions(9), [])
 })
 
-t.test('a lease that runs out before the sweep comes to it was released with its pool', async t => {
+t.test('a lease that runs out before the sweep counts as released with its pool', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/16'))
-  blocks(world, 'a', 905, HOUR_MS)
+  allocateBlocks(world, 'a', 905, HOUR_MS)
   const deletedMs = world.timeMs
   world.result(deletePool('a'))
   world.timeMs += HOUR_MS
@@ -105,12 +118,12 @@ t.test('a lease that runs out before the sweep comes to it was released with its
   t.strictSame(world.result(sweep()), slice(1, false))
 })
 
-t.test('blocks of a deleted pool are not held back', async t => {
+t.test('blocks of a deleted pool are not put on hold', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/16'))
   const hold = { type: 'network.update', id: 1, ifRevision: null, set: { holdHours: 5 } } as const
   world.result(hold)
-  blocks(world, 'a', 901)
+  allocateBlocks(world, 'a', 901)
   world.result(release(1))
   world.result(deletePool('a'))
   t.match(world.rows.allocation(1), { status: 'released', heldUntilMs: world.timeMs + 5 * HOUR_MS })
@@ -121,11 +134,11 @@ t.test('numbers of a deleted pool stay taken until they are swept', async t => {
   const world = new World()
   world.result(numberPool('a', { rangeEnd: 4999 }))
   world.result(numberPool('b', { rangeEnd: 999 }))
-  numbers(world, 'a', 950)
+  allocateNumbers(world, 'a', 950)
   const deletedMs = world.timeMs
-  world.result(removeNumbers('a'))
+  world.result(deleteNumberPool('a'))
   t.equal(world.lastChanges().length, 901)
-  t.equal(world.poolFigures('b'), '1000 0 950', 'those that were ended are free at once')
+  t.equal(world.poolFigures('b'), '1000 0 950', 'the 900 released numbers are free at once')
   t.match(world.refusal(number('b', '65000:949')), {
     code: 'number-taken',
     holder: 'number 950 of the deleted pool a',
@@ -141,13 +154,13 @@ t.test('numbers of a deleted pool stay taken until they are swept', async t => {
   t.strictSame(world.result(sweep(50)), slice(1, false))
 })
 
-t.test('the oldest deletion is ended first, and a slice goes on to the next', async t => {
+t.test('the oldest deletion is swept first, and a slice continues with the next', async t => {
   const world = new World()
   world.result(numberPool('n', { rangeEnd: 4999 }))
-  numbers(world, 'n', 905)
+  allocateNumbers(world, 'n', 905)
   world.pool(pool('a', '10.0.0.0/16'))
-  blocks(world, 'a', 903)
-  world.result(removeNumbers('n'))
+  allocateBlocks(world, 'a', 903)
+  world.result(deleteNumberPool('n'))
   world.result(deletePool('a'))
   t.strictSame(world.result(sweep(7)), slice(7, true))
   t.strictSame(
@@ -164,14 +177,14 @@ t.test('a slice has at least one row and at most 1,000', async t => {
   }
 })
 
-t.test('allocations in a network beside it have nothing to do with a deletion', async t => {
+t.test('a sweep does not touch new allocations at the same addresses', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
   world.pool(pool('a', '10.0.0.0/16'))
-  blocks(world, 'a', 901)
+  allocateBlocks(world, 'a', 901)
   world.result(deletePool('a'))
   const taken = world.allocation(allocate(1, { ip: '10.0.3.132' }))
-  t.equal(taken.id, 902, 'the address of a block that waits is free')
+  t.equal(taken.id, 902, 'the address of an unswept block is free')
   world.result(sweep())
   t.equal(world.rows.allocation(902)?.status, 'allocated')
   t.equal(world.figures(1), '16777214 1 0 16777213')

@@ -1,4 +1,5 @@
-// Tidying: what is too old or nobody's any more goes, a slice at a time, and history says nothing of it.
+// The tidy command deletes old or orphaned webhook attempts and jobs without writing history. A slice is one bounded
+// batch of a longer job.
 import t from 'tap'
 import { COMMAND_ROWS_MAX, type Command } from '../../src/ledger/index.js'
 import { attemptRow, jobRow, pendingRow, webhookRow } from '../support/ledger-rows-webhooks.js'
@@ -15,7 +16,7 @@ const tidy = (set: Partial<Command<'personal.tidy'>>): Command<'personal.tidy'> 
 })
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
-t.test('attempts and jobs go by age', async t => {
+t.test('old delivery attempts and jobs are deleted', async t => {
   const world = worldOfUsers()
   const { webhooks, jobs } = world.rows
   webhooks.saveWebhook(webhookRow({ id: 1, userId: 2 }))
@@ -33,7 +34,7 @@ t.test('attempts and jobs go by age', async t => {
   )
 })
 
-t.test('what a user had goes when he is gone', async t => {
+t.test('the webhooks and jobs of a deleted user are deleted', async t => {
   const world = worldOfUsers()
   const { webhooks, jobs } = world.rows
   for (const userId of [2, 3]) {
@@ -53,7 +54,7 @@ t.test('what a user had goes when he is gone', async t => {
   t.equal(webhooks.pendingCount(3), 1)
 })
 
-t.test('a slice has its bounds', async t => {
+t.test('rowsMax is validated', async t => {
   const world = worldOfUsers()
   for (const rowsMax of [0, -1, 1.5, COMMAND_ROWS_MAX + 1])
     t.match(world.refusal(tidy({ rowsMax })), { code: 'invalid', field: 'rowsMax' })

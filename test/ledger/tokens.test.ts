@@ -1,3 +1,4 @@
+// API tokens, signing keys, revoked access tokens, and the permission check made when a command is applied.
 import t from 'tap'
 import { type Command, commandVersionOf, type Principal } from '../../src/ledger/index.js'
 import { HOUR_MS, network, World } from './world.js'
@@ -31,14 +32,14 @@ const rotate = (id: string, onlyFirst = false): Command => ({
   onlyFirst,
 })
 
-function started(): World {
+function worldWithAdmin(): World {
   const world = new World()
   world.result(BOOTSTRAP)
   return world
 }
 
 t.test('an API token is made, found by its hash, and revoked', async t => {
-  const world = started()
+  const world = worldWithAdmin()
   t.match(world.result(token({ addresses: ['10.0.0.0/8'], ttlMs: HOUR_MS })), {
     type: 'api-token',
     token: { id: 1, userId: 1, expiresMs: world.timeMs + HOUR_MS, addresses: ['10.0.0.0/8'] },
@@ -54,8 +55,8 @@ t.test('an API token is made, found by its hash, and revoked', async t => {
   })
 })
 
-t.test('bad API tokens are refused by name, and there are at most 50 of a user', async t => {
-  const world = started()
+t.test('invalid API tokens are refused, and a user has at most 50', async t => {
+  const world = worldWithAdmin()
   t.strictSame(world.refusal(token({ userId: 7 })), { code: 'user-not-found', id: 7 })
   t.match(world.refusal(token({ ttlMs: 0 })), { code: 'invalid', field: 'ttlMs' })
   t.match(world.refusal(token({ addresses: ['10.0.0.300/8'] })), { field: 'addresses' })
@@ -69,7 +70,7 @@ t.test('bad API tokens are refused by name, and there are at most 50 of a user',
 })
 
 t.test('the newest key signs; the one before it verifies for a while', async t => {
-  const world = started()
+  const world = worldWithAdmin()
   world.result(rotate('k1', true))
   world.result(rotate('k0', true))
   const keys = () =>
@@ -84,7 +85,7 @@ t.test('the newest key signs; the one before it verifies for a while', async t =
     ['k0', null],
   ])
   world.result(rotate('k1'))
-  t.equal(keys().at(-1)?.[0], 'k0', 'a key that is known is not made again')
+  t.equal(keys().at(-1)?.[0], 'k0', 'an existing key id is not added again')
   world.timeMs += HOUR_MS
   world.result(tidy())
   t.strictSame(keys(), [['k0', null]])
@@ -94,8 +95,8 @@ t.test('the newest key signs; the one before it verifies for a while', async t =
   t.strictSame(world.reopened().identities().signingKeys(), world.ledger.identities().signingKeys())
 })
 
-t.test('what is over is deleted in slices, in the same order on every node', async t => {
-  const world = started()
+t.test('expired entries are deleted in batches, in the same order on every node', async t => {
+  const world = worldWithAdmin()
   const revoke = (tokenId: string, expiresMs: number): Command => ({
     type: 'access-token.revoke',
     tokenId,
@@ -104,7 +105,10 @@ t.test('what is over is deleted in slices, in the same order on every node', asy
   for (const id of ['c', 'a', 'b']) world.result(revoke(id, world.timeMs + 10))
   world.result(revoke('late', world.timeMs + HOUR_MS))
   world.result(revoke('over', world.timeMs))
-  t.notOk(world.ledger.identities().isRevoked('over'), 'what is over anyway is not kept')
+  t.notOk(
+    world.ledger.identities().isRevoked('over'),
+    'an already expired revocation is not stored',
+  )
   world.result(token({ ttlMs: 10 }))
   world.timeMs += 10
   t.strictSame(world.result(tidy(2)), { type: 'slice', rows: 3, more: true })
@@ -117,8 +121,8 @@ t.test('what is over is deleted in slices, in the same order on every node', asy
   t.match(world.refusal(tidy(251)), { code: 'invalid', field: 'rowsMax' })
 })
 
-t.test('who has lost the permission is refused where the command is decided', async t => {
-  const world = started()
+t.test('permissions are checked again when the command is applied', async t => {
+  const world = worldWithAdmin()
   world.result({
     ...BOOTSTRAP,
     type: 'user.create',
@@ -135,41 +139,41 @@ t.test('who has lost the permission is refused where the command is decided', as
     permission: 'update',
   }
   const api: Principal = { kind: 'api', userId: 2, apiTokenId: 1, permission: 'update' }
-  let third = 0
-  const ask = (principal: Principal) =>
-    world.apply(world.request(network(`10.${third++}.0.0/16`), { principal }))
-  const allowed = (principal: Principal, why: string) => t.ok(ask(principal).ok, why)
+  let secondOctet = 0
+  const createNetworkAs = (principal: Principal) =>
+    world.apply(world.request(network(`10.${secondOctet++}.0.0/16`), { principal }))
+  const allowed = (principal: Principal, why: string) => t.ok(createNetworkAs(principal).ok, why)
   const refused = (principal: Principal, code: string, why: string) =>
-    t.match(ask(principal), { ok: false, refusal: { code } }, why)
+    t.match(createNetworkAs(principal), { ok: false, refusal: { code } }, why)
 
   allowed(access, 'a manager may update')
-  t.equal(world.lastChanges()[0]?.origin.userId, 2, 'history names him by id')
+  t.equal(world.lastChanges()[0]?.origin.userId, 2, 'history records the user id')
   allowed(api, 'by API token too')
-  refused({ ...access, permission: 'admin' }, 'not-permitted', 'he is no admin')
+  refused({ ...access, permission: 'admin' }, 'not-permitted', 'not an admin')
   refused({ ...access, userId: 9 }, 'not-signed-in', 'nobody has that id')
-  refused({ ...api, userId: 1 }, 'not-signed-in', 'it is not his token')
+  refused({ ...api, userId: 1 }, 'not-signed-in', 'the token belongs to another user')
   world.result({ type: 'access-token.revoke', tokenId: 't1', expiresMs: world.timeMs + 1 })
   refused(access, 'not-signed-in', 'logged out')
   const second = { ...access, tokenId: 't2' }
-  allowed(second, 'his other token goes on')
+  allowed(second, 'another token of the user still works')
   world.result({ type: 'user.update', id: 2, ifRevision: null, set: { role: 'user' } })
-  refused(second, 'not-permitted', 'he may only read from now on')
+  refused(second, 'not-permitted', 'demoted to read-only')
   world.result({ type: 'user.update', id: 2, ifRevision: null, set: { role: 'manager' } })
   world.result({ type: 'user.update', id: 2, ifRevision: null, set: { passwordHash: 'new' } })
   refused(second, 'not-signed-in', 'signed in with the old password')
   allowed({ ...second, epoch: 2 }, 'signed in with the new one')
-  allowed(api, 'a password is not what an API token is of')
+  allowed(api, 'API tokens survive a password change')
   world.result({ type: 'user.update', id: 2, ifRevision: null, set: { isActive: false } })
   refused({ ...second, epoch: 3 }, 'not-signed-in', 'inactive')
   refused(api, 'not-signed-in', 'inactive')
   world.result({ type: 'user.update', id: 2, ifRevision: null, set: { isActive: true } })
   allowed(api, 'active again')
   world.timeMs += HOUR_MS
-  refused(api, 'not-signed-in', 'its time is over')
+  refused(api, 'not-signed-in', 'expired')
 })
 
-t.test('a stored answer is not repeated to who has lost the permission', async t => {
-  const world = started()
+t.test('a stored response is not replayed to a caller who has signed out', async t => {
+  const world = worldWithAdmin()
   const principal: Principal = {
     kind: 'access',
     userId: 1,
@@ -178,15 +182,16 @@ t.test('a stored answer is not repeated to who has lost the permission', async t
     permission: 'update',
   }
   const idempotency = { scopeHash: 's', requestHash: 'r' }
-  const ask = () => world.apply(world.request(network('10.0.0.0/8'), { principal, idempotency }))
-  t.match(ask(), { ok: true })
-  t.match(ask(), { ok: true, originalRevision: world.revision - 1 })
+  const createNetworkAs = () =>
+    world.apply(world.request(network('10.0.0.0/8'), { principal, idempotency }))
+  t.match(createNetworkAs(), { ok: true })
+  t.match(createNetworkAs(), { ok: true, originalRevision: world.revision - 1 })
   world.result({ type: 'access-token.revoke', tokenId: 't1', expiresMs: world.timeMs + 1 })
-  t.match(ask(), { ok: false, refusal: { code: 'not-signed-in' } })
+  t.match(createNetworkAs(), { ok: false, refusal: { code: 'not-signed-in' } })
 })
 
-t.test('a user takes his tokens with him', async t => {
-  const world = started()
+t.test('deleting a user deletes their API tokens', async t => {
+  const world = worldWithAdmin()
   world.result({
     ...BOOTSTRAP,
     type: 'user.create',
@@ -200,12 +205,12 @@ t.test('a user takes his tokens with him', async t => {
   t.strictSame(world.rows.identity().apiTokens, [])
 })
 
-t.test('a token ends at the very time that was asked for, whenever the command is decided', t => {
-  const world = started()
+t.test('a token expires at the requested time, however late the command is applied', t => {
+  const world = worldWithAdmin()
   const expiresMs = Date.UTC(2027, 0, 1)
   const command = token({ ttlMs: expiresMs - world.timeMs - 700, expiresMs })
   t.match(world.result(command), { token: { expiresMs } })
-  t.equal(commandVersionOf(command), 7, 'older programs cannot read it')
+  t.equal(commandVersionOf(command), 7, 'older releases cannot read it')
   t.match(world.refusal(token({ hash: 'b', ttlMs: 1, expiresMs: world.timeMs })), {
     code: 'invalid',
   })

@@ -1,3 +1,6 @@
+// Transactions: steps of different kinds applied atomically. A step can refer to the result of an earlier one.
+// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
+// available'.
 import t from 'tap'
 import type { Command, Refusal, Result, TransactionStep } from '../../src/ledger/index.js'
 import {
@@ -19,8 +22,8 @@ type Creation = Extract<TransactionStep, { type: 'network.create' }>
 const transaction = (...steps: readonly object[]): Command => {
   return { type: 'transaction', steps: steps as TransactionStep[] }
 }
-const to = (step: number) => ({ step })
-const created = network('0.0.0.0/0') as Creation
+const resultOfStep = (step: number) => ({ step })
+const createNetwork = network('0.0.0.0/0') as Creation
 const child = network('10.0.0.0/8')
 
 function results(world: World, command: Command): readonly Result[] {
@@ -29,11 +32,11 @@ function results(world: World, command: Command): readonly Result[] {
   return result.results
 }
 
-/** Everything that can be seen of the ledger. */
-function seen(world: World) {
+/** A snapshot of the ledger's observable state. */
+function observe(world: World) {
   const { ledger, rows } = world
   const { networks, numberPools } = rows.image()
-  const of = (id: number) => [
+  const networkState = (id: number) => [
     ledger.statistics(id),
     ledger.poolFigures(id),
     ledger.blockCount(id),
@@ -43,13 +46,13 @@ function seen(world: World) {
   ]
   return {
     rows: [rows.allocations(), networks, numberPools, rows.numbers(), [...rows.changes()]],
-    networks: [1, 2, 3, 4, 5, 6].map(of),
+    networks: [1, 2, 3, 4, 5, 6].map(networkState),
     pools: [ledger.poolNetworks(), ledger.numberPools()],
     numbers: [1, 2, 3].map(id => ledger.numberFigures(id)),
   }
 }
 
-function stocked(): World {
+function worldWithPools(): World {
   const world = new World()
   world.network('192.168.0.0/24')
   world.pool(pool('a', '10.0.0.0/16'))
@@ -59,7 +62,7 @@ function stocked(): World {
 }
 
 t.test('an address, a block, an RT and an RD are allocated together', async t => {
-  const world = stocked()
+  const world = worldWithPools()
   const made = results(
     world,
     transaction(allocate(1), block('a', 30), number('rt'), number('rd', '65000:7', 'site')),
@@ -77,22 +80,22 @@ t.test('an address, a block, an RT and an RD are allocated together', async t =>
 })
 
 t.test('a later step refers to what an earlier one made', async t => {
-  const world = stocked()
+  const world = worldWithPools()
   const made = results(
     world,
     transaction(
       block('a', 24),
-      { ...created, place: { cidr: to(0) } },
-      { ...allocate(0), networkId: to(1) },
-      { ...created, place: { parentId: to(1), prefixLength: 26 } },
-      { ...pool('inner', ''), cidr: to(3) },
-      { ...block('', 30), pool: to(4) },
-      { type: 'allocation.release', id: to(5), ifRevision: null },
+      { ...createNetwork, place: { cidr: resultOfStep(0) } },
+      { ...allocate(0), networkId: resultOfStep(1) },
+      { ...createNetwork, place: { parentId: resultOfStep(1), prefixLength: 26 } },
+      { ...pool('inner', ''), cidr: resultOfStep(3) },
+      { ...block('', 30), pool: resultOfStep(4) },
+      { type: 'allocation.release', id: resultOfStep(5), ifRevision: null },
       numberPool('new', { administrator: '1' }),
-      { ...number(''), pool: to(7) },
-      { type: 'allocation.release', id: to(2), ifRevision: null },
-      { ...allocate(0), networkId: to(4) },
-      { ...pool('outer', ''), cidr: to(1) },
+      { ...number(''), pool: resultOfStep(7) },
+      { type: 'allocation.release', id: resultOfStep(2), ifRevision: null },
+      { ...allocate(0), networkId: resultOfStep(4) },
+      { ...pool('outer', ''), cidr: resultOfStep(1) },
     ),
   )
   t.strictSame(
@@ -122,7 +125,7 @@ t.test('a later step refers to what an earlier one made', async t => {
 })
 
 t.test('each step sees the steps before it', async t => {
-  const world = stocked()
+  const world = worldWithPools()
   world.block(block('a', 17))
   const made = results(
     world,
@@ -141,20 +144,20 @@ t.test('each step sees the steps before it', async t => {
   t.equal(world.poolFigures('a'), '65536 65536 0')
 })
 
-t.test('a refused step takes back everything, whatever kind it was', async t => {
-  const world = stocked()
+t.test('a refused step rolls back all earlier steps, of every kind', async t => {
+  const world = worldWithPools()
   world.result(transaction(allocate(1), block('a', 24), number('rt'), block('a', 25)))
   world.result(network('10.0.0.0/24'))
-  const before = seen(world)
+  const before = observe(world)
   const steps = [
     allocate(1),
     release(1),
     block('a', 28),
     releaseBlock('a', '10.0.1.0/25'),
-    { ...created, place: { cidr: '10.0.64.0/24' } },
-    { ...childNetwork(0, 25), place: { parentId: to(4), prefixLength: 25 } },
-    { ...pool('inner', ''), cidr: to(4) },
-    { ...block('', 30), pool: to(6) },
+    { ...createNetwork, place: { cidr: '10.0.64.0/24' } },
+    { ...childNetwork(0, 25), place: { parentId: resultOfStep(4), prefixLength: 25 } },
+    { ...pool('inner', ''), cidr: resultOfStep(4) },
+    { ...block('', 30), pool: resultOfStep(6) },
     pool('office', '192.168.0.0/24'),
     block('office', 32),
     network('10.0.0.64/26'),
@@ -168,58 +171,86 @@ t.test('a refused step takes back everything, whatever kind it was', async t => 
     const refusal = world.refusal(transaction(...steps.slice(0, length), block('missing', 24)))
     const missing = { code: 'pool-not-found', kind: 'ip', pool: 'missing' } as const
     t.strictSame(refusal, { code: 'step-refused', step: length, refusal: missing })
-    t.strictSame(seen(world), before, `after ${length} steps`)
+    t.strictSame(observe(world), before, `after ${length} steps`)
   }
   t.equal(results(world, transaction(...steps)).length, steps.length)
-  const made = seen(world)
+  const made = observe(world)
   world.ledger = world.reopened()
-  t.strictSame(seen(world), made)
+  t.strictSame(observe(world), made)
 })
 
-t.test('a reference that leads nowhere is refused', async t => {
-  const world = stocked()
+t.test('an invalid reference to another step is refused', async t => {
+  const world = worldWithPools()
   const wrong = (step: number, field: string, reason: string): Partial<Refusal> => {
     const refusal = { code: 'invalid', field, value: `step ${step}`, reason } as const
     return { code: 'step-refused', step: 1, refusal }
   }
-  const gives = (step: number, field: string, what: string) =>
+  const wrongKind = (step: number, field: string, what: string) =>
     wrong(step, field, `that step does not give ${what}`)
-  const later = 'only an earlier step may be referred to'
+  const onlyEarlier = 'only an earlier step may be referred to'
   const cases: [object, object, Partial<Refusal>][] = [
-    [allocate(1), { ...allocate(0), networkId: to(1) }, wrong(1, 'network_id', later)],
-    [allocate(1), { ...allocate(0), networkId: to(2) }, wrong(2, 'network_id', later)],
-    [allocate(1), { ...allocate(0), networkId: to(-1) }, wrong(-1, 'network_id', later)],
-    [allocate(1), { ...allocate(0), networkId: to(0.5) }, wrong(0.5, 'network_id', later)],
     [
       allocate(1),
-      { ...allocate(0), networkId: to(0) },
-      gives(0, 'network_id', 'a network or pool'),
+      { ...allocate(0), networkId: resultOfStep(1) },
+      wrong(1, 'network_id', onlyEarlier),
     ],
     [
       allocate(1),
-      { ...created, place: { parentId: to(0), prefixLength: 25 } },
-      gives(0, 'parent', 'a network or pool'),
+      { ...allocate(0), networkId: resultOfStep(2) },
+      wrong(2, 'network_id', onlyEarlier),
     ],
-    [allocate(1), { ...created, place: { cidr: to(0) } }, gives(0, 'cidr', 'a block or network')],
-    [number('rt'), { ...pool('x', ''), cidr: to(0) }, gives(0, 'cidr', 'a block or network')],
-    [child, { ...block('', 24), pool: to(0) }, gives(0, 'pool', 'a pool')],
-    [numberPool('y'), { ...block('', 24), pool: to(0) }, gives(0, 'pool', 'a pool')],
-    [pool('z', '10.9.0.0/24'), { ...number(''), pool: to(0) }, gives(0, 'pool', 'a number pool')],
+    [
+      allocate(1),
+      { ...allocate(0), networkId: resultOfStep(-1) },
+      wrong(-1, 'network_id', onlyEarlier),
+    ],
+    [
+      allocate(1),
+      { ...allocate(0), networkId: resultOfStep(0.5) },
+      wrong(0.5, 'network_id', onlyEarlier),
+    ],
+    [
+      allocate(1),
+      { ...allocate(0), networkId: resultOfStep(0) },
+      wrongKind(0, 'network_id', 'a network or pool'),
+    ],
+    [
+      allocate(1),
+      { ...createNetwork, place: { parentId: resultOfStep(0), prefixLength: 25 } },
+      wrongKind(0, 'parent', 'a network or pool'),
+    ],
+    [
+      allocate(1),
+      { ...createNetwork, place: { cidr: resultOfStep(0) } },
+      wrongKind(0, 'cidr', 'a block or network'),
+    ],
     [
       number('rt'),
-      { type: 'allocation.release', id: to(0), ifRevision: null },
-      gives(0, 'id', 'an allocation or block'),
+      { ...pool('x', ''), cidr: resultOfStep(0) },
+      wrongKind(0, 'cidr', 'a block or network'),
+    ],
+    [child, { ...block('', 24), pool: resultOfStep(0) }, wrongKind(0, 'pool', 'a pool')],
+    [numberPool('y'), { ...block('', 24), pool: resultOfStep(0) }, wrongKind(0, 'pool', 'a pool')],
+    [
+      pool('z', '10.9.0.0/24'),
+      { ...number(''), pool: resultOfStep(0) },
+      wrongKind(0, 'pool', 'a number pool'),
+    ],
+    [
+      number('rt'),
+      { type: 'allocation.release', id: resultOfStep(0), ifRevision: null },
+      wrongKind(0, 'id', 'an allocation or block'),
     ],
   ]
-  const before = seen(world)
+  const before = observe(world)
   for (const [first, second, wanted] of cases) {
     t.match(world.refusal(transaction(first, second)), wanted, JSON.stringify(second))
   }
-  t.strictSame(seen(world), before)
+  t.strictSame(observe(world), before)
 })
 
-t.test('a transaction has 1 to 400 steps and at most 1,000 Changes', async t => {
-  const world = stocked()
+t.test('a transaction has 1 to 400 steps and writes at most 1,000 history records', async t => {
+  const world = worldWithPools()
   t.match(world.refusal(transaction()), { code: 'invalid', field: 'steps' })
   const many = (count: number) => transaction(...Array.from({ length: count }, () => number('rd')))
   const tooMany = { code: 'too-many-rows', rows: 401, rowsMax: 400 } as const
@@ -231,16 +262,16 @@ t.test('a transaction has 1 to 400 steps and at most 1,000 Changes', async t => 
   fill(2, 300)
   fill(3, 400)
   fill(3, 350)
-  const before = seen(world)
+  const before = observe(world)
   const first = network('172.16.0.0/20')
   const second = network('10.0.0.0/19')
   const refusal = world.refusal(transaction(first, second))
   t.strictSame(refusal, { code: 'too-many-rows', rows: 1052, rowsMax: 1000 })
-  t.strictSame(seen(world), before)
+  t.strictSame(observe(world), before)
   t.equal(results(world, transaction(second, block('a', 24))).length, 2)
 })
 
-t.test('a new pool knows what was released earlier in the same entry', async t => {
+t.test('a new pool sees releases made earlier in the same transaction', async t => {
   const steps = [release(1), pool('a', '10.0.0.0/28', { strategy: 'least_recently_released' })]
   const blocks = (reopen: boolean) => {
     const world = new World()
@@ -253,12 +284,12 @@ t.test('a new pool knows what was released earlier in the same entry', async t =
   t.strictSame(blocks(true), blocks(false))
 })
 
-t.test('addresses are reserved and freed with other steps, or not at all', async t => {
+t.test('reservations are added and dropped atomically with other steps', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const add = (ip: string, networkId: number | { step: number } = 1) => {
-    const said = { uid: `u-${ip}`, reason: 'later', expiresMs: null }
-    return { type: 'reservation.add', networkId, ip, ...said } as const
+    const fields = { uid: `u-${ip}`, reason: 'later', expiresMs: null }
+    return { type: 'reservation.add', networkId, ip, ...fields } as const
   }
   const drop = (ip: string, networkId: number | null = 1) =>
     ({ type: 'reservation.drop', networkId, ip }) as const

@@ -1,4 +1,4 @@
-// A world with users: root (1) administers, ann (2) and ben (3) are managers, and joe (4) may only read.
+// A test ledger with four users: root (id 1) is an admin, ann (2) and ben (3) are managers, joe (4) is read-only.
 import { World } from './world.js'
 
 export function worldOfUsers(): World {

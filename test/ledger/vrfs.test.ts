@@ -1,3 +1,4 @@
+// VRFs, and the genesis command, which creates the cluster and the default VRF.
 import t from 'tap'
 import { GENESIS, network, World } from './world.js'
 
@@ -11,7 +12,7 @@ const updateVrf = (
 const deleteVrf = (id: number, ifRevision: number | null = null) =>
   ({ type: 'vrf.delete', id, ifRevision }) as const
 
-t.test('genesis mints the cluster and the default VRF, once', async t => {
+t.test('genesis creates the cluster and the default VRF, once', async t => {
   const world = new World(false)
   t.equal(world.ledger.cluster(), null)
   t.strictSame(world.result(GENESIS), { type: 'none' })
@@ -57,14 +58,14 @@ t.test('a VRF is made, renamed and deleted, and its name is free again', async t
   t.strictSame(world.result(updateVrf(2, { name: 'labor' })), { type: 'vrf', vrf: renamed })
   t.strictSame(world.lastChanges()[0]?.before?.name, 'lab')
   t.strictSame(world.lastChanges()[0]?.after?.name, 'labor')
-  t.equal(world.ledger.vrfs()[1]?.description, 'x', 'what is not named stays')
+  t.equal(world.ledger.vrfs()[1]?.description, 'x', 'omitted fields stay')
   t.strictSame(world.result(deleteVrf(2, 3)), { type: 'none' })
   t.equal(world.lastChanges()[0]?.after, null)
   t.strictSame(world.refusal(network('10.0.0.0/8', { vrf: 'labor' })).code, 'vrf-not-found')
-  t.match(world.result(createVrf('labor')), { vrf: { id: 3 } }, 'a number is never given twice')
+  t.match(world.result(createVrf('labor')), { vrf: { id: 3 } }, 'ids are not reused')
 })
 
-t.test('VRFs are refused with the reason', async t => {
+t.test('invalid VRF commands are refused with a reason', async t => {
   const world = new World()
   world.result(createVrf('lab'))
   world.result(createVrf('empty'))
@@ -89,14 +90,14 @@ t.test('VRFs are refused with the reason', async t => {
   }
 })
 
-t.test('the default VRF may be described, under its own name', async t => {
+t.test('the default VRF can get a description if its name stays', async t => {
   const world = new World()
   const result = world.result(updateVrf(1, { name: 'default', description: 'all of us' }))
   t.match(result, { vrf: { id: 1, description: 'all of us', revision: 2 } })
   t.match(world.result(updateVrf(1, { description: null })), { vrf: { description: null } })
 })
 
-t.test('VRFs are worlds apart: the same CIDR and the same addresses', async t => {
+t.test('different VRFs can hold the same CIDR and the same addresses', async t => {
   const world = new World()
   world.result(createVrf('lab'))
   const here = world.network('10.0.0.0/30')
@@ -115,7 +116,7 @@ t.test('VRFs are worlds apart: the same CIDR and the same addresses', async t =>
   t.match(world.result({ ...command, networkId: there.id }), { allocation: { vrfId: 2 } })
 })
 
-t.test('there is an end to VRFs, and what an older program made beyond it stays', async t => {
+t.test('the number of VRFs is limited, but those an older release created stay', async t => {
   const world = new World(true, 6)
   const create = (name: string) => createVrf(name)
   for (let made = 1; made < 10_001; made += 1) world.result(create(`v${made}`))

@@ -1,4 +1,5 @@
-// Webhooks: whose they are, what they may say, and where they begin.
+// Creating, updating and deleting webhooks. `seen` is a webhook's cursor in the history; n = 4095 is the end of a
+// revision.
 import t from 'tap'
 import {
   type Command,
@@ -31,17 +32,17 @@ const update = (id: number, set: Command<'webhook.update'>['set']): Command => (
 })
 const remove = (id: number): Command => ({ type: 'webhook.delete', id })
 
-function made(world: World, userId: number, command: Command): Omit<Webhook, 'secret'> {
+function runForWebhook(world: World, userId: number, command: Command): Omit<Webhook, 'secret'> {
   const outcome = asUser(world, userId, command)
   if (!outcome.ok || outcome.result.type !== 'webhook') throw new Error(JSON.stringify(outcome))
   return outcome.result.webhook
 }
 
-t.test('a webhook begins with what happens after it; its secret is shown nowhere', async t => {
+t.test('a webhook starts at the current revision, and its secret is never returned', async t => {
   const world = worldOfUsers()
-  const webhook = made(world, ANN, create({ description: 'für “alle”' }))
+  const webhook = runForWebhook(world, ANN, create({ description: 'für “alle”' }))
   const { revision } = world
-  const shown = {
+  const withoutSecret = {
     id: 1,
     userId: ANN,
     url: URL,
@@ -55,8 +56,8 @@ t.test('a webhook begins with what happens after it; its secret is shown nowhere
     updatedMs: START_MS,
     revision,
   }
-  t.strictSame(webhook, shown)
-  t.strictSame(world.rows.webhooks.webhook(1), { ...shown, secret: 'whsec_abc' })
+  t.strictSame(webhook, withoutSecret)
+  t.strictSame(world.rows.webhooks.webhook(1), { ...withoutSecret, secret: 'whsec_abc' })
   t.match(world.lastChanges(), [
     {
       action: 'webhook.created',
@@ -64,16 +65,16 @@ t.test('a webhook begins with what happens after it; its secret is shown nowhere
       entityId: 1,
       origin: { userId: ANN },
       before: null,
-      after: { user_id: ANN, url: URL, events: shown.events, is_active: true, revision },
+      after: { user_id: ANN, url: URL, events: withoutSecret.events, is_active: true, revision },
     },
   ])
   t.notMatch(JSON.stringify(world.lastChanges()), /whsec/)
 })
 
-t.test('what is sealed is longer, and no older program is given it', async t => {
+t.test('an encrypted secret may be longer, and needs command version 6', async t => {
   const world = worldOfUsers()
   const secret = `sealed.1.${'x'.repeat(900)}`
-  made(world, ANN, create({ secret }))
+  runForWebhook(world, ANN, create({ secret }))
   t.equal(world.rows.webhooks.webhook(1)?.secret, secret)
   t.equal(commandVersionOf(create({ secret })), 6)
 })
@@ -87,7 +88,7 @@ t.test('a URL is http or https, with a host and no password', async t => {
     'http://10.0.0.1/@x',
     `http://h/${'ü'.repeat(491)}`,
   ])
-    t.equal(made(world, ANN, create({ url })).url, url)
+    t.equal(runForWebhook(world, ANN, create({ url })).url, url)
   for (const url of [
     '',
     'h',
@@ -109,11 +110,11 @@ t.test('a URL is http or https, with a host and no password', async t => {
   ]) {
     const refusal = refusalOf(asUser(world, ANN, create({ url })))
     t.match(refusal, { code: 'invalid', field: 'webhook_url' }, JSON.stringify(url))
-    t.notMatch(JSON.stringify(refusal), /pw/, 'a password is not shown back')
+    t.notMatch(JSON.stringify(refusal), /pw/, 'the refusal does not echo the password')
   }
 })
 
-t.test('what else it says is refused with its field', async t => {
+t.test('other invalid fields are refused with the field name', async t => {
   const world = worldOfUsers()
   for (const [set, field] of [
     [{ events: [] }, 'events'],
@@ -130,35 +131,43 @@ t.test('what else it says is refused with its field', async t => {
     t.match(refusal, { code: 'invalid', field }, JSON.stringify(set))
     if (field === 'secret_key') t.match(refusal, { value: '(secret)' })
   }
-  t.equal(made(world, ANN, create({ events: webhookEvents })).events.length, 8)
+  t.equal(runForWebhook(world, ANN, create({ events: webhookEvents })).events.length, 8)
 })
 
-t.test('who has not signed in has none', async t => {
+t.test('webhook commands need a signed-in user', async t => {
   const world = worldOfUsers()
-  made(world, ANN, create())
+  runForWebhook(world, ANN, create())
   for (const command of [create(), update(1, { isActive: false }), remove(1)])
     t.strictSame(world.refusal(command), { code: 'not-signed-in' })
 })
 
-t.test('somebody else’s is not found, but by an admin', async t => {
+t.test("another user's webhook is not found, except by an admin", async t => {
   const world = worldOfUsers()
-  made(world, ANN, create())
+  runForWebhook(world, ANN, create())
   const notFound = (id: number) => ({ code: 'personal-not-found', noun: 'webhook', id })
   for (const command of [update(1, { description: 'x' }), remove(1)])
     t.strictSame(refusalOf(asUser(world, BEN, command)), notFound(1))
   t.strictSame(refusalOf(asUser(world, ROOT, remove(9))), notFound(9))
-  t.equal(made(world, ROOT, update(1, { description: 'x' })).userId, ANN, 'it stays hers')
+  t.equal(
+    runForWebhook(world, ROOT, update(1, { description: 'x' })).userId,
+    ANN,
+    'the owner stays the same',
+  )
   t.match(asUser(world, ROOT, remove(1)), { ok: true })
   t.match(world.lastChanges(), [{ action: 'webhook.deleted', after: null }])
   t.equal(world.rows.webhooks.webhook(1), null)
 })
 
-t.test('an update changes what it says, and is checked as a whole', async t => {
+t.test('an update changes only the given fields, and is validated', async t => {
   const world = worldOfUsers()
-  made(world, ANN, create())
+  runForWebhook(world, ANN, create())
   const seen = world.rows.webhooks.webhook(1)?.seen
   world.timeMs += 5
-  const changed = made(world, ANN, update(1, { url: 'http://other/', events: ['host.updated'] }))
+  const changed = runForWebhook(
+    world,
+    ANN,
+    update(1, { url: 'http://other/', events: ['host.updated'] }),
+  )
   t.match(changed, { url: 'http://other/', events: ['host.updated'], description: null, seen })
   t.match(changed, { updatedMs: START_MS + 5, createdMs: START_MS, revision: world.revision })
   t.equal(world.rows.webhooks.webhook(1)?.secret, 'whsec_abc')
@@ -169,41 +178,44 @@ t.test('an update changes what it says, and is checked as a whole', async t => {
     t.match(refusalOf(asUser(world, ANN, update(1, set))), { code: 'invalid' })
 })
 
-t.test('switched off nothing waits for it; switched on it begins anew', async t => {
+t.test('disabling drops pending deliveries; enabling resets failures and the cursor', async t => {
   const world = worldOfUsers()
-  made(world, ANN, create())
+  runForWebhook(world, ANN, create())
   const { webhooks } = world.rows
-  const waiting = webhooks.webhook(1)
-  if (waiting === null) throw new Error('there is none')
-  webhooks.saveWebhook({ ...waiting, failures: 9 })
+  const stored = webhooks.webhook(1)
+  if (stored === null) throw new Error('there is none')
+  webhooks.saveWebhook({ ...stored, failures: 9 })
   webhooks.savePendingDelivery(pendingRow(1, 2))
-  t.equal(made(world, ANN, update(1, { isActive: true })).failures, 9, 'it was on')
+  t.equal(runForWebhook(world, ANN, update(1, { isActive: true })).failures, 9, 'already enabled')
   t.equal(webhooks.pendingCount(1), 1)
-  t.match(made(world, ANN, update(1, { isActive: false })), { isActive: false, failures: 9 })
+  t.match(runForWebhook(world, ANN, update(1, { isActive: false })), {
+    isActive: false,
+    failures: 9,
+  })
   t.equal(webhooks.pendingCount(1), 0)
   world.result({ type: 'vrf.create', name: 'lab', description: null })
-  const on = made(world, ANN, update(1, { isActive: true }))
+  const on = runForWebhook(world, ANN, update(1, { isActive: true }))
   t.match(on, { isActive: true, failures: 0, seen: { revision: world.revision, n: 4095 } })
 })
 
-t.test('what waits for a webhook goes with it', async t => {
+t.test('deleting a webhook deletes its pending deliveries', async t => {
   const world = worldOfUsers()
-  made(world, ANN, create())
+  runForWebhook(world, ANN, create())
   world.rows.webhooks.savePendingDelivery(pendingRow(1, 2))
   asUser(world, ANN, remove(1))
   t.equal(world.rows.webhooks.pendingCount(1), 0)
 })
 
-t.test('a user has so many, and all users together', async t => {
+t.test('the number of webhooks is limited per user and per cluster', async t => {
   const world = worldOfUsers()
-  for (let n = 0; n < WEBHOOKS_MAX; n += 1) made(world, ANN, create())
+  for (let n = 0; n < WEBHOOKS_MAX; n += 1) runForWebhook(world, ANN, create())
   const tooMany = (max: number) => ({ code: 'too-many-personal', noun: 'webhooks', max })
   t.strictSame(refusalOf(asUser(world, ANN, create())), tooMany(WEBHOOKS_MAX))
-  made(world, BEN, create())
+  runForWebhook(world, BEN, create())
   const { webhooks } = world.rows
   for (let n = webhooks.webhookCount(null); n < WEBHOOKS_OF_CLUSTER_MAX; n += 1)
     webhooks.saveWebhook(webhookRow({ id: 1000 + n, userId: 1000 + n }))
   t.strictSame(refusalOf(asUser(world, BEN, create())), tooMany(WEBHOOKS_OF_CLUSTER_MAX))
   asUser(world, ANN, remove(1))
-  t.equal(made(world, BEN, create()).userId, BEN)
+  t.equal(runForWebhook(world, BEN, create()).userId, BEN)
 })

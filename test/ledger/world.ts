@@ -1,4 +1,4 @@
-// A ledger on rows in memory, and commands with only the options that matter set.
+// World, a ledger (the replicated state machine) on in-memory rows for tests, and command builders with defaults.
 import {
   type Allocation,
   type Change,
@@ -103,7 +103,7 @@ export function releaseBlock(pool: string, cidr: string, ifRevision: number | nu
   return { type: 'block.release', pool, cidr, ifRevision } as const
 }
 
-/** Route targets of 65000, from 0 on. */
+/** By default a pool of the route targets 65000:0 to 65000:9. */
 export function numberPool(name: string, set: Partial<Command<'number-pool.create'>> = {}) {
   const facts = { kind: 'rt', format: 0, administrator: '65000', description: null } as const
   const range = { rangeStart: 0, rangeEnd: 9 }
@@ -122,7 +122,7 @@ export function sweep(rowsMax = 1000): Command {
   return { type: 'sweep', rowsMax }
 }
 
-/** Log index and entry time go on by themselves; `sequence` and `session` too, unless a test sets them. */
+/** Each request becomes the next log entry and gets the next sequence number. Tests advance `timeMs` themselves. */
 export class World {
   readonly rows = new MemoryRows()
   ledger = new Ledger(this.rows)
@@ -130,7 +130,10 @@ export class World {
   timeMs = START_MS
   private sequence = 0
 
-  /** @param version that of the rules from the start on */
+  /**
+   * @param genesis whether to apply the command that creates the cluster
+   * @param version the command version to start with, which selects the rules of that release
+   */
   constructor(genesis = true, version = COMMAND_VERSION) {
     if (genesis) this.apply(this.request(GENESIS, { version }))
   }
@@ -183,14 +186,14 @@ export class World {
     return result.allocation
   }
 
-  /** The pool's network. */
+  /** Runs the command and returns the pool's network. */
   pool(command: Command): Network {
     const result = this.result(command)
     if (result.type !== 'pool') throw new Error(`a ${result.type} is no pool`)
     return result.network
   }
 
-  /** Its CIDR. */
+  /** Runs the command and returns the block's CIDR. */
   block(command: Command): string {
     const result = this.result(command)
     if (result.type !== 'block') throw new Error(`a ${result.type} is no block`)
@@ -222,17 +225,17 @@ export class World {
     return `${total} ${allocated} ${reserved} ${available}`
   }
 
-  /** Id of the network around it; null at the top. */
+  /** Id of the parent network; null for a top-level network. */
   parent(networkId: number): number | null {
     return this.ledger.parentNetwork(networkId)?.id ?? null
   }
 
-  /** Changes of the last entry. */
+  /** The history records written by the last log entry. */
   lastChanges(): readonly Change[] {
     return this.rows.changes().filter(change => change.revision === this.revision)
   }
 
-  /** A second ledger, opened on the same rows. */
+  /** A new ledger loaded from the same rows, as after a restart. */
   reopened(): Ledger {
     const ledger = new Ledger(this.rows)
     for (const _slice of ledger.load(this.rows.image())) void _slice

@@ -1,4 +1,5 @@
-// The state machine on real files: what is applied is there after a reopen, and what failed left no trace.
+// Applying Raft entries to the store on real files: applied entries survive a reopen, and a failed batch leaves no
+// trace.
 import { copyFileSync, cpSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -18,7 +19,7 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-/** A life with everything in it: claims of each kind, ends, holds, refusals, keys, membership, two sessions. */
+/** Entries that cover each kind of allocation, expiry, holds, refusals, idempotency keys, membership and restarts. */
 function history(): ApplyEntry[] {
   const first = new EntryMaker()
   const entries = [
@@ -77,12 +78,12 @@ async function summary(store: Store) {
 t.test('the state after a reopen is the state before', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
-  const decided: AppliedRequest[] = []
-  store.onApplied(requests => decided.push(...requests))
+  const appliedRequests: AppliedRequest[] = []
+  store.onApplied(requests => appliedRequests.push(...requests))
   for (const batch of batches(history(), 4)) store.apply(batch)
   t.equal(store.appliedIndex(), 20)
   t.same(
-    decided.map(({ outcome }) => (outcome.ok ? outcome.result.type : outcome.refusal.code)),
+    appliedRequests.map(({ outcome }) => (outcome.ok ? outcome.result.type : outcome.refusal.code)),
     [
       'none',
       'network',
@@ -103,7 +104,7 @@ t.test('the state after a reopen is the state before', async t => {
       'slice',
       'allocation',
     ],
-    'the history has what it promises',
+    'the sample entries have the intended outcomes',
   )
   const before = await summary(store)
   await store.close()
@@ -112,7 +113,7 @@ t.test('the state after a reopen is the state before', async t => {
   t.equal(before.applied.membership.learners[0], 4)
 })
 
-t.test('two stores fed the same entries in other batches are equal', async t => {
+t.test('the state does not depend on how entries are batched', async t => {
   const [one, two, memory] = [
     await openStore(t, temporaryDirectory(t)),
     await openStore(t, temporaryDirectory(t)),
@@ -125,7 +126,7 @@ t.test('two stores fed the same entries in other batches are equal', async t => 
   t.strictSame(await summary(memory), await summary(one))
 })
 
-t.test('one different entry gives another hash', async t => {
+t.test('different entry times give a different state hash', async t => {
   const entries = history()
   const [one, two] = [await openStore(t, ':memory:'), await openStore(t, ':memory:')]
   one.apply(entries)
@@ -135,7 +136,7 @@ t.test('one different entry gives another hash', async t => {
   t.not(first.hash, second.hash)
 })
 
-t.test('a store that fell back replays to the same state', async t => {
+t.test('a store reopened from an older checkpoint replays to the same state', async t => {
   const directory = temporaryDirectory(t)
   const older = temporaryDirectory(t)
   const store = await openStore(t, directory)
@@ -153,27 +154,24 @@ t.test('a store that fell back replays to the same state', async t => {
   t.strictSame(await summary(reopened), await summary(store))
 })
 
-t.test(
-  'what a crash takes with it comes again from the log; what was read elsewhere stays',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const [early, late] = [temporaryDirectory(t), temporaryDirectory(t)]
-    const store = await openStore(t, directory)
-    const entries = history()
-    for (const entry of entries) store.apply([entry])
-    cpSync(directory, early, { recursive: true })
-    // The summary is made by another connection: all that was applied is committed before it looks.
-    const expected = await summary(store)
-    cpSync(directory, late, { recursive: true })
-    const crashed = await openStore(t, early)
-    t.ok(crashed.appliedIndex() < store.appliedIndex(), 'the open transaction is gone')
-    crashed.apply(entries)
-    t.strictSame(await summary(crashed), expected)
-    t.strictSame(await summary(await openStore(t, late)), expected)
-  },
-)
+t.test('entries lost in a crash are replayed; those that a scan saw are not lost', async t => {
+  const directory = temporaryDirectory(t)
+  const [early, late] = [temporaryDirectory(t), temporaryDirectory(t)]
+  const store = await openStore(t, directory)
+  const entries = history()
+  for (const entry of entries) store.apply([entry])
+  cpSync(directory, early, { recursive: true })
+  // The summary uses another connection, which forces everything applied so far to be committed.
+  const expected = await summary(store)
+  cpSync(directory, late, { recursive: true })
+  const crashed = await openStore(t, early)
+  t.ok(crashed.appliedIndex() < store.appliedIndex(), 'the open transaction is gone')
+  crashed.apply(entries)
+  t.strictSame(await summary(crashed), expected)
+  t.strictSame(await summary(await openStore(t, late)), expected)
+})
 
-t.test('an open transaction is committed by itself, and at once when much is in it', async t => {
+t.test('an open transaction commits after a delay, or at once when it is large', async t => {
   const directory = temporaryDirectory(t)
   const clock = new SimClock()
   const store = await openStore(t, directory, {}, { clock: clock.node() })
@@ -193,7 +191,7 @@ t.test('an open transaction is committed by itself, and at once when much is in 
   t.equal(await committed(), 1103)
 })
 
-t.test('entries at or below the applied index are skipped; a hole is refused', async t => {
+t.test('entries at or below the applied index are skipped; a gap throws', async t => {
   const store = await openStore(t, ':memory:')
   const entries = history()
   store.apply(entries.slice(0, 10))
@@ -206,52 +204,49 @@ t.test('entries at or below the applied index are skipped; a hole is refused', a
   t.throws(() => store.apply(entries.slice(12)), /entry 13 does not follow the applied entry 10/)
 })
 
-t.test(
-  'a batch that fails half way leaves the state before it, and a store that refuses',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const store = await openStore(t, directory)
-    const entries = history()
-    store.apply(entries.slice(0, 8))
-    const before = await summary(store)
-    const damaged = entries.slice(8).map((entry, at) => {
-      return at === 3 ? { ...entry, data: entry.data.subarray(0, 12) } : entry
-    })
-    let heard = 0
-    store.onApplied(() => heard++)
-    t.throws(() => store.apply(damaged), /A request in the log is damaged/)
-    t.equal(heard, 0, 'nobody hears of what was not committed')
-    t.throws(() => store.apply(entries.slice(8)), /The state of this node failed: /)
-    t.throws(() => store.reads, /The state of this node failed: /)
-    await store.close()
-    const reopened = await openStore(t, directory)
-    t.strictSame(await summary(reopened), before)
-    reopened.apply(entries)
-    t.equal(reopened.appliedIndex(), 20)
-  },
-)
+t.test('a batch that fails halfway is rolled back, and the store stops working', async t => {
+  const directory = temporaryDirectory(t)
+  const store = await openStore(t, directory)
+  const entries = history()
+  store.apply(entries.slice(0, 8))
+  const before = await summary(store)
+  const damaged = entries.slice(8).map((entry, at) => {
+    return at === 3 ? { ...entry, data: entry.data.subarray(0, 12) } : entry
+  })
+  let listenerCalls = 0
+  store.onApplied(() => listenerCalls++)
+  t.throws(() => store.apply(damaged), /A request in the log is damaged/)
+  t.equal(listenerCalls, 0, 'listeners are not called for a failed batch')
+  t.throws(() => store.apply(entries.slice(8)), /The state of this node failed: /)
+  t.throws(() => store.reads, /The state of this node failed: /)
+  await store.close()
+  const reopened = await openStore(t, directory)
+  t.strictSame(await summary(reopened), before)
+  reopened.apply(entries)
+  t.equal(reopened.appliedIndex(), 20)
+})
 
-t.test('an image of a store in memory opens as the same state', async t => {
+t.test('a serialized in-memory store reopens with the same state', async t => {
   const store = await openStore(t, ':memory:')
   store.apply(history())
   const again = await openStore(t, ':memory:', { image: store.serialize() })
   t.strictSame(await summary(again), await summary(store))
 })
 
-t.test('a retry is answered after a reopen as it was before', async t => {
+t.test('a retry after a reopen gets the original outcome', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
   const [begin, network] = [entries.command(genesis), entries.command(createNetwork('10.0.0.0/24'))]
   const allocate = entries.command(createAllocation(1))
-  const decided: AppliedRequest[] = []
-  const listen = (requests: readonly AppliedRequest[]) => decided.push(...requests)
+  const appliedRequests: AppliedRequest[] = []
+  const listen = (requests: readonly AppliedRequest[]) => appliedRequests.push(...requests)
   store.onApplied(listen)
   store.apply([begin, network, allocate])
   await store.close()
   const reopened = await openStore(t, directory)
   reopened.onApplied(listen)
   reopened.apply([{ ...allocate, index: 4 }])
-  t.strictSame(decided[3], decided[2], 'the answer, its revision included')
+  t.strictSame(appliedRequests[3], appliedRequests[2], 'the same outcome, including its revision')
   t.equal(reopened.reads.statistics(1)?.allocated, 1n)
 })

@@ -1,3 +1,5 @@
+// `ipam check` on tags, custom fields and settings. It compares rows with their history ("Change 2.0" is the first
+// record of revision 2).
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
@@ -59,7 +61,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   t.notMatch(JSON.stringify(store.reads.changesBefore(null, 100)), /secret-/)
 })
 
-t.test('an edited row that history tells of is found and named', async t => {
+t.test('a row that contradicts its history is reported', async t => {
   const sound = await makeState(t)
   for (const [sql, area, message] of [
     [

@@ -1,3 +1,5 @@
+// `ipam check` on users, API tokens and signing keys. It compares rows with their history ("Change 8.0" is the first
+// record of revision 8).
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
@@ -59,12 +61,12 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   t.match(identities.loginFailures('key-of-berta'), { count: 1 })
 })
 
-t.test('the tokens of a deleted user are no finding', async t => {
+t.test('tokens removed along with their user are not reported', async t => {
   const directory = await makeState(t, [{ type: 'user.delete', id: 2, ifRevision: null }])
   t.strictSame(checkState(directory).findings, [])
 })
 
-t.test('an edited row that history tells of is found and named', async t => {
+t.test('a row that contradicts its history is reported', async t => {
   const sound = await makeState(t)
   for (const [sql, area, message] of [
     [

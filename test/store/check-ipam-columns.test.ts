@@ -1,4 +1,4 @@
-// Rows of the ipam surface that nobody could read, or that make no sense: the check says so, with and without their history.
+// `ipam check` reports unreadable or impossible column values in the tables behind the /ipam endpoints.
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
@@ -18,7 +18,7 @@ const place = (cidr: string): Command => ({
   ...{ type: 'reservation.place', uid: cidr, vrf: 'default' },
   ...{ cidr, reason: null, ttlMs: null },
 })
-const failed: Command = {
+const failedDelivery: Command = {
   type: 'deliveries.record',
   reports: [
     {
@@ -33,7 +33,7 @@ const failed: Command = {
   ],
 }
 
-/** All is Ann's: entry 11 is a region that her webhook was told of in vain. */
+/** All run as Ann, from log index 3. Entry 11 creates a region, and delivering that event to her webhook fails. */
 const commands: readonly Command[] = [
   region('10.1.0.0/24', 'a'),
   { type: 'comment.create', resourceType: 'region', resourceId: 1, text: 'ok' },
@@ -53,7 +53,7 @@ const commands: readonly Command[] = [
     events: ['region.created'],
   },
   region('10.1.1.0/24', 'b'),
-  failed,
+  failedDelivery,
   {
     ...{ type: 'job.create', resourceType: 'region', operation: 'add', tags: ['a'] },
     items: [{ key: 'k', id: 1 }],
@@ -76,10 +76,10 @@ async function makeState(t: Test): Promise<string> {
   return directory
 }
 
-t.test('a row that cannot be read, or says what cannot be, is found', async t => {
+t.test('unreadable and impossible column values are reported', async t => {
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
-  for (const [sql, found] of [
+  for (const [sql, expectedFinding] of [
     [
       'UPDATE preferences SET document = \'{"a":1]\'',
       /User 1 has preferences that are not an object/,
@@ -113,5 +113,5 @@ t.test('a row that cannot be read, or says what cannot be, is found', async t =>
     ['UPDATE countries SET x_first = 31 WHERE id = 2', /Country 1 has no range of X of its own/],
     ["UPDATE networks SET region_name = 'a' WHERE id = 2", /Network 2 is a region with the name/],
   ] as const)
-    t.match(JSON.stringify(checkAfter(t, directory, sql).findings), found, sql)
+    t.match(JSON.stringify(checkAfter(t, directory, sql).findings), expectedFinding, sql)
 })

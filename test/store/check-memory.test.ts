@@ -1,4 +1,4 @@
-// A check reads a state of any size with little memory: it may run beside a daemon that needs the rest.
+// `ipam check` must use little memory for a state of any size, because it may run next to the daemon.
 import { execFileSync } from 'node:child_process'
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,7 +10,7 @@ const UPDATES = 12_000
 const DESCRIPTION_CHARACTERS = 4000
 const STORE = new URL('../../src/store/index.js', import.meta.url).href
 
-/** Prints whether the state is sound, and by how many KiB the check made its process grow. */
+/** Script for a child process: prints whether the check passed, and how many KiB its peak RSS grew. */
 const CHECK = `
   const { checkState } = await import(${JSON.stringify(STORE)})
   const before = process.resourceUsage().maxRSS
@@ -39,13 +39,13 @@ t.test('a long history is not held in memory', async t => {
     store.apply(updates)
   }
   await store.close()
-  // A small heap, so that what is not collected yet does not count.
+  // A small heap, so that uncollected garbage does not inflate the measurement.
   const heap = ['--max-semi-space-size=2', '--max-old-space-size=48']
   const args = [...heap, '--input-type=module', '-e', CHECK, directory]
   const { ok, grownKib } = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }))
   t.equal(ok, true)
   const fileKib = statSync(join(directory, 'state', '0-0', 'state.db')).size / 1024
   t.ok(fileKib > 100_000)
-  // Sorting the history in memory took more than three times its size.
+  // Sorting the history in memory would take more than three times the file's size.
   t.ok(grownKib < fileKib, `${grownKib} KiB for a state of ${fileKib} KiB`)
 })

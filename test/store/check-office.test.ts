@@ -1,3 +1,5 @@
+// `ipam check` on subnets, allocation details, reservations and alerts. It also compares rows with their history
+// ("Change 3.0" is the first record of revision 3).
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { checkAfter, stateAfter } from './damaged-state.js'
@@ -37,10 +39,10 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   t.equal(reads.allocation(4)?.details, null)
   const next = new EntryMaker(store.appliedIndex(), 2)
   store.apply([next.command(createAllocation(1, { place: { ip: '10.0.0.1' } }))])
-  t.equal(reads.allocation(6), null, 'the gateway is not given after a reopen either')
+  t.equal(reads.allocation(6), null, 'the gateway cannot be allocated after a reopen either')
 })
 
-t.test('a deleted alert is no finding', async t => {
+t.test('a deleted alert is not reported', async t => {
   const directory = await makeState(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker(store.appliedIndex(), 2)
@@ -56,11 +58,17 @@ t.test('a deleted alert is no finding', async t => {
   t.equal(report.verified.alerts, 1)
 })
 
-const AT = "X'0000000000000000000000000A0000"
-const reservation = (id: number, network: number, first: string, length: number | null = null) =>
-  `INSERT INTO reservations VALUES (${id}, 'u', ${network}, 1, 4, ${AT}${first}', NULL, 'x', NULL, 1, NULL, 1, ${length})`
+/** Start of an SQL blob literal for 10.0.0.x. Append the last octet in hex and a closing quote. */
+const ADDRESS_PREFIX = "X'0000000000000000000000000A0000"
+const insertReservation = (
+  id: number,
+  network: number,
+  first: string,
+  length: number | null = null,
+) =>
+  `INSERT INTO reservations VALUES (${id}, 'u', ${network}, 1, 4, ${ADDRESS_PREFIX}${first}', NULL, 'x', NULL, 1, NULL, 1, ${length})`
 
-t.test('an edited row is found and named', async t => {
+t.test('an edited row is reported', async t => {
   const sound = await makeState(t)
   for (const [sql, area, message] of [
     ['UPDATE networks SET subnet_vlan_id = 7 WHERE id = 1', 'history', /^network 1 has vlan_id 7/],
@@ -70,22 +78,22 @@ t.test('an edited row is found and named', async t => {
       /^network 1 has custom_fields \{\}, and Change 3\.0 left \{"floor":3,"name":"a"\}/,
     ],
     [
-      `UPDATE networks SET subnet_gateway = ${AT}05' WHERE id = 1`,
+      `UPDATE networks SET subnet_gateway = ${ADDRESS_PREFIX}05' WHERE id = 1`,
       'history',
       /^network 1 has gateway "10\.0\.0\.5"/,
     ],
     [
-      `UPDATE networks SET subnet_gateway = ${AT}00' WHERE id = 1`,
+      `UPDATE networks SET subnet_gateway = ${ADDRESS_PREFIX}00' WHERE id = 1`,
       'placement',
       /^The gateway 10\.0\.0\.0 of network 1 is not usable in its network 10\.0\.0\.0\/24/,
     ],
     [
-      `UPDATE networks SET subnet_gateway = ${AT}09' WHERE id = 1`,
+      `UPDATE networks SET subnet_gateway = ${ADDRESS_PREFIX}09' WHERE id = 1`,
       'overlap',
       /^The gateway 10\.0\.0\.9 of network 1 is taken by reservation 1 too/,
     ],
     [
-      `UPDATE networks SET subnet_gateway = ${AT}09' WHERE id = 2`,
+      `UPDATE networks SET subnet_gateway = ${ADDRESS_PREFIX}09' WHERE id = 2`,
       'placement',
       /^The gateway 10\.0\.0\.9 of network 2 lies outside its network 10\.1\.0\.0\/16/,
     ],
@@ -166,64 +174,64 @@ t.test('an edited row is found and named', async t => {
       /^reservation 3 has allocation_id 1/,
     ],
     [
-      reservation(4000, 1, '20'),
+      insertReservation(4000, 1, '20'),
       'counters',
       /^The highest reservation has id 4000, and the sequence stands at 4/,
     ],
-    [reservation(4000, 1, '20'), 'history', /^1 rows of kind reservation have no history/],
+    [insertReservation(4000, 1, '20'), 'history', /^1 rows of kind reservation have no history/],
     [
-      reservation(4000, 1, '02'),
+      insertReservation(4000, 1, '02'),
       'overlap',
       /^Reservation 4000 \(10\.0\.0\.2 in VRF 1\) is taken by allocation 1 too/,
     ],
     [
-      reservation(4000, 1, '04'),
+      insertReservation(4000, 1, '04'),
       'overlap',
       /^Reservation 4000 \(10\.0\.0\.4 in VRF 1\) is taken by allocation 3 too/,
     ],
     [
-      reservation(4000, 1, '09'),
+      insertReservation(4000, 1, '09'),
       'overlap',
       /^Reservation 4000 \(10\.0\.0\.9 in VRF 1\) is taken by reservation 1 too/,
     ],
     [
-      reservation(4000, 1, 'FF'),
+      insertReservation(4000, 1, 'FF'),
       'placement',
       /^Reservation 4000 \(10\.0\.0\.255 in VRF 1\) is not usable in its network 10\.0\.0\.0\/24/,
     ],
     [
-      reservation(4000, 2, '20'),
+      insertReservation(4000, 2, '20'),
       'placement',
       /^Reservation 4000 \(10\.0\.0\.32 in VRF 1\) lies outside its network 10\.1\.0\.0\/16/,
     ],
-    [reservation(4000, 9, '20'), 'placement', /^Reservation 4000 .* lies in no network/],
+    [insertReservation(4000, 9, '20'), 'placement', /^Reservation 4000 .* lies in no network/],
     [
-      reservation(4000, 1, '00', 30),
+      insertReservation(4000, 1, '00', 30),
       'overlap',
       /^Reservation 4000 \(10\.0\.0\.0\/30 in VRF 1\) is taken by allocation 1 too/,
     ],
     [
-      reservation(4000, 1, '08', 29),
+      insertReservation(4000, 1, '08', 29),
       'overlap',
       /^Reservation 1 \(10\.0\.0\.9 in VRF 1\) is taken by reservation 4000 too/,
     ],
     [
-      reservation(4000, 1, '00', 30),
+      insertReservation(4000, 1, '00', 30),
       'overlap',
       /^The gateway 10\.0\.0\.1 of network 1 is taken by reservation 4000 too/,
     ],
     [
-      reservation(4000, 0, '20', 29),
+      insertReservation(4000, 0, '20', 29),
       'placement',
       /^Reservation 4000 .* waits, and lies in the network 10\.0\.0\.0\/24/,
     ],
     [
-      reservation(4000, 0, '00', 16),
+      insertReservation(4000, 0, '00', 16),
       'placement',
       /^Reservation 4000 .* has the network 10\.0\.0\.0\/24 in it/,
     ],
     [
-      reservation(4000, 1, '00', 24),
+      insertReservation(4000, 1, '00', 24),
       'placement',
       /^Reservation 4000 .* has the network 10\.0\.0\.0\/24 in it/,
     ],
@@ -243,7 +251,7 @@ t.test('an edited row is found and named', async t => {
       /^reservation 3 has made_network_id 1/,
     ],
     [
-      `INSERT INTO networks SELECT 9, vrf_id, family, ${AT}08', 29, description, tags, hold_hours,
+      `INSERT INTO networks SELECT 9, vrf_id, family, ${ADDRESS_PREFIX}08', 29, description, tags, hold_hours,
          created_ms, updated_ms, revision, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
          NULL, NULL, NULL, NULL, NULL, NULL
        FROM networks WHERE id = 1`,

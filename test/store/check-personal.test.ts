@@ -1,4 +1,4 @@
-// The check of shares, filters, rules and notifications: a sound state passes, and a changed row is found.
+// `ipam check` on users' shares, preferences, filters, rules and notifications.
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
@@ -49,10 +49,10 @@ async function makeState(t: Test, ...more: readonly (readonly [Command, number])
   return directory
 }
 
-t.test('a sound state passes, and a row that somebody changed is found', async t => {
+t.test('a valid state passes, and an edited row is reported', async t => {
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
-  for (const [sql, found] of [
+  for (const [sql, expectedFinding] of [
     ['UPDATE shares SET resource_id = 9 WHERE id = 1', /share 1 has resource_id 9/],
     ['UPDATE preferences SET document = \'{"a":""}\'', /preferences 1 has bytes 8/],
     ["UPDATE saved_filters SET criteria = '{}'", /filter 1 has criteria_bytes 2/],
@@ -64,10 +64,10 @@ t.test('a sound state passes, and a row that somebody changed is found', async t
     ['DELETE FROM notification_rules', /rule 1 is missing/],
     ['UPDATE state SET last_rule_id = 0', /highest rule has id 1/],
   ] as const)
-    t.match(JSON.stringify(checkAfter(t, directory, sql).findings), found, sql)
+    t.match(JSON.stringify(checkAfter(t, directory, sql).findings), expectedFinding, sql)
 })
 
-t.test('counts of views are not checked: no history has them', async t => {
+t.test('view counts are not checked, because history does not record them', async t => {
   const directory = await makeState(t)
   t.equal(
     JSON.stringify(
@@ -77,7 +77,7 @@ t.test('counts of views are not checked: no history has them', async t => {
   )
 })
 
-t.test('tidied rows are no findings', async t => {
+t.test('rows deleted by the tidy command are not reported', async t => {
   const later = START_MS + 2 * DAY_MS
   const directory = await makeState(
     t,

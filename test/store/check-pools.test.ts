@@ -1,3 +1,5 @@
+// `ipam check` on IP pools and number pools. It also compares rows with their history ("Change 4.1" is the second
+// record of revision 4).
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { type Damage, findsDamage } from './damaged-state.js'
@@ -17,8 +19,10 @@ import {
 const rt = { kind: 'rt', format: 1, administrator: '192.0.2.1', rangeEnd: 65_535 } as const
 
 /**
- * Pools 1 10.0.0.0/24 and 2 10.1.0.0/24 in networks 2 and 3; blocks 1 10.0.0.0/30, 2 10.0.0.4/30 (released) and
- * 3 10.1.0.0/25. Number pools 1 and 2 of AS numbers and 3 of RTs; numbers 1 AS 1 (released), 2 AS 2, 3 an RT, 4 AS 1.
+ * Pool 1 (10.0.0.0/24) is network 2, with block 1 (10.0.0.0/30) and the released block 2 (10.0.0.4/30).
+ * Pool 2 (10.1.0.0/24) is network 3, with block 3 (10.1.0.0/25).
+ * Number pools 1 and 2 hold AS numbers, 3 route targets.
+ * The allocated numbers by id: 1 is AS 1 (released), 2 is AS 2, 3 a route target, 4 is AS 1 again.
  */
 async function makeState(t: Test): Promise<string> {
   const directory = temporaryDirectory(t)
@@ -59,7 +63,7 @@ t.test('a sound state with pools passes, and the report counts them', async t =>
   t.match(report.verified, { numberPools: 3, numbers: 4 })
 })
 
-t.test('claims of a deleted pool are no findings', async t => {
+t.test('allocations of a deleted pool are not reported, before or after the sweep', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
@@ -83,9 +87,9 @@ t.test('claims of a deleted pool are no findings', async t => {
   ])
   t.equal(store.reads.deletionsWait(), true)
   await store.close()
-  const waiting = checkState(directory)
-  t.strictSame(waiting.findings, [])
-  t.equal(waiting.verified.liveClaims, 1)
+  const beforeSweep = checkState(directory)
+  t.strictSame(beforeSweep.findings, [])
+  t.equal(beforeSweep.verified.liveClaims, 1)
 
   const again = await openStore(t, directory)
   again.apply([new EntryMaker(again.appliedIndex(), 3).command({ type: 'sweep', rowsMax: 999 })])
@@ -237,7 +241,7 @@ const damages: readonly Damage[] = [
   },
 ]
 
-t.test('each damage is found and named', async t => {
+t.test('each kind of corruption is reported', async t => {
   const sound = await makeState(t)
   for (const damage of damages) findsDamage(t, sound, damage)
 })

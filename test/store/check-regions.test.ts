@@ -1,3 +1,5 @@
+// `ipam check` and reads for countries, regions, hosts and comments. A region is a 10.X.Y.0/24 network; X identifies
+// its country.
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
@@ -17,7 +19,7 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-const NONE = { skip: 0, limit: 10 }
+const FIRST_PAGE = { skip: 0, limit: 10 }
 
 function region(place: { cidr: string } | { country: string }, name: string): Command {
   const facts = { name, owner: 'ops', description: null, tags: [] }
@@ -28,7 +30,10 @@ function comment(resourceType: 'region' | 'host', resourceId: number, text: stri
   return { type: 'comment.create', resourceType, resourceId, text }
 }
 
-/** Region 1 with hosts 1 and 2, of which 2 is over; region 2 in the next place of the US, Reserved; India renamed; three comments. */
+/**
+ * Region 1 has host 1 and the released host 2. Region 2 is the next free /24 of the US, with status Reserved. India is
+ * renamed, Australia is deleted, and there are three comments.
+ */
 const commands: readonly Command[] = [
   genesis,
   region({ cidr: '10.1.0.0/24' }, 'Prod'),
@@ -81,7 +86,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   t.equal(regions.nextHost(1)?.value, 0x0a010002n)
 })
 
-t.test('comments are read newest first, with how many there are', async t => {
+t.test('comments are listed newest first, with a total', async t => {
   const store = await openStore(t, await makeState(t))
   const { regions } = store.reads
   const texts = (skip: number, limit: number) => {
@@ -93,13 +98,13 @@ t.test('comments are read newest first, with how many there are', async t => {
   t.strictSame(texts(0, 1), [['second'], 2])
   t.strictSame(texts(1, 1), [['first'], 2])
   t.strictSame(texts(2, 1), [[], 2])
-  t.match(regions.commentPage({ resourceType: 'host', resourceId: 2 }, NONE).rows, [
+  t.match(regions.commentPage({ resourceType: 'host', resourceId: 2 }, FIRST_PAGE).rows, [
     { author: 'alice', userId: null, text: 'of a host' },
   ])
-  t.equal(regions.commentPage({ resourceType: 'host', resourceId: 1 }, NONE).total, 0)
+  t.equal(regions.commentPage({ resourceType: 'host', resourceId: 1 }, FIRST_PAGE).total, 0)
 })
 
-t.test('a country that nobody edited has no row, and needs no history', async t => {
+t.test('default countries have no rows, and need no history', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   store.apply([new EntryMaker().command(genesis)])
@@ -109,7 +114,7 @@ t.test('a country that nobody edited has no row, and needs no history', async t 
   t.strictSame([report.findings, report.verified.countries], [[], 0])
 })
 
-t.test('a row that somebody changed is found', async t => {
+t.test('an edited row is reported', async t => {
   const sound = await makeState(t)
   const edits: [sql: string, area: string, finding: RegExp][] = [
     ["UPDATE networks SET region_name = 'X' WHERE id = 1", 'history', /region_name/],
@@ -138,7 +143,7 @@ t.test('a row that somebody changed is found', async t => {
   for (const [sql, area, message] of edits) findsDamage(t, sound, { sql, area, message })
 })
 
-t.test('a cluster that was refounded twice keeps its UUIDs', async t => {
+t.test('a cluster restored twice keeps its original UUID namespace', async t => {
   const directory = await makeState(t)
   const path = join(directory, STATE_FILE)
   const first = readOfflineState(directory)?.cluster?.clusterUuid ?? ''
@@ -151,7 +156,7 @@ t.test('a cluster that was refounded twice keeps its UUIDs', async t => {
   t.strictSame(checkStateFile(path).findings, [])
 })
 
-t.test('an address of a region is refused after a reopen too, while it is Reserved', async t => {
+t.test('a Reserved region still refuses allocations after a reopen', async t => {
   const store = await openStore(t, await makeState(t))
   const entries = new EntryMaker(store.appliedIndex(), 2)
   store.apply([entries.command(createAllocation(2)), entries.command(createAllocation(1))])

@@ -1,4 +1,5 @@
-// `ipam check` passes what the daemon wrote, and names what someone else changed in the file.
+// `ipam check` accepts what the daemon wrote and reports outside edits to the file. A Change is a history record, and
+// they form a hash chain. Change 6.0 is the first of revision 6, stored at position 6 * 4096 + 0.
 import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -16,7 +17,7 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-/** Networks 1 10.0.0.0/16, 2 10.0.1.0/24, 3 2001:db8::/32 and, in block 4 of it, 4 2001:db8:0:1::/64. */
+/** Networks: 1 is 10.0.0.0/16, 2 is 10.0.1.0/24, 3 is 2001:db8::/32, and 4 is 2001:db8:0:1::/64, in a block of 3. */
 async function makeState(t: Test): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
@@ -62,11 +63,11 @@ t.test('a sound state passes, and the report says what was verified', async t =>
   t.equal(report.appliedIndex, 14)
   const store = await openStore(t, directory)
   const { hash } = await store.scans.stateHash(new AbortController().signal)
-  t.equal(report.stateHash, hash, 'the hash that the daemon gives')
+  t.equal(report.stateHash, hash, 'the same hash as the running store reports')
   t.equal(report.chainHead?.hash, Buffer.from(store.reads.chainHead().hash).toString('hex'))
 })
 
-t.test('a pruned history still proves the rest', async t => {
+t.test('a state with pruned history passes', async t => {
   const directory = await makeState(t)
   const store = await openStore(t, directory)
   const prune = {
@@ -85,7 +86,7 @@ t.test('a pruned history still proves the rest', async t => {
   t.ok(report.verified.changes < 14 && report.verified.changes > 4)
 })
 
-t.test('long histories with everything in them pass', async t => {
+t.test('states replayed from the recorded logs pass', async t => {
   for (const number of goldenLogs) {
     const directory = temporaryDirectory(t)
     const store = await openStore(t, directory)
@@ -211,12 +212,12 @@ const damages: readonly Damage[] = [
   },
 ]
 
-t.test('each damage is found and named', async t => {
+t.test('each kind of corruption is reported', async t => {
   const sound = await makeState(t)
   for (const damage of damages) findsDamage(t, sound, damage)
 })
 
-t.test('a file that is no database is a finding', async t => {
+t.test('a file that is not a database is reported', async t => {
   const directory = await makeState(t)
   writeFileSync(join(directory, STATE_FILE), 'not a database, but longer than a header'.repeat(100))
   const report = checkState(directory)
@@ -224,7 +225,7 @@ t.test('a file that is no database is a finding', async t => {
   t.match(report.findings[0], { area: 'file' })
 })
 
-t.test('a file that was cut is a finding', async t => {
+t.test('a truncated file is reported', async t => {
   const directory = await makeState(t)
   truncateSync(join(directory, STATE_FILE), 5 * 4096)
   const report = checkState(directory)

@@ -1,4 +1,4 @@
-// The catalogue as it stands in logs and rows: the bytes it always had.
+// The stored encoding of tag, custom field and settings commands and results. It must never change.
 import t from 'tap'
 import { type Command, defaultSettings, type Request, type Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
@@ -16,7 +16,7 @@ const sample: Request = {
   command: { type: 'tag.delete', id: 1, ifRevision: null },
 }
 
-t.test('codes of commands stand as they are in logs', async t => {
+t.test('commands keep their encoding in the log', async t => {
   const target = { id: 5, ifRevision: null }
   const field = { fieldName: 'f', isRequired: true }
   for (const [command, values] of [
@@ -51,7 +51,7 @@ t.test('codes of commands stand as they are in logs', async t => {
   }
 })
 
-t.test('what another node could not read is refused before it enters the log', async t => {
+t.test('a request that other nodes could not decode is refused before it is logged', async t => {
   const field = {
     type: 'custom-field.create',
     fieldName: 'f',
@@ -61,20 +61,20 @@ t.test('what another node could not read is refused before it enters the log', a
   const settings = (set: object) => ({ type: 'settings.update', ifRevision: null, set })
   const update = (type: string, set: object) => ({ type, id: 1, ifRevision: null, set })
   for (const [what, command] of [
-    ['a type of field that there is not', { ...field, entityType: 'ip', fieldType: 'json' }],
-    ['an entity type that there is not', { ...field, entityType: 'vrf', fieldType: 'text' }],
+    ['an unknown field type', { ...field, entityType: 'ip', fieldType: 'json' }],
+    ['an unknown entity type', { ...field, entityType: 'vrf', fieldType: 'text' }],
     ['no name', { type: 'tag.create', color: null, description: null }],
-    ['a name that is none', update('tag.update', { name: null })],
-    ['options that are no texts', update('custom-field.update', { fieldOptions: [1] })],
+    ['a null name', update('tag.update', { name: null })],
+    ['options that are not strings', update('custom-field.update', { fieldOptions: [1] })],
     ['another entity type', update('custom-field.update', { entityType: 'ip' })],
-    ['a setting that there is not', settings({ smtpTls: true })],
-    ['a revision that nobody sets', settings({ smtpPasswordRevision: 5 })],
+    ['an unknown setting', settings({ smtpTls: true })],
+    ['a read-only setting', settings({ smtpPasswordRevision: 5 })],
     ['a port that is text', settings({ smtpPort: '25' })],
   ] as const)
     t.throws(() => encodeRequest({ ...sample, command } as unknown as Request), Error, what)
 })
 
-t.test('codes of results stand as they are in rows; no password is among them', async t => {
+t.test('results keep their stored encoding, which omits the password', async t => {
   const at = { createdMs: 1, updatedMs: 2, revision: 3 }
   const resultFieldsOf = (result: unknown) =>
     outcomeFields({ revision: 3, originalRevision: 3, ok: true, result: result as Result })[3]
@@ -85,11 +85,17 @@ t.test('codes of results stand as they are in rows; no password is among them', 
     }),
     [20, 5, 'a', null, 'd', 1, 2, 3],
   )
-  const what = { fieldType: 'text', isRequired: false, fieldOptions: null, details: null, ...at }
+  const fieldShape = {
+    fieldType: 'text',
+    isRequired: false,
+    fieldOptions: null,
+    details: null,
+    ...at,
+  }
   t.strictSame(
     resultFieldsOf({
       type: 'custom-field',
-      field: { id: 5, entityType: 'ip', fieldName: 'f', ...what },
+      field: { id: 5, entityType: 'ip', fieldName: 'f', ...fieldShape },
     }),
     [21, 5, 0, 'f', 0, false, null, 1, 2, 3],
   )

@@ -1,4 +1,5 @@
-// Users, tokens and who asked as they stand in logs: the bytes they always had.
+// The log encoding of user and token commands, and of a request's principal (the authenticated caller). It must never
+// change.
 import t from 'tap'
 import type { Command, Principal, Request } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
@@ -20,7 +21,7 @@ const signedIn = (set: object = {}) => ({
   ...set,
 })
 
-t.test('codes of commands stand as they are in logs', async t => {
+t.test('commands keep their encoding in the log', async t => {
   const target = { id: 5, ifRevision: null }
   for (const [command, values] of [
     [
@@ -80,35 +81,35 @@ t.test('codes of commands stand as they are in logs', async t => {
   }
 })
 
-t.test('who asked stands behind a request of format 2; without anybody it is format 1', async t => {
-  const nobody = encodeRequest(sample)
-  t.equal(nobody[0], 1)
-  for (const [asked, stands] of [
+t.test('a request with a principal has format 2 and ends with it; otherwise format 1', async t => {
+  const anonymousBytes = encodeRequest(sample)
+  t.equal(anonymousBytes[0], 1)
+  for (const [caller, encodedPrincipal] of [
     [signedIn(), [7, 3, 'jti', 3]],
     [{ kind: 'api', userId: 7, permission: 'read', apiTokenId: 12 }, [7, 0, 12]],
   ] as const) {
-    const bytes = encodeRequest({ ...sample, principal: asked as Principal })
+    const bytes = encodeRequest({ ...sample, principal: caller as Principal })
     t.equal(bytes[0], 2)
     const fields = unpackAs(2, bytes, 'A request') as unknown[]
-    t.strictSame(fields.at(-1), stands)
-    t.strictSame(fields.slice(0, -1), unpackAs(1, nobody, 'A request'))
+    t.strictSame(fields.at(-1), encodedPrincipal)
+    t.strictSame(fields.slice(0, -1), unpackAs(1, anonymousBytes, 'A request'))
   }
 })
 
-t.test('what another node could not read is refused before it enters the log', async t => {
+t.test('a request that other nodes could not decode is refused before it is logged', async t => {
   const user = { type: 'user.create', username: 'a', email: 'b', theme: 'dark', passwordHash: 'h' }
   const update = (set: object) => ({ type: 'user.update', id: 1, ifRevision: null, set })
   const key = { type: 'signing-key.rotate', id: 'k', secret: 's', keepMs: 1 }
   const wrong: [string, object][] = [
-    ['a role that there is not', { command: { ...user, role: 'root' } }],
+    ['an unknown role', { command: { ...user, role: 'root' } }],
     ['no role', { command: user }],
-    ['a role to set that there is not', { command: update({ role: 'root' }) }],
-    ['an activity that is a number', { command: update({ isActive: 1 }) }],
-    ['a hash that is none', { command: update({ passwordHash: null }) }],
-    ['a field that nobody sets', { command: update({ epoch: 1 }) }],
+    ['an unknown role in an update', { command: update({ role: 'root' }) }],
+    ['a number as isActive', { command: update({ isActive: 1 }) }],
+    ['a null hash', { command: update({ passwordHash: null }) }],
+    ['a read-only field', { command: update({ epoch: 1 }) }],
     ['a flag that is text', { command: { ...key, onlyFirst: 'yes' } }],
     ['a key without its secret', { command: { ...key, secret: undefined, onlyFirst: true } }],
-    ['a permission that there is not', { principal: signedIn({ permission: 'all' }) }],
+    ['an unknown permission', { principal: signedIn({ permission: 'all' }) }],
     ['an epoch that is a fraction', { principal: signedIn({ epoch: 0.5 }) }],
     ['an access token without its id', { principal: signedIn({ tokenId: undefined }) }],
     [
@@ -120,11 +121,19 @@ t.test('what another node could not read is refused before it enters the log', a
     t.throws(() => encodeRequest({ ...sample, ...set } as Request), Error, what)
 })
 
-t.test('a damaged principal is refused with a sentence', async t => {
+t.test('a corrupt principal throws a readable error', async t => {
   const request = { ...sample, principal: signedIn() as Principal }
   const fields = unpackAs(2, encodeRequest(request), 'A request') as unknown[]
-  for (const stands of [[], [7, 3], [7, 9, 'jti', 3], [7, 3, 'jti'], [7, 3, 12, 0], 'jti', 5]) {
-    const bytes = packAs(2, [...fields.slice(0, -1), stands])
-    t.throws(() => decodeRequest(bytes), /\.$/, JSON.stringify(stands))
+  for (const encodedPrincipal of [
+    [],
+    [7, 3],
+    [7, 9, 'jti', 3],
+    [7, 3, 'jti'],
+    [7, 3, 12, 0],
+    'jti',
+    5,
+  ]) {
+    const bytes = packAs(2, [...fields.slice(0, -1), encodedPrincipal])
+    t.throws(() => decodeRequest(bytes), /\.$/, JSON.stringify(encodedPrincipal))
   }
 })

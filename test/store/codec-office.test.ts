@@ -1,4 +1,5 @@
-// Subnets, details and reservations as they stand in logs and rows; what says nothing of them has the bytes it always had.
+// The stored encoding of subnets, allocation details and reservations. These fields are appended only when present, so
+// values without them keep their older encoding. A facet is a network's optional pool, subnet or region part.
 import t from 'tap'
 import type { Command, Request, Reservation, Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
@@ -37,7 +38,7 @@ const plainCreate = {
 } as const
 const bareFacts = { gateway: null, vlanId: null, location: null, customFields: {} } as const
 
-t.test('codes of commands stand as they are in logs', async t => {
+t.test('commands keep their encoding in the log', async t => {
   const about = { description: null, tags: ['a'] }
   for (const [command, values] of [
     [
@@ -98,48 +99,45 @@ t.test('codes of commands stand as they are in logs', async t => {
   }
 })
 
-t.test(
-  'what is said besides stands behind the other fields, and only where it is said',
-  async t => {
-    const fields = [7, 1, 0, 1, null, null, [], null]
-    const facts = { mac: 'm', customFields: { a: 1 }, owner: null }
-    const asKept = { mac: 'm', customFields: [['a', 1]], owner: null }
-    const update = { type: 'allocation.update', ...target5 }
-    const release = { type: 'allocation.release', ...target5 }
-    const step = (more: object) => ({ ...plainCreate, ...more })
-    for (const [command, values] of [
-      [plainCreate, fields],
-      [step({ facts: {} }), [...fields, {}]],
-      [step({ facts }), [...fields, asKept]],
-      [{ ...update, set: {} }, [8, 5, null, {}]],
-      [{ ...update, set: { hostname: 'h' } }, [8, 5, null, { hostname: 'h' }]],
-      [{ ...update, set: { hostname: 'h', ...facts } }, [8, 5, null, { hostname: 'h' }, asKept]],
-      [{ ...update, set: { mac: null } }, [8, 5, null, {}, { mac: null }]],
-      [release, [10, 5, null]],
-      [{ ...release, reason: '' }, [10, 5, null, '']],
+t.test('allocation details are appended, and only when given', async t => {
+  const fields = [7, 1, 0, 1, null, null, [], null]
+  const facts = { mac: 'm', customFields: { a: 1 }, owner: null }
+  const encoded = { mac: 'm', customFields: [['a', 1]], owner: null }
+  const update = { type: 'allocation.update', ...target5 }
+  const release = { type: 'allocation.release', ...target5 }
+  const step = (more: object) => ({ ...plainCreate, ...more })
+  for (const [command, values] of [
+    [plainCreate, fields],
+    [step({ facts: {} }), [...fields, {}]],
+    [step({ facts }), [...fields, encoded]],
+    [{ ...update, set: {} }, [8, 5, null, {}]],
+    [{ ...update, set: { hostname: 'h' } }, [8, 5, null, { hostname: 'h' }]],
+    [{ ...update, set: { hostname: 'h', ...facts } }, [8, 5, null, { hostname: 'h' }, encoded]],
+    [{ ...update, set: { mac: null } }, [8, 5, null, {}, { mac: null }]],
+    [release, [10, 5, null]],
+    [{ ...release, reason: '' }, [10, 5, null, '']],
+    [
+      { type: 'bulk', steps: [release, step({ facts }), { ...release, reason: 'r' }] },
       [
-        { type: 'bulk', steps: [release, step({ facts }), { ...release, reason: 'r' }] },
+        11,
         [
-          11,
-          [
-            [10, 5, null],
-            [...fields, asKept],
-            [10, 5, null, 'r'],
-          ],
+          [10, 5, null],
+          [...fields, encoded],
+          [10, 5, null, 'r'],
         ],
       ],
-      [
-        { type: 'transaction', steps: [step({ networkId: { step: 0 }, facts })] },
-        [32, [[[7, 0, ...fields.slice(2), asKept], 0]]],
-      ],
-    ] as unknown as [Command, unknown[]][]) {
-      t.strictSame(encodeCommand(command), values)
-      t.strictSame(decodeCommand(values), command)
-    }
-  },
-)
+    ],
+    [
+      { type: 'transaction', steps: [step({ networkId: { step: 0 }, facts })] },
+      [32, [[[7, 0, ...fields.slice(2), encoded], 0]]],
+    ],
+  ] as unknown as [Command, unknown[]][]) {
+    t.strictSame(encodeCommand(command), values)
+    t.strictSame(decodeCommand(values), command)
+  }
+})
 
-t.test('what another node could not read is refused before it enters the log', async t => {
+t.test('a request that other nodes could not decode is refused before it is logged', async t => {
   const update = (set: object) => ({ type: 'allocation.update', ...target5, set })
   const subnet = (set: object) => ({
     type: 'subnet.create',
@@ -150,25 +148,28 @@ t.test('what another node could not read is refused before it enters the log', a
     subnet: { ...bareFacts, ...set },
   })
   for (const [what, command] of [
-    ['a MAC that is none', update({ mac: 5 })],
-    ['a fact that there is not', { ...plainCreate, facts: { serial: 'x' } }],
-    ['facts that are none', { ...plainCreate, facts: 'x' }],
+    ['a number as MAC', update({ mac: 5 })],
+    ['an unknown detail', { ...plainCreate, facts: { serial: 'x' } }],
+    ['details that are not an object', { ...plainCreate, facts: 'x' }],
     ['a custom field that is a list', update({ customFields: { a: [] } })],
     ['a custom field that is null', subnet({ customFields: { a: null } })],
-    ['a custom field that is no number', subnet({ customFields: { a: Number.NaN } })],
-    ['a gateway that is no text', subnet({ gateway: 5n })],
+    ['a custom field that is NaN', subnet({ customFields: { a: Number.NaN } })],
+    ['a gateway that is not a string', subnet({ gateway: 5n })],
     ['a VLAN id that is text', { type: 'subnet.update', ...target5, set: { vlanId: '7' } }],
-    ['the creator', { type: 'subnet.update', ...target5, set: { createdBy: 7 } }],
-    ['a reason that is none', { type: 'allocation.release', ...target5, reason: null }],
+    ['a read-only field', { type: 'subnet.update', ...target5, set: { createdBy: 7 } }],
+    ['a null reason', { type: 'allocation.release', ...target5, reason: null }],
     ['no UUID', { type: 'reservation.create', vrf: 'v', ip: 'i', reason: null, expiresMs: null }],
     ['a fraction as id', { type: 'reservation.cancel', id: 0.5, ifRevision: null, reason: null }],
-    ['no ids', { type: 'alerts.review', networkIds: ['1'], allocationIds: [], forgetBeforeMs: 1 }],
-    ['a mail before the first', { type: 'alert.mailed', id: 1, number: -1 }],
+    [
+      'ids that are not numbers',
+      { type: 'alerts.review', networkIds: ['1'], allocationIds: [], forgetBeforeMs: 1 },
+    ],
+    ['a negative mail number', { type: 'alert.mailed', id: 1, number: -1 }],
   ] as const)
     t.throws(() => encodeRequest({ ...sample, command } as unknown as Request), Error, what)
 })
 
-t.test('the sign of a zero is left out, as in a row', async t => {
+t.test('negative zero is encoded as zero, as in a database row', async t => {
   const minus: Command = { ...plainCreate, facts: { customFields: { a: -0, b: 0.5 } } }
   const back = decodeCommand(encodeCommand(minus)) as typeof minus
   t.ok(Object.is(back.facts?.customFields?.a, 0))
@@ -177,41 +178,41 @@ t.test('the sign of a zero is left out, as in a row', async t => {
 
 const fieldsOf = (result: Result) =>
   outcomeFields({ revision: 1, originalRevision: 1, ok: true, result })[3] as unknown[]
-t.test('facets stand behind the fields that there were before them', async t => {
+t.test('facets and details are appended after the older fields', async t => {
   const pool = poolFacet({ id: 9 })
   const subnet = subnetFacet({ gateway: 1n, vlanId: 7, customFields: { a: 1 } })
-  const ofNetwork = (set: object) =>
+  const networkTail = (set: object) =>
     fieldsOf({ type: 'network', network: networkRow({ id: 1, ...set }) }).slice(12)
-  const asKept = [1n, 7, null, [['a', 1]], null]
-  const poolKept = [9, 'pool 9', null, 0, 3, pool.createdMs]
-  t.strictSame(ofNetwork({}), [])
-  t.strictSame(ofNetwork({ pool }), poolKept)
-  t.strictSame(ofNetwork({ subnet }), [null, asKept])
-  t.strictSame(ofNetwork({ pool, subnet }), [...poolKept, asKept])
+  const encoded = [1n, 7, null, [['a', 1]], null]
+  const encodedPool = [9, 'pool 9', null, 0, 3, pool.createdMs]
+  t.strictSame(networkTail({}), [])
+  t.strictSame(networkTail({ pool }), encodedPool)
+  t.strictSame(networkTail({ subnet }), [null, encoded])
+  t.strictSame(networkTail({ pool, subnet }), [...encodedPool, encoded])
 
   const details = detailsOf({ mac: 'm', formerMacs: ['n'], allocatedBy: 3 })
-  const ofAllocation = (set: object) =>
+  const allocationFields = (set: object) =>
     fieldsOf({ type: 'allocation', allocation: allocationRow({ id: 1, first: 1n, ...set }) })
-  const detailsKept = ['m', ['n'], null, null, [], 3, null]
-  t.equal(ofAllocation({}).length, 18)
-  t.strictSame(ofAllocation({ owner: 'o' }).slice(18), [null, 'o'])
-  t.strictSame(ofAllocation({ details }).slice(18), [null, null, detailsKept])
-  t.strictSame(ofAllocation({ owner: 'o', details }).slice(18), [null, 'o', detailsKept])
+  const encodedDetails = ['m', ['n'], null, null, [], 3, null]
+  t.equal(allocationFields({}).length, 18)
+  t.strictSame(allocationFields({ owner: 'o' }).slice(18), [null, 'o'])
+  t.strictSame(allocationFields({ details }).slice(18), [null, null, encodedDetails])
+  t.strictSame(allocationFields({ owner: 'o', details }).slice(18), [null, 'o', encodedDetails])
 })
 
-t.test('codes of reservations stand as they are in rows', async t => {
-  const of = (set: Partial<Reservation>) =>
+t.test('reservations keep their stored encoding', async t => {
+  const reservationFields = (set: Partial<Reservation>) =>
     fieldsOf({ type: 'reservation', reservation: reservationRow({ id: 1, first: 5n, ...set }) })
   const uid = '00000000-0000-4000-8000-000000000001'
   const head = [30, 1, uid, 1, 1, 4, 5n, null, 'anna', 3]
   const createdMs = 1_700_000_000_000
-  t.strictSame(of({}), [...head, 0, createdMs, null, null, null, null, 7])
+  t.strictSame(reservationFields({}), [...head, 0, createdMs, null, null, null, null, 7])
   for (const [code, status] of (['expired', 'converted', 'cancelled'] as const).entries()) {
-    t.equal(of({ status })[10], code + 1)
+    t.equal(reservationFields({ status })[10], code + 1)
   }
 })
 
-t.test('what came with CIDRs stands behind, and only where it says something', async t => {
+t.test('the newer reservation fields are appended only when set', async t => {
   const tail = (set: Partial<Reservation>) => {
     const row = reservationRow({ id: 1, first: 0n, ...set })
     return fieldsOf({ type: 'reservation', reservation: row }).slice(17)
@@ -223,7 +224,7 @@ t.test('what came with CIDRs stands behind, and only where it says something', a
   t.strictSame(tail({ isHidden: true }), [null, null, true])
 })
 
-t.test('a damaged conversion is refused with a sentence', async t => {
+t.test('a corrupt reservation conversion throws a readable error', async t => {
   const convert = (...to: unknown[]) => decodeCommand([75, 5, null, ...to])
   t.throws(() => convert(2, 'n', null, null, []), /cannot become 2/)
   t.throws(() => convert(0, 'n', 5, null, []), /should be a text/)
@@ -231,10 +232,11 @@ t.test('a damaged conversion is refused with a sentence', async t => {
   t.throws(() => convert(1, 'h', null, [], { serial: 'x' }), /unknown field serial/)
 })
 
-t.test('a damaged facet is refused with a sentence', async t => {
+t.test('a corrupt facet throws a readable error', async t => {
   const network = networkRow({ id: 1, subnet: subnetFacet({ gateway: 5n }) })
-  const kept = fieldsOf({ type: 'network', network })
-  const withLast = (...last: unknown[]) => packAs(1, [1, 1, true, [...kept.slice(0, 12), ...last]])
+  const networkFields = fieldsOf({ type: 'network', network })
+  const withLast = (...last: unknown[]) =>
+    packAs(1, [1, 1, true, [...networkFields.slice(0, 12), ...last]])
   for (const [last, message] of [
     [[null], /ends after 13 fields/],
     [[null, 5], /is no list of fields/],

@@ -1,8 +1,9 @@
-// What is wrong in commands about one's own things.
+// Decoding rejects corrupt commands. The first field is the command's code: 100 creates a share, 108 and 109 create and
+// update a notification rule, 111 reviews rules, and 112 tidies old rows.
 import t from 'tap'
 import { decodeCommand } from '../../src/store/codec/command-codec.js'
 
-t.test('damage is found: a channel, a kind and a severity that there are not', async t => {
+t.test('unknown values and missing fields throw', async t => {
   for (const fields of [
     [108, 'a', 1, null, [], ['e-mail'], 0],
     [108, 'a', 1, 2, [], ['in_app'], 0],

@@ -1,4 +1,4 @@
-// Webhooks and jobs as they stand in logs and rows: the bytes they always had.
+// The stored encoding of webhook and tagging job commands and results. It must never change.
 import t from 'tap'
 import {
   type Command,
@@ -26,7 +26,7 @@ const sample: Request = {
 const aboutTags = { resourceType: 'host', operation: 'remove', tags: ['a'] } as const
 const aboutItems = { items: [{ key: 'k', id: 9 }], ...aboutTags }
 
-t.test('codes of commands stand as they are in logs', async t => {
+t.test('commands keep their encoding in the log', async t => {
   const attempt = {
     position: { revision: 5, n: 1 },
     event: 'host.released',
@@ -60,26 +60,29 @@ t.test('codes of commands stand as they are in logs', async t => {
   }
 })
 
-t.test('what another node could not read is refused before it enters the log', async t => {
+t.test('a request that other nodes could not decode is refused before it is logged', async t => {
   const create = { type: 'webhook.create', url: 'u', secret: 's', events: [], description: null }
   const update = (set: object) => ({ type: 'webhook.update', id: 1, set })
   const tags = { type: 'tags.apply', ...aboutItems }
   for (const [what, command] of [
-    ['an event that there is not', { ...create, events: ['host.renamed'] }],
-    ['an event that there is not, in an update', update({ events: ['host.renamed'] })],
-    ['a secret that changes', update({ secret: 's' })],
-    ['a switch that is none', update({ isActive: 1 })],
-    ['a webhook before the first', { type: 'webhook.delete', id: -1 }],
-    ['countries', { ...tags, resourceType: 'country' }],
-    ['an operation that there is not', { ...tags, operation: 'toggle' }],
+    ['an unknown event', { ...create, events: ['host.renamed'] }],
+    ['an unknown event in an update', update({ events: ['host.renamed'] })],
+    ['a secret in an update', update({ secret: 's' })],
+    ['a number as isActive', update({ isActive: 1 })],
+    ['a negative id', { type: 'webhook.delete', id: -1 }],
+    ['an unsupported resource type', { ...tags, resourceType: 'country' }],
+    ['an unknown operation', { ...tags, operation: 'toggle' }],
     ['a fraction as id', { ...tags, items: [{ key: 'k', id: 0.5 }] }],
-    ['a tag that is no text', { ...tags, tags: [5] }],
-    ['no reports', { type: 'deliveries.record', reports: [{ webhookId: 1, attempts: [] }] }],
+    ['a tag that is not a string', { ...tags, tags: [5] }],
+    [
+      'an incomplete report',
+      { type: 'deliveries.record', reports: [{ webhookId: 1, attempts: [] }] },
+    ],
   ] as const)
     t.throws(() => encodeRequest({ ...sample, command } as unknown as Request), Error, what)
 })
 
-t.test('codes of outcomes stand as they are in rows', async t => {
+t.test('outcomes keep their stored encoding', async t => {
   const fieldsOf = (result: Result) =>
     outcomeFields({ revision: 1, originalRevision: 1, ok: true, result })[3]
   const outcomes = [

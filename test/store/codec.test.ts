@@ -1,4 +1,5 @@
-// Codecs: what goes in comes out, exactly, and damage is a sentence and never a wrong value.
+// Encoding of requests (in the Raft log) and outcomes (in the database): values round-trip exactly, and malformed input
+// throws a readable error. An encoded command or result is an array that starts with its type code.
 import * as fc from 'fast-check'
 import t from 'tap'
 import {
@@ -33,7 +34,7 @@ const text = fc.string({ unit: 'grapheme', maxLength: 20 })
 const textOrNull = fc.option(text)
 const texts = fc.array(text, { maxLength: 4 })
 const numberOrNull = fc.option(count)
-const noNull: { requiredKeys: [] } = { requiredKeys: [] }
+const allKeysOptional: { requiredKeys: [] } = { requiredKeys: [] }
 
 const create: fc.Arbitrary<Extract<Command, { type: 'allocation.create' }>> = fc.record({
   type: fc.constant('allocation.create'),
@@ -51,7 +52,7 @@ const create: fc.Arbitrary<Extract<Command, { type: 'allocation.create' }>> = fc
 })
 const target = { id, ifRevision: numberOrNull }
 const release = fc.record({ type: fc.constant('allocation.release' as const), ...target })
-const releaseAtOnce = fc.record({
+const releaseWithoutHold = fc.record({
   type: fc.constant('allocation.release' as const),
   ...target,
   hold: fc.constant(false as const),
@@ -140,9 +141,9 @@ const releaseNumber = fc.record({
   ifRevision: numberOrNull,
 })
 
-const earlier = fc.record({ step: fc.nat(400) })
-const textOrStep = fc.oneof(text, earlier)
-const idOrStep = fc.oneof(id, earlier)
+const stepReference = fc.record({ step: fc.nat(400) })
+const textOrStep = fc.oneof(text, stepReference)
+const idOrStep = fc.oneof(id, stepReference)
 const step: fc.Arbitrary<TransactionStep> = fc.oneof(
   fc.record({
     ...createNetwork,
@@ -162,7 +163,7 @@ const step: fc.Arbitrary<TransactionStep> = fc.oneof(
   fc.record({
     type: fc.constant('network.update' as const),
     ...target,
-    set: fc.record({ description: textOrNull, tags: texts, holdHours: count }, noNull),
+    set: fc.record({ description: textOrNull, tags: texts, holdHours: count }, allKeysOptional),
   }),
   reservationSteps,
   fc
@@ -182,7 +183,7 @@ const poolCommand: fc.Arbitrary<Command> = fc.oneof(
     type: fc.constant('pool.update' as const),
     name: text,
     ifRevision: numberOrNull,
-    set: fc.record({ description: textOrNull, strategy }, noNull),
+    set: fc.record({ description: textOrNull, strategy }, allKeysOptional),
   }),
   fc.record({
     type: fc.constantFrom('pool.delete' as const, 'number-pool.delete' as const),
@@ -196,7 +197,7 @@ const poolCommand: fc.Arbitrary<Command> = fc.oneof(
     type: fc.constant('number-pool.update' as const),
     name: text,
     ifRevision: numberOrNull,
-    set: fc.record({ description: textOrNull }, noNull),
+    set: fc.record({ description: textOrNull }, allKeysOptional),
   }),
   fc.record({ ...allocateNumber, pool: text }),
   releaseNumber,
@@ -230,7 +231,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({
     type: fc.constant('member.update' as const),
     nodeId: count,
-    set: fc.record({ raftAddress: text, apiAddress: text, dataUuid: text }, noNull),
+    set: fc.record({ raftAddress: text, apiAddress: text, dataUuid: text }, allKeysOptional),
   }),
   fc.record({
     type: fc.constantFrom(
@@ -256,7 +257,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({
     type: fc.constant('vrf.update' as const),
     ...target,
-    set: fc.record({ name: text, description: textOrNull }, noNull),
+    set: fc.record({ name: text, description: textOrNull }, allKeysOptional),
   }),
   fc.record({ type: fc.constantFrom('vrf.delete' as const, 'network.delete' as const), ...target }),
   fc.record({
@@ -269,19 +270,21 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({
     type: fc.constant('network.update' as const),
     ...target,
-    set: fc.record({ description: textOrNull, tags: texts, holdHours: count }, noNull),
+    set: fc.record({ description: textOrNull, tags: texts, holdHours: count }, allKeysOptional),
   }),
   create,
   fc.record({
     type: fc.constant('allocation.update' as const),
     ...target,
-    set: fc.record({ hostname: textOrNull, description: textOrNull, tags: texts }, noNull),
+    set: fc.record({ hostname: textOrNull, description: textOrNull, tags: texts }, allKeysOptional),
   }),
   fc.record({ type: fc.constant('allocation.renew' as const), ...target, ttlMs: numberOrNull }),
   release,
-  releaseAtOnce,
+  releaseWithoutHold,
   reservationSteps,
-  fc.record({ reason: text }).chain(said => releaseAtOnce.map(one => ({ ...one, ...said }))),
+  fc
+    .record({ reason: text })
+    .chain(withReason => releaseWithoutHold.map(one => ({ ...one, ...withReason }))),
   restore,
   fc.record({ type: fc.constant('bulk' as const), steps: fc.array(fc.oneof(create, release)) }),
   fc.record({ type: fc.constant('expire' as const), rowsMax: count }),
@@ -305,7 +308,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
 )
 
 const permissions = ['read', 'allocate', 'release', 'update', 'admin'] as const
-const whose = { userId: count, permission: fc.constantFrom(...permissions) }
+const principalFields = { userId: count, permission: fc.constantFrom(...permissions) }
 
 const request: fc.Arbitrary<Request> = fc.record({
   version: fc.constant(1),
@@ -315,8 +318,13 @@ const request: fc.Arbitrary<Request> = fc.record({
   origin: fc.record({ actor: text, clientAddress: textOrNull, userAgent: textOrNull }),
   principal: fc.option(
     fc.oneof(
-      fc.record({ ...whose, kind: fc.constant('access' as const), tokenId: text, epoch: count }),
-      fc.record({ ...whose, kind: fc.constant('api' as const), apiTokenId: count }),
+      fc.record({
+        ...principalFields,
+        kind: fc.constant('access' as const),
+        tokenId: text,
+        epoch: count,
+      }),
+      fc.record({ ...principalFields, kind: fc.constant('api' as const), apiTokenId: count }),
     ),
   ),
   idempotency: fc.option(fc.record({ scopeHash: text, requestHash: text })),
@@ -326,7 +334,7 @@ const request: fc.Arbitrary<Request> = fc.record({
 const plain = (value: unknown) =>
   JSON.parse(JSON.stringify(value, (_, item) => (typeof item === 'bigint' ? `${item}n` : item)))
 
-t.test('every request comes back as it was', async t => {
+t.test('every request round-trips', async t => {
   fc.assert(
     fc.property(request, value => {
       t.strictSame(plain(decodeRequest(encodeRequest(value))), plain(value))
@@ -335,31 +343,28 @@ t.test('every request comes back as it was', async t => {
   )
 })
 
-t.test(
-  'a damaged request is refused with a sentence, and never a crash of another kind',
-  async t => {
-    const change = fc.record({
-      at: fc.nat(),
-      byte: fc.integer({ min: 1, max: 255 }),
-      cut: fc.nat(),
-    })
-    fc.assert(
-      fc.property(request, change, (value, { at, byte, cut }) => {
-        const bytes = encodeRequest(value)
-        const shorter = bytes.subarray(0, cut % bytes.length)
-        t.throws(() => decodeRequest(shorter), Error, 'cut short')
-        const flipped = Uint8Array.from(bytes)
-        flipped[at % bytes.length] = (flipped[at % bytes.length] ?? 0) ^ byte
-        try {
-          encodeRequest(decodeRequest(flipped))
-        } catch (error) {
-          t.match((error as Error).message, /\.$/, 'a full sentence')
-        }
-      }),
-      { numRuns: 200 },
-    )
-  },
-)
+t.test('a corrupt request either decodes or throws a readable error', async t => {
+  const change = fc.record({
+    at: fc.nat(),
+    byte: fc.integer({ min: 1, max: 255 }),
+    cut: fc.nat(),
+  })
+  fc.assert(
+    fc.property(request, change, (value, { at, byte, cut }) => {
+      const bytes = encodeRequest(value)
+      const shorter = bytes.subarray(0, cut % bytes.length)
+      t.throws(() => decodeRequest(shorter), Error, 'cut short')
+      const flipped = Uint8Array.from(bytes)
+      flipped[at % bytes.length] = (flipped[at % bytes.length] ?? 0) ^ byte
+      try {
+        encodeRequest(decodeRequest(flipped))
+      } catch (error) {
+        t.match((error as Error).message, /\.$/, 'a full sentence')
+      }
+    }),
+    { numRuns: 200 },
+  )
+})
 
 const sample: Request = {
   version: 1,
@@ -385,11 +390,11 @@ const numbers = {
 }
 const transaction = (...steps: unknown[]) => ({ type: 'transaction', steps })
 
-t.test('what another node could not read is refused before it enters the log', async t => {
+t.test('a request that other nodes could not decode is refused before it is logged', async t => {
   const wrong: [string, unknown][] = [
     ['a missing field', { ...sample, command: { type: 'expire' } }],
     ['text for a number', { ...sample, command: { type: 'expire', rowsMax: '10' } }],
-    ['no number', { ...sample, command: { type: 'expire', rowsMax: Number.NaN } }],
+    ['NaN', { ...sample, command: { type: 'expire', rowsMax: Number.NaN } }],
     ['a fraction as sequence', { ...sample, sequence: 1.5 }],
     ['a missing actor', { ...sample, origin: { ...sample.origin, actor: undefined } }],
     [
@@ -400,31 +405,31 @@ t.test('what another node could not read is refused before it enters the log', a
       },
     ],
     [
-      'a set value of another kind',
+      'an update value of the wrong type',
       { ...sample, command: { type: 'vrf.update', id: 1, ifRevision: null, set: { name: null } } },
     ],
-    ['a strategy that there is not', { ...sample, command: { ...pool, strategy: 'newest' } }],
+    ['an unknown strategy', { ...sample, command: { ...pool, strategy: 'newest' } }],
     [
-      'a strategy to set that there is not',
+      'an unknown strategy in an update',
       {
         ...sample,
         command: { type: 'pool.update', name: 'a', ifRevision: null, set: { strategy: 'newest' } },
       },
     ],
-    ['a format that there is not', { ...sample, command: { ...numbers, format: 3 } }],
-    ['a kind that there is not', { ...sample, command: { ...numbers, kind: 'mac' } }],
+    ['an unknown format', { ...sample, command: { ...numbers, format: 3 } }],
+    ['an unknown kind', { ...sample, command: { ...numbers, kind: 'mac' } }],
     ['a fraction as step', { ...sample, command: transaction({ ...pool, cidr: { step: 0.5 } }) }],
+    ['a negative step', { ...sample, command: transaction({ ...pool, cidr: { step: -1 } }) }],
     [
-      'a step before the first',
-      { ...sample, command: transaction({ ...pool, cidr: { step: -1 } }) },
+      'a command that cannot be a step',
+      { ...sample, command: transaction({ type: 'sweep', rowsMax: 5 }) },
     ],
-    ['a step that is none', { ...sample, command: transaction({ type: 'sweep', rowsMax: 5 }) }],
     ['a transaction in a transaction', { ...sample, command: transaction(transaction(pool)) }],
   ]
   for (const [what, value] of wrong) t.throws(() => encodeRequest(value as Request), Error, what)
 })
 
-t.test('a request of a newer program says so', async t => {
+t.test('a request from a newer release throws an error that says so', async t => {
   t.throws(() => encodeRequest({ ...sample, version: COMMAND_VERSION + 1 }), /upgrade this node/)
   const bytes = encodeRequest(sample)
   bytes[0] = 9
@@ -572,26 +577,23 @@ const outcome: fc.Arbitrary<Outcome> = fc.oneof(
   }),
 )
 
-t.test(
-  'every outcome comes back as it was, bigints included, and encodes to the same bytes',
-  async t => {
-    fc.assert(
-      fc.property(outcome, value => {
-        const bytes = encodeOutcome(value)
-        const back = decodeOutcome(bytes)
-        t.strictSame(plain(back), plain(value))
-        t.strictSame(encodeOutcome(back), bytes)
-      }),
-      { numRuns: 200 },
-    )
-    fc.assert(
-      fc.property(fc.array(fc.tuple(count, outcome), { maxLength: 5 }), list => {
-        t.strictSame(plain(decodeOutcomes(encodeOutcomes(list))), plain(list))
-      }),
-      { numRuns: 100 },
-    )
-  },
-)
+t.test('every outcome round-trips, bigints included, and re-encodes identically', async t => {
+  fc.assert(
+    fc.property(outcome, value => {
+      const bytes = encodeOutcome(value)
+      const back = decodeOutcome(bytes)
+      t.strictSame(plain(back), plain(value))
+      t.strictSame(encodeOutcome(back), bytes)
+    }),
+    { numRuns: 200 },
+  )
+  fc.assert(
+    fc.property(fc.array(fc.tuple(count, outcome), { maxLength: 5 }), list => {
+      t.strictSame(plain(decodeOutcomes(encodeOutcomes(list))), plain(list))
+    }),
+    { numRuns: 100 },
+  )
+})
 
 t.test('numbers stay numbers and bigints stay bigints', async t => {
   const values = [
@@ -611,7 +613,7 @@ t.test('numbers stay numbers and bigints stay bigints', async t => {
   for (const value of values) t.equal(unpack(pack(value)), value)
 })
 
-t.test('a prune from before it had limits is one without limits', async t => {
+t.test('the old encoding of prune decodes as a prune without count limits', async t => {
   const limits = { changesMax: null, idempotencyMax: null }
   const times = { changesBeforeMs: 5, idempotencyBeforeMs: 6 }
   const command = { type: 'prune', ...times, ...limits, rowsMax: 7 } as const
@@ -622,7 +624,7 @@ t.test('a prune from before it had limits is one without limits', async t => {
   t.strictSame(encodeCommand({ ...command, past }), [14, 5, null, 6, null, 7, 8, 9, 10])
 })
 
-t.test('codes of commands stand as they are in logs', async t => {
+t.test('commands keep their encoding in the log', async t => {
   const none = { description: null, owner: null }
   const target = { name: 'a', ifRevision: null }
   const step = { type: 'block.allocate', pool: { step: 0 }, prefixLength: 30, ...none, ttlMs: null }
@@ -657,7 +659,7 @@ t.test('codes of commands stand as they are in logs', async t => {
   }
 })
 
-t.test('a damaged transaction is refused with a sentence', async t => {
+t.test('a corrupt transaction throws a readable error', async t => {
   const block = [26, 'a', 'c', null]
   for (const [steps, message] of [
     [[[block, 0]], /a block\.release names no earlier step/],
@@ -672,7 +674,7 @@ t.test('a damaged transaction is refused with a sentence', async t => {
   }
 })
 
-t.test('what has no pool is kept in the bytes that it had before there were pools', async t => {
+t.test('results without pool fields keep their older, shorter encoding', async t => {
   const [plain] = fc.sample(allocation, 1)
   const row = { ...(plain as Allocation), blockId: null, owner: null }
   const [sampled] = fc.sample(network, 1)
@@ -687,7 +689,7 @@ t.test('what has no pool is kept in the bytes that it had before there were pool
   }
 })
 
-t.test('a transaction is no step of another, in an outcome neither', async t => {
+t.test('an outcome with nested transactions throws', async t => {
   const nested = [1, 1, true, [10, [[10, []]]]]
   t.throws(() => decodeOutcome(packAs(1, nested)), /has the unknown result 10/)
 })

@@ -1,4 +1,4 @@
-// States on disk for tests of `ipam check`: a sound one, and copies of it in which somebody changed rows.
+// Helpers for tests of `ipam check`: build a valid state on disk, then tamper with copies of it.
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -7,10 +7,10 @@ import { type CheckReport, checkState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { EntryMaker, openStore, temporaryDirectory } from './support.js'
 
-/** In the directory of a node that never installed a snapshot. */
+/** Path within the data directory of a node that has never installed a snapshot. */
 export const STATE_FILE = join('state', '0-0', 'state.db')
 
-/** @returns the directory of a stopped node that has applied these */
+/** @returns the data directory of a stopped node that has applied the commands */
 export async function stateAfter(t: Test, commands: readonly Command[]): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
@@ -20,7 +20,7 @@ export async function stateAfter(t: Test, commands: readonly Command[]): Promise
   return directory
 }
 
-/** What the check says of a copy of `sound` after the SQL. */
+/** Copies the valid data directory `sound`, runs the SQL on the copy, and returns the check's report. */
 export function checkAfter(t: Test, sound: string, sql: string): CheckReport {
   const directory = temporaryDirectory(t)
   cpSync(sound, directory, { recursive: true })
@@ -38,7 +38,7 @@ export type Damage = {
   readonly message: RegExp
 }
 
-/** The check finds it, and says so in that area. */
+/** Asserts that, after the SQL, the check reports a matching finding in the given area. */
 export function findsDamage(t: Test, sound: string, { sql, area, message }: Damage): void {
   const { ok, findings } = checkAfter(t, sound, sql)
   t.equal(ok, false, sql)

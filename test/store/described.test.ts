@@ -1,4 +1,5 @@
-// Every described command and result: what goes in comes out, whoever asked for it, and the same thing is the same bytes.
+// Commands and results that are declared by a schema (a "description") round-trip through the codec, with or without a
+// signed-in caller, and always encode to the same bytes.
 import * as fc from 'fast-check'
 import t from 'tap'
 import {
@@ -17,14 +18,25 @@ import { decodeOutcome, encodeOutcome } from '../../src/store/codec/outcome-code
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 
-const whose = { userId: fc.maxSafeNat(), permission: fc.constantFrom(...permissions.names) }
-const plain = { noNullPrototype: true }
+const principalFields = {
+  userId: fc.maxSafeNat(),
+  permission: fc.constantFrom(...permissions.names),
+}
+const recordOptions = { noNullPrototype: true }
 const principal: fc.Arbitrary<Principal> = fc.oneof(
   fc.record(
-    { ...whose, kind: fc.constant('access'), tokenId: fc.string(), epoch: fc.maxSafeNat() },
-    plain,
+    {
+      ...principalFields,
+      kind: fc.constant('access'),
+      tokenId: fc.string(),
+      epoch: fc.maxSafeNat(),
+    },
+    recordOptions,
   ),
-  fc.record({ ...whose, kind: fc.constant('api'), apiTokenId: fc.maxSafeNat() }, plain),
+  fc.record(
+    { ...principalFields, kind: fc.constant('api'), apiTokenId: fc.maxSafeNat() },
+    recordOptions,
+  ),
 )
 
 function requestOf(command: Command, principal: Principal | null): Request {
@@ -41,7 +53,7 @@ function requestOf(command: Command, principal: Principal | null): Request {
 }
 
 for (const [type, description] of Object.entries(describedCommands)) {
-  t.test(`${type} comes back as it was`, async t => {
+  t.test(`${type} round-trips`, async t => {
     const { since } = description as CommandDescription<unknown>
     const fields = arbitraryOf(description as CommandDescription<object>)
     fc.assert(
@@ -59,17 +71,19 @@ for (const [type, description] of Object.entries(describedCommands)) {
 }
 
 for (const [type, [, name, { fields }]] of Object.entries(answers)) {
-  t.test(`a ${type} as an answer comes back as it was, without secrets`, async t => {
+  t.test(`a ${type} result round-trips, without its secrets`, async t => {
     const secrets = fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
     fc.assert(
-      fc.property(arbitraryOf({ fields }), thing => {
+      fc.property(arbitraryOf({ fields }), entity => {
         const outcome = (of: unknown) => {
           const result = { type, [name]: of }
           return { revision: 5, originalRevision: 5, ok: true, result } as unknown as Outcome
         }
-        const shown = Object.entries(thing as object).filter(([name]) => !secrets.includes(name))
-        const bytes = encodeOutcome(outcome(thing))
-        t.strictSame(decodeOutcome(bytes), outcome(Object.fromEntries(shown)))
+        const publicEntries = Object.entries(entity as object).filter(
+          ([name]) => !secrets.includes(name),
+        )
+        const bytes = encodeOutcome(outcome(entity))
+        t.strictSame(decodeOutcome(bytes), outcome(Object.fromEntries(publicEntries)))
         t.strictSame(encodeOutcome(decodeOutcome(bytes)), bytes)
       }),
       { numRuns: 30 },

@@ -1,7 +1,7 @@
-// What a (command, version) does never changes: a recorded log replays to what it replayed to when it was recorded.
-// A failure here means that nodes of two versions would diverge. Only a change of the schema may refresh the state
-// hash (REWRITE=1 node --import tsx test/support/make-golden-log.ts, and -2.ts to -6.ts), and then nothing else in
-// the first line moves: so it was with schemas 3 to 7, which put columns and tables into the hash, empty there.
+// Recorded logs must always replay to the recorded results; a failure means that nodes of two releases would diverge.
+// Only a schema change may refresh the state hash, because new columns and tables enter it even when empty (REWRITE=1
+// node --import tsx test/support/make-golden-log.ts, and -2.ts to -6.ts). Nothing else in the first line of a recording
+// may change then.
 import t from 'tap'
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
@@ -20,35 +20,31 @@ for (const number of goldenLogs) {
     }
   })
 
-  t.test(
-    `every command of recorded log ${number} is read and written as the same bytes`,
-    async t => {
-      const others = entries.filter(({ kind, data }) => kind === 'command' && !isAsRead(data))
-      // Two of the first log are from when pruning had no maxima: they are read still, and written with them.
-      const types = others.map(({ data }) => decodeRequest(data).command.type)
-      t.strictSame(types, number === 1 ? ['prune', 'prune'] : [])
-      for (const { data } of others) {
-        const request = decodeRequest(data)
-        t.strictSame(decodeRequest(encodeRequest(request)), request)
-      }
-    },
-  )
+  t.test(`every command of recorded log ${number} re-encodes to the same bytes`, async t => {
+    const differing = entries.filter(
+      ({ kind, data }) => kind === 'command' && !reencodesIdentically(data),
+    )
+    // Log 1 has two prune commands in the old encoding without count limits. They re-encode in the new one.
+    const types = differing.map(({ data }) => decodeRequest(data).command.type)
+    t.strictSame(types, number === 1 ? ['prune', 'prune'] : [])
+    for (const { data } of differing) {
+      const request = decodeRequest(data)
+      t.strictSame(decodeRequest(encodeRequest(request)), request)
+    }
+  })
 
-  t.test(
-    `recorded log ${number} leads a node that is restarted on the way to the same`,
-    async t => {
-      const directory = temporaryDirectory(t)
-      const lifeEntries = Math.ceil(entries.length / 5)
-      for (let at = 0; at < entries.length; at += lifeEntries) {
-        const store = await openStore(t, directory)
-        store.apply(entries.slice(at, at + lifeEntries))
-        await store.close()
-      }
+  t.test(`recorded log ${number} gives the same state with restarts in between`, async t => {
+    const directory = temporaryDirectory(t)
+    const entriesPerStart = Math.ceil(entries.length / 5)
+    for (let at = 0; at < entries.length; at += entriesPerStart) {
       const store = await openStore(t, directory)
-      const { hash } = await store.scans.stateHash(never)
-      t.equal(hash, expected.stateHash)
-    },
-  )
+      store.apply(entries.slice(at, at + entriesPerStart))
+      await store.close()
+    }
+    const store = await openStore(t, directory)
+    const { hash } = await store.scans.stateHash(never)
+    t.equal(hash, expected.stateHash)
+  })
 }
 
 t.test('every command version of this program is in a recorded log', async t => {
@@ -59,11 +55,11 @@ t.test('every command version of this program is in a recorded log', async t => 
   )
   const versions = new Set(requests.map(({ version }) => version))
   const all = Array.from({ length: COMMAND_VERSION }, (_, at) => at + 1)
-  t.strictSame([...versions].sort(), all, 'a new version wants a log of its own')
+  t.strictSame([...versions].sort(), all, 'a new command version needs its own recorded log')
 })
 
-/** Whether this program would write what it reads in the same bytes, and as of the same version. */
-function isAsRead(data: Uint8Array): boolean {
+/** Whether the request re-encodes to the same bytes and still needs the same command version. */
+function reencodesIdentically(data: Uint8Array): boolean {
   const request = decodeRequest(data)
   const { version, command, principal } = request
   return (

@@ -1,5 +1,6 @@
-// SQLite's lock on the state file keeps other programs from taking the write-ahead log away when they close it. POSIX drops all locks that
-// a process has on a file as soon as it closes any descriptor of it (sqlite.org/howtocorrupt.html, 2.2), so nothing of ours may open it too.
+// SQLite's lock on the state file stops other programs from deleting the write-ahead log when they close the database.
+// POSIX drops all of a process's locks on a file when it closes any descriptor of that file
+// (sqlite.org/howtocorrupt.html, 2.2), so our code must never open the file outside SQLite.
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -9,12 +10,12 @@ import { createNetwork, EntryMaker, genesis, openStore, temporaryDirectory } fro
 
 const LOCKS = '/proc/locks'
 
-/** Whether anybody has a lock on the file, as Linux lists them. */
+/** Whether /proc/locks lists a lock on the file's inode. */
 function isLocked(path: string): boolean {
   return readFileSync(LOCKS, 'utf8').includes(`:${statSync(path).ino} `)
 }
 
-/** Some file systems list their locks under other numbers: there is nothing to see there. */
+/** Whether locks are visible here. Some file systems list them under different inode numbers. */
 function showsLocks(directory: string): boolean {
   if (!existsSync(LOCKS)) return false
   const path = join(directory, 'control.db')
@@ -25,7 +26,7 @@ function showsLocks(directory: string): boolean {
   return isShown
 }
 
-function lockStands(t: Test, directory: string, what: string): void {
+function assertLocked(t: Test, directory: string, what: string): void {
   t.ok(isLocked(currentState(directory) ?? ''), what)
 }
 
@@ -35,11 +36,11 @@ t.test('the state file stays locked while it is open', { skip }, async t => {
   const directory = temporaryDirectory(t)
   const entries = new EntryMaker()
   const store = await openStore(t, directory)
-  lockStands(t, directory, 'a fresh one')
+  assertLocked(t, directory, 'a fresh one')
   store.apply([entries.command(genesis), entries.command(createNetwork('10.0.0.0/8'))])
   await store.checkpoint()
   const source = await store.take(2)
-  lockStands(t, directory, 'one that was checkpointed and copied')
+  assertLocked(t, directory, 'one that was checkpointed and copied')
 
   const other = temporaryDirectory(t)
   const behind = await openStore(t, other)
@@ -48,9 +49,9 @@ t.test('the state file stays locked while it is open', { skip }, async t => {
   await sink.finish()
   source.release()
   await behind.install(source.header.mark)
-  lockStands(t, other, 'a snapshot that was installed')
+  assertLocked(t, other, 'a snapshot that was installed')
 
   await store.close()
   await openStore(t, directory)
-  lockStands(t, directory, 'one that was opened again')
+  assertLocked(t, directory, 'one that was opened again')
 })

@@ -1,4 +1,5 @@
-// A state that an older program wrote becomes what this one would have written, whole, and goes on from there.
+// Schema migrations: a database from an older release ends up identical to one that this release writes, and stays
+// usable.
 import { copyFileSync, cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -10,7 +11,7 @@ import { createNetwork, EntryMaker, never, openStore, temporaryDirectory } from 
 
 const FILE = join('state', '0-0', 'state.db')
 
-/** A state with a long history in it. */
+/** Replays a recorded log and returns the data directory. */
 async function replayed(log: 1 | 2): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
@@ -21,14 +22,14 @@ async function replayed(log: 1 | 2): Promise<string> {
 
 const [firstLog, secondLog] = [await replayed(1), await replayed(2)]
 
-/** It holds only what there was when that schema was written. */
+/** Copies a state that uses only features which existed in that schema version. */
 function makeState(t: Test, schema: number): string {
   const directory = temporaryDirectory(t)
   cpSync(schema < 3 ? firstLog : secondLog, directory, { recursive: true })
   return directory
 }
 
-/** Writes the state as a program of that schema would have. */
+/** Copies the data into a new database with the given older schema. */
 function writeAs(schema: number, from: string, to: string): void {
   const db = openDatabase(to, { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db, schema)
@@ -46,7 +47,7 @@ function tablesOf(db: Database): string[] {
   return db.prepare<[], string>(sql).pluck().all() as unknown as string[]
 }
 
-/** Every definition and every row. */
+/** The schema and all rows. */
 function contentOf(path: string): unknown {
   const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
   const schema = db.prepare('SELECT type, name, sql FROM sqlite_schema ORDER BY name').raw().all()
@@ -57,7 +58,7 @@ function contentOf(path: string): unknown {
 }
 
 for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
-  t.test(`a state of schema ${schema} ends with the content of one made afresh`, async t => {
+  t.test(`schema ${schema} migrates to the same content as a fresh database`, async t => {
     const directory = makeState(t, schema)
     const fresh = contentOf(join(directory, FILE))
     const store = await openStore(t, directory)
@@ -79,12 +80,12 @@ for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
     t.strictSame(contentOf(join(directory, FILE)), fresh)
     t.strictSame(checkState(directory).findings, [])
 
-    const onward = await openStore(t, directory)
+    const reopened = await openStore(t, directory)
     const { count } = kept.changes
-    onward.apply([
-      new EntryMaker(onward.appliedIndex(), 99).command(createNetwork('172.16.0.0/12')),
+    reopened.apply([
+      new EntryMaker(reopened.appliedIndex(), 99).command(createNetwork('172.16.0.0/12')),
     ])
-    t.equal(onward.reads.kept().changes.count, count + 1)
+    t.equal(reopened.reads.kept().changes.count, count + 1)
   })
 }
 

@@ -1,4 +1,5 @@
-// Reads for the office surface: who has addresses, what somebody should look at, and when a revision was.
+// Store reads: occupants (whatever uses an address), reservations, alerts, expiring leases, MAC conflicts and revision
+// times. A claim is an allocation that is live or on hold.
 import t from 'tap'
 import { ClaimPages } from '../../src/store/claim-pages.js'
 import type { Occupant } from '../../src/store/index.js'
@@ -12,7 +13,7 @@ import { createAllocation, EntryMaker, openStore, releaseAllocation, START_MS } 
 const DAY_MS = 86_400_000
 const NET = 0x0a000000n
 
-async function office(t: Parameters<typeof openStore>[0]) {
+async function sampleStore(t: Parameters<typeof openStore>[0]) {
   const store = await openStore(t, ':memory:')
   const entries = new EntryMaker()
   store.apply(officeCommands.map(command => entries.command(command)))
@@ -20,7 +21,7 @@ async function office(t: Parameters<typeof openStore>[0]) {
 }
 
 const ids = (rows: readonly { readonly id: number }[]) => rows.map(row => row.id)
-const named = (occupants: readonly Occupant[]) =>
+const describe = (occupants: readonly Occupant[]) =>
   occupants.map(occupant => {
     if (occupant.kind === 'gateway') return `${occupant.address - NET} gateway`
     if (occupant.kind === 'reservation') return `${occupant.reservation.first - NET} reservation`
@@ -28,7 +29,7 @@ const named = (occupants: readonly Occupant[]) =>
   })
 
 t.test('occupants are claims, reservations and the gateway, in address order', async t => {
-  const { reads, store, entries } = await office(t)
+  const { reads, store, entries } = await sampleStore(t)
   const all = [
     '1 gateway',
     '2 allocation',
@@ -37,31 +38,35 @@ t.test('occupants are claims, reservations and the gateway, in address order', a
     '9 reservation',
     '11 allocation',
   ]
-  const of = (first: bigint, last: bigint, limit = 100) =>
-    named(reads.occupants(1, NET + first, NET + last, limit))
-  t.strictSame(of(0n, 255n), all)
-  t.strictSame(of(0n, 255n, 2), all.slice(0, 2))
-  t.strictSame(of(2n, 9n), all.slice(1, 5))
-  t.strictSame(of(0n, 1n), ['1 gateway'])
-  t.strictSame(of(5n, 8n), [])
-  t.strictSame(of(0n, 255n, 0), [])
-  t.strictSame(reads.occupants(9, 0n, 1n << 32n, 10), [], 'a network that is not there')
+  const occupantsBetween = (first: bigint, last: bigint, limit = 100) =>
+    describe(reads.occupants(1, NET + first, NET + last, limit))
+  t.strictSame(occupantsBetween(0n, 255n), all)
+  t.strictSame(occupantsBetween(0n, 255n, 2), all.slice(0, 2))
+  t.strictSame(occupantsBetween(2n, 9n), all.slice(1, 5))
+  t.strictSame(occupantsBetween(0n, 1n), ['1 gateway'])
+  t.strictSame(occupantsBetween(5n, 8n), [])
+  t.strictSame(occupantsBetween(0n, 255n, 0), [])
+  t.strictSame(reads.occupants(9, 0n, 1n << 32n, 10), [], 'unknown network')
   const run = createAllocation(1, { place: { count: 4 }, hostname: 'run' })
   store.apply([entries.command(run)])
-  t.strictSame(of(6n, 6n), ['5 allocation'], 'a run by any address of it')
+  t.strictSame(
+    occupantsBetween(6n, 6n),
+    ['5 allocation'],
+    'a range is found by any of its addresses',
+  )
   const [gateway] = reads.occupants(1, NET, NET + 1n, 1)
   t.match(gateway, { kind: 'gateway', network: { id: 1 } })
 })
 
 t.test('a gateway shows only where no claim has its address', async t => {
-  const { reads, store, entries } = await office(t)
+  const { reads, store, entries } = await sampleStore(t)
   const set = (gateway: string) => ({
     type: 'subnet.update' as const,
     id: 1,
     ifRevision: null,
     set: { gateway },
   })
-  const kinds = () => named(reads.occupants(1, NET, NET + 3n, 9))
+  const kinds = () => describe(reads.occupants(1, NET, NET + 3n, 9))
   store.apply([entries.command(set('10.0.0.2'))])
   t.strictSame(kinds(), ['2 allocation', '3 allocation'])
   store.apply([entries.command(releaseAllocation(1))])
@@ -71,8 +76,8 @@ t.test('a gateway shows only where no claim has its address', async t => {
   t.strictSame(kinds(), ['2 gateway', '3 allocation'])
 })
 
-t.test('a reservation is read by its id, whatever became of it', async t => {
-  const { reads } = await office(t)
+t.test('a reservation is read by id, whatever its status', async t => {
+  const { reads } = await sampleStore(t)
   t.match(reads.reservation(1), { status: 'active', first: NET + 9n, holder: 'alice' })
   t.match(reads.reservation(2), { status: 'expired', endedMs: START_MS + 13 })
   t.match(reads.reservation(3), { status: 'converted', allocationId: 4 })
@@ -80,8 +85,8 @@ t.test('a reservation is read by its id, whatever became of it', async t => {
   t.equal(reads.reservation(5), null)
 })
 
-t.test('a reservation is due as a lease is', async t => {
-  const { reads, store, entries } = await office(t)
+t.test('the next due time includes reservations', async t => {
+  const { reads, store, entries } = await sampleStore(t)
   const hold = START_MS + 8 + 3_600_000
   t.equal(reads.nextDueMs(), hold)
   store.apply([entries.command(reserve('10.0.0.20', hold - 1))])
@@ -90,11 +95,11 @@ t.test('a reservation is due as a lease is', async t => {
   t.equal(reads.nextDueMs(), hold - 1)
 })
 
-t.test('the time of a revision is known while a Change of it is kept', async t => {
-  const { reads, store, entries } = await office(t)
+t.test('the time of a revision is known as long as it has a history record', async t => {
+  const { reads, store, entries } = await sampleStore(t)
   t.equal(reads.revisionTimeMs(2), START_MS + 2)
-  t.equal(reads.revisionTimeMs(14), START_MS + 14, 'one with two Changes')
-  t.equal(reads.revisionTimeMs(21), null, 'one that changed nothing')
+  t.equal(reads.revisionTimeMs(14), START_MS + 14, 'a revision with two records')
+  t.equal(reads.revisionTimeMs(21), null, 'a revision that changed nothing')
   t.equal(reads.revisionTimeMs(99), null)
   const prune = {
     type: 'prune' as const,
@@ -110,7 +115,7 @@ t.test('the time of a revision is known while a Change of it is kept', async t =
 })
 
 t.test('alerts come newest first, and open ones in id order', async t => {
-  const { reads, store, entries } = await office(t)
+  const { reads, store, entries } = await sampleStore(t)
   const page = (open: boolean, afterId = 0, limit = 9) =>
     ids(reads.alertPage({ open }, { afterId, limit }))
   t.strictSame(page(true), [2, 1])
@@ -129,9 +134,9 @@ t.test('alerts come newest first, and open ones in id order', async t => {
   t.equal(reads.alertCount({ open: false }), 3)
 })
 
-t.test('alerts wait for their mail until it is marked', async t => {
-  const { reads, store, entries } = await office(t)
-  t.strictSame(reads.alertsToMail(9), [], 'nobody was to be mailed')
+t.test('alerts are listed for mailing until marked as sent', async t => {
+  const { reads, store, entries } = await sampleStore(t)
+  t.strictSame(reads.alertsToMail(9), [], 'no recipient was configured')
   const mail = { smtpHost: 'mail', alertEmail: 'a@b' }
   store.apply([
     entries.command({ type: 'settings.update', ifRevision: null, set: mail }),
@@ -157,7 +162,7 @@ function pagesOnRows(t: { teardown(close: () => void): void }) {
   return { rows, pages: new ClaimPages(db, () => rows.deletions(1).length > 0) }
 }
 
-t.test('leases that end soon come by (time, id), from one on', async t => {
+t.test('expiring leases are paged in (time, id) order', async t => {
   const { rows, pages } = pagesOnRows(t)
   for (const [id, expiresMs, networkId] of [
     [1, 30, 1],
@@ -176,10 +181,10 @@ t.test('leases that end soon come by (time, id), from one on', async t => {
   t.strictSame(ids(pages.ending(99, { expiresMs: 30, id: 1 }, 9)), [5])
   t.strictSame(ids(pages.ending(99, { expiresMs: 31, id: 5 }, 9)), [])
   rows.saveDeletion({ timeMs: 1, revision: 1, kind: 'network', networkId: 1 })
-  t.strictSame(ids(pages.ending(99, null, 9)), [3], 'what was deleted has ended')
+  t.strictSame(ids(pages.ending(99, null, 9)), [3], 'allocations of a deleted network are left out')
 })
 
-t.test('claims in conflict come by id, live ones only', async t => {
+t.test('live allocations with a MAC conflict are paged by id', async t => {
   const { rows, pages } = pagesOnRows(t)
   const details = detailsOf({ mac: 'a', formerMacs: ['b'] })
   for (const [id, networkId] of [
@@ -199,5 +204,5 @@ t.test('claims in conflict come by id, live ones only', async t => {
   rows.updateAllocation(allocationRow({ id: 3, first: 3n, details: detailsOf({ mac: 'a' }) }))
   t.strictSame(page(0), [1, 2])
   rows.saveDeletion({ timeMs: 1, revision: 1, kind: 'network', networkId: 1 })
-  t.strictSame(page(0), [2], 'what was deleted has ended')
+  t.strictSame(page(0), [2], 'allocations of a deleted network are left out')
 })

@@ -1,15 +1,16 @@
-// A history of the office surface for tests of reads and of the check: entry n of it has log index n + 1.
+// Sample commands with subnets, reservations and alerts, for tests of reads and of `ipam check`. officeCommands[n] gets
+// log index n + 1.
 import type { Command } from '../../src/ledger/index.js'
 import { createAllocation, createPool, genesis, START_MS } from './support.js'
 
 const DAY_MS = 86_400_000
-const bare = { gateway: null, vlanId: null, location: null, customFields: {} }
+const emptySubnet = { gateway: null, vlanId: null, location: null, customFields: {} }
 
 export function createSubnet(
   cidr: string,
   set: Partial<Extract<Command, { type: 'subnet.create' }>['subnet']> = {},
 ): Command {
-  const subnet = { ...bare, ...set }
+  const subnet = { ...emptySubnet, ...set }
   return { type: 'subnet.create', vrf: 'default', cidr, description: null, tags: [], subnet }
 }
 
@@ -32,8 +33,9 @@ export const review = (networkIds: number[], allocationIds: number[] = []): Comm
 })
 
 /**
- * Network 1 with a gateway (.1), two live claims with details (.2 in conflict, .3 a lease), a hold (.4) and a reservation
- * (.9); network 2 with a pool and an empty facet; network 3 full, with an alert; reservations 2 to 4 over; alert 2 open.
+ * Network 1 has a gateway (.1), two allocations with details (.2 with a MAC conflict, .3 a lease), a hold (.4) and a
+ * reservation (.9). Network 2 has a pool and empty subnet fields. Network 3 is full and has an alert.
+ * Reservations 2 to 4 have ended; alert 2 is open.
  */
 export const officeCommands: readonly Command[] = [
   genesis,

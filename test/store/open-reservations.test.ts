@@ -1,4 +1,4 @@
-// Active reservations are read a page at a time, by their ids and by their ends.
+// Paging through active reservations, by id and by expiry time.
 import t from 'tap'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -7,12 +7,12 @@ import { SqliteRows } from '../../src/store/rows.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import { ids } from '../support/ledger-rows-samples.js'
 
-t.test('pages go on where the one before ended', async t => {
+t.test('each page continues after the previous one', async t => {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db)
   const rows = new SqliteRows(db)
-  const ends = [50, null, 10, 30, 30]
-  for (const [at, expiresMs] of ends.entries())
+  const expiryTimes = [50, null, 10, 30, 30]
+  for (const [at, expiresMs] of expiryTimes.entries())
     rows.insertReservation(reservationRow({ id: at + 1, first: BigInt(at), expiresMs }))
   const reservations = new OpenReservations(db)
   t.strictSame(ids(reservations.ending(100, null, 2)), [3, 4])

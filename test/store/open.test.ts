@@ -1,4 +1,5 @@
-// Opening: what is not a sound state of this program is refused with a sentence that says why.
+// Opening a data directory, whose CURRENT file names the folder of the active state. Anything invalid is refused with a
+// clear error.
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -14,7 +15,7 @@ t.test('a fresh directory gets state/0-0, named by CURRENT', async t => {
   t.strictSame(store.applied, { index: 0, term: 0, timeMs: 0, membership })
 })
 
-t.test('the membership of a state that has begun is its own', async t => {
+t.test('an existing state keeps its membership, ignoring the initial one', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   store.apply([new EntryMaker().command(genesis)])
@@ -59,17 +60,17 @@ const damages: readonly { what: string; do: (directory: string) => void; error: 
     error: /state\.db is missing, and .*CURRENT names it/,
   },
   {
-    what: 'the file is of a newer program',
+    what: 'the file is from a newer release',
     do: directory => alter(directory, 'PRAGMA user_version = 99'),
     error: /has schema 99, and this program knows schemas up to \d+: start the version/,
   },
   {
-    what: 'the file is of another program',
+    what: 'the file is from another program',
     do: directory => alter(directory, 'PRAGMA application_id = 1'),
     error: /is a database of another program \(application id 1\)/,
   },
   {
-    what: 'the file is no database',
+    what: 'the file is not a database',
     do: directory => writeFileSync(join(directory, FILE), 'x'.repeat(5000)),
     error: /not a database/,
   },
@@ -92,7 +93,7 @@ t.test('a damaged directory is refused', async t => {
   }
 })
 
-t.test('a first start that was cut off before CURRENT begins again', async t => {
+t.test('a first start interrupted before CURRENT was written starts over', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   await store.close()

@@ -1,4 +1,5 @@
-// What one has for oneself as it is shown: newest first, by user, and no more than was asked for.
+// Reads of each user's shares, filters, notification rules and notifications. A crossing records that a rule has
+// already fired for a resource.
 import t, { type Test } from 'tap'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -8,15 +9,15 @@ import { filterRow, notificationRow, ruleRow, shareRow } from '../support/ledger
 import { ids } from '../support/ledger-rows-samples.js'
 import { attemptRow, jobRow, userRow } from '../support/ledger-rows-webhooks.js'
 
-function opened(t: Test) {
+function openRows(t: Test) {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db)
   t.teardown(() => db.close())
   return { rows: new SqliteRows(db), reads: new SqlitePersonalReads(db) }
 }
 
-t.test('lists of a user are his alone, newest first', async t => {
-  const { rows, reads } = opened(t)
+t.test("lists contain only that user's rows, newest first", async t => {
+  const { rows, reads } = openRows(t)
   for (const [id, userId] of [
     [1, 1],
     [2, 2],
@@ -37,8 +38,8 @@ t.test('lists of a user are his alone, newest first', async t => {
   t.strictSame([reads.share(9), reads.filter(9), reads.rule(9)], [null, null, null])
 })
 
-t.test('notifications are filtered, counted whole and shown a page at a time', async t => {
-  const { rows, reads } = opened(t)
+t.test('notifications are filtered and paged, with a total count', async t => {
+  const { rows, reads } = openRows(t)
   for (const id of [1, 2, 3, 4, 5, 6]) {
     const severity = id % 3 === 0 ? 'critical' : 'warning'
     rows.personal.notifications.save(
@@ -66,8 +67,8 @@ t.test('notifications are filtered, counted whole and shown a page at a time', a
   t.strictSame(reads.notification(7), notificationRow({ id: 7, userId: 2 }))
 })
 
-t.test('rules that are on come in id order, with what each has told of', async t => {
-  const { rows, reads } = opened(t)
+t.test('active rules are paged by id, and their crossings can be read', async t => {
+  const { rows, reads } = openRows(t)
   for (const id of [3, 1, 2, 4]) rows.personal.rules.save(ruleRow({ id, isActive: id !== 2 }))
   t.strictSame(ids(reads.activeRules({ afterId: 0, limit: 2 })), [1, 3])
   t.strictSame(ids(reads.activeRules({ afterId: 3, limit: 2 })), [4])
@@ -82,18 +83,18 @@ t.test('rules that are on come in id order, with what each has told of', async t
   t.strictSame(reads.crossingsOf(3), [])
 })
 
-t.test('tidying waits exactly when there is something to tidy', async t => {
-  const before = {
+t.test('tidyWaits is true exactly when there are old or orphaned rows to delete', async t => {
+  const cutoffs = {
     ...{ notificationsBeforeMs: 10, sharesBeforeMs: 10, deliveriesBeforeMs: 10, jobsBeforeMs: 10 },
   }
-  const { rows, reads } = opened(t)
+  const { rows, reads } = openRows(t)
   rows.users.save(userRow(1))
   rows.personal.notifications.save(notificationRow({ id: 1, createdMs: 10 }))
   rows.personal.shares.save(shareRow({ id: 1, expiresMs: 10 }))
   rows.personal.rules.save(ruleRow({ id: 1 }))
   rows.personal.crossings.add({ ruleId: 1, resourceType: 'region', resourceId: 1 })
-  t.notOk(reads.tidyWaits(before))
-  for (const leave of [
+  t.notOk(reads.tidyWaits(cutoffs))
+  for (const addStaleRow of [
     () => rows.personal.notifications.save(notificationRow({ id: 2, createdMs: 9 })),
     () => rows.personal.shares.save(shareRow({ id: 2, expiresMs: 9 })),
     () => rows.personal.filters.save(filterRow({ id: 2, userId: 2 })),
@@ -101,10 +102,10 @@ t.test('tidying waits exactly when there is something to tidy', async t => {
     () => rows.webhooks.insertAttempt(attemptRow({ id: 2, attemptedMs: 9 })),
     () => rows.jobs.save(jobRow({ id: 2, completedMs: 9 })),
   ]) {
-    leave()
-    t.ok(reads.tidyWaits(before), String(leave))
+    addStaleRow()
+    t.ok(reads.tidyWaits(cutoffs), String(addStaleRow))
     const ms = { notificationsMs: 10, sharesMs: 10, deliveriesMs: 10, jobsMs: 10 }
     t.equal(rows.personal.tidyPersonal(ms, 100), 1)
-    t.notOk(reads.tidyWaits(before))
+    t.notOk(reads.tidyWaits(cutoffs))
   }
 })

@@ -1,4 +1,4 @@
-// Every statement of the hot path and of a page finds its rows by an index: none reads a table from end to end, or sorts.
+// SQLite query plans: every hot-path and paging statement uses an index, with no full table scan and no sort.
 import t from 'tap'
 import { Ledger } from '../../src/ledger/index.js'
 import { readImage } from '../../src/store/image.js'
@@ -10,7 +10,7 @@ import { hashState } from '../../src/store/scan/state-hash.js'
 import { SqliteReads } from '../../src/store/sqlite-reads.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
 
-/** Scans that are as small as they look: one row, one row a node, or the first rows in key order. */
+/** Acceptable plan steps. The allowed scans are small: one row, one row per node, or the first rows in key order. */
 const ALLOWED = [
   /^SCAN state$/,
   /^SCAN sessions$/,
@@ -27,16 +27,16 @@ const ALLOWED = [
 
 /** Notes every statement that is prepared on the connection. */
 function recordStatements(db: Database): string[] {
-  const seen: string[] = []
+  const prepared: string[] = []
   const prepare = db.prepare.bind(db)
   db.prepare = ((sql: string) => {
-    seen.push(sql)
+    prepared.push(sql)
     return prepare(sql)
   }) as typeof db.prepare
-  return seen
+  return prepared
 }
 
-/** What SQLite does for each statement. */
+/** Yields each step of each statement's query plan, with its SQL. */
 function* plansOf(db: Database, statements: readonly string[]): Generator<[string, string]> {
   for (const sql of statements) {
     if (/^(SAVEPOINT|RELEASE|ROLLBACK)/.test(sql)) continue
@@ -46,17 +46,17 @@ function* plansOf(db: Database, statements: readonly string[]): Generator<[strin
   }
 }
 
-t.test('plans search, and neither scan nor sort', async t => {
+t.test('query plans use indexes, and neither scan nor sort', async t => {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db)
-  const seen = recordStatements(db)
+  const prepared = recordStatements(db)
   const rows = new SqliteRows(db)
   new Pages(db)
   new SqliteReads(db, { ledger: new Ledger(rows), state: rows.state })
-  t.ok(seen.length > 40, 'the statements were recorded')
-  // There are 50 imports at most.
-  const large = seen.filter(sql => !/FROM imports\b/.test(sql))
-  for (const [detail, sql] of plansOf(db, large)) {
+  t.ok(prepared.length > 40, 'the statements were recorded')
+  // The imports table has at most 50 rows, so it may be scanned.
+  const onLargeTables = prepared.filter(sql => !/FROM imports\b/.test(sql))
+  for (const [detail, sql] of plansOf(db, onLargeTables)) {
     t.ok(
       ALLOWED.some(pattern => pattern.test(detail)),
       `${detail} in ${sql}`,
@@ -65,12 +65,12 @@ t.test('plans search, and neither scan nor sort', async t => {
   db.close()
 })
 
-t.test('what waits for a network is sought in its own space alone', async t => {
+t.test('reservations outside any network are looked up by VRF, family and address', async t => {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db)
-  const seen = recordStatements(db)
+  const prepared = recordStatements(db)
   new SqliteReservationRows(db)
-  const outside = seen.filter(sql => sql.includes('network_id = 0'))
+  const outside = prepared.filter(sql => sql.includes('network_id = 0'))
   t.equal(outside.length, 2)
   for (const [detail, sql] of plansOf(db, outside)) {
     t.match(detail, /\(vrf_id=\? AND family=\? AND first[<>]\?/, sql)
@@ -78,21 +78,21 @@ t.test('what waits for a network is sought in its own space alone', async t => {
   db.close()
 })
 
-t.test('what is read whole is read in key order; only what a pool goes by is sorted', async t => {
+t.test('full reads go in key order; only the past releases of a pool are sorted', async t => {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db)
   const image = readImage(db)
-  const seen = recordStatements(db)
+  const prepared = recordStatements(db)
   const paged = [image.claims(), image.numberClaims()].flatMap(rows => [...rows])
   const hashing = hashState(db)
   while (!hashing.next().done);
   t.strictSame(paged, [])
-  t.ok(seen.length > 12)
-  for (const [detail, sql] of plansOf(db, [...seen])) t.notMatch(detail, /TEMP/, sql)
-  seen.length = 0
+  t.ok(prepared.length > 12)
+  for (const [detail, sql] of plansOf(db, [...prepared])) t.notMatch(detail, /TEMP/, sql)
+  prepared.length = 0
   t.strictSame([...image.endedClaims(1, 1)], [])
   t.strictSame(
-    [...plansOf(db, [...seen])].map(([detail]) => detail),
+    [...plansOf(db, [...prepared])].map(([detail]) => detail),
     [
       'SEARCH past_allocations USING INDEX past_allocations_by_network (network_id=?)',
       'USE TEMP B-TREE FOR ORDER BY',

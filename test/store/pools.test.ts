@@ -1,4 +1,5 @@
-// Pools, blocks and numbers as they are read: by page, by scan, and while a deletion is under way.
+// Reading pools, blocks and numbers by page and by streaming scan. Deleting a pool releases up to 900 allocations at
+// once; sweep commands release the rest.
 import assert from 'node:assert/strict'
 import t, { type Test } from 'tap'
 import type { Network, Outcome } from '../../src/ledger/index.js'
@@ -34,7 +35,7 @@ async function collect<Row>(pages: AsyncIterable<readonly Row[]>): Promise<Row[]
   return rows
 }
 
-/** Before the scan begins, and between its slices. */
+/** Calls `write` before the scan starts and between its batches. */
 async function* writingMeanwhile<Row>(
   slices: AsyncIterable<CountedSlice<Row>>,
   write: () => void,
@@ -46,7 +47,7 @@ async function* writingMeanwhile<Row>(
   }
 }
 
-/** @throws when the slices disagree with the number of rows that they announce */
+/** Collects all rows. @throws if their number differs from the total that the batches report */
 async function collectCounted<Row>(slices: AsyncIterable<CountedSlice<Row>>): Promise<Row[]> {
   const totals = new Set<number>()
   const rows: Row[] = []
@@ -59,7 +60,7 @@ async function collectCounted<Row>(slices: AsyncIterable<CountedSlice<Row>>): Pr
   return rows
 }
 
-/** Pools 1 10.0.0.0/16 and 2 2001:db8::/48 in networks 2 and 3, number pools 1 (ASN), 2 (RT) and 3 (VLAN). */
+/** Pool 1 (10.0.0.0/16) is network 2, pool 2 (2001:db8::/48) network 3. Number pools: 1 ASN, 2 RT, 3 VLAN. */
 async function openPools(t: Test, directory: string) {
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
@@ -126,10 +127,10 @@ for (const where of ['on disk', 'in memory']) {
   })
 }
 
-t.test('a scan announces what it gives, though others write meanwhile', async t => {
+t.test('the total of a scan matches its rows despite concurrent writes', async t => {
   const { store, entries } = await openPools(t, temporaryDirectory(t))
   fill(store, entries)
-  const held = [store.scans.blocks(2, never), store.scans.numbers(1, never)].map(scan =>
+  const scansWithWrites = [store.scans.blocks(2, never), store.scans.numbers(1, never)].map(scan =>
     writingMeanwhile<object>(scan, () =>
       store.apply([
         entries.command(allocateBlock('10.0.0.0/16', 30)),
@@ -138,10 +139,10 @@ t.test('a scan announces what it gives, though others write meanwhile', async t 
       ]),
     ),
   )
-  for (const scan of held) t.ok((await collectCounted(scan)).length > 1000)
+  for (const scan of scansWithWrites) t.ok((await collectCounted(scan)).length > 1000)
 })
 
-t.test('blocks that were there before their network was a pool have numbers too', async t => {
+t.test('existing blocks get block ids when their network becomes a pool', async t => {
   const { store, entries } = await openPools(t, ':memory:')
   store.apply([
     entries.command(createAllocation(1, { place: { prefixLength: 28 } })),
@@ -157,7 +158,7 @@ t.test('blocks that were there before their network was a pool have numbers too'
   t.strictSame(blockIds(store.reads.blockPage(1, { afterId: 0, limit: 9 })), [2])
 })
 
-t.test('what a pool was asked is there after a reopen', async t => {
+t.test('pools and a pending deletion survive a reopen', async t => {
   const directory = temporaryDirectory(t)
   const { store, entries } = await openPools(t, directory)
   fill(store, entries)
@@ -174,12 +175,12 @@ t.test('what a pool was asked is there after a reopen', async t => {
   const again = await openStore(t, directory)
   t.strictSame(figures(again), before)
   t.equal((await again.scans.stateHash(never)).hash, hash)
-  const onward = new EntryMaker(again.appliedIndex(), 2)
-  again.apply([onward.command(createPool('10.0.0.0/16'))])
-  t.equal(again.reads.pool('10.0.0.0/16')?.pool?.id, 3, 'ids go on')
+  const nextEntries = new EntryMaker(again.appliedIndex(), 2)
+  again.apply([nextEntries.command(createPool('10.0.0.0/16'))])
+  t.equal(again.reads.pool('10.0.0.0/16')?.pool?.id, 3, 'pool ids are not reused')
 })
 
-t.test('claims of a deleted pool count as released while they wait for their end', async t => {
+t.test('blocks of a deleted pool read as released before they are swept', async t => {
   const { store, entries } = await openPools(t, temporaryDirectory(t))
   fill(store, entries)
   const { reads, scans } = store
@@ -204,7 +205,7 @@ t.test('claims of a deleted pool count as released while they wait for their end
   const released = { status: 'released', releasedMs: deletedMs }
   const last = BLOCKS + others.length
   t.match(reads.allocation(last), { blockId: BLOCKS, ...released })
-  t.match(reads.allocation(1), released, 'one that was ended at once')
+  t.match(reads.allocation(1), released, 'one that the deletion itself released')
   t.equal(reads.allocation(others[0] as number)?.status, 'allocated')
   const all = await collect(scans.allocations(ended, never))
   t.equal(all.length, BLOCKS)
@@ -225,7 +226,7 @@ t.test('claims of a deleted pool count as released while they wait for their end
   t.equal((await collect(scans.allocations(ended, never))).length, BLOCKS)
 })
 
-t.test('numbers of a deleted pool are not listed, and are taken until their end', async t => {
+t.test('numbers of a deleted pool are not listed, but stay taken until swept', async t => {
   const { store, entries } = await openPools(t, ':memory:')
   fill(store, entries)
   store.apply([
@@ -247,7 +248,7 @@ t.test('numbers of a deleted pool are not listed, and are taken until their end'
   t.match(store.reads.numberPage(4, page), [{ value: NUMBERS }])
 })
 
-t.test('a pool that goes by age chooses after a reopen as if it had not been closed', async t => {
+t.test('least_recently_released keeps its order after a reopen', async t => {
   const directory = temporaryDirectory(t)
   const { store, entries } = await openPools(t, directory)
   const pool = '172.16.0.0/28'
@@ -264,8 +265,8 @@ t.test('a pool that goes by age chooses after a reopen as if it had not been clo
   ])
   await store.close()
   const again = await openStore(t, directory)
-  const onward = new EntryMaker(again.appliedIndex(), 2)
-  again.apply(range(1, 4).map(() => onward.command(allocateBlock(pool, 30))))
+  const nextEntries = new EntryMaker(again.appliedIndex(), 2)
+  again.apply(range(1, 4).map(() => nextEntries.command(allocateBlock(pool, 30))))
   const network = again.reads.pool(pool) as Network
   const firsts = again.reads.blockPage(network.id, { afterId: 0, limit: 9 }).map(row => row.first)
   t.strictSame(

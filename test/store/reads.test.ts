@@ -1,4 +1,5 @@
-// Reads on the main connection: history by position, pages by id, and what is due next.
+// Reads on the main connection: history by position (revision.n, the nth record of a revision), pages by id, and the
+// next expiry.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -31,26 +32,34 @@ async function history(t: Parameters<typeof openStore>[0]) {
   return { store, entries }
 }
 
-const named = (rows: readonly { readonly revision: number; readonly n: number }[]) =>
+const positions = (rows: readonly { readonly revision: number; readonly n: number }[]) =>
   rows.map(row => `${row.revision}.${row.n}`)
 
 t.test('history is read by position, forwards and backwards', async t => {
   const { reads } = (await history(t)).store
   const all = ['2.0', '2.1', '3.0', '5.0', '6.0', '7.0', '7.1']
-  t.strictSame(named(reads.changesAfter({ revision: 0, n: 0 }, 100)), all)
-  t.strictSame(named(reads.changesAfter({ revision: 2, n: 0 }, 2)), ['2.1', '3.0'])
-  t.strictSame(named(reads.changesAfter({ revision: 2, n: -1 }, 1)), ['2.0'], 'from it on')
-  t.strictSame(named(reads.changesAfter({ revision: 2, n: 1e9 }, 1)), ['3.0'], 'behind all of it')
-  t.strictSame(named(reads.changesAfter({ revision: 7, n: 1 }, 5)), [])
-  t.strictSame(named(reads.changesBefore(null, 3)), ['7.1', '7.0', '6.0'])
-  t.strictSame(named(reads.changesBefore({ revision: 3, n: 0 }, 9)), ['2.1', '2.0'])
+  t.strictSame(positions(reads.changesAfter({ revision: 0, n: 0 }, 100)), all)
+  t.strictSame(positions(reads.changesAfter({ revision: 2, n: 0 }, 2)), ['2.1', '3.0'])
+  t.strictSame(
+    positions(reads.changesAfter({ revision: 2, n: -1 }, 1)),
+    ['2.0'],
+    'n = -1 includes the whole revision',
+  )
+  t.strictSame(
+    positions(reads.changesAfter({ revision: 2, n: 1e9 }, 1)),
+    ['3.0'],
+    'a huge n skips the whole revision',
+  )
+  t.strictSame(positions(reads.changesAfter({ revision: 7, n: 1 }, 5)), [])
+  t.strictSame(positions(reads.changesBefore(null, 3)), ['7.1', '7.0', '6.0'])
+  t.strictSame(positions(reads.changesBefore({ revision: 3, n: 0 }, 9)), ['2.1', '2.0'])
   const [last] = reads.changesBefore(null, 1)
   t.strictSame(reads.chainHead(), { revision: 7, n: 1, hash: last?.hash })
   t.match(last, { action: 'allocation.created', timeMs: START_MS + 7, origin: { actor: 'alice' } })
   t.equal(reads.oldestRevision(), 0)
 })
 
-t.test('a revision that was pruned in part is not the oldest that is kept', async t => {
+t.test('a partly pruned revision does not count as the oldest one kept', async t => {
   const { store, entries } = await history(t)
   const prune = (rowsMax: number) => ({
     type: 'prune' as const,
@@ -68,7 +77,7 @@ t.test('a revision that was pruned in part is not the oldest that is kept', asyn
   t.equal(store.reads.oldestRevision(), 5)
 })
 
-t.test('how much history and how many keys are kept, and since when', async t => {
+t.test('kept() gives the count and oldest time of history and idempotency keys', async t => {
   const empty = await openStore(t, ':memory:')
   const nothing = { count: 0, oldestMs: null }
   t.strictSame(empty.reads.kept(), { changes: nothing, idempotency: nothing })
@@ -97,7 +106,7 @@ t.test('how much history and how many keys are kept, and since when', async t =>
   })
 })
 
-t.test('what is due next is the earliest lease or hold', async t => {
+t.test('the next due time is that of the earliest lease or hold', async t => {
   const { store, entries } = await history(t)
   t.equal(store.reads.nextDueMs(), START_MS + 6 + 3000)
   store.apply([entries.command(releaseAllocation(2))])
@@ -108,7 +117,7 @@ t.test('what is due next is the earliest lease or hold', async t => {
   t.equal(empty.reads.nextDueMs(), null)
 })
 
-t.test('pages go on after an id', async t => {
+t.test('pages continue after an id', async t => {
   const { store, entries } = await history(t)
   const { reads } = store
   const live = { networkId: 1, ended: false }
@@ -116,7 +125,11 @@ t.test('pages go on after an id', async t => {
   t.strictSame(ids(reads.allocationPage(live, { afterId: 0, limit: 3 })), [1, 2, 3])
   t.strictSame(ids(reads.allocationPage(live, { afterId: 3, limit: 3 })), [4])
   store.apply([entries.command(releaseAllocation(2))])
-  t.strictSame(ids(reads.allocationPage(live, { afterId: 0, limit: 3 })), [1, 3, 4], 'no hold')
+  t.strictSame(
+    ids(reads.allocationPage(live, { afterId: 0, limit: 3 })),
+    [1, 3, 4],
+    'an address on hold is not listed',
+  )
   const all = { networkId: 1, ended: true }
   t.strictSame(ids(reads.allocationPage(all, { afterId: 0, limit: 9 })), [1, 2, 3, 4])
   store.apply([
@@ -128,7 +141,7 @@ t.test('pages go on after an id', async t => {
   t.strictSame(reads.networkPage(1, { afterId: 2, limit: 2 })[0], reads.network(3))
 })
 
-t.test('a disk that fails behind the back of apply ends the store', async t => {
+t.test('a disk failure outside apply() stops the store', async t => {
   const directory = temporaryDirectory(t)
   const failures: Error[] = []
   const store = await Store.open(
@@ -144,8 +157,12 @@ t.test('a disk that fails behind the back of apply ends the store', async t => {
   store.apply([new EntryMaker().command(genesis)])
   rmSync(join(directory, 'state'), { recursive: true })
   await t.rejects(store.checkpoint(), /The state of this node failed: /)
-  t.equal(failures.length, 1, 'who opened it is told, once')
-  t.match(failures[0]?.message, /Cannot open database/, 'with the words of the other thread')
+  t.equal(failures.length, 1, 'onFailure is called once')
+  t.match(
+    failures[0]?.message,
+    /Cannot open database/,
+    'with the error message of the worker thread',
+  )
   t.equal(store.durableIndex(), 0)
   t.throws(() => store.apply([new EntryMaker(1).empty()]), /The state of this node failed: /)
 })

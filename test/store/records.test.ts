@@ -1,4 +1,5 @@
-// Every described kind of thing: what is packed, and what lies in a row, comes back as it was, and damage is found.
+// For every entity type declared by a schema (a "description"): values round-trip through database rows and packed
+// fields, and corruption is detected.
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import * as fc from 'fast-check'
@@ -9,52 +10,55 @@ import { StoredRecord } from '../../src/store/records/stored-record.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 import { openStore, temporaryDirectory } from './support.js'
 
-// Whatever is described is tested in the same way.
+// All descriptions, by table name.
 // biome-ignore lint/suspicious/noExplicitAny: each description has a type of its own
 const tables: Readonly<Record<string, RecordDescription<any, any>>> = Object.fromEntries(
   Object.entries(kinds).map(([name, kind]) => [snakeCase(name), kind]),
 )
-const what = 'A test'
+const ERROR_LABEL = 'A test'
 
 for (const [table, description] of Object.entries(tables)) {
   const record = new StoredRecord(description)
   const value = arbitraryOf(description)
 
-  t.test(`${table}: rows and packed fields come back as they were`, async t => {
+  t.test(`${table}: rows and packed fields round-trip`, async t => {
     const secrets = description.fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
     fc.assert(
       fc.property(value, value => {
         t.strictSame(record.ofRow(record.toRow(value)), value)
-        const shown = Object.fromEntries(
+        const withoutSecrets = Object.fromEntries(
           Object.entries(value).filter(([name]) => !secrets.includes(name)),
         )
-        t.strictSame(record.read(new Fields(record.pack(value), what)), shown)
+        t.strictSame(record.read(new Fields(record.pack(value), ERROR_LABEL)), withoutSecrets)
         const image = imageOf(description, value)
-        t.strictSame(JSON.parse(JSON.stringify(image)), image, 'history keeps JSON')
+        t.strictSame(JSON.parse(JSON.stringify(image)), image, 'the history form is plain JSON')
       }),
       { numRuns: 30 },
     )
   })
 
-  // What came with a later program may be missing.
-  const always = description.fields.filter(
+  // Fields added by later releases may be absent, so only the original ones are corrupted below.
+  const requiredFieldCount = description.fields.filter(
     ([, { form, isSecret, later }]) => form !== 'constant' && !isSecret && later === null,
   ).length
 
-  t.test(`${table}: a field of another kind is damage`, async t => {
+  t.test(`${table}: a missing or wrongly typed field throws`, async t => {
     fc.assert(
       fc.property(value, fc.nat(), (value, number) => {
         const packed = record.pack(value)
-        const at = number % Math.min(packed.length, always)
-        t.throws(() => record.read(new Fields(packed.with(at, { no: 'field' }), what)), /damaged/)
-        t.throws(() => record.read(new Fields(packed.slice(0, at), what)), /it ends after/)
+        const at = number % Math.min(packed.length, requiredFieldCount)
+        t.throws(
+          () => record.read(new Fields(packed.with(at, { no: 'field' }), ERROR_LABEL)),
+          /damaged/,
+        )
+        t.throws(() => record.read(new Fields(packed.slice(0, at), ERROR_LABEL)), /it ends after/)
       }),
       { numRuns: 30 },
     )
   })
 }
 
-t.test('a described kind has the columns of its table', async t => {
+t.test('each description has the same columns as its table', async t => {
   const directory = temporaryDirectory(t)
   await (await openStore(t, directory)).close()
   const db = new Database(join(directory, 'state', '0-0', 'state.db'))

@@ -1,4 +1,4 @@
-// SQLite keeps the contract of LedgerRows.
+// Runs the shared test suite for the ledger's storage interface (LedgerRows) on the SQLite implementation.
 import t from 'tap'
 import { readImage } from '../../src/store/image.js'
 import { migrate } from '../../src/store/migrations/index.js'

@@ -1,9 +1,10 @@
-// Readers of a moment beside scans: who waits for whom when the write-ahead log is to be begun anew.
+// ScanSlots admits long scans and brief readers to the database. `hold()` pauses admission so that SQLite's write-ahead
+// log can be reset. Taking a slot returns the function that releases it.
 import t from 'tap'
 import { ScanSlots } from '../../src/store/scan/scan-slots.js'
 
 const never = new AbortController().signal
-const turn = () => new Promise(resolve => setImmediate(resolve))
+const nextTurn = () => new Promise(resolve => setImmediate(resolve))
 
 t.test('a brief reader does not wait for scans, and is counted while it reads', async t => {
   const slots = new ScanSlots({ activeMax: 1, waitingMax: 1 })
@@ -17,7 +18,7 @@ t.test('a brief reader does not wait for scans, and is counted while it reads', 
   await slots.idle()
 })
 
-t.test('it waits for a reset once no scan is in the way, and may give up', async t => {
+t.test('a brief reader waits for a reset only once no scan is active, and can abort', async t => {
   const slots = new ScanSlots({ activeMax: 1, waitingMax: 1 })
   const scan = await slots.take(never)
   slots.hold()
@@ -26,15 +27,15 @@ t.test('it waits for a reset once no scan is in the way, and may give up', async
   scan()
   const controller = new AbortController()
   const givenUp = slots.takeBriefly(controller.signal)
-  let isIn = false
+  let isAdmitted = false
   const second = slots.takeBriefly(never).then(release => {
-    isIn = true
+    isAdmitted = true
     return release
   })
   controller.abort(new Error('enough'))
   await t.rejects(givenUp, { message: 'enough' })
-  await turn()
-  t.equal(isIn, false)
+  await nextTurn()
+  t.equal(isAdmitted, false)
   slots.resume()
   const release = await second
   t.equal(slots.active, 1)

@@ -1,4 +1,5 @@
-// Scans read one applied index from beginning to end, off the main thread, while the state goes on.
+// Scans stream a consistent view of one applied index from a worker thread while writes continue. Four can run at a
+// time, each in a slot.
 import t, { type Test } from 'tap'
 import type { Allocation } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
@@ -20,7 +21,7 @@ import {
 const ALLOCATIONS = 1234
 const live = { networkId: null, ended: false }
 
-/** Its time stands still, unless a test lets it pass: no limit comes by itself, however slow the machine is. */
+/** The store's clock is simulated, so timeouts fire only when a test advances it, however slow the machine is. */
 async function filledStore(t: Test, directory: string, set = {}) {
   const time = new SimClock()
   const store = await openStore(t, directory, set, { clock: time.node() })
@@ -88,7 +89,7 @@ t.test('rows of a scan are the rows of a read, bigints included', async t => {
   }
 })
 
-t.test('a scan sees the index at which it began, and holds up nobody', async t => {
+t.test('a scan sees the state at its start, and does not block writes', async t => {
   const { store, entries } = await filledStore(t, temporaryDirectory(t))
   const scan = store.scans.allocations(live, never)[Symbol.asyncIterator]()
   const first = await scan.next()
@@ -105,7 +106,7 @@ t.test('a scan sees the index at which it began, and holds up nobody', async t =
   t.equal((await scan.next()).done, true)
 })
 
-t.test('the state hash is of one index, while the state goes on', async t => {
+t.test('the state hash covers one applied index while writes continue', async t => {
   const { store, entries } = await filledStore(t, temporaryDirectory(t))
   const twin = await filledStore(t, ':memory:')
   const wanted = await twin.store.scans.stateHash(never)
@@ -117,7 +118,7 @@ t.test('the state hash is of one index, while the state goes on', async t => {
   t.not((await store.scans.stateHash(never)).hash, wanted.hash)
 })
 
-t.test('an aborted scan ends with the reason of the signal, and gives its place back', async t => {
+t.test('an aborted scan rejects with the abort reason, and frees its slot', async t => {
   const { store } = await filledStore(t, temporaryDirectory(t))
   for (let round = 0; round < 6; round++) {
     const controller = new AbortController()
@@ -134,7 +135,7 @@ t.test('an aborted scan ends with the reason of the signal, and gives its place 
   t.equal((await collect(store.scans.allocations(live, never))).ids.length, ALLOCATIONS)
 })
 
-t.test('a scan that is not read to its end in time is given up, and its place is free', async t => {
+t.test('a scan that is consumed too slowly times out, and frees its slot', async t => {
   const { store, time } = await filledStore(t, temporaryDirectory(t), { scanMsMax: 100 })
   const begin = () => store.scans.allocations(live, never)[Symbol.asyncIterator]()
   const slow = [begin(), begin(), begin(), begin()]
@@ -148,16 +149,16 @@ t.test('a scan that is not read to its end in time is given up, and its place is
     t.ok(error instanceof ScanError)
     t.match(error, { code: 'scan-too-long', message: 'the list was not read to its end' })
   }
-  t.equal((await waiting).value.length, 500, 'who waited for a place has one')
+  t.equal((await waiting).value.length, 500, 'the waiting scan gets a slot')
 })
 
-t.test('what was not read to its end is named: a list, or the state for its hash', async t => {
+t.test('a state hash that times out has its own error message', async t => {
   const time = new SimClock()
   let giveUp = (_: Error) => {}
   const hanging = new Promise<never>((_, reject) => {
     giveUp = reject
   })
-  /** Works on a hash until it is told to stop. */
+  /** A fake worker that hangs on a hash request until it is closed. */
   const worker = {
     call: async ({ type }: { readonly type: string }) => {
       if (type === 'hash') return hanging
@@ -176,7 +177,7 @@ t.test('what was not read to its end is named: a list, or the state for its hash
   await hash
 })
 
-t.test('who finds no place in time is told so; a hash has a longer time', async t => {
+t.test('waiting for a slot times out; a hash has a longer timeout', async t => {
   const { store, time } = await filledStore(t, temporaryDirectory(t), { scanMsMax: 100 })
   const begin = () => store.scans.allocations(live, new AbortController().signal)
   const running = Array.from({ length: 4 }, () => begin()[Symbol.asyncIterator]())
@@ -187,10 +188,10 @@ t.test('who finds no place in time is told so; a hash has a longer time', async 
   await refused
   t.equal((await hashing).appliedIndex, store.appliedIndex())
   await time.run(60_000)
-  t.equal((await collect(begin())).ids.length, ALLOCATIONS, 'scans that are over leave no limit')
+  t.equal((await collect(begin())).ids.length, ALLOCATIONS, 'finished scans leave no timer behind')
 })
 
-t.test('scans beyond the limit wait for a place; beyond that they are refused', async t => {
+t.test('scans beyond the limit queue for a slot; a full queue refuses them', async t => {
   const { store } = await filledStore(t, temporaryDirectory(t))
   const begin = () =>
     store.scans.allocations(live, new AbortController().signal)[Symbol.asyncIterator]()
@@ -203,8 +204,8 @@ t.test('scans beyond the limit wait for a place; beyond that they are refused', 
   t.equal(admitted, 0)
   for (const scan of running) await scan.return?.()
   await Promise.all(firsts.slice(0, 4))
-  t.equal(admitted, 4, 'as many as there are places')
-  // Each that ends makes room for the next.
+  t.equal(admitted, 4, 'one per free slot')
+  // Each scan that ends frees a slot for the next.
   for (const [at, scan] of waiting.entries()) {
     await firsts[at]
     await scan.return?.()
@@ -212,7 +213,7 @@ t.test('scans beyond the limit wait for a place; beyond that they are refused', 
   t.equal(admitted, 64)
 })
 
-t.test('closing ends scans under way, and those that wait for a place', async t => {
+t.test('closing the store ends running and queued scans', async t => {
   const { store } = await filledStore(t, temporaryDirectory(t))
   const begin = () => store.scans.allocations(live, never)[Symbol.asyncIterator]()
   const running = [begin(), begin(), begin(), begin()]

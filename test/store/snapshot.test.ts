@@ -1,4 +1,5 @@
-// A snapshot is the whole state at one index; installed it replaces the old one, or leaves it, whenever the process dies.
+// Taking, transferring and installing Raft snapshots. A crash during an install leaves either the old state or the new
+// one. A snapshot's `mark` identifies the log position that it covers.
 
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -27,15 +28,15 @@ import {
 
 const CHUNK_BYTES = 10_000
 
-/** Each snapshot is made and verified in a thread of its own, and under a loader a thread takes a second to start. */
-function entriesOf(count: number): ApplyEntry[] {
+/** Creates the cluster and a network, then allocates addresses until there are `count` entries. */
+function sampleEntries(count: number): ApplyEntry[] {
   const entries = new EntryMaker()
   const list = [entries.command(genesis), entries.command(createNetwork('10.0.0.0/8'))]
   while (list.length < count) list.push(entries.command(createAllocation(1)))
   return list
 }
 
-async function carry(from: SnapshotSource, to: Store): Promise<SnapshotHeader> {
+async function transfer(from: SnapshotSource, to: Store): Promise<SnapshotHeader> {
   const { header } = from
   const sink = await to.receive(header)
   while (sink.received < header.bytes) {
@@ -46,9 +47,9 @@ async function carry(from: SnapshotSource, to: Store): Promise<SnapshotHeader> {
   return header
 }
 
-/** A store ahead and one behind it. */
+/** Two stores on the same log: one has applied 200 entries, the other 50. */
 async function aheadAndBehind(t: Test, directory: string) {
-  const entries = entriesOf(300)
+  const entries = sampleEntries(300)
   const ahead = await openStore(t, temporaryDirectory(t))
   ahead.apply(entries.slice(0, 200))
   const behind = await openStore(t, directory)
@@ -66,7 +67,7 @@ t.test('a snapshot is taken while entries are applied, and is the state at its i
   t.ok(mark.index >= 200 && mark.index <= 300, `taken at ${mark.index}`)
   const whole = await source.read(0, source.header.bytes)
   t.equal(createHash('sha256').update(whole).digest('hex'), sha256)
-  await carry(source, behind)
+  await transfer(source, behind)
   await behind.install(mark)
   t.same(behind.applied, mark)
   t.equal(behind.durableIndex(), mark.index)
@@ -74,67 +75,65 @@ t.test('a snapshot is taken while entries are applied, and is the state at its i
   t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
 })
 
-t.test(
-  'reads, scans and listeners go over to the new state; a scan under way ends on the old',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const { ahead, behind } = await aheadAndBehind(t, directory)
-    let heard = 0
-    behind.onApplied(() => {
-      heard += 1
-    })
-    const filter = { networkId: null, ended: true }
-    const scan = behind.scans.allocations(filter, never)[Symbol.asyncIterator]()
-    const first = await scan.next()
-    const { mark } = await carry(await ahead.take(1), behind)
-    await behind.install(mark)
-    t.equal(heard, 1)
-    t.equal(first.value?.length, 48)
-    t.same(await scan.next(), { value: undefined, done: true })
-    t.equal(behind.reads.allocation(150)?.id, 150)
-    t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
-    await behind.close()
-    t.same(readdirSync(join(directory, 'state')), [`${mark.index}-${mark.term}`], 'the old is gone')
-    const again = await openStore(t, directory)
-    t.same(again.applied, mark)
-  },
-)
+t.test('after an install, reads use the new state; a running scan ends on the old', async t => {
+  const directory = temporaryDirectory(t)
+  const { ahead, behind } = await aheadAndBehind(t, directory)
+  let listenerCalls = 0
+  behind.onApplied(() => {
+    listenerCalls += 1
+  })
+  const filter = { networkId: null, ended: true }
+  const scan = behind.scans.allocations(filter, never)[Symbol.asyncIterator]()
+  const first = await scan.next()
+  const { mark } = await transfer(await ahead.take(1), behind)
+  await behind.install(mark)
+  t.equal(listenerCalls, 1)
+  t.equal(first.value?.length, 48)
+  t.same(await scan.next(), { value: undefined, done: true })
+  t.equal(behind.reads.allocation(150)?.id, 150)
+  t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
+  await behind.close()
+  t.same(
+    readdirSync(join(directory, 'state')),
+    [`${mark.index}-${mark.term}`],
+    'the old state is deleted',
+  )
+  const again = await openStore(t, directory)
+  t.same(again.applied, mark)
+})
 
-t.test(
-  'a snapshot is used again while it is not too old, and goes when another is taken',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const store = await openStore(t, directory)
-    const entries = entriesOf(60)
-    store.apply(entries.slice(0, 30))
-    const [one, two] = await Promise.all([store.take(10), store.take(10)])
-    t.equal(one?.header, two?.header)
-    store.apply(entries.slice(30))
-    const three = await store.take(40)
-    t.equal(three.header.mark.index, 60)
-    t.equal((await one?.read(0, 16))?.length, 16, 'who reads the old one goes on')
-    one?.release()
-    two?.release()
-    three.release()
-    await store.close()
-    t.notOk((await openStore(t, directory)) && existsSync(join(directory, 'snapshots')))
-  },
-)
+t.test('a recent snapshot is reused, and an older one is replaced', async t => {
+  const directory = temporaryDirectory(t)
+  const store = await openStore(t, directory)
+  const entries = sampleEntries(60)
+  store.apply(entries.slice(0, 30))
+  const [one, two] = await Promise.all([store.take(10), store.take(10)])
+  t.equal(one?.header, two?.header)
+  store.apply(entries.slice(30))
+  const three = await store.take(40)
+  t.equal(three.header.mark.index, 60)
+  t.equal((await one?.read(0, 16))?.length, 16, 'readers of the old snapshot can continue')
+  one?.release()
+  two?.release()
+  three.release()
+  await store.close()
+  t.notOk((await openStore(t, directory)) && existsSync(join(directory, 'snapshots')))
+})
 
-t.test('what was received stays when its stream breaks', async t => {
+t.test('an interrupted transfer can resume', async t => {
   const { ahead, behind } = await aheadAndBehind(t, temporaryDirectory(t))
   const source = await ahead.take(1)
   const sink = await behind.receive(source.header)
   await sink.write(await source.read(0, 5000))
   await sink.release()
   t.equal((await behind.receive(source.header)).received, 5000)
-  await carry(source, behind)
+  await transfer(source, behind)
   const other = { ...source.header, sha256: '0'.repeat(64) }
-  t.equal((await behind.receive(other)).received, 0, 'another snapshot begins anew')
+  t.equal((await behind.receive(other)).received, 0, 'a different snapshot starts from zero')
 })
 
-t.test('a snapshot for which there is no room is refused before it is received', async t => {
-  const entries = entriesOf(200)
+t.test('a snapshot that does not fit on the disk is refused up front', async t => {
+  const entries = sampleEntries(200)
   const ahead = await openStore(t, temporaryDirectory(t))
   ahead.apply(entries)
   const source = await ahead.take(1)
@@ -150,40 +149,48 @@ t.test('a snapshot for which there is no room is refused before it is received',
     message: new RegExp(`no room for the snapshot: ${wanted}`),
   })
   const received = () => readdirSync(join(directory, 'receiving'))
-  t.same(received(), [], 'nothing is left lying about')
+  t.same(received(), [], 'no partial file is left')
 
   free += 1
   const sink = await behind.receive(source.header)
   await sink.write(await source.read(0, CHUNK_BYTES))
   free = bytes - CHUNK_BYTES + spareBytes - 1
   const next = await source.read(CHUNK_BYTES, CHUNK_BYTES)
-  await t.rejects(sink.write(next), { name: 'NoRoomError' }, 'others took the room meanwhile')
-  t.same(received(), [], 'and what was received makes room for the log')
+  await t.rejects(
+    sink.write(next),
+    { name: 'NoRoomError' },
+    'the disk filled up during the transfer',
+  )
+  t.same(received(), [], 'the partial file is deleted, to leave space for the log')
   behind.apply(entries.slice(0, 50))
   free = bytes + spareBytes
-  t.equal((await behind.receive(source.header)).received, 0, 'with room again it begins anew')
-  const { mark } = await carry(source, behind)
+  t.equal(
+    (await behind.receive(source.header)).received,
+    0,
+    'with enough space the transfer starts over',
+  )
+  const { mark } = await transfer(source, behind)
   await behind.install(mark)
   t.equal(behind.appliedIndex(), mark.index)
 })
 
-t.test('a disk that is full before the snapshot is whole takes nothing but that', async t => {
+t.test('a disk that fills up during a transfer fails only that transfer', async t => {
   const directory = temporaryDirectory(t)
   const size = 8 << 20
   const tmpfs = ['-t', 'tmpfs', '-o', `size=${size}`, 'tmpfs', directory]
   const { status, stderr, error } = spawnSync('mount', tmpfs, { encoding: 'utf8' })
   if (status !== 0) {
     const why = error?.message ?? stderr.trim()
-    t.pass(`left out: a file system of its own could not be mounted (${why})`, { skip: true })
+    t.pass(`skipped: could not mount a tmpfs (${why})`, { skip: true })
     return
   }
   t.teardown(() => void spawnSync('umount', [directory]))
-  const entries = entriesOf(60)
-  // It believes that there is room, as when another process is quicker.
+  const entries = sampleEntries(60)
+  // The free space check is made to pass, as if another process filled the disk right after it.
   const room = { freeBytes: async () => Number.MAX_SAFE_INTEGER, spareBytes: 0 }
   const store = await openStore(t, directory, {}, { room })
   store.apply(entries.slice(0, 50))
-  // A scan reads what is on disk: nothing is left to be written while the disk is full.
+  // A scan forces a commit, so that no write is pending while the disk is full.
   await store.scans.stateHash(new AbortController().signal)
   const freeBytes = () => {
     const { bavail, bsize } = statfsSync(directory)
@@ -198,12 +205,12 @@ t.test('a disk that is full before the snapshot is whole takes nothing but that'
   }
   await t.rejects(filling(), { name: 'NoRoomError', message: /disk was full before the snapshot/ })
   await sink.release()
-  t.ok(freeBytes() > before - chunk.length, 'the room is free again')
+  t.ok(freeBytes() > before - chunk.length, 'the space is free again')
   store.apply(entries.slice(50))
-  t.equal(store.appliedIndex(), 60, 'and the state goes on')
+  t.equal(store.appliedIndex(), 60, 'the store keeps working')
 })
 
-t.test('the same bytes under another mark begin anew, and are refused', async t => {
+t.test('the same bytes with another mark are transferred again, then refused', async t => {
   for (const directory of [':memory:', temporaryDirectory(t)]) {
     const { ahead, behind } = await aheadAndBehind(t, directory)
     const source = await ahead.take(1)
@@ -212,21 +219,21 @@ t.test('the same bytes under another mark begin anew, and are refused', async t 
     await sink.write(await source.read(0, header.bytes))
     const mark = { ...header.mark, index: header.mark.index + 1 }
     const other = await behind.receive({ ...header, mark })
-    t.equal(other.received, 0, 'what was received is not taken for what it is not')
+    t.equal(other.received, 0, 'the earlier transfer is not resumed')
     await other.write(await source.read(0, header.bytes))
     await t.rejects(other.finish(), /holds a different state/)
-    await behind.install((await carry(source, behind)).mark)
+    await behind.install((await transfer(source, behind)).mark)
     t.equal(behind.appliedIndex(), header.mark.index)
   }
 })
 
-t.test('what is not the announced snapshot of this program is refused', async t => {
+t.test('a snapshot that is corrupt, mislabelled or from another program is refused', async t => {
   const { ahead, behind } = await aheadAndBehind(t, temporaryDirectory(t))
   const source = await ahead.take(1)
   const { header } = source
   const bytes = await source.read(0, header.bytes)
-  const send = async (said: SnapshotHeader, sent: Uint8Array) => {
-    const sink = await behind.receive(said)
+  const send = async (announced: SnapshotHeader, sent: Uint8Array) => {
+    const sink = await behind.receive(announced)
     await sink.write(sent)
     await sink.finish()
   }
@@ -237,8 +244,8 @@ t.test('what is not the announced snapshot of this program is refused', async t 
   await t.rejects(send({ ...header, mark }, bytes), /holds a different state/)
   await t.rejects(send(header, Buffer.concat([bytes, bytes])), /longer than was announced/)
   const { sha256, foreign } = foreignDatabase(t)
-  const said = { ...header, bytes: foreign.length, sha256 }
-  await t.rejects(send(said, foreign), /another program/)
+  const announced = { ...header, bytes: foreign.length, sha256 }
+  await t.rejects(send(announced, foreign), /another program/)
   t.equal(behind.appliedIndex(), 50, 'and nothing is replaced')
   source.release()
 })
@@ -264,9 +271,9 @@ const steps = [
   'change-over',
 ]
 
-t.test('wherever the process dies, the old state or the new one is there, whole', async t => {
+t.test('a crash at any install step leaves the old or the new state intact', async t => {
   const seen: string[] = []
-  const entries = entriesOf(60)
+  const entries = sampleEntries(60)
   const ahead = await openStore(t, temporaryDirectory(t))
   ahead.apply(entries)
   for (const last of [...steps, null]) {
@@ -280,7 +287,7 @@ t.test('wherever the process dies, the old state or the new one is there, whole'
     // Otherwise it would depend on timing whether these entries are committed when the process dies.
     await behind.checkpoint()
     const old = behind.reads.chainHead()
-    const { mark } = await carry(await ahead.take(60), behind)
+    const { mark } = await transfer(await ahead.take(60), behind)
     if (last === null) await behind.install(mark)
     else {
       await t.rejects(behind.install(mark), /killed/)
@@ -288,9 +295,9 @@ t.test('wherever the process dies, the old state or the new one is there, whole'
     }
     await behind.close()
     const again = await openStore(t, directory)
-    const named = last === null || steps.indexOf(last) > steps.indexOf('rename-pointer')
-    t.equal(again.appliedIndex(), named ? 60 : 20, `killed before ${last}`)
-    t.same(again.reads.chainHead(), named ? ahead.reads.chainHead() : old)
+    const isInstalled = last === null || steps.indexOf(last) > steps.indexOf('rename-pointer')
+    t.equal(again.appliedIndex(), isInstalled ? 60 : 20, `killed before ${last}`)
+    t.same(again.reads.chainHead(), isInstalled ? ahead.reads.chainHead() : old)
     t.equal(readdirSync(join(directory, 'state')).length, 1, 'leftovers are gone')
     t.notOk(existsSync(join(directory, 'receiving')))
     again.apply(entries)
@@ -299,7 +306,7 @@ t.test('wherever the process dies, the old state or the new one is there, whole'
   t.same(seen, steps, 'every step was tried')
 })
 
-t.test('leftovers of an earlier life are removed as the state opens', async t => {
+t.test('leftovers from an earlier run are removed when the store opens', async t => {
   const directory = temporaryDirectory(t)
   await (await openStore(t, directory)).close()
   for (const folder of ['state/9-1', 'snapshots', 'receiving']) {
@@ -312,12 +319,12 @@ t.test('leftovers of an earlier life are removed as the state opens', async t =>
   t.notOk(existsSync(join(directory, 'receiving')))
 })
 
-t.test('a state in memory does the same', async t => {
-  const entries = entriesOf(60)
+t.test('snapshots also work with in-memory stores', async t => {
+  const entries = sampleEntries(60)
   const ahead = await openStore(t, ':memory:')
   const behind = await openStore(t, ':memory:')
   ahead.apply(entries)
-  const { mark } = await carry(await ahead.take(60), behind)
+  const { mark } = await transfer(await ahead.take(60), behind)
   await behind.install(mark)
   t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
 })

@@ -1,4 +1,4 @@
-// What the store's tests share: a temp directory, a store in it, and entries as a leader would append them.
+// Shared by the store's tests: temp directories, opening a store, and builders for Raft log entries and commands.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -34,7 +34,7 @@ export function temporaryDirectory(t: Test): string {
   return directory
 }
 
-/** Checkpoints only when a test asks for one. */
+/** Opens a store that by default checkpoints only when the test asks it to. */
 export async function openStore(
   t: Test,
   directory: string,
@@ -62,7 +62,7 @@ export type EntrySet = {
   readonly nodeId?: number
   readonly awaitedFrom?: number
   readonly idempotency?: IdempotencyKey
-  /** Who has signed in, with the password that he was made with. */
+  /** The signed-in user, whose password must be unchanged since creation. */
   readonly userId?: number
 }
 
@@ -70,7 +70,7 @@ function signedIn(userId: number): Principal {
   return { kind: 'access', userId, permission: 'read', tokenId: 't', epoch: 1 }
 }
 
-/** Makes consecutive entries; sequences of the session count by themselves. */
+/** Builds consecutive log entries. `start` numbers the sending node's process start: raise it after a reopen. */
 export class EntryMaker {
   #index: number
   #sequence = 0
@@ -151,6 +151,7 @@ export function releaseAllocation(id: number): Command {
   return { type: 'allocation.release', id, ifRevision: null }
 }
 
+/** An abort signal that never fires. */
 export const never = new AbortController().signal
 
 export function createPool(

@@ -1,4 +1,4 @@
-// Reads of webhooks and jobs, and what `ipam check` finds of them.
+// Reads of webhooks and tagging jobs, and how `ipam check` verifies them.
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -47,7 +47,7 @@ const record = (webhookId: number, ...attempts: ReturnType<typeof attempt>[]): C
   reports: [{ webhookId, seen: { revision: 3, n: 0 }, attempts }],
 })
 
-/** Personal things belong to Ann. */
+/** The webhooks and jobs are created as Ann. */
 const commands: readonly Command[] = [
   genesis,
   { type: 'user.bootstrap', username: 'root', email: 'r@x.y', passwordHash: 'h' },
@@ -66,33 +66,33 @@ const commands: readonly Command[] = [
   { type: 'job.advance', id: 2, from: 0, count: 2 },
 ]
 
-function whose({ type }: Command, userId: number): { readonly userId?: number } {
+function signInIfNeeded({ type }: Command, userId: number): { readonly userId?: number } {
   return type.startsWith('webhook.') || type === 'job.create' ? { userId } : {}
 }
 
-/** Webhooks 2 and 3 begin at the beginning of history, as if they had been made before it. */
+/** Moves all webhook cursors to the start of history, so that the tests can report deliveries of early events. */
 function rewind(path: string): void {
   const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
   db.prepare('UPDATE webhooks SET seen_revision = 1, seen_n = 0').run()
   db.close()
 }
 
-async function opened(t: Test) {
+async function openSampleStore(t: Test) {
   const directory = temporaryDirectory(t)
   const first = await openStore(t, directory)
-  const made = new EntryMaker()
-  first.apply(commands.map(command => made.command(command, whose(command, ANN))))
+  const setupEntries = new EntryMaker()
+  first.apply(commands.map(command => setupEntries.command(command, signInIfNeeded(command, ANN))))
   await first.close()
   rewind(join(directory, FILE))
   const store = await openStore(t, directory)
   const entries = new EntryMaker(store.appliedIndex(), 2)
   const apply = (...of: Command[]) =>
-    store.apply(of.map(command => entries.command(command, whose(command, ROOT))))
+    store.apply(of.map(command => entries.command(command, signInIfNeeded(command, ROOT))))
   return { directory, store, apply, reads: store.reads }
 }
 
-t.test('webhooks are read by id, by user, and those that are on', async t => {
-  const { reads, apply } = await opened(t)
+t.test('webhooks are read by id, by user, and by being active', async t => {
+  const { reads, apply } = await openSampleStore(t)
   t.match(reads.webhooks.webhook(2), { userId: ANN, secret: 'whsec_abc', isActive: true })
   t.equal(reads.webhooks.webhook(9), null)
   t.strictSame(ids(reads.webhooks.webhooksOf(ANN)), [3, 2, 1])
@@ -113,7 +113,7 @@ t.test('webhooks are read by id, by user, and those that are on', async t => {
       [2, true],
       [3, true],
     ],
-    'of a user who may not sign in',
+    'muted while their user is deactivated',
   )
   apply(set(true), { type: 'webhook.delete', id: 2 })
   t.strictSame(active(), [[3, false]])
@@ -121,8 +121,8 @@ t.test('webhooks are read by id, by user, and those that are on', async t => {
   t.strictSame(active(), [])
 })
 
-t.test('attempts come newest first and are counted; what waits comes in its order', async t => {
-  const { reads, apply } = await opened(t)
+t.test('attempts are listed newest first with a total; pending ones can be read', async t => {
+  const { reads, apply } = await openSampleStore(t)
   apply(record(2, attempt(0, 500), attempt(1, null), attempt(2, 200)))
   apply(record(2, attempt(1, 200, 2)), record(3, attempt(0, 200)))
   const page = (skip: number, limit: number) => {
@@ -144,15 +144,15 @@ t.test('attempts come newest first and are counted; what waits comes in its orde
   t.strictSame(reads.webhooks.pendingDeliveries(3), [])
 })
 
-t.test('a Change is read by its place', async t => {
-  const { reads } = await opened(t)
+t.test('a history record is read by its position', async t => {
+  const { reads } = await openSampleStore(t)
   t.match(reads.webhooks.changeAt({ revision: 4, n: 0 }), { action: 'network.created', n: 0 })
   t.equal(reads.webhooks.changeAt({ revision: 4, n: 1 }), null)
   t.equal(reads.webhooks.changeAt({ revision: 99, n: 0 }), null)
 })
 
-t.test('jobs are read by id, and those under way', async t => {
-  const { reads, apply } = await opened(t)
+t.test('jobs are read by id, and unfinished ones are listed', async t => {
+  const { reads, apply } = await openSampleStore(t)
   t.match(reads.jobs.job(1), { completedMs: START_MS + 11, outcomes: { length: 3 } })
   t.match(reads.jobs.job(2), { completedMs: null, outcomes: { length: 2 } })
   t.equal(reads.jobs.job(9), null)
@@ -161,8 +161,8 @@ t.test('jobs are read by id, and those under way', async t => {
   t.strictSame(ids(reads.jobs.openJobs(2)), [2, 3])
 })
 
-t.test('a sound state passes, with deliveries and slices that left no Change', async t => {
-  const { directory, store, apply } = await opened(t)
+t.test('a valid state passes, though deliveries and job progress write no history', async t => {
+  const { directory, store, apply } = await openSampleStore(t)
   apply(record(2, attempt(0, 500), attempt(1, 200)))
   apply({ type: 'webhook.update', id: 2, set: { url: 'http://other/' } })
   apply({ type: 'job.advance', id: 2, from: 2, count: 9 }, { type: 'webhook.delete', id: 3 })
@@ -173,25 +173,25 @@ t.test('a sound state passes, with deliveries and slices that left no Change', a
   t.equal(report.stateHash, hash)
 })
 
-t.test('rows that went with their user, or by age, are no findings', async t => {
-  const { directory, store, apply } = await opened(t)
+t.test('rows tidied away by age or with their user are not reported', async t => {
+  const { directory, store, apply } = await openSampleStore(t)
   const before = { notificationsBeforeMs: 0, sharesBeforeMs: 0, deliveriesBeforeMs: 0 }
   const tidy = { type: 'personal.tidy', ...before, jobsBeforeMs: START_MS + 12 } as const
-  const waits = () => store.reads.personal.tidyWaits({ ...before, jobsBeforeMs: 0 })
+  const needsTidying = () => store.reads.personal.tidyWaits({ ...before, jobsBeforeMs: 0 })
   apply({ ...tidy, rowsMax: 10 })
-  t.equal(store.reads.jobs.job(1), null, 'it was over')
-  t.equal(waits(), false)
+  t.equal(store.reads.jobs.job(1), null, 'the completed job is deleted')
+  t.equal(needsTidying(), false)
   apply({ type: 'user.delete', id: ANN, ifRevision: null })
-  t.equal(waits(), true)
+  t.equal(needsTidying(), true)
   apply({ ...tidy, rowsMax: 10 })
-  t.equal(waits(), false)
+  t.equal(needsTidying(), false)
   t.strictSame([store.reads.webhooks.webhook(2), store.reads.jobs.job(2)], [null, null])
   await store.close()
   t.strictSame(checkState(directory).findings, [])
 })
 
-t.test('an edited row is found and named, and changes the hash of the state', async t => {
-  const { directory: sound, store, apply } = await opened(t)
+t.test('every edit changes the state hash; those that contradict history are reported', async t => {
+  const { directory: sound, store, apply } = await openSampleStore(t)
   apply(record(2, attempt(0, 500)))
   await store.close()
   const { stateHash } = checkState(sound)

@@ -1,3 +1,4 @@
+// Conversion between addresses and the 16-byte blobs that the database stores.
 import { Buffer } from 'node:buffer'
 import fc from 'fast-check'
 import t from 'tap'
@@ -43,7 +44,7 @@ t.test('byte order is address order', async () => {
   )
 })
 
-t.test('what is no address is a bug of the caller', async t => {
+t.test('an out-of-range address or a blob of the wrong length throws', async t => {
   t.throws(() => addressToBytes(-1n), /0 to 2\^128-1/)
   t.throws(() => addressToBytes(2n ** 128n), /0 to 2\^128-1/)
   t.throws(() => bytesToAddress(new Uint8Array(4)), /16 bytes/)

@@ -1,3 +1,4 @@
+// Parsing and formatting of IPv4 and IPv6 addresses, checked against the RFCs, Node and the ip-num library.
 import { isIPv4, isIPv6 } from 'node:net'
 import fc from 'fast-check'
 import { IPv4, IPv6 } from 'ip-num'
@@ -14,7 +15,7 @@ const ipv6Values = fc
   })
   .map(groups => groups.reduce((value, group) => value * 65536n + BigInt(group), 0n))
 
-/** Texts on both sides of the border between right and wrong. */
+/** Strings that are valid addresses, or nearly so. */
 const nearIpv4 = fc
   .array(
     fc.constantFrom('0', '1', '9', '99', '255', '256', '01', '1000', '', ' 1', 'a', '-1', '1e1'),
@@ -41,7 +42,7 @@ const nearIpv6 = fc
       .map(glue => pieces.map((piece, i) => (i === 0 ? piece : `${glue[i]}${piece}`)).join('')),
   )
 
-t.test('addresses are read as RFC 4291 writes them', async t => {
+t.test('addresses are parsed as RFC 4291 defines them', async t => {
   const table: [string, 4 | 6, bigint][] = [
     ['0.0.0.0', 4, 0n],
     ['10.0.0.1', 4, 0x0a000001n],
@@ -60,7 +61,7 @@ t.test('addresses are read as RFC 4291 writes them', async t => {
   for (const [text, family, value] of table) t.same(parseAddress(text), { family, value }, text)
 })
 
-t.test('addresses are written in the one form of RFC 5952', async t => {
+t.test('addresses are formatted in the canonical form of RFC 5952', async t => {
   const table: [string, string][] = [
     ['2001:0db8::0001', '2001:db8::1'],
     ['2001:db8:0:0:0:0:2:1', '2001:db8::2:1'],
@@ -84,7 +85,7 @@ t.test('IPv4 text is refused exactly where node refuses it', async () => {
   fc.assert(fc.property(fc.oneof(nearIpv4, fc.string(), fc.ipV4()), check), { numRuns: 5000 })
 })
 
-t.test('IPv6 text is refused exactly where node refuses it, and with a zone id always', async t => {
+t.test('IPv6 text is refused where node refuses it, and whenever it has a zone id', async t => {
   const check = (text: string) =>
     (parseAddress(text)?.family === 6) === (isIPv6(text) && !text.includes('%'))
   fc.assert(fc.property(fc.oneof(nearIpv6, fc.string(), fc.ipV6()), check), { numRuns: 20_000 })

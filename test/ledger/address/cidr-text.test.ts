@@ -1,3 +1,4 @@
+// Parsing and formatting of CIDRs, checked against the ip-num library.
 import fc from 'fast-check'
 import { IPv4CidrRange, IPv6CidrRange } from 'ip-num'
 import t from 'tap'

@@ -1,3 +1,4 @@
+// Address range arithmetic: usable addresses, sizes, containment and overlap.
 import fc from 'fast-check'
 import t from 'tap'
 import { formatAddress } from '../../../src/ledger/address/address-text.js'
@@ -20,7 +21,7 @@ function network(text: string): Cidr {
   return parsed
 }
 
-t.test('network and broadcast are not usable, as the family and length have it', async t => {
+t.test('the usable range depends on address family and prefix length', async t => {
   const table: [string, string, string][] = [
     ['10.0.0.0/8', '10.0.0.1', '10.255.255.254'],
     ['0.0.0.0/0', '0.0.0.1', '255.255.255.254'],
@@ -72,7 +73,7 @@ t.test('containment, overlap and size agree with counting addresses', async () =
   )
 })
 
-t.test('two networks are nested or apart', async () => {
+t.test('two networks are either nested or disjoint', async () => {
   const networks = fc
     .tuple(fc.ipV4(), fc.integer({ min: 24, max: 32 }))
     .map(([address, length]) => networkRange(network(`10.0.0.${address.split('.')[3]}/${length}`)))

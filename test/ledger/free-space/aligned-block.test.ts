@@ -1,10 +1,11 @@
+// Finding the largest aligned block in an interval, checked against brute force. Keys are `width` 32-bit words.
 import fc from 'fast-check'
 import t from 'tap'
 import { splitWords } from '../../../src/ledger/address/words.js'
 import { largestBlock } from '../../../src/ledger/free-space/aligned-block.js'
 import { slowLargestBlock } from './check-tree.js'
 
-function blockOf(first: bigint, last: bigint, width: number): number {
+function largestBlockLog2(first: bigint, last: bigint, width: number): number {
   const a = new Uint32Array(4)
   const b = new Uint32Array(4)
   splitWords(first, a, 0, width)
@@ -16,28 +17,28 @@ t.test('the largest aligned block of every interval within 64 addresses is found
   for (let first = 0n; first < 64n; first++) {
     for (let last = first; last < 64n; last++) {
       const expected = slowLargestBlock(first, last)
-      if (blockOf(first, last, 1) !== expected) t.fail(`${first}..${last}`)
-      // Shifted up by 30 and 32 bits the same shapes cross and fill word borders.
+      if (largestBlockLog2(first, last, 1) !== expected) t.fail(`${first}..${last}`)
+      // Shifted left, the same intervals cross or fill 32-bit word boundaries.
       for (const shift of [30, 32, 80]) {
         const low = first << BigInt(shift)
         const high = (last << BigInt(shift)) | ((1n << BigInt(shift)) - 1n)
-        if (blockOf(low, high, 4) !== expected + shift) t.fail(`${low}..${high}`)
+        if (largestBlockLog2(low, high, 4) !== expected + shift) t.fail(`${low}..${high}`)
       }
     }
   }
-  t.equal(blockOf(0n, 0n, 1), 0)
+  t.equal(largestBlockLog2(0n, 0n, 1), 0)
 })
 
-t.test('whole key spaces are one block', async t => {
+t.test('the whole key space is one block', async t => {
   for (const width of [1, 2, 3, 4]) {
-    t.equal(blockOf(0n, 2n ** BigInt(32 * width) - 1n, width), 32 * width)
-    t.equal(blockOf(1n, 2n ** BigInt(32 * width) - 1n, width), 32 * width - 1)
-    t.equal(blockOf(0n, 2n ** BigInt(32 * width) - 2n, width), 32 * width - 1)
+    t.equal(largestBlockLog2(0n, 2n ** BigInt(32 * width) - 1n, width), 32 * width)
+    t.equal(largestBlockLog2(1n, 2n ** BigInt(32 * width) - 1n, width), 32 * width - 1)
+    t.equal(largestBlockLog2(0n, 2n ** BigInt(32 * width) - 2n, width), 32 * width - 1)
   }
 })
 
-t.test('any interval agrees with trying every size', async t => {
-  // Few bits set, or few cleared: where carries and whole words are.
+t.test('the result for any interval matches brute force', async t => {
+  // Values with few bits set or few cleared, which exercise carries and all-zero or all-one words.
   const points = fc
     .tuple(fc.array(fc.nat(127), { maxLength: 3 }), fc.boolean(), fc.nat(2))
     .map(([bits, invert, add]) => {
@@ -49,7 +50,7 @@ t.test('any interval agrees with trying every size', async t => {
     fc.assert(
       fc.property(ends, ends, (a, b) => {
         const [first, last] = a < b ? [a, b] : [b, a]
-        return blockOf(first, last, 4) === slowLargestBlock(first, last)
+        return largestBlockLog2(first, last, 4) === slowLargestBlock(first, last)
       }),
       { numRuns: 5000 },
     ),

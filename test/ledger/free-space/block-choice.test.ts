@@ -1,3 +1,4 @@
+// Placement strategies (which free block a pool hands out next), checked against a brute-force model.
 import fc from 'fast-check'
 import t from 'tap'
 import type { PlacementStrategy } from '../../../src/ledger/entities.js'
@@ -16,7 +17,7 @@ const STRATEGIES: PlacementStrategy[] = [
   'least_recently_released',
 ]
 
-/** Networks and ranges across their edges, with keys of one to four words, at both ends of the number space. */
+/** Aligned and unaligned ranges, with keys of one to four 32-bit words, at both ends of the address space. */
 const ranges: Range[] = [
   { first: 0n, last: 0n },
   { first: 0n, last: 63n },
@@ -59,13 +60,13 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 60 },
 )
 
-/** A pool and its model side by side; what one does the other does. */
+/** Applies every step to both the real free space and the model. */
 class Pool {
   readonly space: FreeSpace
   readonly model: FreeSpaceModel
   readonly choice: BlockChoice
   ended: readonly EndedClaim[] = []
-  /** Ids of claims: one revision has several, so that their order within it counts, too. */
+  /** Counts releases. Four share each revision, so that their order within a revision is tested too. */
   #id = 0
   readonly #undo: (() => void)[] = []
 
@@ -84,16 +85,16 @@ class Pool {
     else this.#act(step)
   }
 
-  /** Null when every size is chosen as the model does, by this choice and by one that is built anew. */
+  /** Describes the first choice, incremental or rebuilt from scratch, that differs from the model's; null if none. */
   difference(): string | null {
     const rebuiltSpace = FreeSpace.fromTaken(this.range, this.#taken())
     const sorted = [...this.ended].sort((a, b) => a.revision - b.revision || a.id - b.id)
     const rebuilt = makeBlockChoice(rebuiltSpace, this.strategy, sorted)
     for (const sizeLog2 of EXPONENTS) {
       const wanted = slowChoice(this.strategy, this.model, this.ended, sizeLog2)
-      const evolved = this.choice.choose(sizeLog2)
+      const incremental = this.choice.choose(sizeLog2)
       const built = rebuilt.choose(sizeLog2)
-      if (evolved !== wanted) return `2^${sizeLog2}: ${evolved}, not ${wanted}`
+      if (incremental !== wanted) return `2^${sizeLog2}: ${incremental}, not ${wanted}`
       if (built !== wanted) return `2^${sizeLog2}, built anew: ${built}, not ${wanted}`
     }
     return null
@@ -128,7 +129,7 @@ class Pool {
 
   #end({ first, last }: Range): void {
     this.#id++
-    // Ids go down within a revision: claims of one entry end in any order.
+    // Ids descend within a revision, because one log entry may release allocations in any order.
     const revision = Math.ceil(this.#id / 4)
     const claim = { id: 1000 - this.#id, revision, first, last }
     const before = this.ended
@@ -150,33 +151,30 @@ class Pool {
 }
 
 for (const strategy of STRATEGIES) {
-  t.test(
-    `${strategy}: any history chooses as the slow model does, evolved or built anew`,
-    async t => {
-      for (const range of ranges) {
-        t.doesNotThrow(
-          () =>
-            fc.assert(
-              fc.property(steps, all => {
-                const pool = new Pool(range, strategy)
-                for (const step of all) {
-                  pool.run(step)
-                  const difference = pool.difference()
-                  if (difference !== null) throw new Error(difference)
-                }
-              }),
-              { numRuns: 50 },
-            ),
-          `${range.first}..${range.last}`,
-        )
-      }
-    },
-  )
+  t.test(`${strategy}: matches the model, whether updated incrementally or rebuilt`, async t => {
+    for (const range of ranges) {
+      t.doesNotThrow(
+        () =>
+          fc.assert(
+            fc.property(steps, all => {
+              const pool = new Pool(range, strategy)
+              for (const step of all) {
+                pool.run(step)
+                const difference = pool.difference()
+                if (difference !== null) throw new Error(difference)
+              }
+            }),
+            { numRuns: 50 },
+          ),
+        `${range.first}..${range.last}`,
+      )
+    }
+  })
 }
 
 const IPV6: Range = { first: 0x20010db8n << 96n, last: (0x20010db9n << 96n) - 1n }
 
-t.test('sparse bisects: each block has as much room as the space has left', async t => {
+t.test('sparse places each block at the start of the largest free block', async t => {
   const space = new FreeSpace(IPV6)
   const choice = makeBlockChoice(space, 'sparse', [])
   const starts = Array.from({ length: 6 }, () => {
@@ -204,7 +202,7 @@ t.test('all of IPv6 is one block, and strategies are exact at both ends', async 
   }
 })
 
-t.test('a released block rests until no other is left', async t => {
+t.test('a released block is reused only when no older one is free', async t => {
   const range: Range = { first: 0n, last: 15n }
   const space = new FreeSpace(range)
   const choice = makeBlockChoice(space, 'least_recently_released', [])
@@ -220,10 +218,10 @@ t.test('a released block rests until no other is left', async t => {
   t.equal(choice.choose(2), 0n)
   t.equal(choice.choose(3), 0n)
   release(8n, 5)
-  t.equal(choice.choose(3), 0n, 'younger than 4 now')
+  t.equal(choice.choose(3), 0n, '8 is now more recently released than 4')
 })
 
-t.test('a choice that was closed watches no longer, and only one watches at a time', async t => {
+t.test('a free space has one observing strategy at a time, until that is closed', async t => {
   for (const strategy of ['best', 'least_recently_released'] as const) {
     const space = new FreeSpace({ first: 0n, last: 15n })
     const choice = makeBlockChoice(space, strategy, [])

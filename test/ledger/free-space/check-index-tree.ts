@@ -1,4 +1,4 @@
-// What must hold of an index tree after every operation; a broken one is a sentence that says where.
+// Checks the invariants of an index tree (a B-tree whose inner entries summarize their children).
 import type { IndexNode } from '../../../src/ledger/free-space/index-node.js'
 import type { IndexTree } from '../../../src/ledger/free-space/index-tree.js'
 import { ENTRIES_MAX, ENTRIES_MIN } from '../../../src/ledger/free-space/interval-node.js'
@@ -16,20 +16,23 @@ export function checkIndexTree(tree: IndexTree): number {
     assert(node.count >= fewest && node.count <= ENTRIES_MAX, `${place} has ${node.count} entries`)
     for (let slot = 0; slot < node.count; slot++) {
       const child = node.children?.[slot]
-      const text = textOf(node.entryAt(slot).subarray(0, keyWords + markWords))
+      const text = toHex(node.entryAt(slot).subarray(0, keyWords + markWords))
       if (child !== undefined) {
-        const summary = textOf(child.summary().subarray(0, keyWords + markWords))
+        const summary = toHex(child.summary().subarray(0, keyWords + markWords))
         assert(text === summary, `${place}, entry ${slot}: ${text}, not ${summary}`)
         visit(child, depth + 1)
         continue
       }
-      const key = textOf(node.entryAt(slot).subarray(0, keyWords))
+      const key = toHex(node.entryAt(slot).subarray(0, keyWords))
       assert(previous < key, `${place}, entry ${slot}: ${key} after ${previous}`)
       previous = key
       count++
       depths.add(depth)
     }
-    assert((node.children?.length ?? node.count) === node.count, `${place} has a child an entry`)
+    assert(
+      (node.children?.length ?? node.count) === node.count,
+      `${place} must have one child per entry`,
+    )
   }
   visit(tree.root, 1)
   assert(depths.size <= 1, 'all leaves are at one depth')
@@ -37,6 +40,6 @@ export function checkIndexTree(tree: IndexTree): number {
   return [...depths][0] ?? 1
 }
 
-function textOf(words: Uint32Array): string {
+function toHex(words: Uint32Array): string {
   return [...words].map(word => word.toString(16).padStart(8, '0')).join(' ')
 }

@@ -1,4 +1,4 @@
-// What must hold of an interval tree after every operation; a broken one is a sentence that says where.
+// Checks the invariants of an interval tree (a B-tree of free address intervals).
 import {
   ENTRIES_MAX,
   ENTRIES_MIN,
@@ -7,6 +7,7 @@ import {
 import type { IntervalTree } from '../../../src/ledger/free-space/interval-tree.js'
 import { assert } from '../../../src/lib/index.js'
 
+/** `run` is the longest interval's length minus 1; `block` is log2 of the size of the largest aligned block. */
 export type Summary = { first: bigint; run: bigint; block: number }
 
 /** Throws on the first broken invariant. @returns the height of the tree, 1 for a lone leaf. */
@@ -60,7 +61,7 @@ function higher(a: bigint, b: bigint): bigint {
   return a > b ? a : b
 }
 
-/** The entries as they stand in the node's words. */
+/** Decodes a node's entries. Each is stored as `first` and `run` (`width` 32-bit words each), then `block`. */
 export function readEntries(node: IntervalNode): Summary[] {
   const { width } = node
   const word = (at: number) => BigInt(node.words[at] ?? 0)

@@ -1,9 +1,9 @@
-// The placement strategies the obvious way: every free aligned block of the size is looked at, address by address.
+// Brute-force reference for the placement strategies: examines every free aligned block of the requested size.
 import type { PlacementStrategy } from '../../../src/ledger/entities.js'
 import type { EndedClaim } from '../../../src/ledger/ports.js'
 import type { FreeSpaceModel } from './model.js'
 
-/** @param ended in any order. */
+/** Returns the start of the block that the strategy must choose. `ended` lists past releases, in any order. */
 export function slowChoice(
   strategy: PlacementStrategy,
   model: FreeSpaceModel,
@@ -23,21 +23,21 @@ export function slowChoice(
     case 'best':
       return lowest(blocks, start => BigInt(maximalLog2(model, start, sizeLog2)))
     case 'least_recently_released':
-      return lowest(blocks, start => ageOfBlock(ended, start, sizeLog2))
+      return lowest(blocks, start => lastReleaseKey(ended, start, sizeLog2))
   }
 }
 
-/** The first of those with the least cost. */
+/** The first start with the lowest cost. */
 function lowest(starts: readonly bigint[], cost: (start: bigint) => bigint): bigint | null {
   let best: { start: bigint; cost: bigint } | null = null
   for (const start of starts) {
-    const own = cost(start)
-    if (best === null || own < best.cost) best = { start, cost: own }
+    const startCost = cost(start)
+    if (best === null || startCost < best.cost) best = { start, cost: startCost }
   }
   return best?.start ?? null
 }
 
-/** Exponent of the maximal free aligned block around a free one. */
+/** log2 of the size of the largest free aligned block that contains the given free block. */
 function maximalLog2(model: FreeSpaceModel, start: bigint, sizeLog2: number): number {
   let exponent = sizeLog2
   for (;;) {
@@ -48,14 +48,14 @@ function maximalLog2(model: FreeSpaceModel, start: bigint, sizeLog2: number): nu
   }
 }
 
-/** Revision, then id, of the claim on any of its addresses that ended last; 0 if none did. */
-function ageOfBlock(ended: readonly EndedClaim[], start: bigint, sizeLog2: number): bigint {
+/** Orders blocks by their latest release: that claim's revision, then its id, in one number. 0 if never released. */
+function lastReleaseKey(ended: readonly EndedClaim[], start: bigint, sizeLog2: number): bigint {
   const last = start + (1n << BigInt(sizeLog2)) - 1n
-  let age = 0n
+  let latest = 0n
   for (const claim of ended) {
     if (claim.last < start || last < claim.first) continue
-    const own = BigInt(claim.revision) * 10n ** 15n + BigInt(claim.id)
-    if (own > age) age = own
+    const key = BigInt(claim.revision) * 10n ** 15n + BigInt(claim.id)
+    if (key > latest) latest = key
   }
-  return age
+  return latest
 }

@@ -1,3 +1,4 @@
+// Free space with thousands of intervals, so that its B-tree has several levels. Checked against a slow model.
 import t from 'tap'
 import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
 import { IntervalTreeBuilder } from '../../../src/ledger/free-space/interval-tree-builder.js'
@@ -9,7 +10,7 @@ import { openWithTree } from './open-with-tree.js'
 const SIZE = 3 * 2 ** 12
 const CHECK_EVERY = 5000
 
-/** One to four words a key; the second and fourth lie across a border of words. */
+/** Keys of one to four 32-bit words; the second and fourth range cross a word boundary. */
 const ranges: Range[] = [
   0x0a000000n,
   2n ** 32n - 999n,
@@ -17,7 +18,7 @@ const ranges: Range[] = [
   2n ** 127n - 77n,
 ].map(first => ({ first, last: first + BigInt(SIZE) - 1n }))
 
-/** Indexes in the orders that fill and empty a tree differently. */
+/** Visiting orders that fill and empty the tree in different ways. */
 const orders: Record<string, (i: number, random: (below: number) => number) => number> = {
   ascending: i => i,
   descending: i => SIZE - 1 - i,
@@ -27,7 +28,7 @@ const orders: Record<string, (i: number, random: (below: number) => number) => n
   'at random': (_, random) => random(SIZE),
 }
 
-function sameAnswers(space: FreeSpace, model: FreeSpaceModel): string | null {
+function firstMismatch(space: FreeSpace, model: FreeSpaceModel): string | null {
   if (space.freeCount !== model.freeCount()) return 'freeCount'
   const intervals = model.intervals()
   const listed = space.intervals(space.range.first, SIZE)
@@ -54,7 +55,7 @@ for (const range of ranges) {
     let highest = 0
     const check = (what: string) => {
       highest = Math.max(highest, checkTree(tree))
-      const wrong = sameAnswers(space, model)
+      const wrong = firstMismatch(space, model)
       if (wrong !== null) t.fail(`${what}: ${wrong}`)
     }
     for (const [name, order] of Object.entries(orders)) {
@@ -88,11 +89,11 @@ t.test('a tree that grew high shrinks back to one leaf', async t => {
   t.equal(checkTree(tree), 1)
 })
 
-t.test('a bulk build of any size is a sound tree, and takes changes', async t => {
+t.test('a bulk build of any size gives a valid tree that can be modified', async t => {
   for (const count of [0, 1, 2, 47, 48, 49, 64, 95, 96, 97, 48 * 48, 48 * 48 + 1, 12_345]) {
     for (const width of [1, 3]) {
       const builder = new IntervalTreeBuilder(width)
-      // Each a little longer than those before: when nodes merge, the longest is in the right half.
+      // Intervals get gradually longer, so when two nodes merge the longest interval is in the right one.
       const interval = (i: bigint) => ({ first: i * 1000n, last: i * 1000n + i / 20n })
       for (let i = 0n; i < count; i++) builder.append(interval(i))
       const tree = builder.finish()

@@ -1,3 +1,4 @@
+// FreeSpace, the set of free addresses in a range, checked against a model with one boolean per address.
 import fc from 'fast-check'
 import t from 'tap'
 import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
@@ -5,7 +6,7 @@ import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
 import { openWithTree } from './open-with-tree.js'
 
-/** Small ranges where keys are one to four words wide, aligned and not. */
+/** Small ranges, aligned and unaligned, whose keys are one to four 32-bit words wide. */
 const ranges: Range[] = [
   { first: 0n, last: 0n },
   { first: 5n, last: 6n },
@@ -54,7 +55,7 @@ function contains({ first, last }: Range, at: bigint): boolean {
   return first <= at && at <= last
 }
 
-/** Takes or releases a place when it is wholly free or taken; otherwise both must refuse and change nothing. */
+/** Takes a wholly free range or releases a wholly taken one. Returns false if an invalid call did not throw. */
 function toggle(space: FreeSpace, model: FreeSpaceModel, first: bigint, last: bigint): boolean {
   if (model.isFree(first, last)) {
     if (!throws(() => space.release(first, last))) return false
@@ -92,8 +93,8 @@ function agree(space: FreeSpace, model: FreeSpaceModel, step: Step, place: Range
   )
 }
 
-/** Where the step acts: a place of its own choosing (it may reach past the range), or what the space offers. */
-function placeOf(space: FreeSpace, step: Step): Range | null {
+/** The range that a step acts on: a random one (possibly out of bounds), or one that the space finds free. */
+function rangeForStep(space: FreeSpace, step: Step): Range | null {
   const spanned = space.range.last - space.range.first + 1n
   const at = space.range.first + (BigInt(step.at) % spanned)
   if (step.choose === 'place') return { first: at, last: at + BigInt(step.size) - 1n }
@@ -112,7 +113,7 @@ function placeOf(space: FreeSpace, step: Step): Range | null {
   return first === null ? null : { first, last: first + size - 1n }
 }
 
-t.test('any sequence of takes and releases agrees with one boolean an address', async t => {
+t.test('any sequence of takes and releases matches the model', async t => {
   for (const range of ranges) {
     t.doesNotThrow(
       () =>
@@ -121,7 +122,7 @@ t.test('any sequence of takes and releases agrees with one boolean an address', 
             const { space, tree } = openWithTree(range)
             const model = new FreeSpaceModel(range)
             return all.every(step => {
-              const place = placeOf(space, step)
+              const place = rangeForStep(space, step)
               if (place !== null && !toggle(space, model, place.first, place.last)) return false
               checkTree(tree)
               return agree(space, model, step, place ?? range)
@@ -174,7 +175,7 @@ t.test('undoing takes and releases in reverse order gives the same free space ba
         const space = new FreeSpace(range)
         const undo: (() => void)[] = []
         const apply = (step: Step) => {
-          const place = placeOf(space, step)
+          const place = rangeForStep(space, step)
           if (place === null) return
           const { first, last } = place
           if (space.isFree(first, last)) {
@@ -258,7 +259,7 @@ t.test('clear makes the whole range free again', async t => {
   t.same(space.intervals(0n, 10), [range])
 })
 
-t.test('a page of intervals begins inside one and ends at the limit', async t => {
+t.test('a page of intervals may start inside an interval, and stops at the limit', async t => {
   const space = FreeSpace.fromTaken({ first: 10n, last: 40n }, [
     { first: 15n, last: 15n },
     { first: 20n, last: 29n },
@@ -276,7 +277,7 @@ t.test('a page of intervals begins inside one and ends at the limit', async t =>
   t.same(space.intervals(10n, 0), [])
 })
 
-t.test('what no caller may ask is refused before anything changes', async t => {
+t.test('invalid calls throw before anything changes', async t => {
   const range = { first: 10n, last: 20n }
   const space = FreeSpace.fromTaken(range, [{ first: 12n, last: 14n }])
   t.throws(() => space.take(14n, 15n), /14\.\.15 is not wholly free/)

@@ -1,3 +1,5 @@
+// IndexTree, a B-tree in which each entry has a key and a value (its "mark"). Inner nodes hold the maximum or the
+// bitwise union of the marks below them, to speed up searches.
 import t from 'tap'
 import { strideOf } from '../../../src/ledger/free-space/index-node.js'
 import { ANY_MARK, IndexTree } from '../../../src/ledger/free-space/index-tree.js'
@@ -8,7 +10,7 @@ const KEYS = 5000
 const CHECK_EVERY = 500
 const COMPARE_EVERY = 50
 
-/** A tree whose keys and marks have two words each, as the model has them in one number. */
+/** Creates a tree. `entry` splits key and mark into two words each (at 6 bits), to test multi-word comparison. */
 function open(join: 'greatest' | 'union') {
   const tree = new IndexTree({ keyWords: 2, markWords: 2, restWords: 1, join })
   const entry = (key: number, mark = 0) => {
@@ -26,7 +28,7 @@ const markAt = (words: Uint32Array, at: number) =>
 
 type Model = { key: number; mark: number }[]
 
-/** What the tree says beside what a walk over all entries says; null when they agree everywhere. */
+/** Compares random queries with a linear scan of the model; returns the first mismatch, or null. */
 function difference(
   { tree, entry }: ReturnType<typeof open>,
   model: Model,
@@ -61,7 +63,7 @@ function difference(
   return null
 }
 
-/** Keys in the orders that fill and empty a tree differently. */
+/** Key orders that fill and empty the tree in different ways. */
 const orders: Record<string, (i: number, random: (below: number) => number) => number> = {
   ascending: i => i,
   descending: i => KEYS - 1 - i,
@@ -69,7 +71,7 @@ const orders: Record<string, (i: number, random: (below: number) => number) => n
   'at random': (_, random) => random(KEYS),
 }
 
-t.test('entries come and go, and the tree answers as a walk over all of them', async t => {
+t.test('queries match a linear scan while entries are inserted and deleted', async t => {
   const pair = open('greatest')
   const { tree, entry } = pair
   const random = numbers(11)
@@ -85,7 +87,7 @@ t.test('entries come and go, and the tree answers as a walk over all of them', a
       const mark = random(4096)
       const at = model.findIndex(other => other.key >= key)
       const present = model[at]?.key === key
-      // Every fourth that is there already gets another mark instead of going.
+      // One existing key in four gets a new mark instead of being deleted.
       if (present && random(4) > 0) {
         tree.delete(entry(key))
         model.splice(at, 1)
@@ -130,11 +132,11 @@ t.test('a union has the bits of all marks below it', async t => {
   }
 })
 
-t.test('a node that lost nearly all shares with a neighbour that is full', async t => {
+t.test('an underfull node borrows entries from a full neighbour', async t => {
   const { tree, entry } = open('greatest')
   const random = numbers(3)
   for (let round = 0; round < 20; round++) {
-    // Full nodes are those before a split: keys that come in between at random give them in every size.
+    // Random inserts leave nodes at every fill level, including full ones about to split.
     for (let i = 0; i < 3000; i++) tree.set(entry(random(4000), random(4096)))
     checkIndexTree(tree)
     for (let run = 0; run < 20; run++) {
@@ -148,7 +150,7 @@ t.test('a node that lost nearly all shares with a neighbour that is full', async
   t.ok(tree.count > 0)
 })
 
-t.test('what is not there cannot be deleted', async t => {
+t.test('deleting a missing key throws', async t => {
   const { tree, entry } = open('greatest')
   t.throws(() => tree.delete(entry(1)), /is not there/)
   tree.set(entry(3))

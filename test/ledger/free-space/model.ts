@@ -1,4 +1,4 @@
-// Free space the obvious way, to compare with: one boolean for each address of a small range.
+// A naive reference model of free space: one boolean for each address of a small range.
 
 export type Range = { first: bigint; last: bigint }
 
@@ -57,7 +57,7 @@ export class FreeSpaceModel {
     return found
   }
 
-  /** Exponent of the largest free aligned block; -1 when full. */
+  /** log2 of the size of the largest free aligned block; -1 when full. */
   largestBlockLog2(): number {
     let largest = -1
     while (this.blocks(largest + 1).length > 0) largest++

@@ -1,4 +1,4 @@
-// Numbers that are the same at every run (Park and Miller's generator).
+// A seeded pseudo-random number generator (Park-Miller), so that tests are repeatable.
 
 /** @param seed 1 to 2^31 - 2. @returns a function that gives a number below its argument. */
 export function numbers(seed: number): (below: number) => number {

@@ -1,9 +1,10 @@
+// TakenNumbers, which counts the taken numbers in any range from per-group totals.
 import fc from 'fast-check'
 import t from 'tap'
 import { TakenNumbers } from '../../../src/ledger/number-space/taken-numbers.js'
 
 const LAST = 4_294_967_295
-/** Near the ends of groups of every size, so that ranges begin and end on both sides of them. */
+/** Numbers near the boundaries of groups of each size, so that ranges start and end on both sides of them. */
 const numbers = fc
   .tuple(
     fc.constantFrom(0, 16, 256, 4096, 2 ** 16, 2 ** 28, 2 ** 32),
@@ -11,7 +12,7 @@ const numbers = fc
   )
   .map(([base, offset]) => Math.min(Math.max(base + offset, 0), LAST))
 
-t.test('what is taken in a range is counted as if each number were looked at', async t => {
+t.test('the count for any range matches brute force', async t => {
   fc.assert(
     fc.property(
       fc.array(numbers, { maxLength: 60 }),

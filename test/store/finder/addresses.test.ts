@@ -1,4 +1,5 @@
-// What the finder finds is what a look at every row finds, after any history.
+// Address search in the finder (the search index), checked against brute force after random commands. An occupant is
+// whatever uses an address: an allocation, a hold, a reservation or a gateway.
 import t, { type Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import type { AddressQuery, Store } from '../../../src/store/index.js'
@@ -18,8 +19,8 @@ import { answerOf, keyOfOccupant, readOccupants } from './model.js'
 import { patiently } from './patiently.js'
 
 const STEPS = 400
-const QUESTIONS = 150
-/** The same numbers in every run. */
+const QUERY_COUNT = 150
+/** A seeded linear congruential generator, so that runs are repeatable. */
 function randomFrom(seed: number): (below: number) => number {
   let state = seed
   return below => {
@@ -122,13 +123,13 @@ function randomCommand(random: (below: number) => number): Command {
   if (roll < 78) {
     return { type: 'allocation.update', id, ifRevision: null, set: { ...set, ...facts } }
   }
-  if (roll < 86) return randomOfficeCommand(random)
+  if (roll < 86) return randomReservationOrGateway(random)
   if (roll < 92) return createNetwork(`10.1.${random(4)}.${16 * random(16)}/28`)
   if (roll < 95) return { type: 'network.delete', id: 6 + random(10), ifRevision: null }
   return { type: 'expire', rowsMax: 100 }
 }
 
-function randomOfficeCommand(random: (below: number) => number): Command {
+function randomReservationOrGateway(random: (below: number) => number): Command {
   const ip = pick(random, [`10.1.0.${random(64)}`, `2001:db8::${random(64)}`])
   if (random(3) === 0) {
     return { type: 'reservation.cancel', id: 1 + random(20), ifRevision: null, reason: null }
@@ -150,30 +151,30 @@ function randomOfficeCommand(random: (below: number) => number): Command {
 }
 
 function randomQuery(random: (below: number) => number): AddressQuery {
-  const one = <T>(odds: number, list: readonly T[], other: T): T =>
+  const maybe = <T>(odds: number, list: readonly T[], other: T): T =>
     random(100) < odds ? pick(random, list) : other
   return {
-    networkId: one<number | null>(25, [1, 2, 3, 4, 5, 6, 7, 99], null),
-    status: one<AddressQuery['status']>(25, ['allocated', 'reserved'], null),
-    text: one<string | null>(
+    networkId: maybe<number | null>(25, [1, 2, 3, 4, 5, 6, 7, 99], null),
+    status: maybe<AddressQuery['status']>(25, ['allocated', 'reserved'], null),
+    text: maybe<string | null>(
       60,
       [pick(random, words), `${pick(random, words)} ${pick(random, words)}`, '  '],
       null,
     ),
-    fields: one<AddressQuery['fields']>(
+    fields: maybe<AddressQuery['fields']>(
       30,
       [['hostname'], ['description'], ['ip_address'], ['mac_address', 'hostname'], ['mac_address']],
       [],
     ),
-    tags: one<readonly string[]>(25, [['env'], ['prod', 'web'], ['env=test'], ['none']], []),
-    order: one(50, ['hostname', 'mac_address', 'status', 'allocated_at'] as const, 'ip_address'),
+    tags: maybe<readonly string[]>(25, [['env'], ['prod', 'web'], ['env=test'], ['none']], []),
+    order: maybe(50, ['hostname', 'mac_address', 'status', 'allocated_at'] as const, 'ip_address'),
     descending: random(2) === 1,
-    skip: one(30, [1, 5, 50], 0),
-    limit: one(30, [1, 5, 1000], 20),
+    skip: maybe(30, [1, 5, 50], 0),
+    limit: maybe(30, [1, 5, 1000], 20),
   }
 }
 
-const beginning: readonly Command[] = [
+const setup: readonly Command[] = [
   genesis,
   createNetwork('10.1.0.0/16', 1),
   createNetwork('2001:db8::/64'),
@@ -182,29 +183,29 @@ const beginning: readonly Command[] = [
   createPool('2001:db8:0:1::/64', { name: 'p6' }),
 ]
 
-/** Where counting stopped, there are at least as many as were counted. */
+/** Compares random queries with brute force. An inexact total must be a lower bound. */
 async function compare(t: Test, store: Store, random: (below: number) => number) {
-  const known = await readOccupants(store)
-  for (let at = 0; at < QUESTIONS; at++) {
+  const occupants = await readOccupants(store)
+  for (let at = 0; at < QUERY_COUNT; at++) {
     const query = randomQuery(random)
     const { rows, total, totalIsExact } = await patiently(() =>
       store.finder.addresses(query, never),
     )
-    const wanted = answerOf(known, query)
-    const asked = JSON.stringify(query)
-    t.strictSame(rows.map(keyOfOccupant), wanted.rows, asked)
-    if (totalIsExact) t.equal(total, wanted.total, asked)
-    else t.ok(total <= wanted.total && total >= query.skip + rows.length, asked)
+    const wanted = answerOf(occupants, query)
+    const label = JSON.stringify(query)
+    t.strictSame(rows.map(keyOfOccupant), wanted.rows, label)
+    if (totalIsExact) t.equal(total, wanted.total, label)
+    else t.ok(total <= wanted.total && total >= query.skip + rows.length, label)
   }
 }
 
 for (const where of ['on disk', 'in memory']) {
-  t.test(`questions ${where} are answered as a look at every row answers them`, async t => {
+  t.test(`queries ${where} match brute force`, async t => {
     const directory = where === 'on disk' ? temporaryDirectory(t) : ':memory:'
     const store = await openStore(t, directory)
     const random = randomFrom(where.length)
     const entries = new EntryMaker()
-    store.apply(beginning.map(command => entries.command(command)))
+    store.apply(setup.map(command => entries.command(command)))
     for (let round = 0; round < 3; round++) {
       for (let step = 0; step < STEPS; step++) {
         const timeMs = START_MS + (round * STEPS + step) * 60_000
@@ -215,11 +216,11 @@ for (const where of ['on disk', 'in memory']) {
   })
 }
 
-t.test('what thousands of rows meet is found in order, without a look at all of them', async t => {
+t.test('queries that match thousands of rows return the right page', async t => {
   const store = await openStore(t, ':memory:')
   const random = randomFrom(7)
   const entries = new EntryMaker()
-  store.apply(beginning.map(command => entries.command(command)))
+  store.apply(setup.map(command => entries.command(command)))
   for (let batch = 0; batch < 30; batch++) {
     const commands = Array.from({ length: 500 }, () =>
       createAllocation(random(3) === 0 ? 2 : 1, {

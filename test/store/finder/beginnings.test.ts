@@ -1,4 +1,5 @@
-// The beginnings of addresses, as people type them.
+// Turning search input into index queries: partly typed addresses become address ranges, and words become full-text
+// (trigram) queries.
 import t from 'tap'
 import { formatAddress } from '../../../src/ledger/index.js'
 import { partialAddressRanges } from '../../../src/store/finder/address-beginnings.js'
@@ -34,7 +35,7 @@ const rows: readonly (readonly [word: string, ...spans: readonly string[]])[] = 
   ['1::2::3'],
 ]
 
-t.test('a beginning stands for the addresses whose text begins with it', async t => {
+t.test('a partial address matches the addresses whose text starts with it', async t => {
   for (const [word, ...wanted] of rows) {
     const spans = partialAddressRanges(word).spans.map(({ family, first, last }) =>
       [first, last].map(value => formatAddress(family, value)).join('-'),
@@ -44,25 +45,21 @@ t.test('a beginning stands for the addresses whose text begins with it', async t
   }
 })
 
-t.test(
-  'behind :: the rest may stand at any place, and whole addresses cover themselves',
-  async t => {
-    const { spans, covered } = partialAddressRanges('fd00::1')
-    const has = (text: string) => {
-      const whole = partialAddressRanges(text).covered
-      return spans.some(
-        ({ first, last }) => whole !== null && whole.first >= first && whole.last <= last,
-      )
-    }
-    for (const text of ['fd00::1', 'fd00::12', 'fd00::1:0:0:5', 'fd00::1:2:3'])
-      t.ok(has(text), text)
-    for (const text of ['fd00::2', 'fd00:1::1', 'fd01::1']) t.notOk(has(text), text)
-    t.ok(covered !== null && covered.first === covered.last)
-    t.equal(partialAddressRanges('10.1').covered, null)
-  },
-)
+t.test('digits after :: may be in any group, and a complete address covers itself', async t => {
+  const { spans, covered } = partialAddressRanges('fd00::1')
+  const has = (text: string) => {
+    const whole = partialAddressRanges(text).covered
+    return spans.some(
+      ({ first, last }) => whole !== null && whole.first >= first && whole.last <= last,
+    )
+  }
+  for (const text of ['fd00::1', 'fd00::12', 'fd00::1:0:0:5', 'fd00::1:2:3']) t.ok(has(text), text)
+  for (const text of ['fd00::2', 'fd00:1::1', 'fd01::1']) t.notOk(has(text), text)
+  t.ok(covered !== null && covered.first === covered.last)
+  t.equal(partialAddressRanges('10.1').covered, null)
+})
 
-t.test('words are asked for by three letters; pairs only where two letters are a word', async t => {
+t.test('words are searched by trigrams; two-character words only if not ASCII', async t => {
   t.equal(wordQuery('web'), '"web"')
   t.equal(wordQuery('webs'), '"web" AND "ebs"')
   t.equal(wordQuery('a"b'), '"a""b"')

@@ -1,4 +1,5 @@
-// History is found by what is asked of it as a look at every Change finds it, and days count what began and ended.
+// Searching history records (Changes) and daily allocation counts in the finder (the search index), checked against
+// brute force.
 import t, { type Test } from 'tap'
 import type { Change, Cidr, Command } from '../../../src/ledger/index.js'
 import { networkRange, parseAddress, parseCidr } from '../../../src/ledger/index.js'
@@ -20,9 +21,9 @@ import { patiently } from './patiently.js'
 
 const DAY_MS = 86_400_000
 const STEPS = 300
-const HOURS = 3_600_000
+const HOUR_MS = 3_600_000
 
-const all: ChangeQuery = {
+const matchAll: ChangeQuery = {
   userId: null,
   actions: null,
   entities: null,
@@ -33,7 +34,7 @@ const all: ChangeQuery = {
   limit: 1000,
 }
 
-const beginning: readonly Command[] = [
+const setup: readonly Command[] = [
   genesis,
   createNetwork('10.1.0.0/24', 1),
   createNetwork('2001:db8::/64'),
@@ -59,10 +60,10 @@ function commandAt(step: number): Command {
 
 function fill(store: Store): void {
   const entries = new EntryMaker()
-  store.apply(beginning.map(command => entries.command(command)))
+  store.apply(setup.map(command => entries.command(command)))
   for (let step = 0; step < STEPS; step++) {
     const by = step % 2 === 0 ? {} : { userId: step % 3 }
-    store.apply([entries.command(commandAt(step), { timeMs: START_MS + step * HOURS, ...by })])
+    store.apply([entries.command(commandAt(step), { timeMs: START_MS + step * HOUR_MS, ...by })])
   }
 }
 
@@ -70,7 +71,7 @@ function allChanges(store: Store): ChangeRow[] {
   return store.reads.changesBefore(null, 100_000) as ChangeRow[]
 }
 
-/** Where a Change's allocation lay, by its own images. */
+/** Whether the record is about an allocation that includes the address. */
 function covers({ entity, before, after }: Change, text: string): boolean {
   const image = after ?? before
   if (entity !== 'allocation' || image === null) return false
@@ -82,7 +83,7 @@ function covers({ entity, before, after }: Change, text: string): boolean {
   return wanted.value >= first.value && wanted.value <= last.value
 }
 
-/** Bytes come back from a thread as another class of them. */
+/** A Buffer comes back from the worker thread as a Uint8Array, so hashes are compared as hex. */
 function withTextHash({ hash, ...change }: ChangeRow) {
   return { ...change, hash: Buffer.from(hash).toString('hex') }
 }
@@ -93,7 +94,7 @@ async function check(
   set: Partial<ChangeQuery>,
   fits: (change: Change) => boolean,
 ) {
-  const query = { ...all, ...set }
+  const query = { ...matchAll, ...set }
   const found = await patiently(() => store.finder.changes(query, never))
   const hits = allChanges(store).filter(fits)
   const name = JSON.stringify(set, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
@@ -104,7 +105,7 @@ async function check(
 }
 
 for (const where of ['on disk', 'in memory']) {
-  t.test(`Changes ${where} are found by each condition, and by all at once`, async t => {
+  t.test(`history ${where} is searched by each filter, and by several at once`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
     await check(t, store, {}, () => true)
@@ -118,7 +119,7 @@ for (const where of ['on disk', 'in memory']) {
     await check(t, store, { entities: ['network', 'cluster'] }, ({ entity }) =>
       ['network', 'cluster'].includes(entity),
     )
-    const [fromMs, beforeMs] = [START_MS + 30 * HOURS, START_MS + 60 * HOURS]
+    const [fromMs, beforeMs] = [START_MS + 30 * HOUR_MS, START_MS + 60 * HOUR_MS]
     const isBetween = ({ timeMs }: Change) => timeMs >= fromMs && timeMs < beforeMs
     await check(t, store, { fromMs, beforeMs }, isBetween)
     await check(t, store, { fromMs: beforeMs, beforeMs: fromMs }, () => false)
@@ -131,31 +132,31 @@ for (const where of ['on disk', 'in memory']) {
     )
   })
 
-  t.test(`Changes ${where} are found by their dates, also those of wrong clocks`, async t => {
+  t.test(`history ${where} is searched by date, even across clock corrections`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     const entries = new EntryMaker()
-    store.apply(beginning.map(command => entries.command(command)))
-    const years = 3650 * DAY_MS
+    store.apply(setup.map(command => entries.command(command)))
+    const tenYearsMs = 3650 * DAY_MS
     let corrections = 0
-    for (const byMs of [years, -years, -40 * HOURS, 20 * HOURS]) {
+    for (const byMs of [tenYearsMs, -tenYearsMs, -40 * HOUR_MS, 20 * HOUR_MS]) {
       const set = { type: 'clock.set', how: 'clocks', byMs, corrections: corrections++ } as const
       for (let hour = 0; hour < 30; hour++) {
-        const timeMs = START_MS + (corrections * 30 + hour) * HOURS
+        const timeMs = START_MS + (corrections * 30 + hour) * HOUR_MS
         store.apply([entries.command(createAllocation(1), { timeMs })])
       }
       store.apply([
-        entries.command(set, { timeMs: START_MS + corrections * 30 * HOURS + 29 * HOURS }),
+        entries.command(set, { timeMs: START_MS + corrections * 30 * HOUR_MS + 29 * HOUR_MS }),
       ])
     }
-    const hours = [0, 20, 45, 70, 100, 150].map(hour => START_MS + hour * HOURS)
-    for (const fromMs of [null, ...hours, START_MS + years])
-      for (const beforeMs of [...hours, START_MS + years + 40 * HOURS, null])
+    const hours = [0, 20, 45, 70, 100, 150].map(hour => START_MS + hour * HOUR_MS)
+    for (const fromMs of [null, ...hours, START_MS + tenYearsMs])
+      for (const beforeMs of [...hours, START_MS + tenYearsMs + 40 * HOUR_MS, null])
         await check(t, store, { fromMs, beforeMs }, ({ timeMs }) => {
           return timeMs >= (fromMs ?? 0) && timeMs < (beforeMs ?? Number.POSITIVE_INFINITY)
         })
   })
 
-  t.test(`the history of an address ${where} has all that covered it then`, async t => {
+  t.test(`the history of an address ${where} has all allocations that covered it`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
     for (const text of ['10.1.0.1', '10.1.0.200', '10.2.0.0', '10.2.0.9', '2001:db8::2', '::1']) {
@@ -170,7 +171,7 @@ for (const where of ['on disk', 'in memory']) {
     }
   })
 
-  t.test(`the history of a network ${where} has all that began in it`, async t => {
+  t.test(`the history of a CIDR ${where} has all allocations that start in it`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
     for (const text of ['10.1.0.0/24', '10.1.0.0/28', '10.2.0.0/16', '2001:db8::/64', '::/0']) {
@@ -184,10 +185,10 @@ for (const where of ['on disk', 'in memory']) {
     }
   })
 
-  t.test(`days ${where} count what began and ended in each network`, async t => {
+  t.test(`daily counts ${where} give allocations and releases per network`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
-    const counted = daysOf(allChanges(store))
+    const counted = countDays(allChanges(store))
     const firstDay = Math.floor(START_MS / DAY_MS)
     const days = (networkId: number | null, fromDay: number, toDay: number) =>
       patiently(() => store.finder.days({ networkId, fromDay, toDay }, never))
@@ -208,7 +209,7 @@ function cidrOf(text: string): Cidr {
   return cidr
 }
 
-function daysOf(changes: readonly Change[]): DayCount[] {
+function countDays(changes: readonly Change[]): DayCount[] {
   const days = new Map<string, DayCount>()
   for (const { action, timeMs, after } of changes) {
     const began = action === 'allocation.created'
@@ -230,7 +231,7 @@ function daysOf(changes: readonly Change[]): DayCount[] {
   return [...days.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)
 }
 
-t.test('history and days tell VRFs apart that have the same addresses', async t => {
+t.test('history and daily counts separate VRFs that have the same addresses', async t => {
   const store = await openStore(t, ':memory:')
   const entries = new EntryMaker()
   const commands: readonly Command[] = [
@@ -246,24 +247,24 @@ t.test('history and days tell VRFs apart that have the same addresses', async t 
   ]
   store.apply(commands.map(command => entries.command(command)))
   const revisions = async (vrfId: number) => {
-    const query = { ...all, address: parseAddress('10.1.0.1'), vrfId }
+    const query = { ...matchAll, address: parseAddress('10.1.0.1'), vrfId }
     const { rows } = await patiently(() => store.finder.changes(query, never))
     return rows.map(({ revision }) => revision)
   }
   t.strictSame(await revisions(1), [5])
   t.strictSame(await revisions(2), [6])
-  const within = { ...all, within: cidrOf('10.1.0.0/24'), vrfId: 2 }
+  const within = { ...matchAll, within: cidrOf('10.1.0.0/24'), vrfId: 2 }
   const inNetwork = await patiently(() => store.finder.changes(within, never))
   t.match(inNetwork.rows, [{ revision: 6 }])
   const days = async (networkId: number | null) => {
     const query = { networkId, fromDay: 0, toDay: 100_000 }
     return (await store.finder.days(query, never)).map(day => day.networkId)
   }
-  t.strictSame(await days(null), [1], 'all of the default VRF')
+  t.strictSame(await days(null), [1], 'without a network id, only the default VRF')
   t.strictSame(await days(2), [2])
 })
 
-t.test('the history of an address has its reservations, and when it was the gateway', async t => {
+t.test('the history of an address includes reservations and gateway changes', async t => {
   const store = await openStore(t, ':memory:')
   const entries = new EntryMaker()
   const gateway = (ip: string | null): Command => {
@@ -287,7 +288,7 @@ t.test('the history of an address has its reservations, and when it was the gate
   ]
   store.apply(commands.map(command => entries.command(command)))
   const historyOf = async (text: string) => {
-    const query = { ...all, address: parseAddress(text) }
+    const query = { ...matchAll, address: parseAddress(text) }
     const { rows } = await patiently(() => store.finder.changes(query, never))
     return rows.map(({ action, revision }) => `${revision} ${action}`)
   }

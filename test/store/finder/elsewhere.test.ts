@@ -1,4 +1,4 @@
-// Outside the default VRF occupants are found by their words, in whatever order they came and went.
+// Text search for addresses in use outside the default VRF, through the finder (the search index).
 import t from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import {
@@ -13,7 +13,7 @@ import {
 } from '../support.js'
 import { patiently } from './patiently.js'
 
-const beginning: readonly Command[] = [
+const setup: readonly Command[] = [
   genesis,
   { type: 'vrf.create', name: 'lab', description: null },
   createNetwork('10.1.0.0/24'),
@@ -32,7 +32,7 @@ for (const where of ['on disk', 'in memory']) {
     const entries = new EntryMaker()
     const apply = (...commands: readonly Command[]) =>
       store.apply(commands.map(command => entries.command(command)))
-    const take = (networkId: number, ip: string, hostname: string, mac?: string): Command => {
+    const allocateAt = (networkId: number, ip: string, hostname: string, mac?: string): Command => {
       const facts = mac === undefined ? {} : { facts: { mac } }
       return createAllocation(networkId, { place: { ip }, hostname, ...facts })
     }
@@ -41,27 +41,27 @@ for (const where of ['on disk', 'in memory']) {
       const found = await patiently(() => store.finder.elsewhere(query, never))
       return found.map(each => ('allocation' in each ? each.allocation.hostname : each.kind))
     }
-    apply(...beginning)
+    apply(...setup)
     apply(
-      take(1, '10.1.0.9', 'web-here'),
-      take(3, '10.2.0.7', 'web-late', '02:00:5e:10:00:2a'),
-      take(2, '10.1.0.9', 'Web-first'),
+      allocateAt(1, '10.1.0.9', 'web-here'),
+      allocateAt(3, '10.2.0.7', 'web-late', '02:00:5e:10:00:2a'),
+      allocateAt(2, '10.1.0.9', 'Web-first'),
     )
-    t.strictSame(await find('web'), ['Web-first', 'web-late'], 'by address')
-    t.strictSame(await find('WEB first'), ['Web-first'], 'every word, whatever its letters')
+    t.strictSame(await find('web'), ['Web-first', 'web-late'], 'sorted by address')
+    t.strictSame(await find('WEB first'), ['Web-first'], 'all words must match, ignoring case')
     t.strictSame(await find('10.2.0.7'), ['web-late'])
     t.strictSame(await find('5e10'), [], 'the middle of a MAC')
     for (const mac of ['0200.5e10', '00:2a', '02-00-5e-10-00-2a'])
       t.strictSame(await find(mac), ['web-late'], mac)
     t.strictSame(await find('web', 2), ['Web-first'], 'in one network')
-    t.strictSame(await find('we', 2), ['Web-first'], 'there also by two letters')
+    t.strictSame(await find('we', 2), ['Web-first'], 'within one network, two letters are enough')
     t.strictSame(await find('web', null, 1), ['web-late'])
 
-    apply(releaseAllocation(2), take(2, '10.1.0.20', 'web-new'))
+    apply(releaseAllocation(2), allocateAt(2, '10.1.0.20', 'web-new'))
     const update = { type: 'allocation.update', id: 3, ifRevision: null } as const
     apply({ ...update, set: { hostname: 'renamed' } })
-    const soon = { uid: 'u', vrf: 'lab', reason: 'web soon', expiresMs: null }
-    apply({ type: 'reservation.create', ip: '10.1.0.30', ...soon })
+    const reservationFields = { uid: 'u', vrf: 'lab', reason: 'web soon', expiresMs: null }
+    apply({ type: 'reservation.create', ip: '10.1.0.30', ...reservationFields })
     t.strictSame(await find('web'), ['web-new', 'reservation'])
     t.strictSame(await find('renamed'), ['renamed'])
   })

@@ -1,4 +1,5 @@
-// Hosts are found as a look at every allocation finds them, whatever becomes of their regions.
+// Host search in the finder (the search index), checked against brute force. Hosts are the addresses allocated in a
+// region, a 10.X.Y.0/24 network. A region's key is X * 256 + Y.
 import t, { type Test } from 'tap'
 import type { Allocation, Command } from '../../../src/ledger/index.js'
 import { formatAddress } from '../../../src/ledger/index.js'
@@ -24,7 +25,7 @@ const STEPS = 500
 
 type Random = (below: number) => number
 
-/** The same numbers in every run. */
+/** A seeded linear congruential generator, so that runs are repeatable. */
 function randomFrom(seed: number): Random {
   let state = seed
   return below => {
@@ -39,7 +40,7 @@ const names = ['web', 'web-1', 'web-10', 'WEB-2', 'db-web', 'db', 'x', null]
 const tagLists = [[], ['prod'], ['env=prod', 'web'], ['env=test'], ['env']]
 const devices = ['VM', 'Container', 'vm', null]
 const owners = ['ops', 'Ops', 'net', null]
-/** Two of one X and one of another, so that there are runs of regions and gaps. */
+/** Adjacent regions, a gap, and a distant region. */
 const cidrs = ['10.5.0.0/24', '10.5.1.0/24', '10.5.3.0/24', '10.200.255.0/24']
 
 function createRegion(cidr: string, name: string): Command {
@@ -47,7 +48,7 @@ function createRegion(cidr: string, name: string): Command {
   return { type: 'region.create', place: { cidr }, region }
 }
 
-/** Ids of networks are 1 to 3 for those around regions, and count up from there. */
+/** Networks 1 to 3 are plain networks; regions and later networks get the ids from 4 on. */
 function randomCommand(random: Random): Command {
   const roll = random(100)
   const set = { hostname: pick(random, names), tags: pick(random, tagLists) }
@@ -77,7 +78,7 @@ function randomCommand(random: Random): Command {
   return { type: 'expire', rowsMax: 100 }
 }
 
-const plain: HostQuery = {
+const defaultQuery: HostQuery = {
   ranges: [],
   beginning: null,
   hostname: null,
@@ -107,7 +108,7 @@ const rangeLists = [
   [range('0.0.0.0', '255.255.255.255')],
   [range('172.16.0.0', '172.16.0.255')],
 ]
-const beginnings = [
+const addressPrefixes = [
   '10.5.',
   '10.5.0.1',
   '10.5.0',
@@ -136,7 +137,7 @@ function randomQuery(random: Random): HostQuery {
   const regions = random(3) === 0 ? { regions: pick(random, regionOrders) } : {}
   return {
     ranges: maybe(rangeLists, []),
-    beginning: maybe(beginnings, null),
+    beginning: maybe(addressPrefixes, null),
     hostname: maybe(
       ['web', 'we', 'WEB-1', 'b', 'web-10', 'none', 'db', 'B-', '-1', 'zq', '10'],
       null,
@@ -156,7 +157,7 @@ function randomQuery(random: Random): HostQuery {
   }
 }
 
-/** Every live address and run that lies in a region now. */
+/** Every live allocation, except blocks, that is currently in a region. */
 async function readHosts(store: Store): Promise<Allocation[]> {
   const regions: { first: bigint }[] = []
   for await (const page of store.scans.networks(1, never)) {
@@ -174,21 +175,22 @@ async function readHosts(store: Store): Promise<Allocation[]> {
   return hosts
 }
 
-function fits(host: Allocation, query: HostQuery): boolean {
+function matches(host: Allocation, query: HostQuery): boolean {
   const { first, last, tags, owner, allocatedMs } = host
   const text = formatAddress(4, first)
-  const isThere = ({ first: from, last: to }: { first: bigint; last: bigint }) =>
+  const isInRange = ({ first: from, last: to }: { first: bigint; last: bigint }) =>
     from <= first && first <= to
-  if (query.ranges.length > 0 && !query.ranges.some(isThere)) return false
+  if (query.ranges.length > 0 && !query.ranges.some(isInRange)) return false
   if (query.beginning !== null && !begins(query.beginning, text, first, last)) return false
   const name = host.hostname?.toLowerCase() ?? ''
   if (query.hostname !== null && !name.includes(query.hostname.toLowerCase())) return false
   const same = (one: string | null | undefined, other: string | null) =>
     other === null || one?.toLowerCase() === other.toLowerCase()
   if (!same(host.details?.deviceType, query.deviceType) || !same(owner, query.owner)) return false
-  const bears = (tag: string) => tags.some(own => own === tag || own.startsWith(`${tag}=`))
+  const hasTag = (tag: string) =>
+    tags.some(hostTag => hostTag === tag || hostTag.startsWith(`${tag}=`))
   if (query.tags.length > 0) {
-    if (!(query.anyTag ? query.tags.some(bears) : query.tags.every(bears))) return false
+    if (!(query.anyTag ? query.tags.some(hasTag) : query.tags.every(hasTag))) return false
   }
   if (query.fromMs !== null && allocatedMs < query.fromMs) return false
   if (query.beforeMs !== null && allocatedMs >= query.beforeMs) return false
@@ -203,8 +205,8 @@ function begins(beginning: string, text: string, first: bigint, last: bigint): b
   return beginning.startsWith('.') ? text.includes(beginning) : text.startsWith(beginning)
 }
 
-function answerOf(hosts: readonly Allocation[], query: HostQuery) {
-  const hits = hosts.filter(host => fits(host, query)).sort((a, b) => compared(a, b, query))
+function expectedResult(hosts: readonly Allocation[], query: HostQuery) {
+  const hits = hosts.filter(host => matches(host, query)).sort((a, b) => compareHosts(a, b, query))
   const { skip, limit } = query
   return {
     rows: hits.slice(skip, skip + limit).map(({ id }) => id),
@@ -215,15 +217,15 @@ function answerOf(hosts: readonly Allocation[], query: HostQuery) {
 
 type Key = string | number | bigint
 
-function compared(a: Allocation, b: Allocation, query: HostQuery): number {
+function compareHosts(a: Allocation, b: Allocation, query: HostQuery): number {
   const sign = query.descending && query.order !== 'relevance' ? -1 : 1
   const keys = (host: Allocation): [directed: Key[], rank: number, match: number] => [
-    columnOf(host, query),
-    rankOf(host, query),
-    matchOf(host, query),
+    sortKeys(host, query),
+    regionRank(host, query),
+    nameMatchRank(host, query),
   ]
   const [left, right] = [keys(a), keys(b)]
-  // A name's rank comes before that of its region, that of a region before what is asked of a host.
+  // Sort by how well the name matches, then by the region's rank, then by the requested column.
   if (left[2] !== right[2]) return left[2] - right[2]
   if (left[1] !== right[1]) return left[1] - right[1]
   const at = left[0].findIndex((value, index) => value !== right[0][index])
@@ -231,17 +233,17 @@ function compared(a: Allocation, b: Allocation, query: HostQuery): number {
   return (left[0][at] as Key) < (right[0][at] as Key) ? -sign : sign
 }
 
-function columnOf({ hostname, allocatedMs, first }: Allocation, { order }: HostQuery): Key[] {
+function sortKeys({ hostname, allocatedMs, first }: Allocation, { order }: HostQuery): Key[] {
   if (order === 'hostname') return [hostname === null ? 1 : 0, hostname?.toLowerCase() ?? '', first]
   return order === 'created_at' ? [allocatedMs, first] : [first]
 }
 
-function rankOf({ first }: Allocation, { regions }: HostQuery): number {
+function regionRank({ first }: Allocation, { regions }: HostQuery): number {
   const at = regions?.keys.indexOf(Number((first >> 8n) & 0xffffn)) ?? -1
   return regions?.ranks[at] ?? 0
 }
 
-function matchOf(host: Allocation, { order, hostname }: HostQuery): number {
+function nameMatchRank(host: Allocation, { order, hostname }: HostQuery): number {
   if (order !== 'relevance' || hostname === null) return 0
   const [name, asked] = [host.hostname?.toLowerCase() ?? '', hostname.toLowerCase()]
   if (name === asked) return 0
@@ -253,22 +255,22 @@ async function ask(store: Store, query: HostQuery) {
   return { rows: rows.map(({ id }) => id), ...found }
 }
 
-async function checkQuestions(t: Test, store: Store, random: Random, count: number) {
+async function checkQueries(t: Test, store: Store, random: Random, count: number) {
   const hosts = await readHosts(store)
   for (let question = 0; question < count; question++) {
     const query = randomQuery(random)
     const found = await ask(store, query)
-    const wanted = answerOf(hosts, query)
-    const said = JSON.stringify(query, (_, value) =>
+    const wanted = expectedResult(hosts, query)
+    const label = JSON.stringify(query, (_, value) =>
       typeof value === 'bigint' ? `${value}` : value,
     )
-    if (JSON.stringify(found) !== JSON.stringify(wanted)) t.same(found, wanted, said)
+    if (JSON.stringify(found) !== JSON.stringify(wanted)) t.same(found, wanted, label)
   }
-  t.pass(`${count} questions about ${hosts.length} hosts`)
+  t.pass(`${count} queries over ${hosts.length} hosts`)
   return hosts.length
 }
 
-t.test('hosts are those of the regions that there are when the question is asked', async t => {
+t.test('host search reflects the regions that exist at query time', async t => {
   const random = randomFrom(11)
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
@@ -279,34 +281,35 @@ t.test('hosts are those of the regions that there are when the question is asked
   let most = 0
   for (let step = 0; step < STEPS; step++) {
     apply(randomCommand(random))
-    if (step % 50 === 49) most = Math.max(most, await checkQuestions(t, store, random, 15))
+    if (step % 50 === 49) most = Math.max(most, await checkQueries(t, store, random, 15))
   }
   t.ok(most > 20, 'there were hosts to find')
 })
 
-t.test(
-  'a network that becomes a region makes its allocations hosts, and one that ceases to be one does not keep them',
-  async t => {
-    const store = await openStore(t, temporaryDirectory(t))
-    const entries = new EntryMaker()
-    const apply = (command: Command) => store.apply([entries.command(command)])
-    apply(genesis)
-    apply(createNetwork('10.5.0.0/24'))
-    apply(createNetwork('10.5.0.16/28'))
-    apply(createAllocation(1))
-    apply(createAllocation(2))
-    t.same((await ask(store, plain)).rows, [], 'there is no region yet')
-    apply(createRegion('10.5.0.0/24', 'made'))
-    t.same((await ask(store, plain)).rows, [1, 2], 'those of the network inside it, too')
-    apply({ type: 'region.retire', id: 1, ifRevision: null, cascade: true, reason: null })
-    t.same((await ask(store, plain)).rows, [], 'the region is gone')
-    apply(createNetwork('10.5.0.0/24'))
-    apply(createAllocation(3))
-    t.same((await ask(store, plain)).rows, [], 'what has its place is no region')
-  },
-)
+t.test('allocations are hosts only while their network is a region', async t => {
+  const store = await openStore(t, temporaryDirectory(t))
+  const entries = new EntryMaker()
+  const apply = (command: Command) => store.apply([entries.command(command)])
+  apply(genesis)
+  apply(createNetwork('10.5.0.0/24'))
+  apply(createNetwork('10.5.0.16/28'))
+  apply(createAllocation(1))
+  apply(createAllocation(2))
+  t.same((await ask(store, defaultQuery)).rows, [], 'there is no region yet')
+  apply(createRegion('10.5.0.0/24', 'made'))
+  t.same((await ask(store, defaultQuery)).rows, [1, 2], 'including those of its child network')
+  apply({ type: 'region.retire', id: 1, ifRevision: null, cascade: true, reason: null })
+  t.same((await ask(store, defaultQuery)).rows, [], 'the region is gone')
+  apply(createNetwork('10.5.0.0/24'))
+  apply(createAllocation(3))
+  t.same(
+    (await ask(store, defaultQuery)).rows,
+    [],
+    'the new network at the same CIDR is not a region',
+  )
+})
 
-/** Hosts in regions 0 to 9 of X 5 and 3 and 255 of X 200, and as many beside them. */
+/** 40 allocations in each of 10.5.0-9.0/24, 10.200.3.0/24, 10.200.255.0/24 and 10.77.0.0/24 (not a region). */
 function manyHosts(random: Random): Allocation[] {
   const regions = [...Array(10).keys()].map(y => address(`10.5.${y}.0`))
   regions.push(address('10.200.3.0'), address('10.200.255.0'), address('10.77.0.0'))
@@ -330,7 +333,7 @@ const noDetails = {
   ...{ releaseReason: null, host: null },
 }
 
-/** As if five were many: every way of finding is taken. */
+/** Thresholds low enough that this small data set exercises every search strategy. */
 const lowLimits: HostLimits[] = [
   { gatherMax: 0, orderedRowsMax: 20, orderedRangesMax: 2, countedRangesMax: 2 },
   { gatherMax: 5, orderedRowsMax: 1_000_000, orderedRangesMax: 1000, countedRangesMax: 100 },
@@ -338,44 +341,46 @@ const lowLimits: HostLimits[] = [
 ]
 
 for (const limits of lowLimits) {
-  t.test(
-    `where ${limits.gatherMax} hosts are many they are found in order, with the same answers`,
-    async t => {
-      const random = randomFrom(limits.gatherMax + 1)
-      const db = openFinderDatabase(null)
-      t.teardown(() => db.close())
-      const table = new AddressTable(db)
-      const hosts = manyHosts(random)
-      for (const host of hosts) table.add(allocationOccupant(host))
-      table.addWords(0, hosts.length)
-      for (const index of OCCUPANT_INDEXES) db.exec(index)
-      const keys = [...Array(10).keys()].map(y => 5 * 256 + y)
-      keys.push(200 * 256 + 3, 200 * 256 + 255)
-      new RegionBits(db).write(new Map(keys.map(key => [key, true])))
-      const search = new HostSearch(db, limits)
-      const gone = [2]
-      const known = hosts.filter(
-        ({ first, networkId }) => networkId !== 2 && keys.includes(Number((first >> 8n) & 0xffffn)),
+  t.test(`results are the same with gatherMax ${limits.gatherMax}`, async t => {
+    const random = randomFrom(limits.gatherMax + 1)
+    const db = openFinderDatabase(null)
+    t.teardown(() => db.close())
+    const table = new AddressTable(db)
+    const hosts = manyHosts(random)
+    for (const host of hosts) table.add(allocationOccupant(host))
+    table.addWords(0, hosts.length)
+    for (const index of OCCUPANT_INDEXES) db.exec(index)
+    const keys = [...Array(10).keys()].map(y => 5 * 256 + y)
+    keys.push(200 * 256 + 3, 200 * 256 + 255)
+    new RegionBits(db).write(new Map(keys.map(key => [key, true])))
+    const search = new HostSearch(db, limits)
+    const deletedNetworkIds = [2]
+    const visibleHosts = hosts.filter(
+      ({ first, networkId }) => networkId !== 2 && keys.includes(Number((first >> 8n) & 0xffffn)),
+    )
+    const refOf = db.prepare('SELECT ref FROM occupants WHERE id = ?').pluck()
+    for (let question = 0; question < 400; question++) {
+      const query = randomQuery(random)
+      const { ids, total, totalIsExact } = search.find(query, deletedNetworkIds, () => undefined)
+      const wanted = expectedResult(visibleHosts, query)
+      const rows = ids.map(id => refOf.get(id))
+      // A total that the caller supplies is returned without counting again.
+      const withKnownTotal = search.find(
+        { ...query, total: wanted.total },
+        deletedNetworkIds,
+        () => undefined,
       )
-      const refOf = db.prepare('SELECT ref FROM occupants WHERE id = ?').pluck()
-      for (let question = 0; question < 400; question++) {
-        const query = randomQuery(random)
-        const { ids, total, totalIsExact } = search.find(query, gone, () => undefined)
-        const wanted = answerOf(known, query)
-        const rows = ids.map(id => refOf.get(id))
-        // A total that is known already is not counted.
-        const told = search.find({ ...query, total: wanted.total }, gone, () => undefined)
-        if (told.total !== wanted.total || !told.totalIsExact) t.fail('the total is another one')
-        if (JSON.stringify(told.ids) !== JSON.stringify(ids)) t.fail('the page is another one')
-        // A slow machine counts less far.
-        const isCounted = totalIsExact ? total === wanted.total : total <= wanted.total
-        if (isCounted && JSON.stringify(rows) === JSON.stringify(wanted.rows)) continue
-        const said = JSON.stringify(query, (_, value) =>
-          typeof value === 'bigint' ? `${value}` : value,
-        )
-        t.same({ rows, total }, wanted, said)
-      }
-      t.pass('400 questions')
-    },
-  )
+      if (withKnownTotal.total !== wanted.total || !withKnownTotal.totalIsExact)
+        t.fail('the total differs')
+      if (JSON.stringify(withKnownTotal.ids) !== JSON.stringify(ids)) t.fail('the page differs')
+      // Counting has a time limit, so on a slow machine the total may be only a lower bound.
+      const isCounted = totalIsExact ? total === wanted.total : total <= wanted.total
+      if (isCounted && JSON.stringify(rows) === JSON.stringify(wanted.rows)) continue
+      const label = JSON.stringify(query, (_, value) =>
+        typeof value === 'bigint' ? `${value}` : value,
+      )
+      t.same({ rows, total }, wanted, label)
+    }
+    t.pass('400 queries')
+  })
 }

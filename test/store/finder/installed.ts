@@ -1,4 +1,4 @@
-// One store's state becomes another's, as a snapshot brings it.
+// Copies one store's state to another by taking, transferring and installing a snapshot.
 import type { Store } from '../../../src/store/index.js'
 
 const CHUNK_BYTES = 100_000

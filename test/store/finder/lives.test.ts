@@ -1,4 +1,5 @@
-// The finder's file over the lives of a state: kept, deleted, damaged, left behind by a snapshot; and how it ends.
+// Lifecycle of finder.db, the search index derived from the state: creation, restarts, corruption, snapshot installs
+// and closing.
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -35,49 +36,49 @@ function fill(store: Store, entries: EntryMaker, count: number): void {
   store.apply(claims)
 }
 
-async function totalOf(store: Store, set: Partial<AddressQuery> = {}): Promise<number> {
+async function countMatches(store: Store, set: Partial<AddressQuery> = {}): Promise<number> {
   const { signal } = new AbortController()
   return (await patiently(() => store.finder.addresses({ ...everything, ...set }, signal))).total
 }
 
-async function filled(store: Store, entries: EntryMaker, count: number): Promise<void> {
+async function initialize(store: Store, entries: EntryMaker, count: number): Promise<void> {
   store.apply([entries.command(genesis), entries.command(createNetwork('10.0.0.0/8'))])
   fill(store, entries, count)
 }
 
-t.test('nothing is made until somebody asks', async t => {
+t.test('the index is not created until the first query', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
-  await filled(store, new EntryMaker(), 3)
+  await initialize(store, new EntryMaker(), 3)
   t.notOk(existsSync(join(directory, 'finder.db')))
-  t.equal(await totalOf(store), 3)
+  t.equal(await countMatches(store), 3)
   for (const suffix of ['', '-wal', '-shm']) {
     const { mode } = statSync(join(directory, `finder.db${suffix}`))
-    t.equal(mode & 0o777, 0o600, 'for nobody else on the machine')
+    t.equal(mode & 0o777, 0o600, 'readable by the owner only')
   }
 })
 
-t.test('an answer has all that was applied before the question', async t => {
+t.test('a query sees everything applied before it', async t => {
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
-  await filled(store, entries, 0)
+  await initialize(store, entries, 0)
   for (let count = 1; count <= 30; count++) {
     fill(store, entries, 1)
-    t.equal(await totalOf(store), count)
+    t.equal(await countMatches(store), count)
   }
   store.apply([entries.command(releaseAllocation(7))])
-  t.equal(await totalOf(store), 29)
-  t.equal(await totalOf(store, { text: '10.0.0.7' }), 0)
+  t.equal(await countMatches(store), 29)
+  t.equal(await countMatches(store, { text: '10.0.0.7' }), 0)
 })
 
-t.test('questions that come together while there are writes are each answered', async t => {
+t.test('concurrent queries during writes are all answered', async t => {
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
-  await filled(store, entries, 100)
+  await initialize(store, entries, 100)
   const totals: Promise<number>[] = []
   for (let round = 0; round < 20; round++) {
     fill(store, entries, 10)
-    totals.push(totalOf(store))
+    totals.push(countMatches(store))
     await setTimeout(1)
   }
   const found = await Promise.all(totals)
@@ -86,30 +87,30 @@ t.test('questions that come together while there are writes are each answered', 
   })
 })
 
-t.test('a restarted node goes on with the file, or without one', async t => {
+t.test('a restarted node reuses the index file, or rebuilds a missing one', async t => {
   const directory = temporaryDirectory(t)
   const entries = new EntryMaker()
   const first = await openStore(t, directory)
-  await filled(first, entries, 10)
-  t.equal(await totalOf(first), 10)
+  await initialize(first, entries, 10)
+  t.equal(await countMatches(first), 10)
   fill(first, entries, 5)
   await first.close()
-  const made = statSync(join(directory, 'finder.db')).ino
+  const inode = statSync(join(directory, 'finder.db')).ino
   const second = await openStore(t, directory)
-  t.equal(await totalOf(second), 15)
-  t.equal(statSync(join(directory, 'finder.db')).ino, made, 'it is the same file')
+  t.equal(await countMatches(second), 15)
+  t.equal(statSync(join(directory, 'finder.db')).ino, inode, 'it is the same file')
   await second.close()
   rmSync(join(directory, 'finder.db'))
   const third = await openStore(t, directory)
-  t.equal(await totalOf(third), 15)
+  t.equal(await countMatches(third), 15)
 })
 
-/** Until its tables, which nobody asks, have so many occupants. */
-async function indexed(directory: string, count: number): Promise<void> {
+/** Waits, without running a query, until the index has `count` addresses. */
+async function waitUntilIndexed(directory: string, count: number): Promise<void> {
   while (occupantsIn(directory) !== count) await setTimeout(50)
 }
 
-/** null: the file is just being made. */
+/** The number of indexed addresses; null while the file is being created. */
 function occupantsIn(directory: string): unknown {
   let db: Database.Database | null = null
   try {
@@ -123,85 +124,82 @@ function occupantsIn(directory: string): unknown {
   }
 }
 
-t.test(
-  'where somebody has searched before, a restarted node or a new state updates its index by itself',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const entries = new EntryMaker()
-    const first = await openStore(t, directory)
-    await filled(first, entries, 10)
-    t.equal(await totalOf(first), 10)
-    await first.close()
-    const second = await openStore(t, directory)
-    fill(second, entries, 5)
-    await indexed(directory, 15)
-    const source = await openStore(t, temporaryDirectory(t))
-    const others = new EntryMaker()
-    await filled(source, others, 40)
-    await installed(source, second)
-    await indexed(directory, 40)
-    t.equal(await totalOf(second), 40)
-  },
-)
+t.test('an existing index is updated without a query, after a restart or a snapshot', async t => {
+  const directory = temporaryDirectory(t)
+  const entries = new EntryMaker()
+  const first = await openStore(t, directory)
+  await initialize(first, entries, 10)
+  t.equal(await countMatches(first), 10)
+  await first.close()
+  const second = await openStore(t, directory)
+  fill(second, entries, 5)
+  await waitUntilIndexed(directory, 15)
+  const source = await openStore(t, temporaryDirectory(t))
+  const others = new EntryMaker()
+  await initialize(source, others, 40)
+  await installed(source, second)
+  await waitUntilIndexed(directory, 40)
+  t.equal(await countMatches(second), 40)
+})
 
-t.test('a damaged file, or one of another program, is made anew', async t => {
+t.test('a corrupt or foreign index file is rebuilt', async t => {
   const directory = temporaryDirectory(t)
   const path = join(directory, 'finder.db')
   const entries = new EntryMaker()
   const first = await openStore(t, directory)
-  await filled(first, entries, 10)
-  await totalOf(first)
+  await initialize(first, entries, 10)
+  await countMatches(first)
   await first.close()
   const bytes = readFileSync(path)
   for (const damaged of [Buffer.from('not a database'), bytes.subarray(0, bytes.length / 2)]) {
     writeFileSync(path, damaged)
     const store = await openStore(t, directory)
-    // What is only found to be damaged while it is read ends that question, and no other.
+    // Corruption that is only detected during a read may fail this one query, but no later one.
     await store.finder.addresses(everything, never).catch(() => {})
-    t.equal(await totalOf(store, { text: 'web-1' }), 10, `of ${damaged.length} bytes`)
+    t.equal(await countMatches(store, { text: 'web-1' }), 10, `of ${damaged.length} bytes`)
     await store.close()
   }
 })
 
-t.test('the file of an older or another state is not believed', async t => {
+t.test('an index file from another state is not trusted', async t => {
   const [one, two] = [temporaryDirectory(t), temporaryDirectory(t)]
   const first = await openStore(t, one)
-  await filled(first, new EntryMaker(), 10)
-  await totalOf(first)
+  await initialize(first, new EntryMaker(), 10)
+  await countMatches(first)
   await first.close()
   const second = await openStore(t, two)
   const entries = new EntryMaker()
-  await filled(second, entries, 3)
+  await initialize(second, entries, 3)
   writeFileSync(join(two, 'finder.db'), readFileSync(join(one, 'finder.db')))
-  t.equal(await totalOf(second), 3)
+  t.equal(await countMatches(second), 3)
   fill(second, entries, 20)
-  t.equal(await totalOf(second), 23)
+  t.equal(await countMatches(second), 23)
 })
 
 for (const where of ['on disk', 'in memory']) {
-  t.test(`after a snapshot is installed ${where} the new state is what is found`, async t => {
+  t.test(`after a snapshot is installed ${where}, queries see the new state`, async t => {
     const place = () => (where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     const source = await openStore(t, place())
     const entries = new EntryMaker()
-    await filled(source, entries, 40)
+    await initialize(source, entries, 40)
     const target = await openStore(t, place())
-    await filled(target, new EntryMaker(), 5)
-    t.equal(await totalOf(target), 5)
-    const asked = target.finder.addresses(everything, never)
-    asked.catch(() => {})
+    await initialize(target, new EntryMaker(), 5)
+    t.equal(await countMatches(target), 5)
+    const pending = target.finder.addresses(everything, never)
+    pending.catch(() => {})
     await installed(source, target)
-    const { total } = await asked
-    t.ok(total === 5 || total === 40, 'whoever asked meanwhile is answered')
-    t.equal(await totalOf(target), 40)
+    const { total } = await pending
+    t.ok(total === 5 || total === 40, 'a query during the install sees the old or the new state')
+    t.equal(await countMatches(target), 40)
     fill(target, entries, 2)
-    t.equal(await totalOf(target), 42)
+    t.equal(await countMatches(target), 42)
   })
 }
 
-t.test('what history forgets, the finder forgets', async t => {
+t.test('pruned history is removed from the index too', async t => {
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
-  await filled(store, entries, 50)
+  await initialize(store, entries, 50)
   const changes = () =>
     patiently(() => {
       const query = { userId: null, actions: null, entities: null, address: null }
@@ -229,16 +227,16 @@ t.test('what history forgets, the finder forgets', async t => {
   ]
   t.strictSame(rows.map(place), store.reads.changesBefore(null, 1000).map(place))
   t.ok(total < 30)
-  t.equal(await totalOf(store), 50)
+  t.equal(await countMatches(store), 50)
 })
 
-t.test('a question that is given up, or asked of a closed store, is refused', async t => {
+t.test('an aborted query, or one on a closed store, is rejected', async t => {
   const store = await openStore(t, temporaryDirectory(t))
-  await filled(store, new EntryMaker(), 1000)
+  await initialize(store, new EntryMaker(), 1000)
   const controller = new AbortController()
-  const asked = store.finder.addresses(everything, controller.signal)
+  const pending = store.finder.addresses(everything, controller.signal)
   controller.abort(new Error('nobody listens'))
-  await t.rejects(asked, { message: 'nobody listens' })
+  await t.rejects(pending, { message: 'nobody listens' })
   await t.rejects(store.finder.addresses(everything, AbortSignal.abort(new Error('too late'))), {
     message: 'too late',
   })

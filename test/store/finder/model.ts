@@ -1,4 +1,5 @@
-// The finder's answers, worked out slowly: every row looked at in JavaScript.
+// A brute-force reference for address search in the finder (the search index). An occupant is whatever uses an address:
+// an allocation, a hold, a reservation or a gateway.
 import {
   type Allocation,
   formatAddress,
@@ -10,7 +11,7 @@ import {
 import type { AddressQuery, Occupant, Store } from '../../../src/store/index.js'
 import { never } from '../support.js'
 
-/** What stands for an occupant in comparisons. */
+/** An occupant with the values that searching and sorting use. */
 export type Known = {
   readonly key: string
   readonly occupant: Occupant
@@ -18,7 +19,10 @@ export type Known = {
   readonly family: 4 | 6
   readonly first: bigint
   readonly last: bigint
-  /** Its rank among what begins at one address. */
+  /**
+   * Sort rank among occupants that start at the same address: a CIDR's prefix length, then 33 for a range, 34 for an
+   * address, 35 for a reserved address and 36 for a gateway.
+   */
   readonly code: number
   readonly status: 'allocated' | 'reserved'
   readonly hostname: string | null
@@ -40,7 +44,7 @@ export function keyOfOccupant(occupant: Occupant): string {
   }
 }
 
-/** All that takes up addresses in the default VRF. */
+/** All occupants of the default VRF. */
 export async function readOccupants(store: Store): Promise<Known[]> {
   const known: Known[] = []
   const networks = new Map<number, Network>()
@@ -71,7 +75,7 @@ export async function readOccupants(store: Store): Promise<Known[]> {
   return known
 }
 
-/** Of a reservation that waits for one. */
+/** Network id for a reservation that no network contains. */
 const NO_NETWORK = -1
 const nothing = { hostname: null, mac: null, tags: [] }
 
@@ -203,7 +207,7 @@ function comparing({ order, descending }: AddressQuery): (a: Known, b: Known) =>
   }
 }
 
-/** The finder's order among IPv6 where nothing else tells. */
+/** The finder's tie-breaker for IPv6 occupants: id * 4 + kind. */
 function idOf({ key, occupant }: Known): number {
   const kind = ['reservation', 'gateway'].indexOf(occupant.kind) + 1
   return Number(key.split(' ')[1]) * 4 + kind

@@ -1,4 +1,4 @@
-// A question as a client asks it who was told to come again.
+// Retries a query, as a client would, while the finder (the search index) reports that it is busy.
 import { setTimeout } from 'node:timers/promises'
 import { FinderBusyError } from '../../../src/store/index.js'
 

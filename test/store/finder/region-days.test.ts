@@ -1,4 +1,5 @@
-// What began and ended in regions on each day is what a count over all of history says.
+// Daily counts of regions (10.X.Y.0/24 networks) and their hosts in the finder (the search index), checked against a
+// recount of all history records (Changes).
 import t from 'tap'
 import type { Change, Command } from '../../../src/ledger/index.js'
 import type { RegionDay, RegionDayQuery, Store } from '../../../src/store/index.js'
@@ -14,10 +15,11 @@ import {
 import { patiently } from './patiently.js'
 
 const DAY_MS = 86_400_000
-const DAY = 20_000
+/** In days since the Unix epoch. */
+const FIRST_DAY = 20_000
 const STEPS = 300
 
-/** The same numbers in every run. */
+/** A seeded linear congruential generator, so that runs are repeatable. */
 function randomFrom(seed: number): (below: number) => number {
   let state = seed
   return below => {
@@ -31,7 +33,7 @@ function createRegion(cidr: string, name: string): Command {
   return { type: 'region.create', place: { cidr }, region }
 }
 
-const none: Omit<RegionDay, 'day'> = {
+const zeroCounts: Omit<RegionDay, 'day'> = {
   regionsCreated: 0,
   regionsRetired: 0,
   hostsAllocated: 0,
@@ -40,25 +42,26 @@ const none: Omit<RegionDay, 'day'> = {
   addressesReleased: 0,
 }
 
-/** The same figures, out of Changes one by one. */
+/** Computes the expected daily counts from the history records. */
 function recounted(changes: readonly Change[], query: RegionDayQuery): RegionDay[] {
   const days = new Map<number, RegionDay>()
   for (const change of changes) {
     const { action, timeMs, before, after } = change
     const image = after ?? before
     const text = String(change.entity === 'network' ? image?.cidr : image?.ip)
-    const [ten, x = -1] = text.split('.').map(Number)
+    const [firstOctet, x = -1] = text.split('.').map(Number)
     const isRegion = change.entity === 'network'
     const regionId = isRegion ? change.entityId : change.regionId
     const day = Math.floor(timeMs / DAY_MS)
-    if (regionId === undefined || ten !== 10 || day < query.fromDay || day > query.toDay) continue
-    const isAsked =
+    if (regionId === undefined || firstOctet !== 10 || day < query.fromDay || day > query.toDay)
+      continue
+    const isSelected =
       query.regionId === null ? query.xFirst <= x && x <= query.xLast : query.regionId === regionId
-    if (!isAsked) continue
-    const counted = isRegion ? ofNetwork(change) : ofClaim(change, action)
+    if (!isSelected) continue
+    const counted = isRegion ? regionCounts(change) : hostCounts(change, action)
     if (counted === null) continue
-    const known = days.get(day) ?? { day, ...none }
-    const add = (field: keyof typeof none) => known[field] + (counted[field] ?? 0)
+    const known = days.get(day) ?? { day, ...zeroCounts }
+    const add = (field: keyof typeof zeroCounts) => known[field] + (counted[field] ?? 0)
     days.set(day, {
       day,
       regionsCreated: add('regionsCreated'),
@@ -72,13 +75,13 @@ function recounted(changes: readonly Change[], query: RegionDayQuery): RegionDay
   return [...days.values()].sort((a, b) => a.day - b.day)
 }
 
-function ofNetwork({ before, after }: Change): Partial<RegionDay> | null {
-  const [was, is] = [before, after].map(image => image?.region_name !== undefined)
-  if (was === is) return null
-  return is ? { regionsCreated: 1 } : { regionsRetired: 1 }
+function regionCounts({ before, after }: Change): Partial<RegionDay> | null {
+  const [wasRegion, isRegionNow] = [before, after].map(image => image?.region_name !== undefined)
+  if (wasRegion === isRegionNow) return null
+  return isRegionNow ? { regionsCreated: 1 } : { regionsRetired: 1 }
 }
 
-function ofClaim({ after }: Change, action: string): Partial<RegionDay> | null {
+function hostCounts({ after }: Change, action: string): Partial<RegionDay> | null {
   const [first = 0, last = first] = [after?.ip, after?.end_ip ?? after?.ip].map(ip =>
     Number(String(ip).split('.')[3]),
   )
@@ -98,14 +101,14 @@ function allChanges(store: Store): Change[] {
   }
 }
 
-t.test('days of regions are what all Changes together say', async t => {
+t.test('daily region counts match a recount of the history', async t => {
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
   const random = randomFrom(3)
   let step = 0
   const apply = (command: Command) =>
     store.apply([
-      entries.command(command, { timeMs: DAY * DAY_MS + Math.floor((step * DAY_MS) / 7) }),
+      entries.command(command, { timeMs: FIRST_DAY * DAY_MS + Math.floor((step * DAY_MS) / 7) }),
     ])
   apply(genesis)
   apply(createNetwork('10.0.0.0/8'))
@@ -123,23 +126,23 @@ t.test('days of regions are what all Changes together say', async t => {
     const id = 6 + random(9)
     return { type: 'region.retire', id, ifRevision: null, cascade: true, reason: null }
   }
-  const questions: RegionDayQuery[] = [
-    { regionId: null, xFirst: 0, xLast: 255, fromDay: 0, toDay: DAY * 2 },
-    { regionId: null, xFirst: 6, xLast: 7, fromDay: DAY + 3, toDay: DAY + 20 },
-    { regionId: 2, xFirst: 0, xLast: 255, fromDay: 0, toDay: DAY * 2 },
-    { regionId: 3, xFirst: 0, xLast: 255, fromDay: DAY + 2, toDay: DAY + 9 },
-    { regionId: 1, xFirst: 0, xLast: 255, fromDay: 0, toDay: DAY * 2 },
+  const queries: RegionDayQuery[] = [
+    { regionId: null, xFirst: 0, xLast: 255, fromDay: 0, toDay: FIRST_DAY * 2 },
+    { regionId: null, xFirst: 6, xLast: 7, fromDay: FIRST_DAY + 3, toDay: FIRST_DAY + 20 },
+    { regionId: 2, xFirst: 0, xLast: 255, fromDay: 0, toDay: FIRST_DAY * 2 },
+    { regionId: 3, xFirst: 0, xLast: 255, fromDay: FIRST_DAY + 2, toDay: FIRST_DAY + 9 },
+    { regionId: 1, xFirst: 0, xLast: 255, fromDay: 0, toDay: FIRST_DAY * 2 },
   ]
   for (; step < STEPS; step++) {
     apply(next(step))
     if (step % 100 !== 99) continue
     const changes = allChanges(store)
-    for (const query of questions) {
+    for (const query of queries) {
       const found = await patiently(() => store.finder.regionDays(query, never))
       t.same(found, recounted(changes, query))
     }
   }
-  const [all] = questions as [RegionDayQuery]
+  const [all] = queries as [RegionDayQuery]
   const sums = (await store.finder.regionDays(all, never)).reduce(
     (sum, day) => ({
       released: sum.released + day.hostsReleased,
@@ -149,5 +152,5 @@ t.test('days of regions are what all Changes together say', async t => {
   )
   t.ok(sums.released > 10 && sums.retired > 0, 'there was something to count')
   const network = await store.finder.regionDays({ ...all, regionId: 1 }, never)
-  t.same(network, [], 'a network that is no region has no days')
+  t.same(network, [], 'a plain network has no daily region counts')
 })

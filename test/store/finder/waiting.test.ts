@@ -1,4 +1,4 @@
-// How long a question waits for the tables: as long as whoever asks.
+// While the finder (the search index) is being built, a query waits until its caller aborts.
 import t from 'tap'
 import type { Reply } from '../../../src/store/finder/messages.js'
 import { StateFinder } from '../../../src/store/finder/state-finder.js'
@@ -8,17 +8,17 @@ import { SimClock } from '../../support/sim-clock.js'
 const answer = { rows: [], total: 7, isMinimum: false }
 const quiet = () => undefined
 
-/** A finder whose tables are made when the test says so. */
-function finderInTheMaking() {
+/** A finder with a fake worker, whose index is incomplete until the test calls `finishIndex`. */
+function finderBeingBuilt() {
   const clock = new SimClock()
   const node = clock.node()
-  let isMade = false
+  let isBuilt = false
   const port = {
     call: async ({ question }: { question: unknown }) => {
-      // Each slice takes its time.
-      if (!isMade) await new Promise<void>(resolve => node.after(40, resolve))
-      const found = question !== null && isMade ? answer : null
-      return { answer: found, isCurrent: isMade, isTidy: isMade, percent: 30 } as unknown as Reply
+      // Each batch of indexing takes 40 ms.
+      if (!isBuilt) await new Promise<void>(resolve => node.after(40, resolve))
+      const found = question !== null && isBuilt ? answer : null
+      return { answer: found, isCurrent: isBuilt, isTidy: isBuilt, percent: 30 } as unknown as Reply
     },
     close: async () => undefined,
   }
@@ -29,37 +29,37 @@ function finderInTheMaking() {
     clock: node,
     log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
   })
-  const made = () => {
-    isMade = true
+  const finishIndex = () => {
+    isBuilt = true
   }
-  return { clock, finder, made }
+  return { clock, finder, finishIndex }
 }
 
 const query = { networkId: null, fromDay: 0, toDay: 1 }
 
-t.test('a question waits for the tables as long as its caller', async t => {
-  const { clock, finder, made } = finderInTheMaking()
-  const asked = finder.days(query, new AbortController().signal)
+t.test('a query waits for the index as long as its caller does', async t => {
+  const { clock, finder, finishIndex } = finderBeingBuilt()
+  const pending = finder.days(query, new AbortController().signal)
   let isAnswered = false
-  asked.then(() => {
+  pending.then(() => {
     isAnswered = true
   })
   await clock.run(60_000)
   t.notOk(isAnswered)
-  made()
+  finishIndex()
   await clock.run(1_000)
-  t.strictSame(await asked, answer)
+  t.strictSame(await pending, answer)
   await finder.close(new Error('over'))
 })
 
-t.test('a caller who gives up hears how far the tables are', async t => {
-  const { clock, finder } = finderInTheMaking()
+t.test('a caller that aborts gets the indexing progress', async t => {
+  const { clock, finder } = finderBeingBuilt()
   const caller = new AbortController()
-  const asked = finder.days(query, caller.signal)
-  asked.catch(() => undefined)
+  const pending = finder.days(query, caller.signal)
+  pending.catch(() => undefined)
   await clock.run(1_000)
   caller.abort(new Error('the time is over'))
-  const error = await asked.catch(reason => reason)
+  const error = await pending.catch(reason => reason)
   t.type(error, FinderBusyError)
   t.match(error.message, '30 %')
   const closing = finder.close(new Error('over'))
